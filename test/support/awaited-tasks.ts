@@ -1,3 +1,5 @@
+// Diagnostics for a test whose run does not end in time. For each task that the run still waits for, it reports whether
+// the message is in its queue and which worker holds it.
 import { decodeOpenParts } from '#core/attempts/open-parts.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
@@ -10,7 +12,7 @@ interface Servers {
   readonly results: ResultStore;
 }
 
-/** For the error of a test: the tasks that a run waits for, and what the engine can know about each. */
+/** Returns text for the test's error: the states of the run's steps, then one entry for each outstanding task. */
 export async function describeAwaitedTasks(driver: DrivenRun, servers: Servers): Promise<string> {
   const lines = await Promise.all(outstandingOf(driver).map((each) => describeStep(each, servers)));
   return [`its states are ${driver.run.view.evaluation.states.join(', ')}`, ...lines].join('\n');

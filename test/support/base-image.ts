@@ -1,3 +1,4 @@
+// Pushes multi-architecture base images to a test registry, for the tests that build and publish Arpeggio's images.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -21,8 +22,8 @@ import { BASE_IMAGE, provideBase } from '../../tools/cluster/local-images.ts';
 const [OWN, OTHER] = process.arch === 'arm64' ? ['arm64', 'amd64'] : ['amd64', 'arm64'];
 
 /**
- * Puts a base for our images into a registry, and resolves to its name. For this machine's processor it is the one that
- * the cluster's tool provides, which needs root. For the other one nothing can run on it.
+ * Pushes a base image to a registry, and resolves to its name. For the host's architecture it is the runnable base of
+ * `tools/cluster`, which needs root. For the other architecture it is an empty image.
  */
 export function pushBaseImage(registryHost: string): Promise<string> {
   return push(registryHost, async (layout) => {
@@ -35,7 +36,7 @@ export function pushBaseImage(registryHost: string): Promise<string> {
   });
 }
 
-/** The same for tests that start no container. */
+/** Pushes a base image that is empty for every architecture, for tests that start no container. */
 export function pushEmptyBase(registryHost: string, architectures: readonly string[]): Promise<string> {
   return push(registryHost, (layout) => Promise.all(architectures.map((each) => emptyBase(layout, each))));
 }
@@ -51,7 +52,10 @@ async function push(registryHost: string, fill: (layout: string) => Promise<read
   }
 }
 
-/** It has one file, `/etc/architecture`, and settings that an image inherits or replaces. */
+/**
+ * Adds an image to an OCI layout. It has one file, `/etc/architecture`, and settings that a derived image inherits or
+ * overrides.
+ */
 export async function emptyBase(layout: string, architecture: string): Promise<Descriptor> {
   writeFileSync(join(layout, architecture), architecture);
   const { content, diffId } = await layerOf(join(layout, architecture), '/etc/architecture');

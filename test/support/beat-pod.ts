@@ -1,3 +1,5 @@
+// Runs the Celery beat container of a WorkerPool as local processes, and reads or changes the beat's state in Redis.
+// `test/released/released-parts.ts` loads this file from released commits by its path.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,24 +16,24 @@ const DAY_MICROSECONDS = 86_400e6;
 
 export interface BeatLabOptions {
   readonly python: string;
-  /** A module of `test/integration/celery`. */
+  /** The Celery app: the name of a Python module in `test/integration/celery`. */
   readonly app: string;
   /** The keys of the connection Secret. */
   readonly connection: Readonly<Record<string, string>>;
-  /** A client of the Redis that has the cursors, and the prefix of their keys. */
+  /** A client of the Redis that stores the beat's cursors. `prefix` is the prefix of their keys. */
   readonly redis: Redis;
   readonly prefix?: string;
   readonly env?: Readonly<Record<string, string>>;
 }
 
 export interface BeatPodOptions {
-  /** The name and the UID of the pod. The same name again is a container that starts again. Default: `beat-1`. */
+  /** The name and the UID of the pod. Reusing a name simulates a container restart. Default: `beat-1`. */
   readonly pod?: string;
   readonly scheduler?: string;
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** The containers of a pool's beat as processes of this machine, and what they keep in Redis. */
+/** Starts beat containers with the command that the operator generates, and inspects their lease and cursors. */
 export class BeatLab {
   readonly #options: BeatLabOptions;
   readonly #keys: BrokerKeys;
@@ -61,7 +63,7 @@ export class BeatLab {
     return started;
   }
 
-  /** The pod that has the lease. */
+  /** The pod that holds the beat's lease, and so sends the periodic tasks. */
   async sender() {
     return (await readBeat(this.#options.redis, this.#keys, this.#options.app)).sender;
   }
@@ -72,7 +74,7 @@ export class BeatLab {
     return Object.fromEntries(beatEntriesOf(cursors).map((entry) => [entry.name, entry]));
   }
 
-  /** Moves all cursors into the past, as if so many days had gone by. Call it while no beat runs. */
+  /** Moves all cursors into the past, as if `days` days had elapsed. Call it while no beat is running. */
   async passDays(days: number): Promise<void> {
     const { redis, app } = this.#options;
     const key = `${this.#keys.beat}${app}:cursors`;

@@ -1,9 +1,10 @@
+// Vitest setup file for the suites whose test files share a process. After each file it ends whatever the file left
+// running, and fails the file if it should have stopped that itself.
 import { afterAll } from 'vitest';
 import { endLeftovers } from './leftovers.ts';
 
-/** Vitest runs this before each file of the integration suite, whose files share processes. */
 
-// If a hook of the file before has failed, the hook below may not have run.
+// Also clean up before this file: if a hook of the previous file failed, the `afterAll` below may not have run.
 await endLeftovers();
 
 afterAll(async () => {

@@ -1,3 +1,5 @@
+// Starts child processes that cannot outlive the test process, so that an interrupted test run leaves no servers or
+// workers behind.
 import { spawn, type ChildProcess, type ChildProcessByStdio } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -8,7 +10,7 @@ const KEPT_CHARACTERS = 4000;
 
 export type BoundProcessOptions = {
   readonly cwd?: string;
-  /** Variables in addition to our own environment. */
+  /** Variables to add to the environment of this process. */
   readonly env?: Readonly<Record<string, string>>;
 };
 
@@ -16,15 +18,15 @@ export type BoundProcessOptions = {
 export type BoundProcess = {
   readonly pid: number;
   readonly child: ChildProcess;
-  /** The end of its output, both streams in order. */
+  /** The tail of its output, with stdout and stderr interleaved. */
   output(): string;
   /** Sends SIGTERM. If the process has not ended within `graceMs`, kills it. Its children are killed in both cases. */
   stop(graceMs?: number): Promise<void>;
 };
 
 /**
- * Starts a program that ends when this process dies, however it dies: the kernel sees to that. Without `setpriv` an
- * exit handler does, which a SIGKILL skips.
+ * Starts a program that the kernel kills when this process dies, for any reason. Without `setpriv`, an exit handler
+ * kills it instead, which does not run after a SIGKILL.
  */
 export function startBoundProcess(
   argv: readonly [string, ...string[]],
@@ -72,6 +74,6 @@ function killGroup(child: ChildProcess): void {
   try {
     process.kill(-child.pid, 'SIGKILL');
   } catch {
-    // The whole group has ended.
+    // The process group has already exited.
   }
 }

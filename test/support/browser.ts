@@ -1,3 +1,5 @@
+// Loads a page once with Chromium's command line, to get its rendered HTML or a screenshot. Tests that interact with a
+// page use Playwright instead (`dashboard-page.ts`).
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,10 +8,10 @@ import { promisify } from 'node:util';
 import { chromiumProgram } from './chromium.ts';
 
 const WITHIN_MS = 90_000;
-/** How long the scripts of a page may take by the page's own clock. It stands still while the page loads something. */
+/** How long a page's scripts may run, in Chromium's virtual time, which pauses while the page loads a resource. */
 const SCRIPTS_MS = 3_000;
 
-/** Without these, Chromium speaks to servers of its maker. */
+/** Without these flags, Chromium contacts its vendor's servers. */
 const quiet = [
   '--disable-background-networking',
   '--disable-component-update',
@@ -23,7 +25,7 @@ export function openPage(url: string): Promise<string> {
   return browse(url, ['--dump-dom']);
 }
 
-/** Writes what a person sees of a page to a PNG file. */
+/** Saves a screenshot of a page as a PNG file. */
 export async function photographPage(url: string, file: string, size = '1280,720'): Promise<void> {
   await browse(url, [`--screenshot=${file}`, `--window-size=${size}`, '--hide-scrollbars']);
 }

@@ -1,21 +1,25 @@
+// Shares build output, such as a bundled program, among the test files of one Vitest run. The first file that needs a
+// build makes it under a lock, and the others reuse it.
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { withLock } from '../../tools/cluster/lock.ts';
 
-/** The variable that holds the folder with what has been built in this run of Vitest. */
+/** The environment variable that names the folder with the builds of this Vitest run. */
 const BUILDS = 'ARPEGGIO_TEST_BUILDS';
 
-/** Vitest calls this before all test files, and what it returns after them. */
+/** Vitest's global setup: creates the folder before all test files, and returns the teardown that removes it. */
 export function setup(): () => void {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-builds-'));
   process.env[BUILDS] = folder;
   return () => rmSync(folder, { recursive: true, force: true });
 }
 
-/** The folder that `build` has filled for the first test file that asked for this name. No test may change it. */
+/**
+ * Returns the folder of the build with this name, and calls `build` to fill it on first use. Tests must not modify it.
+ */
 export async function builtOnce(name: string, build: (folder: string) => Promise<unknown>): Promise<string> {
-  // A program that uses the labs of the tests, such as test/released/record.ts, runs without Vitest.
+  // Scripts that use the test fixtures, such as test/released/record.ts, run without Vitest and its global setup.
   if (process.env[BUILDS] === undefined) process.once('exit', setup());
   const folder = join(process.env[BUILDS] ?? '', name);
   const whole = `${folder}.whole`;

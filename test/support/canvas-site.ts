@@ -1,3 +1,5 @@
+// Acts as a Celery client in integration tests: pushes canvases to a canvas queue in Redis, and reads back their
+// results and the state of their CanvasRuns.
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { expect } from 'vitest';
@@ -16,7 +18,7 @@ import { until } from '../../tools/cluster/kube-api.ts';
 import { objectPath } from './conditions.ts';
 import type { LabOnRedis } from './workflow-lab.ts';
 
-/** Who drives a run: its workers, or the engine. */
+/** Who drives a run: its workers (`small`), or the engine (`usual`). */
 export const runKinds = ['small', 'usual'] as const;
 export type RunKind = (typeof runKinds)[number];
 
@@ -24,7 +26,10 @@ export const call = (task: string, gate: string, options = {}) => ({ task, args:
 export const chain = (...tasks: object[]) => ({ task: 'celery.chain', subtask_type: 'chain', kwargs: { tasks } });
 export const nameOf = (id: string): string => `canvas-${id}`;
 
-/** Workers drive no run with `maxParallel`, and this one holds nothing back. */
+/**
+ * Encodes the message that submits a canvas. For the kind `usual` it sets `maxParallel`, which rules out a
+ * worker-driven run, to a value too high to delay any task.
+ */
 export function messageOf(canvas: object, queue: string, id: string, kind: RunKind = 'small'): string {
   const kwargs = kind === 'small' ? {} : { maxParallel: 1_000 };
   const texts = { argsText: stringifyJson([canvas]), kwargsText: stringifyJson(kwargs) };
@@ -39,7 +44,10 @@ interface Sending {
   readonly kind?: RunKind;
 }
 
-/** What a client and the data API see of a namespace whose TaskQueue `patient` takes canvases. */
+/**
+ * Returns helpers that send canvases, by default to the canvas queue `patient`, and observe them as a client and the
+ * data API do.
+ */
 export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, namespace: string, client: Redis) {
   const { metadata } = (await api.expect('GET', `/api/v1/namespaces/${namespace}`)) as Workflow;
   const place = { client, prefix: '', namespaceUid: metadata.uid };
@@ -53,7 +61,10 @@ export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, 
     const run = await store.read(nameOf(id));
     return run && (run.objectless.isSmall === true ? 'small' : 'usual');
   };
-  /** The states of a run's tasks that have left `Waiting`, as Redis has them now. A run that has got its Workflow is found by its UID. */
+  /**
+   * The current states in Redis of a run's tasks that have left `Waiting`. Pass `knownUid` for a run that has been
+   * promoted to a Workflow.
+   */
   const tasksOf = async (id: string, knownUid?: string): Promise<readonly SlotState[]> => {
     const run = await store.read(nameOf(id));
     const uid = knownUid ?? run?.metadata.uid ?? '';
@@ -65,20 +76,26 @@ export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, 
   /** Whether workers have driven the run to its success, and the operator has audited it. */
   const hasEndedSmall = async (id: string): Promise<boolean> =>
     (await stored.records.read([nameOf(id)]))[0]?.owner === 'Finished';
-  /** The pools of a lab have an image that never runs. With the operator's own, their queues get worker-driven runs. */
+  /**
+   * Switches a pool to the operator's default image, and returns whether it supports worker-driven runs yet. The pools
+   * of the fixture start with a placeholder image, which does not.
+   */
   const isDriven = async (pool: string): Promise<boolean> => {
     const patch = [objectPath('WorkerPool', namespace, pool), { spec: { image: null } }] as const;
     const { metadata, status } = (await api.call('PATCH', ...patch, 'application/merge-patch+json')).body as WorkerPool;
     return status?.continuesCanvases === true && status.observedGeneration === metadata.generation;
   };
-  /** The operator may see a pool's status later than the test does. Its rules for direct sending show what it has seen. */
+  /**
+   * Whether the operator has published a direct-sending rule for the queue. That proves that it has seen the pool's new
+   * status, which it may see later than the test.
+   */
   const hasRuleFor = async (queue: string): Promise<boolean> => {
     const rules = await Promise.all(
       (await client.keys('*arp:traffic:direct:*')).map((key) => client.hget(key, 'rule')),
     );
     return rules.some((text) => text !== null && queue in (JSON.parse(text) as DirectRule).queues);
   };
-  /** Each of these pools serves a queue of its own name. */
+  /** Enables worker-driven runs for these pools. Each must serve a queue that has the pool's name. */
   const letWorkersDrive = async (...pools: string[]): Promise<void> => {
     for (const pool of pools) await until(`workers of ${pool} drive canvases`, 90_000, () => isDriven(pool));
     for (const pool of pools) await until(`clients may send to ${pool} directly`, 90_000, () => hasRuleFor(pool));

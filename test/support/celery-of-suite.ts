@@ -1,3 +1,5 @@
+// Vitest fixtures that start a Celery worker and a Workflow engine before the tests of a `describe` block, and stop
+// them afterwards.
 import { afterAll, beforeAll } from 'vitest';
 import { startCeleryWorker, type CeleryRelease, type CeleryWorker } from './celery.ts';
 import { CeleryWorkflows } from './celery-workflows.ts';
@@ -8,8 +10,9 @@ import type { RedisOfFile } from './redis-of-file.ts';
 export const celeryReleases: readonly CeleryRelease[] = ['5.7.0', '5.6.3', '5.2.7'];
 
 /**
- * Starts an unmodified worker of an app, and Workflows over it, for the tests of one `describe`. Each release has its
- * own database. Call it where hooks can be registered, and the function that it returns within a test or a hook.
+ * Registers hooks that start an unmodified Celery worker for `app`, and an engine that sends tasks to it. Each release
+ * has its own Redis database. Call this where hooks can be registered, and call the returned getter inside a test or a
+ * hook.
  */
 export function celeryOfSuite(redis: RedisOfFile, release: CeleryRelease, app: string): () => CeleryWorkflows {
   let worker: CeleryWorker;
@@ -26,7 +29,7 @@ export function celeryOfSuite(redis: RedisOfFile, release: CeleryRelease, app: s
   return () => workflows;
 }
 
-/** The same for `arpeggio run`, with further databases. */
+/** The same with the engine and worker of `arpeggio run`, on separate Redis databases. */
 export function localCeleryOfSuite(
   redis: RedisOfFile,
   release: CeleryRelease,

@@ -1,3 +1,5 @@
+// Runs the worker container of a Celery pool as a local process. Its command and environment come from the Deployment
+// that the operator builds, so tests cover them without a cluster.
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,18 +18,18 @@ export interface CeleryPodOptions {
   readonly queues?: readonly string[];
   /** The ENTRYPOINT of the image. */
   readonly entrypoint?: readonly string[];
-  /** Variables of the image. */
+  /** The environment variables of the image. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** A container of a Celery pool, as a process of this machine. */
+/** A container of a Celery pool that runs as a local process. */
 export interface CeleryPod {
   readonly uid: string;
   readonly process: BoundProcess;
   stop(graceMs?: number): Promise<void>;
 }
 
-/** Starts what the operator's Deployment says, with the environment that the kubelet would make from it. */
+/** Runs the Deployment's command, with its environment variables resolved as the kubelet would resolve them. */
 export async function startCeleryPod(options: CeleryPodOptions): Promise<CeleryPod> {
   const uid = crypto.randomUUID();
   const connection = { broker: options.redisUrl, results: options.redisUrl };

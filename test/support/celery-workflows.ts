@@ -1,3 +1,5 @@
+// Runs Workflows in tests without Kubernetes: the real engine, on a real Redis or RabbitMQ, sends their tasks to Celery
+// workers that the test has started.
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { defined } from '#core/base/defined.ts';
@@ -56,7 +58,7 @@ export interface RunningWorkflow {
   readonly configure: (settings: Partial<RunSettings>) => void;
   /** Resolves when handlers and `finally` have ended too, and the outcome is in the result store. */
   readonly ended: Promise<EndedWorkflow>;
-  /** Like `ended`, but rejects after this time, and says what the Workflow waits for. */
+  /** Like `ended`, but rejects after `ms` with a description of the tasks that the Workflow still waits for. */
   readonly endedWithin: (ms: number) => Promise<EndedWorkflow>;
 }
 
@@ -77,9 +79,9 @@ interface PlaceOfBroker {
   readonly resultKeyPrefix?: string;
   /** The broker, if that is RabbitMQ. */
   readonly amqp?: AmqpAddress;
-  /** As the queue's `largeValues` says it, in bytes. */
+  /** The size above which a value is stored as a large value, in bytes, as the queue's `largeValues` would set it. */
   readonly valuesAbove?: number;
-  /** The queue's pool keeps the app's own result store. */
+  /** Whether the queue's pool uses the app's own result backend. */
   readonly hasOwnResults?: true;
   readonly payloadLimits?: PayloadLimits;
 }
@@ -88,7 +90,7 @@ function onRabbit(address: AmqpAddress, books: Omit<RabbitOperatorBrokerOptions,
   return operatorBrokerOnRabbit({ ...books, transport: openAmqp({ address, name: 'test' }) });
 }
 
-/** Workflows over unmodified workers, without Kubernetes: the product's engine on a real Redis and one queue. */
+/** An engine with one default queue, and methods that run Workflows on it. */
 export class CeleryWorkflows {
   readonly redis: Redis;
   readonly redisUrl: string;
@@ -128,7 +130,7 @@ export class CeleryWorkflows {
       results,
       cache: {
         store: new RedisCacheStore({ client: redis, prefix: resultKeyPrefix, namespaceUid: 'test' }),
-        // No pods are known here, so the name of a worker stands for its image.
+        // There are no pods here, so a worker's name is used as its image.
         images: { wanted: () => [], possible: (_queue, worker) => (worker === undefined ? [] : [worker]) },
         hasValue: () => Promise.resolve(true),
       },
@@ -158,7 +160,10 @@ export class CeleryWorkflows {
     });
   }
 
-  /** The same over the engine of `arpeggio run`. Redis has only the notes of tasks, and nobody takes from `nobody`. */
+  /**
+   * Uses the engine of `arpeggio run` instead. Redis then holds only the calls that the tasks record, and no worker
+   * serves the queue `nobody`.
+   */
   static overLocal(redisUrl: string, { workers: { local } }: LocalCelery): CeleryWorkflows {
     const db = dbOf(redisUrl);
     const [redis, openSubscriber] = [redisClient(redisUrl, db), (): Redis => redisClient(redisUrl, db)];
@@ -177,8 +182,9 @@ export class CeleryWorkflows {
   }
 
   /**
-   * Runs a first Workflow, and resolves when the engine hears which workers leave. A task that is sent more than a second
-   * before that may be with a worker that has left unheard, so the engine would miss it only after ten minutes.
+   * Runs a first Workflow, and resolves when the engine has subscribed to worker shutdowns. A task sent more than a
+   * second before that may be held by a worker whose shutdown the engine missed, and the engine would then notice its
+   * loss only after ten minutes.
    */
   async listenBy(spec: object): Promise<void> {
     const first = await this.start(spec);
@@ -186,7 +192,7 @@ export class CeleryWorkflows {
     await within(LISTENS_WITHIN_MS, this.#options.hearsShutdowns, () => 'the engine does not hear which workers leave');
   }
 
-  /** Given the UID of an existing run, takes that run over. */
+  /** Starts a Workflow. With the UID of an existing run, resumes that run. */
   async start(spec: object, uid: string = randomUUID()): Promise<RunningWorkflow> {
     const parsed = parseWorkflowSpec(spec);
     if (!parsed.ok) throw new Error(parsed.error.map(({ path, message }) => `${path}: ${message}`).join('; '));

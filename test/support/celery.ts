@@ -1,3 +1,5 @@
+// Real Celery for tests and benchmarks: pins the tested releases and their dependencies, creates a virtual environment
+// for each, and starts unmodified workers and Python clients in them.
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -34,7 +36,10 @@ const releases = {
 
 export type CeleryRelease = keyof typeof releases;
 
-/** These do not work on every newer Python: kombu 5.2.4 cannot be imported on 3.12, and Celery 5.4 ends with 3.12. */
+/**
+ * Releases that do not work on every newer Python: kombu 5.2.4 cannot be imported on 3.12, and Celery 5.4 supports
+ * nothing after 3.12.
+ */
 const baselineOnlyReleases: readonly CeleryRelease[] = ['5.4.0', '5.2.7'];
 
 /** The Python version that a release needs. Undefined if the default will do. */
@@ -46,9 +51,9 @@ export const testedReleases = Object.keys(releases) as readonly CeleryRelease[];
 
 export type CeleryOptions = {
   readonly release?: CeleryRelease;
-  /** The packages of an app that brings its own, with Celery among them. They replace `release`. */
+  /** The app's own requirements, which include Celery. They replace `release`. */
   readonly requirements?: readonly string[];
-  /** Such as `NEWEST_PYTHON`. Default: what the release needs, or else the default of `pythonWith`. */
+  /** For example `NEWEST_PYTHON`. Default: the version that the release needs, or else the default of `pythonWith`. */
   readonly pythonVersion?: string;
   /**
    * The `.py` file whose `app` is the Celery application. It reads the URLs of broker and result store from the
@@ -56,7 +61,7 @@ export type CeleryOptions = {
    */
   readonly app: string;
   readonly redisUrl: string;
-  /** The broker, if that is RabbitMQ. The results are then in Redis all the same. */
+  /** The broker, if that is RabbitMQ. The results are still stored in Redis. */
   readonly amqpUrl?: string | undefined;
 };
 
@@ -77,9 +82,9 @@ export type CeleryWorkerOptions = CeleryOptions & {
 /** A running, unmodified `celery worker`. */
 export type CeleryWorker = {
   readonly pid: number;
-  /** The end of its log. */
+  /** The tail of its log. */
   output(): string;
-  /** Asks for a warm shutdown, and kills the worker if it has not ended after `graceMs`. Default 10,000. */
+  /** Requests a warm shutdown, and kills the worker if it has not ended after `graceMs`. Default 10,000. */
   stop(graceMs?: number): Promise<void>;
 };
 
@@ -139,7 +144,7 @@ export async function runPython(options: PythonOptions, source: string): Promise
   return (await running).stdout.trim();
 }
 
-/** The newest release with what some pools and some applications need. */
+/** The newest release with gevent, eventlet, Django and NumPy, which some pool types and test apps need. */
 export const withGreenPools: readonly string[] = [
   ...releases['5.7.0'],
   ...['gevent==26.9.0', 'eventlet==0.41.4', 'greenlet==3.5.6', 'django==5.2.20', 'numpy==2.4.6'],
@@ -161,10 +166,10 @@ export const withOpenTelemetry: readonly string[] = [
   ...['opentelemetry-instrumentation-celery==0.66b2', 'opentelemetry-sdk==1.45.2', 'setuptools==80.9.0'],
 ];
 
-/** The newest release as `pip install celery` brings it, without a client for Redis. */
+/** The newest release as `pip install celery` installs it, without a Redis client. */
 export const plainCelery: readonly string[] = ['celery==5.7.0', 'kombu==5.7.0', 'billiard==4.3.2'];
 
-/** What the users of our fixture test with. It has no Celery, which a test adds in the release that it wants. */
+/** The packages with which users run our pytest fixture. A test adds the Celery release that it wants. */
 export const withPytest: readonly string[] = ['pytest==9.2.0', 'pytest-django==4.14.0'];
 
 /** The tools of `tools/checks/python.ts`, and what the tests in `python/tests` import. */
@@ -173,10 +178,13 @@ export const withPythonChecks: readonly string[] = [
   ...['celery[redis]==5.7.0', 'kombu==5.7.0', 'redis==8.1.0'],
 ];
 
-/** Independent readers of cron lines, with which ours is compared. */
+/** Independent cron parsers, with which tests compare ours. */
 export const cronLibraries: readonly string[] = ['cronsim==2.9', 'croniter==8.0.1', 'tzdata==2026.6'];
 
-/** Creates the missing Python environments: those of all releases, and those for the example and for further pools. */
+/**
+ * Creates the missing Python environments: one for each release, and those for the example app and the other lists
+ * above.
+ */
 export async function provideCelery(): Promise<void> {
   const all = [...Object.values(releases), exampleRequirements(), withGreenPools, withDjangoResults, withOpenTelemetry];
   for (const requirements of [...all, withDjangoBeat, withPytest]) await pythonWith(requirements, BASELINE_PYTHON);
@@ -200,7 +208,10 @@ export function celeryPython({
   return pythonWith(requirements, pythonVersion);
 }
 
-/** Python 3.7 brings its own setuptools, and kombu reads entry points there through a backport. */
+/**
+ * A release's requirements for Python 3.7, which has its own setuptools, and on which kombu reads entry points through
+ * a backport.
+ */
 function withOldestPython(release: CeleryRelease): readonly string[] {
   return [...releases[release].filter((each) => !each.startsWith('setuptools')), 'importlib-metadata==4.13.0'];
 }
@@ -209,7 +220,9 @@ export function moduleOf({ app }: Pick<CeleryOptions, 'app'>): string {
   return basename(app, '.py');
 }
 
-/** A worker on RabbitMQ announces itself there only. */
+/**
+ * Polls the worker's log. A worker on RabbitMQ sends its events there, so the Redis subscription would not see them.
+ */
 async function saysReady(worker: BoundProcess): Promise<void> {
   while (!/ ready\.$/m.test(worker.output())) await new Promise((resolve) => setTimeout(resolve, 50));
 }
@@ -219,7 +232,10 @@ function environment({ redisUrl, amqpUrl = redisUrl }: CeleryOptions): Record<st
   return { CELERY_BROKER_URL: amqpUrl, CELERY_RESULT_BACKEND: redisUrl, ...quiet };
 }
 
-/** Resolves when the subscription is active. `heard` resolves when the worker of that name has announced itself. */
+/**
+ * Resolves when the subscription is active. The returned promise `heard` resolves at the first event from the worker
+ * with this name.
+ */
 async function announcement(listener: Redis, name: string): Promise<{ readonly heard: Promise<void> }> {
   await listener.psubscribe('*celeryev/worker.*');
   const heard = new Promise<void>((resolve) => {

@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import type { ApiCluster } from '../../tools/cluster/api-level.ts';
 import { writeKubeconfig } from '../../tools/cluster/certificates.ts';
 
-/** Makes a kubeconfig for a person who shows a client certificate, as kubeadm does. Needs the program `openssl`. */
+/**
+ * Creates a user of a test cluster who authenticates with a client certificate, as with kubeadm. Returns the path of
+ * the user's kubeconfig. Requires `openssl`.
+ */
 export async function certificateUser(cluster: ApiCluster, name: string): Promise<string> {
   const pki = join(cluster.folder, 'pki');
   const file = (end: string): string => join(pki, `${name}.${end}`);

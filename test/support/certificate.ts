@@ -1,16 +1,17 @@
+// Generates a throwaway certificate authority and a server certificate, for tests of TLS connections.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** The paths of a certificate for this machine, of its key, and of the authority that signed it. */
+/** The paths of a server certificate, of its key, and of the certificate of the authority that signed it. */
 export interface TestCertificate {
   readonly ca: string;
   readonly certificate: string;
   readonly key: string;
 }
 
-/** Makes an authority that nobody knows, and a certificate, by default for `localhost`. Needs the program `openssl`. */
+/** Creates an untrusted authority and a certificate that it signs, by default for `localhost`. Requires `openssl`. */
 export function makeCertificate(names = 'DNS:localhost,IP:127.0.0.1'): TestCertificate {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-tls-'));
   const file = (name: string): string => join(folder, name);

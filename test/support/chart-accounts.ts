@@ -1,3 +1,5 @@
+// Recreates the ACL users of the Helm chart's bundled Redis in a test Redis, so that tests run with the permissions
+// that a real installation has.
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
 import { runCommand } from '../../tools/cluster/command.ts';
@@ -11,7 +13,7 @@ type Secret = {
   readonly stringData: Readonly<Record<string, string>>;
 };
 
-/** The Secrets that the chart makes for its bundled Redis and these namespaces. */
+/** Renders the Secrets that the chart creates for its bundled Redis and these namespaces. */
 export async function renderChartSecrets(helm: string, namespaces: readonly string[]): Promise<Secret[]> {
   const values = `redis.enabled=true,redis.connectionNamespaces={${namespaces.join(',')}}`;
   const chart = join(REPOSITORY, 'charts', 'arpeggio');

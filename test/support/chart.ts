@@ -1,3 +1,5 @@
+// Installs the Helm chart in a test cluster, without its Deployments. Tests run the operator outside the cluster, with
+// the CRDs, RBAC and environment that the chart defines.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
@@ -9,8 +11,8 @@ export const operatorNamespace = 'arpeggio-system';
 export const operatorName = 'arpeggio-operator';
 
 /**
- * Objects of the chart that are not installed, because the test runs the operator itself. Its account, its rights and
- * the CRDs do come from the chart.
+ * Kinds that are not installed, because the test runs the operator itself. Its ServiceAccount, its RBAC and the CRDs do
+ * come from the chart.
  */
 const leftOut = new Set(['Deployment', 'PodDisruptionBudget', 'NetworkPolicy']);
 
@@ -27,7 +29,9 @@ type OperatorDeployment = {
 
 /** What an operator outside a pod needs to run as the chart would run it. */
 export type InstalledChart = {
-  /** A kubeconfig of the operator's ServiceAccount, so that the operator has only the rights of the chart's role. */
+  /**
+   * A kubeconfig for the operator's ServiceAccount, so that the operator has only the permissions of the chart's role.
+   */
   readonly kubeconfigPath: string;
   /** The environment variables that have fixed values in the chart's Deployment. */
   readonly operatorEnvironment: Readonly<Record<string, string>>;
@@ -36,7 +40,7 @@ export type InstalledChart = {
 /** A cluster in which the chart is installed with its default values. */
 export type ClusterWithChart = ApiCluster & { readonly chart: InstalledChart };
 
-/** Starts a new one. A test calls `borrowCluster` instead. */
+/** Starts a new cluster and installs the chart. Tests call `borrowCluster` instead, which reuses clusters. */
 export async function startClusterWithChart(): Promise<ClusterWithChart> {
   const cluster = await startApiCluster();
   try {
@@ -79,8 +83,8 @@ export async function installChart(
 }
 
 /**
- * The API server enforces admission policies a moment after they are written, in the order of writing. So this waits
- * for one that is written last.
+ * The API server starts to enforce admission policies shortly after they are written, in the order of writing. So this
+ * waits until the last one rejects an invalid Workflow.
  */
 async function untilJudged(cluster: ApiCluster): Promise<void> {
   const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${operatorNamespace}/workflows?dryRun=All`;

@@ -1,3 +1,5 @@
+// Extracts the code blocks from the manual's pages about the TypeScript client, and writes them out as a project, so
+// that tests can type-check and run the documented examples.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -20,7 +22,7 @@ export interface Snippet {
   readonly code: string;
 }
 
-/** The blocks of TypeScript in the client's pages that are not files of their own. */
+/** The TypeScript blocks of the pages, except those that start with a file name and are complete files. */
 export const snippets: readonly Snippet[] = pages
   .split(/^##+ /m)
   .flatMap((section) => blocksIn(section, 'ts').map((code) => ({ heading: section.split('\n')[0] ?? '', code })))
@@ -28,8 +30,9 @@ export const snippets: readonly Snippet[] = pages
   .map((snippet, at) => ({ ...snippet, file: `snippet-${at}.ts` }));
 
 /**
- * Writes the pages as a project, with `options` for their client. Each snippet exports `seen`: for each line that ends in
- * `// → value`, what the line gave and that value. `rename` replaces the names of the package's modules.
+ * Writes the code blocks into `folder`, and passes `options` to their client. Each snippet exports `seen`, which has
+ * the actual and the documented value of each line that ends in `// → value`. `rename` rewrites the package's module
+ * names in imports.
  */
 export function writeClientPage(folder: string, options: object, rename = (module: string): string => module): void {
   const write = (name: string, text: string): void =>

@@ -1,3 +1,4 @@
+// Installs pinned versions of the servers and tools that tests need from conda-forge, once for each machine.
 import { spawnSync } from 'node:child_process';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -8,8 +9,8 @@ import { withLock } from '../../tools/cluster/lock.ts';
 const INSTALL_WITHIN_MS = 10 * 60_000;
 
 /**
- * Installs packages of conda-forge, such as `redis-server=6.2.6`, with `micromamba`, unless they are there. Returns their folder, which has the programs in
- * `bin`. `name` is the folder's name in the cache, or an absolute path.
+ * Installs packages such as `redis-server=6.2.6` with `micromamba`, unless they are installed already. Returns their
+ * folder, which has the programs in `bin`. `name` is the folder's name in the cache, or an absolute path.
  */
 export async function condaPackages(name: string, packages: readonly string[]): Promise<string> {
   const folder = resolve(cacheFolder(), name);

@@ -1,3 +1,4 @@
+// Reads Arpeggio's custom resources from a test cluster, and waits for their status conditions.
 import type { ResourceKind } from '#core/resources/api-group.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import { until, type KubeApi } from '../../tools/cluster/kube-api.ts';
@@ -12,7 +13,7 @@ export function objectPath(kind: ResourceKind, namespace: string, name: string):
   return `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}`;
 }
 
-/** The object as it stands now. */
+/** Reads the current version of an object. */
 export async function readObject(
   api: KubeApi,
   kind: ResourceKind,

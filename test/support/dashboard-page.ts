@@ -1,14 +1,15 @@
+// Starts Chromium through Playwright and signs in to the dashboard, for the dashboard's browser tests.
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
 import { chromiumProgram } from './chromium.ts';
 
-/** A machine that has much to do needs long for what a person sees at once. */
+/** Generous, because a loaded machine can be slow to render even a simple page. */
 const PATIENCE_MS = 60_000;
 
-/** A browser that the tests steer. Each page gets a profile of its own. */
+/** Starts a browser that tests control. Each page gets its own profile. */
 export function startBrowser(): Promise<Browser> {
   return chromium.launch({
     executablePath: chromiumProgram,
-    // No page uses WebGL, and to emulate a graphics card takes processor time.
+    // No page uses WebGL, and emulating a GPU costs CPU time.
     args: ['--disable-gpu', '--disable-software-rasterizer'],
     // Chromium does not start as root with its sandbox.
     chromiumSandbox: process.getuid?.() !== 0,
@@ -17,17 +18,17 @@ export function startBrowser(): Promise<Browser> {
 }
 
 export interface Opening {
-  /** Of the dashboard, with a slash at the end. */
+  /** The dashboard's base URL, with a trailing slash. */
   readonly url: string;
   readonly token: string;
-  /** Begins with `#/`. */
+  /** The route to open. Begins with `#/`. */
   readonly address: string;
   readonly options?: BrowserContextOptions;
 }
 
 /** Signs in to the dashboard with a token, and opens one of its pages. */
 export async function openDashboardPage(browser: Browser, { url, token, address, options }: Opening): Promise<Page> {
-  // While a page loads, its animated placeholder would be drawn 60 times a second.
+  // Reduced motion, because the loading animation would otherwise be redrawn 60 times a second.
   const context = await browser.newContext({
     viewport: { width: 1360, height: 860 },
     reducedMotion: 'reduce',
@@ -40,10 +41,13 @@ export async function openDashboardPage(browser: Browser, { url, token, address,
   return page;
 }
 
-/** Chromium drops its requests when an interface of the machine comes or goes, as with the containers of other tests. */
+/**
+ * Chromium aborts its requests when a network interface is added or removed, as happens when other tests start
+ * containers.
+ */
 const NETWORK_CHANGED = 'ERR_NETWORK_CHANGED';
 
-/** Resolves when the page is live. Rejects with what the page threw, and with the requests that failed. */
+/** Resolves when the page shows "Live". Rejects with the page's exceptions and failed requests. */
 async function signIn(page: Page, link: string): Promise<void> {
   const troubles: string[] = [];
   const dropped = Promise.withResolvers<'Dropped'>();

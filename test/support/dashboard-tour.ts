@@ -1,28 +1,30 @@
+// A smoke test of the dashboard: visits every page in a browser, and checks that it shows the expected object and no
+// error.
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 
 /** Objects of one namespace that the dashboard has to show. */
 export interface Sights {
   readonly namespace: string;
-  /** A Workflow that has ended and is still there. */
+  /** A Workflow that has ended and has not been deleted. */
   readonly workflow: string;
   readonly queue: string;
   /** A WorkerPool with at least one pod. */
   readonly pool: string;
-  /** Of a task of the Workflow whose result is still kept. */
+  /** The id of a task of that Workflow whose result is still stored. */
   readonly taskId: string;
   /** The name of that task. */
   readonly task: string;
-  /** Further pages, of objects that not every namespace has. */
+  /** Additional pages, for objects that not every namespace has. */
   readonly more?: readonly Stop[];
 }
 
-/** An address behind `#/`, the title of its page, and what else has to be on it. */
+/** A route after `#/`, the title of its page, and another element that the page must show. */
 type Stop = readonly [address: string, title: string, shown?: Locator];
 
 /**
- * Visits the pages of the dashboard, and fails unless each shows its object and no error. Whoever is signed in needs the
- * role `edit`. `look` is called on each page when it is complete.
+ * Visits the pages, and fails unless each shows its object and no error. The signed-in user needs the role `edit`.
+ * `look` is called on each page when it has loaded.
  */
 export async function tourDashboard(
   page: Page,

@@ -1,3 +1,4 @@
+// Runs the dashboard's server inside the test process, against a test cluster, and reads its server-sent events.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
@@ -12,8 +13,8 @@ import { operatorNamespace } from './chart.ts';
 export type TestDashboard = RunningDashboard & { readonly url: string };
 
 /**
- * Starts the dashboard's server in this process with the rights of the chart's role, and resolves when it is ready.
- * Without a folder of a built page, its page is empty.
+ * Starts the server with the permissions of the chart's role, and resolves when it is ready. Without `pageFolder`, it
+ * serves an empty page.
  */
 export async function startTestDashboard(cluster: ApiCluster, pageFolder?: string): Promise<TestDashboard> {
   const kubeConfig = credentialsIn(await cluster.asServiceAccount(operatorNamespace, 'arpeggio-dashboard'));
@@ -42,7 +43,7 @@ function emptyPage(folder: string): string {
   return page;
 }
 
-/** Reads the changes of a stream until the caller stops. */
+/** Yields the changes in a stream of server-sent events, until the caller stops. */
 export async function* changesIn(response: Response): AsyncGenerator<Change, void, undefined> {
   let rest = '';
   if (response.body === null) return;

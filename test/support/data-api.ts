@@ -1,3 +1,5 @@
+// Runs the data API inside the test process, behind the aggregation layer of a test cluster's API server.
+// `test/released/released-parts.ts` loads this file from released commits by its path.
 import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { parseDataApiConfig, type DataApiConfig } from '#operator/data-api/config.ts';
 import { startDataApi, type RunningDataApi } from '#operator/data-api/data-api.ts';
@@ -8,12 +10,12 @@ import { operatorNamespace } from './chart.ts';
 
 export const dataApiName = 'arpeggio-data-api';
 
-/** The API server calls an ExternalName at this port only. */
+/** The API server connects to an ExternalName Service only on this port. */
 const PORT = 443;
 
 /**
- * Starts the data API in this process with the chart's role, and resolves when the API server passes requests on to it.
- * Each cluster needs an address of its own, since all of them use the same port: any of 127.0.0.0/8.
+ * Starts the data API with the chart's role, and resolves when the API server proxies requests to it. The port is
+ * fixed, so each cluster needs its own `address` in 127.0.0.0/8.
  */
 export async function startTestDataApi(
   cluster: ApiCluster,

@@ -1,3 +1,4 @@
+// Detects whether Docker is available, so that tests can decide whether to run a server in a container.
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { request } from 'node:http';
@@ -7,7 +8,7 @@ const DEFAULT_SOCKET = '/var/run/docker.sock';
 
 let answer: Promise<boolean> | undefined;
 
-/** Whether a Docker engine answers, at `DOCKER_HOST` or at the default socket. Asked once per process. */
+/** Whether a Docker engine responds at `DOCKER_HOST` or at the default socket. The result is cached for the process. */
 export function dockerAnswers(): Promise<boolean> {
   answer ??= ask(process.env['DOCKER_HOST']);
   return answer;

@@ -1,3 +1,5 @@
+// Builds one sample object for every documented reason of every status condition, so that tests can check that `why`
+// and the other diagnostics handle all of them.
 import { resourceKinds, type ResourceKind } from '#core/resources/api-group.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import { observedRunOf } from '#core/why/run-troubles.ts';
@@ -11,7 +13,7 @@ import type { Why } from '#core/why/why.ts';
 import { reasonTables } from '../../scripts/generated/reference-page.ts';
 import { at, condition, pool, queue, ready, workflow } from './why-objects.ts';
 
-/** An object whose condition has one reason of the reference, and what `why` says of it. */
+/** An object whose condition has one of the documented reasons, and the explanation that `why` gives for it. */
 export interface ReasonCase {
   readonly kind: ResourceKind;
   readonly type: string;
@@ -20,10 +22,10 @@ export interface ReasonCase {
   readonly why: Why;
 }
 
-/** The message of each condition here. */
+/** The message of every sample condition. */
 export const said = 'as the operator said';
 
-/** A reason that is not listed here comes with the status False. */
+/** The reasons that come with the status True or Unknown. All others come with False. */
 const notFalse: Readonly<Record<string, Partial<Record<Condition['status'], string>>>> = {
   'Workflow Succeeded': {
     True: 'Succeeded',

@@ -1,3 +1,5 @@
+// A fault-injecting HTTP proxy in front of a real Kubernetes API server. Tests of the Kubernetes client use it to
+// return errors, and to cut or stall connections.
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { request } from 'node:https';
@@ -11,15 +13,15 @@ export type FaultyApi = {
   /** The paths and queries of all requests since the last `forget`. */
   readonly asked: readonly string[];
   forget(): void;
-  /** Answers requests itself instead of passing them on, as long as `answer` returns something. */
+  /** Responds to each request for which the function returns a response, instead of forwarding it. */
   fail(answer: ((url: string) => FaultyAnswer | undefined) | undefined): void;
-  /** Passes the next watch on with another URL. */
+  /** Forwards the next watch request with a rewritten URL. */
   rewriteNextWatch(rewrite: (url: string) => string): void;
   /** The number of connections opened so far. */
   connections(): number;
   /** Closes every open connection, including watches. */
   cut(): void;
-  /** Keeps open connections open but passes nothing more through them, like a network that died. */
+  /** Leaves the open connections open but forwards no more of their responses, like a network partition. */
   mute(): void;
   stop(): Promise<void>;
 };
@@ -35,7 +37,7 @@ type Kubeconfig = {
   users: [{ user: { 'client-certificate-data': string; 'client-key-data': string } }];
 };
 
-/** A real API server behind a network that fails when a test says so. */
+/** Starts the proxy for the API server of this kubeconfig. */
 export async function openFaultyApi(kubeconfigPath: string): Promise<FaultyApi> {
   const file = load(readFileSync(kubeconfigPath, 'utf8')) as Kubeconfig;
   const bytes = (text: string): Buffer => Buffer.from(text, 'base64');

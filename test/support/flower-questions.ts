@@ -1,9 +1,9 @@
+// Browser steps that answer, in Arpeggio's dashboard, the three questions for which people open Flower: what failed,
+// what is running, and what got slower. Each starts on the overview page, only clicks, and returns what the last page
+// shows.
 import type { Page } from 'playwright-core';
 
-/**
- * The three questions that people open Flower for. Each begins on the first page of the dashboard, only clicks, and
- * returns what the page at its end shows.
- */
+/** Opens the overview page, and returns its panel with this title. */
 
 async function answerOn(page: Page, title: string) {
   await page
@@ -23,7 +23,7 @@ export async function whyDidItFail(page: Page, task: string | RegExp): Promise<{
   return { line: inOneLine(line), traceback };
 }
 
-/** What runs now, and for how long? One click leads to all of it. Returns the row of the task. */
+/** What is running now, and for how long? One click leads to the full list. Returns the task's row. */
 export async function whatRunsNow(page: Page, task: string): Promise<string> {
   const running = await answerOn(page, 'Running now');
   await running.getByRole('listitem').filter({ hasText: task }).first().waitFor();
@@ -32,7 +32,7 @@ export async function whatRunsNow(page: Page, task: string): Promise<string> {
   return inOneLine(await rows.filter({ hasText: task }).first().innerText());
 }
 
-/** Which task got slower since the release? One click leads from the first of them to its releases. */
+/** Which tasks got slower since the last release? One click leads from the first of them to its releases. */
 export async function whatGotSlower(page: Page): Promise<{ tasks: readonly string[]; sentence: string }> {
   const links = (await answerOn(page, 'Slower since the last release')).getByRole('listitem').getByRole('link');
   await links.first().waitFor();

@@ -1,3 +1,4 @@
+// Installs and starts Flower, Celery's monitoring tool, for the tests that check that it works with Arpeggio's workers.
 import { freePort } from '../../tools/cluster/free-port.ts';
 import { startBoundProcess } from './bound-process.ts';
 import { BASELINE_PYTHON } from './python-interpreters.ts';
@@ -7,17 +8,17 @@ const requirements = ['flower==2.2.0', 'celery[redis]==5.7.0', 'kombu==5.7.0', '
 const READY_WITHIN_MS = 120_000;
 
 export interface Flower {
-  /** Without a slash at the end. */
+  /** The base URL, without a trailing slash. */
   readonly url: string;
   stop(): Promise<void>;
 }
 
-/** Creates Flower's Python environment, unless it is there. */
+/** Creates Flower's Python environment, unless it exists. */
 export function provideFlower(): Promise<string> {
   return pythonWith(requirements, BASELINE_PYTHON);
 }
 
-/** Starts an unmodified Flower and resolves when it answers. */
+/** Starts an unmodified Flower, and resolves when its health check passes. */
 export async function startFlower(redisUrl: string): Promise<Flower> {
   const python = await provideFlower();
   const port = await freePort();

@@ -1,3 +1,5 @@
+// Lets a test decide when a task finishes. The task blocks until a file, its gate, exists, and the test creates that
+// file.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,8 +12,8 @@ export interface Gate {
 }
 
 /**
- * New closed gates for the tests of one file. Call it where hooks can be registered, and the function that it returns
- * within a test.
+ * Registers hooks for a temporary folder, and returns a function that creates a closed gate in it. Call this where
+ * hooks can be registered, and call the returned function inside a test.
  */
 export function gatesOfFile(): () => Gate {
   let folder = '';

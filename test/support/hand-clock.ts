@@ -1,6 +1,9 @@
 import type { Clock } from '#operator/engine/ports/run-ports.ts';
 
-/** A clock that only moves when a test turns it. Calls for `soon` run in the event loop, as in a real process. */
+/**
+ * A fake clock that moves only when a test advances it. Callbacks of `soon` run in the event loop, as in a real
+ * process.
+ */
 export class HandClock implements Clock {
   #nowMs = Date.UTC(2026, 0, 1);
   readonly #timers = new Set<{ readonly atMs: number; readonly call: () => void }>();
@@ -19,7 +22,10 @@ export class HandClock implements Clock {
     setImmediate(call);
   }
 
-  /** Moves the clock forward while the process stands still, as on a busy machine. Its timers run late, and before all else. */
+  /**
+   * Simulates a process that stalls for `ms`, as on a loaded machine: the time jumps, and the overdue timers then fire
+   * before anything else runs.
+   */
   async pause(ms: number): Promise<void> {
     this.#nowMs += ms;
     for (const timer of [...this.#timers].filter(({ atMs }) => atMs <= this.#nowMs)) {
@@ -30,8 +36,8 @@ export class HandClock implements Clock {
   }
 
   /**
-   * Moves the clock forward from timer to timer, and after each one waits until everything that follows from it is
-   * done.
+   * Advances the clock by `ms`, timer by timer. After each timer it waits for the asynchronous work that the timer
+   * started.
    */
   async turn(ms: number): Promise<void> {
     const endMs = this.#nowMs + ms;
@@ -49,8 +55,8 @@ export class HandClock implements Clock {
 }
 
 /**
- * Waits until nothing more happens by itself. With in-memory ports a few rounds are enough for every promise and every
- * `soon`.
+ * Waits for pending asynchronous work by yielding to the event loop. With in-memory ports, a few rounds are enough for
+ * every promise and every `soon`.
  */
 export async function settle(rounds = 60): Promise<void> {
   for (let i = 0; i < rounds; i += 1) await new Promise((resolve) => setImmediate(resolve));

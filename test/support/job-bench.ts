@@ -1,3 +1,5 @@
+// A harness for unit tests of the leader's background jobs. It runs them with the operator's real job runner, on fake
+// connections that the test opens and closes, and with a manual clock.
 import type { ConnectionRef, ConnectionState } from '#operator/connections/connection-state.ts';
 import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
 import { Depths } from '#operator/maintenance/depths/depths.ts';
@@ -5,7 +7,7 @@ import type { Job, JobDeps } from '#operator/maintenance/job.ts';
 import { runJobs } from '#operator/maintenance/run-jobs.ts';
 import { HandClock } from './hand-clock.ts';
 
-/** Runs background jobs with the operator's runner, on connections that a test opens and by a clock that it turns. */
+/** Starts the jobs. Returns the clock, the log entries, and functions that change connections and queue depths. */
 export function benchOf(jobs: Readonly<Record<string, Job>>, deps: object = {}, clock = new HandClock()) {
   const [term, depths] = [new AbortController(), new Depths()];
   const states = new Map<string, ConnectionState>();
@@ -27,11 +29,11 @@ export function benchOf(jobs: Readonly<Record<string, Job>>, deps: object = {}, 
   };
   return {
     ...{ clock, logged, depths },
-    /** Also for a connection that is open, to give it or take from it a `refusal`. */
+    /** Marks a connection as ready. Call it again to set or clear its `refusal`. */
     open: (connection: { readonly ref: ConnectionRef; readonly broker?: object }, refusal?: object) =>
       enter(connection.ref, { state: 'Ready', connection, refusal }),
     close: (ref: ConnectionRef) => enter(ref, { state: 'Opening' }),
-    /** Without a reading the depths cannot be read. */
+    /** Records the queue depths of a connection. Without `reading`, records that they could not be read. */
     read: (ref: ConnectionRef, reading?: Partial<DepthReading>) =>
       depths.record(ref, reading && { waiting: new Map(), held: new Map(), leases: [], ...reading }),
     end: () => term.abort(),

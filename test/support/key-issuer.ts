@@ -1,3 +1,5 @@
+// A local fake of AWS STS and of the EKS Pod Identity agent. Tests use it to check that the object store client fetches
+// and refreshes temporary credentials.
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -7,21 +9,21 @@ import { text } from 'node:stream/consumers';
 import { AwsClient } from 'aws4fetch';
 import type { ObjectStore } from './object-store.ts';
 
-/** Stands in for AWS's token service and for the agent of EKS Pod Identity, on the loopback address. */
+/** The running fake, which listens on the loopback address. */
 export interface KeyIssuer {
-  /** The variables that EKS gives a pod. */
+  /** The environment variables that EKS gives a pod, for each of the two mechanisms. */
   readonly env: Readonly<Record<'WebIdentity' | 'Container', Readonly<Record<string, string>>>>;
-  /** How often it has given out keys. */
+  /** How many times it has issued credentials. */
   readonly issued: () => number;
-  /** For how long it says that further keys hold. */
+  /** The lifetime that it reports for the credentials that it issues from now on. */
   lifeMs: number;
   isAway: boolean;
-  /** Replaces the pod's token, as the kubelet does. The old one is refused from now on. */
+  /** Replaces the pod's token, as the kubelet does. The old token is rejected from then on. */
   readonly rotateToken: () => void;
   readonly stop: () => void;
 }
 
-/** The keys are real temporary ones of the store, which refuses them without their session token. */
+/** Starts the fake. It issues real temporary credentials of `store`, which rejects them without their session token. */
 export async function startKeyIssuer(store: ObjectStore): Promise<KeyIssuer> {
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'arpeggio-token-')), 'token');
   const role = 'arn:aws:iam::111122223333:role/values';

@@ -1,7 +1,8 @@
+// Runs the real kubectl against a test cluster, for tests of what users see on the command line.
 import type { ApiCluster } from '../../tools/cluster/api-level.ts';
 import { runCommand, tryCommand } from '../../tools/cluster/command.ts';
 
-/** kubectl as a person uses it, for one cluster and one user. */
+/** A function that runs kubectl for one cluster and one user. */
 export type Kubectl = {
   /** Resolves with the output; rejects with the error output unless kubectl exits with 0. */
   (args: readonly string[], input?: string | object): Promise<string>;

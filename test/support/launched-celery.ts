@@ -1,3 +1,5 @@
+// Starts a Celery worker through Arpeggio's launcher, as a local process with the environment of a pool's pod.
+// `test/released/released-parts.ts` loads this file from released commits by its path.
 import { rmSync } from 'node:fs';
 import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -19,20 +21,20 @@ export type LaunchOptions = CeleryOptions & {
   readonly pool?: 'prefork' | 'threads' | 'gevent' | 'eventlet' | 'solo';
   /** Default: 1. */
   readonly concurrency?: number;
-  /** The UID of the pod's namespace. Default: not told. */
+  /** The UID of the pod's namespace. Default: empty. */
   readonly cluster?: string;
-  /** Further settings, as in `ARPEGGIO_CELERY`. */
+  /** Additional launcher settings, as in `ARPEGGIO_CELERY`. */
   readonly settings?: Readonly<Record<string, unknown>>;
   readonly env?: Readonly<Record<string, string>>;
-  /** Further options of `celery worker`. */
+  /** Additional options of `celery worker`. */
   readonly args?: readonly string[];
-  /** Default: that of this checkout. */
+  /** Default: the launcher of this checkout. */
   readonly launcher?: Launcher;
-  /** Further keys of the connection, such as `keyPrefix`. */
+  /** Additional keys of the connection Secret, such as `keyPrefix`. */
   readonly connection?: Readonly<Record<string, string>>;
 };
 
-/** Starts the container of a Celery pool's pod: an unmodified worker by our launcher. Does not wait for anything. */
+/** Starts an unmodified worker through the launcher, and returns without waiting for it to be ready. */
 export async function launchCelery(options: LaunchOptions): Promise<BoundProcess> {
   const { app, redisUrl, podUid, queues = ['celery'], pool = 'prefork', concurrency = 1 } = options;
   const python = await celeryPython(options);
@@ -64,14 +66,15 @@ export async function launchCelery(options: LaunchOptions): Promise<BoundProcess
   return pod;
 }
 
-/** Like `launchCelery`, but resolves when the worker takes tasks. */
+/** Like `launchCelery`, but resolves when the worker has a lease, and so takes tasks. */
 export async function startLaunched(options: LaunchOptions): Promise<BoundProcess> {
   const redis = new Redis(options.redisUrl);
   try {
     const prefix = options.amqpUrl === undefined ? (options.connection?.['keyPrefix'] ?? '') : booksPrefixOf(options);
     const counter = async (): Promise<number> => Number(await redis.get(`${prefix}arp:i:${options.podUid}`));
     const earlier = await counter();
-    // An operator that retires the pod's previous process raises the counter too, so the new number may not be the next.
+    // The operator also increments the incarnation counter when it retires the pod's previous process, so check every
+    // new number, not only the next.
     const hasNewLease = async (): Promise<boolean> => {
       const latest = await counter();
       const numbers = Array.from({ length: latest - earlier }, (_, at) => latest - at);
@@ -91,7 +94,7 @@ export async function startLaunched(options: LaunchOptions): Promise<BoundProces
   }
 }
 
-/** Where the books of a broker on RabbitMQ are, in the Redis of the results. */
+/** The key prefix of a RabbitMQ broker's in-flight record, in the Redis of the results. */
 export function booksPrefixOf({
   amqpUrl = '',
   connection = {},

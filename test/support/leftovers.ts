@@ -1,21 +1,25 @@
+// Tracks the processes, servers and clients that a test file has started. Test files share a process, so
+// `test/support/between-files.ts` ends whatever is still registered after each file.
 import { errorText } from '#core/base/error-text.ts';
 
-/** Something that a test has started. */
+/** Something that a test has started and not yet stopped. */
 export interface Leftover {
   readonly end: () => unknown;
-  /** Names it, if it is a fault to leave it running. */
+  /** If set, leaving it running fails the test file, and the error names it with this text. */
   readonly fault?: string;
 }
 
 const running = new Set<Leftover>();
 
-/** Notes something that must not go on into the next file of this process. Returns a function that forgets it. */
+/** Registers something to be ended after the current test file. Returns a function that unregisters it. */
 export function endWithFile(leftover: Leftover): () => void {
   running.add(leftover);
   return () => void running.delete(leftover);
 }
 
-/** Ends what is still running, the latest first. Resolves to the faults among it. */
+/**
+ * Ends everything that is still registered, newest first. Resolves to descriptions of those that must fail the file.
+ */
 export async function endLeftovers(): Promise<readonly string[]> {
   const left = [...running].toReversed();
   running.clear();

@@ -1,3 +1,5 @@
+// Starts the in-memory engine and the Python worker processes of `arpeggio run` once, so that a test can run many
+// Workflows of a Celery app on them.
 import { dirname } from 'node:path';
 import { emptyCache } from '../../cli/local/local-cache.ts';
 import { LocalCost } from '../../cli/local/local-cost.ts';
@@ -8,20 +10,23 @@ import { celeryPython, moduleOf, type CeleryOptions } from './celery.ts';
 
 export interface LocalCeleryOptions extends Pick<CeleryOptions, 'app' | 'release' | 'requirements' | 'redisUrl'> {
   readonly concurrency: number;
-  /** As on macOS. */
+  /** Whether to start Python's child processes with spawn instead of fork, as on macOS. */
   readonly spawns?: boolean;
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** The engine and the Python of `arpeggio run`, for many Workflows. */
+/** The running engine and its Python workers. */
 export interface LocalCelery {
   readonly workers: LocalWorkers;
-  /** What its tasks have written. */
+  /** The last 200 lines of their log. */
   output(): string;
   stop(): Promise<void>;
 }
 
-/** Its queue is `celery`. The variables of the app name the Redis, in which only its tasks may leave notes. */
+/**
+ * Starts them with the default queue `celery`. The app's environment points to `redisUrl`, but only the test tasks may
+ * write there, to record their calls.
+ */
 export async function startLocalCelery(options: LocalCeleryOptions): Promise<LocalCelery> {
   const { app, redisUrl, concurrency, spawns = false } = options;
   const lines: string[] = [];

@@ -4,8 +4,9 @@ import { ROOT } from '../../scripts/command.ts';
 import { usualSeconds } from '../../tools/test-run/file-times.ts';
 
 /**
- * In a new clone Vitest does not know how long files take, and begins with the largest. A long file that begins last
- * would run alone in the end, with the other cores idle.
+ * A Vitest sequencer that starts the slowest test files first, by their recorded durations. In a fresh clone Vitest
+ * knows no durations and sorts by file size, so a slow file could start last and run alone while the other cores are
+ * idle.
  */
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -1,16 +1,18 @@
+// A TCP proxy that can hold back one chosen request or response. Tests use it to simulate a lost reply, or a request
+// that reaches the server after its client has given up.
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 
-/** Data that the link holds back, with all that follows it on the same connection. */
+/** Data that the proxy is holding back, along with everything that follows it on the same connection. */
 export interface HeldBack {
-  /** Closes the client's end of the connection. The server notices nothing. */
+  /** Closes the client's side of the connection. The server's side stays open. */
   readonly cut: () => void;
-  /** Lets a request reach the server. Resolves when the server has answered. */
+  /** Delivers a held request to the server. Resolves when the server has replied. */
   readonly arrive: () => Promise<void>;
 }
 
 type Judge = (data: string) => boolean | Promise<boolean>;
 
-/** A network between clients and a server, on which one request or one answer gets stuck. */
+/** A running proxy. Clients connect to `port` instead of the server. */
 export interface LossyLink {
   readonly port: number;
   /** Holds back the first data in this direction that `isIt` accepts. */

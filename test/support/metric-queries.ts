@@ -1,3 +1,5 @@
+// Reads the PromQL of the chart's alert rules and Grafana dashboard, so that tests can check it against the metrics
+// that Arpeggio exports.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
@@ -23,7 +25,7 @@ interface BoardPanel {
   readonly targets?: readonly { readonly expr: string }[];
 }
 
-/** The queries of the board for Grafana, with its variables replaced as Grafana does. */
+/** The queries of the Grafana dashboard, with its variables substituted as Grafana would. */
 export function readBoardQueries(): readonly string[] {
   const text = readFileSync(join(files, 'grafana-dashboard.json'), 'utf8');
   const { panels } = JSON.parse(text) as { panels: BoardPanel[] };

@@ -1,3 +1,5 @@
+// Creates a namespace with a connection Secret in a test cluster, and has shortcuts to create resources and run
+// Workflows in it.
 import type { ResourceKind } from '#core/resources/api-group.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { until, type KubeApi } from '../../tools/cluster/kube-api.ts';
@@ -16,7 +18,9 @@ export type TestNamespace = {
   workflowStatus(name: string): Promise<WorkflowStatus>;
 };
 
-/** Creates a namespace whose default connection uses this Redis. `keys` of its Secret come in addition, or win. */
+/**
+ * Creates a namespace whose default connection uses this Redis. `keys` adds or overrides keys of the connection Secret.
+ */
 export async function openTestNamespace(
   api: KubeApi,
   name: string,

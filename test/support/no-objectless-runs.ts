@@ -1,7 +1,10 @@
 import type { CanvasRunOptions } from '#operator/sent-canvases/canvas-runs/canvas-run-options.ts';
 import { CanvasRunRegistry } from '#operator/sent-canvases/canvas-runs/canvas-run-registry.ts';
 
-/** The runs without an object of an operator that has no connection. `workflows` is its copy of the Workflows. */
+/**
+ * A `CanvasRunRegistry` without connections, and so without runs, for unit tests of code that requires one. `workflows`
+ * is the reflector of Workflows that it subscribes to.
+ */
 export function noObjectlessRuns(workflows: object = { subscribe: () => undefined }): CanvasRunRegistry {
   const silent = { subscribe: () => undefined };
   const options = {

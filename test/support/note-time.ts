@@ -1,17 +1,19 @@
+// Vitest setup file for every suite: appends the wall time and CPU time of each test file to the file that `npm test`
+// names. Its `afterAll` hook is registered first, so it runs after all others.
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { afterAll, expect } from 'vitest';
 import { ROOT } from '../../scripts/command.ts';
 import { TIMES_FILE, type FileTime } from '../../tools/test-run/file-times.ts';
 
-/** Vitest runs this before each file of every suite. Its hook is the first, so it runs after all others. */
 
 const STAT = '/proc/self/stat';
 const TICKS_A_SECOND = 100;
 
 function processorSeconds(): number {
   const { user, system } = process.cpuUsage();
-  // Only Linux tells the time of the children that have ended: cutime and cstime, which follow the program's name.
+  // Only Linux reports the CPU time of child processes that have exited: the fields cutime and cstime, counted from
+  // after the program's name.
   const ticks = existsSync(STAT) ? readFileSync(STAT, 'utf8').replace(/.*\) /s, '').split(' ').slice(13, 15) : [];
   return (user + system) / 1e6 + ticks.reduce((sum, each) => sum + Number(each), 0) / TICKS_A_SECOND;
 }

@@ -1,10 +1,12 @@
+// In-memory fakes of the operator's reflectors (its watch caches of Kubernetes objects), for unit tests. They count the
+// objects that they return, so a test can assert that code does not scan the whole cache.
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { ObjectStore, type Change } from '#io/kube/object-store.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { poolGroups, queueGroups } from '#operator/observed/object-groups.ts';
 
-/** A reflector without an API server. It counts the objects that lists and groups have handed out. */
+/** A reflector without an API server. `handedOut` counts the objects that `list` and `group` have returned. */
 export class CountingCopy<T extends KubeObject> {
   handedOut = 0;
   readonly #store: ObjectStore<T>;
@@ -54,7 +56,7 @@ export class CountingCopy<T extends KubeObject> {
   }
 }
 
-/** Copies of TaskQueues and WorkerPools with the operator's groups. */
+/** Fake reflectors of TaskQueues and WorkerPools, with the same indexes as the operator's. */
 export function copiesOf(queues: readonly TaskQueue[] = [], pools: readonly WorkerPool[] = []) {
   return { taskQueues: new CountingCopy(queueGroups, queues), workerPools: new CountingCopy(poolGroups, pools) };
 }

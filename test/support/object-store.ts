@@ -1,3 +1,4 @@
+// Installs and starts MinIO, an S3-compatible object store, for the tests of large values.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync, globSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -9,7 +10,7 @@ import type { TestCertificate } from './certificate.ts';
 import { condaPackages } from './conda-packages.ts';
 import { endWithFile } from './leftovers.ts';
 
-/** A server of S3's protocol on the loopback address, with one bucket. */
+/** A running MinIO on the loopback address, with one bucket. */
 export interface ObjectStore {
   readonly endpoint: string;
   readonly bucket: string;
@@ -21,12 +22,12 @@ export interface ObjectStore {
     readonly valuesAccessKey: string;
     readonly valuesSecretKey: string;
   };
-  /** The objects in a folder below the prefix of `keys`. */
+  /** The names of the objects in a folder under the prefix that `keys` configures. */
   namesIn(folder: string): readonly string[];
   stop(): Promise<void>;
 }
 
-/** `ARPEGGIO_TEST_MINIO` can name the program. Otherwise it is a package that `micromamba` installs. */
+/** The path of `minio`: `ARPEGGIO_TEST_MINIO` if set, or else a package that `micromamba` installs. */
 async function minioProgram(): Promise<string> {
   const given = process.env['ARPEGGIO_TEST_MINIO'];
   if (given !== undefined && given !== '') return given;
@@ -41,13 +42,13 @@ export async function provideObjectStore(): Promise<void> {
   await minioProgram();
 }
 
-/** With a certificate, the store speaks TLS only. */
+/** Starts MinIO. With a certificate, it accepts only TLS. */
 export async function startObjectStore(certificate?: TestCertificate): Promise<ObjectStore> {
   const program = await minioProgram();
   const port = await freePort();
   const data = mkdtempSync(join(tmpdir(), 'arpeggio-minio-'));
   const bucket = 'results';
-  // To this server, a folder is a bucket.
+  // MinIO treats each folder of its data directory as a bucket.
   mkdirSync(join(data, bucket));
   const [accessKey, secretKey] = ['test-access', 'test-secret/+'];
   const certificates = mkdtempSync(join(tmpdir(), 'arpeggio-minio-tls-'));
@@ -73,7 +74,8 @@ export async function startObjectStore(certificate?: TestCertificate): Promise<O
   };
   await until('the object store answers', 60_000, async () => {
     if (child.exitCode !== null) throw new Error(`minio has ended: ${said.join('').slice(-800)}`);
-    // Without a client's certificate authority, an answer that cannot be trusted is one, too.
+    // This client does not trust the test's certificate authority, so a certificate error also shows that the server is
+    // up.
     const answer = await fetch(`${endpoint}/minio/health/ready`).catch((error: unknown) => error as Error);
     return answer instanceof Error ? /CERT|SIGNATURE/.test(JSON.stringify(answer.cause)) : answer.ok;
   }).catch(async (error: unknown) => {

@@ -1,4 +1,5 @@
-/** Leaves out the tests of `npm test` whose Celery needs a Python that the machine lacks. The summary names them. */
+// Skips the tests of `npm test` whose Celery release needs a Python version that the machine lacks. The summary of the
+// test run lists them.
 import type { TestContext } from 'vitest';
 import { requiredPythonOf, type CeleryRelease } from './celery.ts';
 import { canProvidePython } from './python-interpreters.ts';
@@ -9,7 +10,7 @@ export function skipWithoutPythonFor(release: CeleryRelease, context: TestContex
   if (version === undefined || canProvidePython(version)) return;
   const reason = `Celery ${release} needs Python ${version} as python3, or micromamba on the PATH to install it`;
   if (process.env['ARPEGGIO_TEST_OLDER_PYTHON'] === 'required') throw new Error(reason);
-  // Vitest's JSON report has `meta`, but not the note of a skip. `tools/test-run/tally.ts` reads it.
+  // Vitest's JSON report includes `meta`, but not the reason for a skip. `tools/test-run/tally.ts` reads it from there.
   Object.assign(context.task.meta, { skipReason: reason });
   context.skip(reason);
 }

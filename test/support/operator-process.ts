@@ -1,3 +1,5 @@
+// Runs the operator as a child process and collects its log, for tests that need a real process, such as those of
+// signals and health probes. `startTestOperator` runs it inside the test process instead.
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
@@ -15,7 +17,7 @@ export type OperatorProcess = {
   readonly health: (path: string) => Promise<number>;
 };
 
-/** Starts the program as its image runs it, under this pod's name. The caller ends it. */
+/** Starts `operator/main.ts` with the chart's environment and this pod name. The caller must stop it. */
 export async function startOperatorProcess(
   chart: InstalledChart,
   podName: string,

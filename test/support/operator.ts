@@ -1,3 +1,5 @@
+// Runs the operator inside the test process, against a test cluster that has the chart installed.
+// `test/released/released-parts.ts` loads this file from released commits by its path.
 import type { CredentialSource } from '#io/kube/credentials.ts';
 import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { parseConfig } from '#operator/config.ts';
@@ -8,8 +10,8 @@ import { operatorNamespace, type InstalledChart } from './chart.ts';
 import { endWithFile } from './leftovers.ts';
 
 /**
- * The environment variables that differ from the chart's, because the operator runs outside a pod and its Redis on this
- * machine.
+ * The chart's environment for the operator, with the overrides that it needs to run outside a pod and to reach a Redis
+ * on this machine.
  */
 export function outsideEnvironment(chart: InstalledChart): Record<string, string> {
   return {
@@ -25,7 +27,7 @@ export function outsideEnvironment(chart: InstalledChart): Record<string, string
 export interface TestOperatorOptions {
   /** Default: the kubeconfig with the chart's role. */
   readonly kubeconfigPath?: string;
-  /** Instead of a file. */
+  /** Credentials to use instead of a kubeconfig file. */
   readonly kubeConfig?: CredentialSource;
   /** Variables in addition to those that the chart sets. */
   readonly environment?: Readonly<Record<string, string>>;
@@ -45,7 +47,7 @@ export async function startTestOperator(
 ): Promise<RunningOperator> {
   const config = parseConfig({ ...outsideEnvironment(chart), ...environment });
   const operator = await startOperator({ kubeConfig, config, log: openLog(config), setups: controllerSetups });
-  // It would work for the next file that borrows its cluster.
+  // If it kept running, it would act on the objects of the next test file that borrows this cluster.
   const forget = endWithFile({ end: () => operator.stop(), fault: 'an operator' });
   await operator.ready;
   return {

@@ -1,6 +1,9 @@
+// Extracts the shell commands from a Markdown page of the manual, so that tests can run exactly what the page
+// documents.
+
 /**
- * The shell commands in the code blocks of a page, in order. In a block that shows output, a command begins with `$ ` and
- * goes on after a `\` and up to the end of its here-document. A block that names a language holds no commands.
+ * Returns the commands in the page's code blocks, in order. In a block that also shows output, a command begins with `$
+ * `, and continues after a `\` and to the end of its here-document. Blocks that name a language are ignored.
  */
 export function commandsIn(page: string): readonly string[] {
   const blocks = [...page.matchAll(/^```(\w*)\n([\s\S]*?)^```$/gm)].flatMap(([, language, text = '']) =>

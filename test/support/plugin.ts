@@ -1,3 +1,4 @@
+// Builds the `kubectl arpeggio` plugin once for each Vitest run, and runs it through the real kubectl.
 import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
@@ -10,7 +11,10 @@ import { builtOnce } from './built-once.ts';
 
 export type Plugin = (...args: readonly string[]) => Promise<CommandOutcome>;
 
-/** Makes the files of `kubectl arpeggio` as they are in the package, and resolves to the folder with what npm links. */
+/**
+ * Builds the plugin with the same layout as in the npm package. Resolves to the folder with its `kubectl-arpeggio`
+ * link.
+ */
 export async function buildPlugin(): Promise<string> {
   return join(await builtOnce('plugin', buildInto), 'bin');
 }
@@ -27,7 +31,7 @@ async function buildInto(folder: string): Promise<void> {
     outdir: lib,
     outExtension: { '.js': '.mjs' },
     bundle: true,
-    // A command loads only its own code.
+    // With code splitting, each subcommand loads only its own code.
     splitting: true,
     platform: 'node',
     target: 'node22.18',
@@ -39,7 +43,7 @@ async function buildInto(folder: string): Promise<void> {
   symlinkSync(join(lib, 'kubectl-arpeggio.mjs'), join(bin, 'kubectl-arpeggio'));
 }
 
-/** Runs `kubectl arpeggio` as kubectl finds it: a file of that name in the PATH. */
+/** Returns a function that runs `kubectl arpeggio`, with `folder` on the PATH so that kubectl finds the plugin. */
 export function pluginOf(
   cluster: Pick<ApiCluster, 'kubectl' | 'kubeconfigPath'>,
   folder: string,

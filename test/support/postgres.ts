@@ -1,3 +1,4 @@
+// Installs PostgreSQL from conda-forge, and starts a throwaway server for a test.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chownSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -16,7 +17,10 @@ export interface RunningPostgres {
   stop(): Promise<void>;
 }
 
-/** PostgreSQL does not run as root. Then it runs as `nobody`, who cannot read the home of root. */
+/**
+ * PostgreSQL refuses to run as root. It then runs as `nobody`, who cannot read root's home folder, so it is installed
+ * elsewhere.
+ */
 const nobody = 65_534;
 const isRoot = getuid?.() === 0;
 const account = isRoot ? { uid: nobody, gid: nobody } : {};
@@ -26,7 +30,7 @@ export function providePostgres(): Promise<string> {
   return condaPackages(folder, ['postgresql=17']);
 }
 
-/** With a certificate, it also speaks TLS. */
+/** Starts a server. With a certificate, it also accepts TLS. */
 export async function startPostgres(certificate?: TestCertificate): Promise<RunningPostgres> {
   const programs = join(await providePostgres(), 'bin');
   const port = await freePort();
@@ -59,14 +63,16 @@ export async function startPostgres(certificate?: TestCertificate): Promise<Runn
     url: `postgres://test@127.0.0.1:${port}/postgres`,
     stop: async () => {
       process.removeListener('exit', onExit);
-      // The fast way to end: SIGKILL would leave its other processes behind.
+      // SIGINT requests a fast shutdown. SIGKILL would leave the server's child processes behind.
       if (server.exitCode === null && server.kill('SIGINT')) await once(server, 'exit');
       rmSync(folder, { recursive: true, force: true });
     },
   };
 }
 
-/** Puts the files where the server looks for them, and returns the setting that makes it look. */
+/**
+ * Copies the certificate and key to their default paths in the data folder, and returns the setting that enables TLS.
+ */
 function giveCertificate({ certificate, key }: TestCertificate, data: string): string {
   for (const [name, source] of Object.entries({ 'server.crt': certificate, 'server.key': key })) {
     writeFileSync(join(data, name), readFileSync(source), { mode: 0o600 });

@@ -1,4 +1,5 @@
-/** Prints each failure when it happens. Vitest prints failures at the end, which a run that is killed never reaches. */
+// Vitest setup file that prints each test failure as it happens. Vitest itself prints failures only at the end, which a
+// killed run never reaches.
 import { beforeEach } from 'vitest';
 
 const MAX_CHARACTERS = 4_000;

@@ -2,7 +2,10 @@ import { describeAmqpFailure, type AmqpFailure } from '#io/brokers/rabbitmq/amqp
 import { closeAmqp } from '#io/brokers/rabbitmq/close-amqp.ts';
 import { dial, type DialOptions } from '#io/brokers/rabbitmq/dial.ts';
 
-/** Connects once. Resolves to what is wrong with the server, the account or the virtual host; undefined for nothing. */
+/**
+ * Opens and closes one connection to RabbitMQ. Resolves to what is wrong with the server, the account or the virtual
+ * host, or to undefined on success.
+ */
 export async function probeAmqp(options: DialOptions): Promise<AmqpFailure | undefined> {
   try {
     const model = await dial(options, 'looks whether it may connect');

@@ -1,3 +1,5 @@
+// Chooses the random seeds of the property-based tests (fast-check). `test/support/seed-properties.ts` applies them
+// before each test.
 import type { TestOptions } from 'vitest';
 
 declare module 'vitest' {
@@ -6,10 +8,13 @@ declare module 'vitest' {
   }
 }
 
-/** The variable that holds another seed for all properties. */
+/** The environment variable that overrides the seed of all properties. */
 export const SEED_VARIABLE = 'ARPEGGIO_PROPERTY_SEED';
 
-/** With a fixed seed, fast-check tries the same cases in every run. So a red property means that the code has changed. */
+/**
+ * With a fixed seed, fast-check tries the same cases in every run, so a property that starts to fail means that the
+ * code has changed.
+ */
 const FIXED_SEED = 1;
 
 /** The seed of all properties, given the value of `SEED_VARIABLE`. */
@@ -19,7 +24,7 @@ export function propertySeed(wanted: string | undefined): number {
   throw new Error(`${SEED_VARIABLE} is ${wanted}; give a whole number, or leave it out for the fixed seed`);
 }
 
-/** Options of a test that runs it again with each seed that once found a fault: `test('…', alsoWithSeeds(42), …)`. */
+/** Test options that repeat a test with each seed that once found a bug: `test('…', alsoWithSeeds(42), …)`. */
 export function alsoWithSeeds(...keptSeeds: readonly number[]): TestOptions {
   return { repeats: keptSeeds.length, meta: { keptSeeds } };
 }

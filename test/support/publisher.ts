@@ -1,3 +1,5 @@
+// A sandbox in which tests publish a release: the real cosign, gh and helm, a throwaway signing key, a fake GitHub API,
+// and a proxy that records and blocks all requests to other hosts.
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';
@@ -8,19 +10,19 @@ import { json } from 'node:stream/consumers';
 import { runCommand } from '../../tools/cluster/command.ts';
 import { releasePrograms } from './release-programs.ts';
 
-/** What a release on GitHub has been told. `files` has the sizes by name. */
+/** What the fake GitHub API has received for a release. `files` maps the name of each asset to its size. */
 export type GitHubRelease = { path?: string; tag_name?: string; draft?: boolean; files: Record<string, number> };
 
-/** The place of whoever publishes: real programs, a key of their own, and a stand-in for GitHub. */
+/** A running sandbox. */
 export interface Publisher {
   /** The folder with cosign, gh and helm. */
   readonly bin: string;
-  /** As in a workflow of the repository `Ann/tasks`. */
+  /** The environment of a GitHub Actions workflow in the repository `Ann/tasks`. */
   readonly env: Readonly<Record<string, string>>;
   readonly key: string;
   readonly publicKey: string;
   readonly onGitHub: GitHubRelease;
-  /** The hosts beyond this machine that a program has tried to reach. None gets through. */
+  /** The external hosts that a program has tried to reach. All such requests are blocked. */
   readonly outsideCalls: readonly string[];
   stop(): void;
 }
@@ -57,7 +59,7 @@ export async function openPublisher(): Promise<Publisher> {
   return { bin, env, key, publicKey, onGitHub, outsideCalls, stop };
 }
 
-/** As much of GitHub's API as `gh release create` asks for. */
+/** Implements the part of GitHub's API that `gh release create` uses. */
 async function answerOf(ask: IncomingMessage, release: GitHubRelease): Promise<object | undefined> {
   const { pathname, searchParams } = new URL(ask.url ?? '', SERVER);
   if (pathname.endsWith('/graphql')) return { data: { repository: { ref: { id: 'tag' } } } };

@@ -1,4 +1,4 @@
-/** Chooses the Python interpreter for a test's virtual environment: the machine's own, or one from conda-forge. */
+// Chooses the Python interpreter for a test's virtual environment: the machine's own, or one from conda-forge.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { findProgram } from '../../tools/cluster/command.ts';
@@ -43,8 +43,8 @@ async function installFromConda(version: string): Promise<Interpreter> {
 let ofMachine: Interpreter | undefined;
 
 /**
- * The `python3` of the path, or the system's if that is the same release of the language. Distributions optimise their
- * build, and pyenv does not: Celery then starts in a fifth less time.
+ * The `python3` on the PATH, or the system's if that has the same minor version. Distributions optimise their build and
+ * pyenv does not, so Celery starts in a fifth less time on the system's.
  */
 function machinePython(): Interpreter {
   if (ofMachine !== undefined) return ofMachine;
@@ -68,7 +68,7 @@ function interpreterAt(name: string): Interpreter {
   return { program, version };
 }
 
-/** Runs Python to its end and returns what it printed. */
+/** Runs Python until it exits, and returns its stdout. */
 export function runInterpreter(program: string, args: readonly string[]): string {
   const { status, stdout, stderr, error } = spawnSync(program, args, { encoding: 'utf8', timeout: RUN_TIMEOUT_MS });
   if (status === 0) return stdout.trim();

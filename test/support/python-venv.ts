@@ -1,3 +1,4 @@
+// Creates and caches the Python virtual environments of tests and tools, one for each interpreter and list of packages.
 import { createHash } from 'node:crypto';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,10 +8,9 @@ import { withLock } from '../../tools/cluster/lock.ts';
 import { interpreterOf, runInterpreter } from './python-interpreters.ts';
 
 /**
- * Returns the `python` of a virtual environment with these packages. The first call creates the environment in the
- * cache folder, under a lock; later calls find it there. Give a version for each package: otherwise the versions depend
- * on the day on which the environment was made. Without a Python version, it has that of `ARPEGGIO_TEST_PYTHON`, or
- * else the machine's.
+ * Returns the `python` of a virtual environment with these packages. The first call creates it in the cache folder,
+ * under a lock. Pin each package, or the versions will depend on the day on which the environment was created. The
+ * Python version defaults to `ARPEGGIO_TEST_PYTHON`, or else the machine's.
  */
 export async function pythonWith(
   requirements: readonly string[],

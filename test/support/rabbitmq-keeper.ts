@@ -1,12 +1,11 @@
+// A background process that keeps one RabbitMQ running for all test files; `rabbitmq-shared.ts` starts it. Each user
+// connects to its Unix socket and receives the server's ports. It stops the server when nobody has been connected for
+// `LINGER_MS`.
 import { rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { startRabbit } from './rabbitmq-process.ts';
 import type { RabbitRelease } from './rabbitmq-program.ts';
 
-/**
- * A program of its own: runs a server as long as somebody is connected to its socket, and some time longer for the next
- * one. Writes the server's ports to each connection.
- */
 const LINGER_MS = 5 * 60_000;
 
 const [release, path] = process.argv.slice(2) as [RabbitRelease, string];

@@ -1,6 +1,6 @@
 export type ManagementMethod = 'GET' | 'PUT' | 'POST' | 'DELETE';
 
-/** Calls the management API of a server on this machine, as `guest`. Rejects if it refuses. */
+/** Calls the HTTP management API of a local RabbitMQ, as `guest`. Rejects on an error status. */
 export async function manageRabbit(
   port: number,
   method: ManagementMethod,

@@ -1,3 +1,5 @@
+// Starts a dedicated RabbitMQ server as a child process, for tests that kill, restart, freeze or reconfigure it. Other
+// tests share one server through `rabbitOfFile`.
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +12,7 @@ import { rabbitProgram, type RabbitProgram, type RabbitRelease } from './rabbitm
 const READY_WITHIN_MS = 240_000;
 
 export type RabbitOptions = {
-  /** Default: the new one. */
+  /** Default: 4.2. */
   readonly release?: RabbitRelease;
   /** Lines of `rabbitmq.conf`. */
   readonly settings?: readonly string[];
@@ -27,13 +29,15 @@ export type RabbitPorts = {
 export type RunningRabbit = RabbitPorts & {
   /** Calls the management API: `manage('PUT', '/vhosts/shop')`. */
   manage(method: ManagementMethod, path: string, body?: unknown): Promise<unknown>;
-  /** For what that API lacks. Runs `rabbitmqctl`, which takes a second, and resolves to the end of what it printed. */
+  /**
+   * Runs `rabbitmqctl`, for what the management API cannot do. Takes a second, and resolves to the tail of its output.
+   */
   ctl(...args: readonly string[]): Promise<string>;
   /** Ends the server with SIGKILL. `restart` starts it again. */
   kill(): Promise<void>;
   /** Starts the server again on the same ports and with its data, after `kill` or while it runs. */
   restart(): Promise<void>;
-  /** Stops the process where it is: it still accepts connections, and answers nothing. `thaw` lets it go on. */
+  /** Suspends the process with SIGSTOP: it still accepts connections, but never replies. `thaw` resumes it. */
   freeze(): void;
   thaw(): void;
   /** Ends the server and deletes its data. */
@@ -46,7 +50,7 @@ type Node = RabbitPorts & {
   readonly env: Readonly<Record<string, string>>;
 };
 
-/** Starts a server of its own, which takes some ten seconds. `rabbitOfFile` shares one. */
+/** Starts a server, which takes about ten seconds. */
 export async function startRabbit({ release = '4.2', settings = [] }: RabbitOptions = {}): Promise<RunningRabbit> {
   const program = await rabbitProgram(release);
   const [port = 0, managementPort = 0, distributionPort = 0, epmdPort = 0] = await freePorts(4);
@@ -58,7 +62,7 @@ export async function startRabbit({ release = '4.2', settings = [] }: RabbitOpti
     ...settings,
   ]);
   const node: Node = { program, folder, env, port, managementPort };
-  // Erlang would start a daemon for its names, which nobody would end.
+  // Start Erlang's port mapper here. Erlang would otherwise start it as a daemon, which nothing would stop.
   const names = startBoundProcess(['epmd', '-port', String(epmdPort), '-address', '127.0.0.1'], { cwd: folder, env });
   let server = await launch(node);
 
@@ -83,8 +87,8 @@ export async function startRabbit({ release = '4.2', settings = [] }: RabbitOpti
 }
 
 /**
- * It runs in a session of its own. Erlang's threads yield while they wait for each other, and Linux then prefers all other
- * busy processes of the same session: beside other tests a command would take half a minute.
+ * Runs `rabbitmqctl` in its own session. Erlang's threads yield while they wait for each other, and Linux then prefers
+ * all other busy processes of the same session, so alongside other tests a command would take half a minute.
  */
 async function control({ program, env }: Node, args: readonly string[]): Promise<string> {
   const command = startBoundProcess([join(program.folder, 'rabbitmqctl'), ...args], { env });
@@ -121,7 +125,7 @@ type Place = {
   readonly epmdPort: number;
 };
 
-/** The server's own folder, node name, cookie and ports, so that it knows no other server of this machine. */
+/** Gives the server its own folder, node name, cookie and ports, to isolate it from other servers on this machine. */
 function environment({ program, folder, name, distributionPort, epmdPort }: Place): Record<string, string> {
   mkdirSync(join(folder, 'home'));
   return {
@@ -132,7 +136,7 @@ function environment({ program, folder, name, distributionPort, epmdPort }: Plac
     RABBITMQ_NODENAME: `${name}@localhost`,
     RABBITMQ_DIST_PORT: String(distributionPort),
     RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: '-kernel inet_dist_use_interface {127,0,0,1}',
-    // Its threads would spin while they wait.
+    // Without these flags, the threads of `rabbitmqctl` would busy-wait.
     RABBITMQ_CTL_ERL_ARGS: '+S 1:1 +SDcpu 1:1 +SDio 1 +sbwt none +sbwtdcpu none +sbwtdio none',
     RABBITMQ_MNESIA_BASE: join(folder, 'data'),
     RABBITMQ_LOG_BASE: folder,
@@ -142,7 +146,7 @@ function environment({ program, folder, name, distributionPort, epmdPort }: Plac
     RABBITMQ_CONFIG_FILE: join(folder, 'rabbitmq.conf'),
     RABBITMQ_ADVANCED_CONFIG_FILE: join(folder, 'advanced.config'),
     RABBITMQ_ENABLED_PLUGINS_FILE: join(folder, 'plugins'),
-    // The script then becomes the server, instead of waiting for it.
+    // Makes the start script exec the server, instead of running it as a child.
     RUNNING_UNDER_SYSTEMD: 'true',
   };
 }
@@ -150,7 +154,7 @@ function environment({ program, folder, name, distributionPort, epmdPort }: Plac
 function writeSettings(folder: string, lines: readonly string[]): void {
   const all = [...lines, 'management.tcp.ip = 127.0.0.1', 'disk_free_limit.absolute = 1MB'];
   writeFileSync(join(folder, 'rabbitmq.conf'), `${all.join('\n')}\n`);
-  // How often the server looks for messages that were held too long. Default: a minute.
+  // How often the server checks for messages that have been unacknowledged for too long. Default: one minute.
   writeFileSync(join(folder, 'advanced.config'), '[{rabbit, [{channel_tick_interval, 500}]}].\n');
   writeFileSync(join(folder, 'plugins'), '[rabbitmq_management].\n');
 }

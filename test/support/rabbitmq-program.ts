@@ -1,8 +1,9 @@
+// Finds or installs the RabbitMQ releases that the tests run against.
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { condaPackages } from './conda-packages.ts';
 
-/** The packages of conda-forge with an old and a new server. */
+/** The conda-forge packages of an old and a new release. */
 const packages = {
   '3.10': ['rabbitmq-server=3.10.8', 'erlang=25'],
   '4.2': ['rabbitmq-server=4.2.5', 'erlang=27'],
@@ -15,13 +16,13 @@ export const rabbitReleases = Object.keys(packages) as readonly RabbitRelease[];
 export type RabbitProgram = {
   /** The folder with `rabbitmq-server` and `rabbitmqctl`. */
   readonly folder: string;
-  /** The folders in which they find Erlang. */
+  /** The PATH on which they find Erlang. */
   readonly path: string;
 };
 
 /**
- * Finds the server of a release. `ARPEGGIO_TEST_RABBITMQ_3_10` and `…_4_2` can name one. Otherwise it is the machine's
- * own, if that has the same major version, or a package that `micromamba` installs into the cache folder.
+ * Finds the server of a release. `ARPEGGIO_TEST_RABBITMQ_3_10` and `…_4_2` can give its path. Otherwise it is the
+ * machine's own, if that has the same major version, or a package that `micromamba` installs into the cache folder.
  */
 export async function rabbitProgram(release: RabbitRelease): Promise<RabbitProgram> {
   const given = process.env[variableOf(release)];
@@ -29,7 +30,7 @@ export async function rabbitProgram(release: RabbitRelease): Promise<RabbitProgr
   return machinesOwn(release) ?? programAt(await installed(release));
 }
 
-/** Installs the missing ones. */
+/** Installs the releases that are missing. */
 export async function provideRabbitServers(): Promise<void> {
   for (const release of rabbitReleases) await rabbitProgram(release);
 }
@@ -38,7 +39,9 @@ function variableOf(release: RabbitRelease): string {
   return `ARPEGGIO_TEST_RABBITMQ_${release.replace('.', '_')}`;
 }
 
-/** `server` may be a link to a wrapper that changes the user or the folder. The real program is beside the wrapper. */
+/**
+ * `server` may be a symlink to a wrapper that changes the user or the folder. The real program is next to the wrapper.
+ */
 function programAt(server: string): RabbitProgram {
   const path = [dirname(server), process.env['PATH'] ?? ''].join(delimiter);
   return { folder: dirname(realpathSync(server)), path };

@@ -1,3 +1,5 @@
+// Shares one RabbitMQ server of each release among all test files on this machine, because a server takes ten seconds
+// or more to start. A detached process, `rabbitmq-keeper.ts`, owns the server.
 import { spawn } from 'node:child_process';
 import { mkdirSync, openSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
@@ -10,16 +12,13 @@ import type { RabbitPorts } from './rabbitmq-process.ts';
 import { rabbitProgram, type RabbitRelease } from './rabbitmq-program.ts';
 
 export type SharedRabbit = RabbitPorts & {
-  /** The server ends some time after all have left. */
+  /** Stops using the server. It is shut down some time after its last user has done so. */
   leave(): void;
 };
 
-/**
- * The one server of a release on this machine, for all test files: a server takes ten seconds and more to start. A
- * process of its own keeps it, and ends it some time after its last user has gone, however that ended.
- */
+/** Returns the ports of the shared server, and starts it if needed. A user whose process dies releases it too. */
 export async function sharedRabbit(release: RabbitRelease = '4.2'): Promise<SharedRabbit> {
-  // An installation may take minutes, and shows what it does only here.
+  // Install in this process: that may take minutes, and the detached process could not show progress.
   await rabbitProgram(release);
   const path = join(cacheFolder(), `rabbitmq-${release}.sock`);
   for (let tries = 0; tries < 3; tries += 1) {
@@ -31,7 +30,7 @@ export async function sharedRabbit(release: RabbitRelease = '4.2'): Promise<Shar
   throw new Error(`RabbitMQ ${release} does not start; see ${path}.log`);
 }
 
-/** Undefined if the keeper ends before, as it does when nobody has used its server for some time. */
+/** Undefined if the owner process exits first, as it does when its server has been idle for some time. */
 function firstLine(socket: Socket): Promise<string | undefined> {
   return new Promise((resolve) => {
     socket.once('data', (line) => resolve(line.toString()));

@@ -1,3 +1,5 @@
+// RabbitMQ for tests: a Vitest fixture that gives a test file its own virtual host on the shared server. Also
+// re-exports the other RabbitMQ helpers.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, vi } from 'vitest';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
@@ -19,11 +21,11 @@ export interface RabbitOfFile {
   readonly managementUrl: string;
   /** Calls the management API: `manage('GET', '/queues/VHOST')`, where `VHOST` stands for this virtual host. */
   manage(method: ManagementMethod, path: string, body?: unknown): Promise<unknown>;
-  /** Cuts the connections of all clients of this virtual host, once there are any. */
+  /** Waits until this virtual host has a client connection, and then closes all of them. */
   closeConnections(): Promise<void>;
 }
 
-/** Call it where hooks can be registered, outside of tests. */
+/** Registers hooks that create and delete the virtual host. Call it outside of tests, where hooks can be registered. */
 export function rabbitOfFile(release: RabbitRelease = '4.2'): RabbitOfFile {
   const vhost = `test-${randomUUID().slice(0, 8)}`;
   let server: SharedRabbit | undefined;
@@ -43,7 +45,7 @@ export function rabbitOfFile(release: RabbitRelease = '4.2'): RabbitOfFile {
     },
     manage: (method, path, body) => manageRabbit(ports().managementPort, method, path.replaceAll('VHOST', vhost), body),
     closeConnections: async () => {
-      // The server's statistics lag behind its connections. With `disable_stats` it looks at those directly.
+      // The server's statistics lag behind its connections. With `disable_stats` it lists the connections directly.
       const list = async (): Promise<string[]> => {
         const all = (await file.manage('GET', '/connections?disable_stats=true')) as { name: string; vhost: string }[];
         return all.filter((each) => each.vhost === vhost).map(({ name }) => name);
@@ -55,7 +57,7 @@ export function rabbitOfFile(release: RabbitRelease = '4.2'): RabbitOfFile {
         file.manage('DELETE', `/connections/${encodeURIComponent(name)}?disable_stats=true`);
       await vi.waitFor(async () => {
         const outcomes = await Promise.allSettled(open.map(close));
-        // A request may fail because its client has left by itself.
+        // A request may fail because the client has already disconnected.
         const listed = await list();
         open = open.filter((name, at) => outcomes[at]?.status === 'rejected' && listed.includes(name));
         expect(open).toEqual([]);

@@ -1,6 +1,9 @@
 import { Redis } from 'ioredis';
 
-/** Runs one command over a new connection; rejects if there is no connection. */
+/**
+ * Runs one Redis command over a new connection, for test setup and assertions. Rejects, without retrying, if it cannot
+ * connect.
+ */
 export async function callRedis(url: string, command: string, ...args: string[]): Promise<unknown> {
   const client = new Redis(url, { lazyConnect: true, retryStrategy: () => null });
   client.on('error', () => undefined);

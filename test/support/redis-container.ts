@@ -1,3 +1,5 @@
+// Runs Redis in a Docker container through Testcontainers, from the image that the chart uses. `startRedis` chooses
+// between this and a child process.
 import { createReadStream } from 'node:fs';
 import {
   GenericContainer,
@@ -20,8 +22,8 @@ const PID_LABEL = 'arpeggio.dev/pid';
 
 /** Starts Redis in a container on a fixed port of the host, so that a restart keeps the address. */
 export async function startContainerRedis(options: RedisOptions = {}): Promise<RunningRedis> {
-  // Testcontainers' cleanup container (Ryuk) needs an image that not every machine can pull. Our labels find the
-  // containers that a crash left.
+  // Testcontainers' cleanup container (Ryuk) needs an image that not every machine can pull. `removeOrphans` uses our
+  // labels to find the containers that a crash left behind.
   process.env['TESTCONTAINERS_RYUK_DISABLED'] ??= 'true';
   await removeOrphans();
   await provideRedisImage();
@@ -63,7 +65,7 @@ function commandOf(options: RedisOptions): string[] {
   return command;
 }
 
-/** After a restart the log still contains the messages of the first start, so ask the server itself. */
+/** Polls with PING, because after a restart the log still contains the ready message of the first start. */
 async function answering(container: StartedTestContainer, options: RedisOptions): Promise<void> {
   const password = options.password === undefined ? [] : ['-a', options.password, '--no-auth-warning'];
   const until = Date.now() + READY_WITHIN_MS;
@@ -74,7 +76,7 @@ async function answering(container: StartedTestContainer, options: RedisOptions)
   throw new Error(`redis in its container did not answer PING within ${READY_WITHIN_MS} ms of a restart`);
 }
 
-/** Makes sure that the engine has the image of Redis: present already, pulled, or built here and loaded. */
+/** Ensures that Docker has the Redis image: pulls it if it is missing, or else builds it here and loads it. */
 export async function provideRedisImage(): Promise<void> {
   const client = await getContainerRuntimeClient();
   const name = ImageName.fromString(REDIS_IMAGE);
@@ -85,12 +87,12 @@ export async function provideRedisImage(): Promise<void> {
     await provideRedis();
     const loading = await client.container.dockerode.loadImage(createReadStream(await archiveOf(REDIS_IMAGE)));
     for await (const _chunk of loading) {
-      // The image is complete only when the engine's answer has ended.
+      // The image is loaded only when Docker's response has ended.
     }
   }
 }
 
-/** Removes the containers of test processes that are gone, because nothing else removes them. */
+/** Removes the containers of test processes that have died, because nothing else removes them. */
 async function removeOrphans(): Promise<void> {
   const { container } = await getContainerRuntimeClient();
   const found = await container.dockerode.listContainers({ all: true, filters: { label: [`${TEST_LABEL}=redis`] } });

@@ -5,15 +5,15 @@ import type { KeyFamily } from '#core/redis-keys/key-family.ts';
 
 export interface StoredKey {
   readonly key: string;
-  /** Undefined if the table of key families lacks it. */
+  /** Undefined if the key belongs to no known family. */
   readonly family: KeyFamily | undefined;
-  /** By `MEMORY USAGE`. */
+  /** As reported by `MEMORY USAGE`. */
   readonly bytes: number;
   /** `Infinity` if it has no expiry. */
   readonly secondsLeft: number;
 }
 
-/** For a connection without a prefix. `queues` are names on the wire. */
+/** Scans all keys of a connection that has no key prefix. `queues` are the queues' names in the broker. */
 export async function readInventory(redis: Redis, queues: readonly string[] = []): Promise<readonly StoredKey[]> {
   const found = new Map<string, StoredKey>();
   const read = async (key: string): Promise<void> => {

@@ -1,3 +1,4 @@
+// A Vitest fixture that gives a test file its own Redis server.
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll } from 'vitest';
 import { startRedis, type RedisOptions, type RunningRedis } from './redis.ts';
@@ -14,7 +15,7 @@ export interface RedisOfFile {
   client(options?: { readonly db?: number; readonly account?: string }): Redis;
 }
 
-/** Call it where hooks can be registered, outside of tests. */
+/** Registers hooks that start and stop the server. Call it outside of tests, where hooks can be registered. */
 export function redisOfFile(options: () => RedisOptions = () => ({})): RedisOfFile {
   let redis: RunningRedis;
   const clients: Redis[] = [];

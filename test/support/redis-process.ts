@@ -1,3 +1,4 @@
+// Runs `redis-server` as a child process that a test can kill and restart. This is the default of `startRedis`.
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -10,7 +11,7 @@ import { FOR_TESTS, type RedisOptions, type RunningRedis } from './running-redis
 
 const READY_WITHIN_MS = 120_000;
 
-/** Starts the machine's `redis-server` on the loopback address, in a separate folder. */
+/** Starts the server on a free port of the loopback address, with a temporary data folder. */
 export async function startLocalRedis(options: RedisOptions = {}): Promise<RunningRedis> {
   const port = await freePort();
   const folder = await mkdtemp(join(tmpdir(), 'arpeggio-redis-'));
@@ -55,8 +56,8 @@ async function launch(port: number, folder: string, options: RedisOptions): Prom
 }
 
 /**
- * The child ends when this process dies, however it dies: the kernel sees to that. Without `setpriv` an exit handler
- * does.
+ * Spawns a child that the kernel kills when this process dies, for any reason. Without `setpriv`, an exit handler kills
+ * it instead.
  */
 function spawnBound(command: string, args: readonly string[]): ChildProcess {
   const [program, ...words] = boundToParent([command, ...args]);

@@ -1,9 +1,10 @@
+// Installs the other Redis-compatible servers that the compatibility tests run against.
 import { join } from 'node:path';
 import { condaPackages } from './conda-packages.ts';
 
 /**
- * Servers of conda-forge, beside the machine's own `redis-server` (Debian 12 has 7.0): the oldest supported Redis, a
- * new one, and Valkey. Each one words its errors differently.
+ * The conda-forge packages that are tested in addition to the machine's `redis-server` (Debian 12 has 7.0): the oldest
+ * supported Redis, a recent one, and Valkey. Their error messages differ.
  */
 const packages = {
   'Redis 6.2': 'redis-server=6.2.6',
@@ -16,8 +17,8 @@ export type OtherServer = keyof typeof packages;
 export const otherServers = Object.keys(packages) as readonly OtherServer[];
 
 /**
- * The path of such a server program. `ARPEGGIO_TEST_REDIS_6_2`, `…_REDIS_8_8` and `…_VALKEY_9_1` can name an installed
- * one.
+ * The path of a server's binary. `ARPEGGIO_TEST_REDIS_6_2`, `…_REDIS_8_8` and `…_VALKEY_9_1` can give the path of one
+ * that is already installed.
  */
 export async function otherServerPath(server: OtherServer): Promise<string> {
   const words = server.replace(' ', '-');
@@ -32,7 +33,7 @@ export async function otherServerPath(server: OtherServer): Promise<string> {
   }
 }
 
-/** Installs the missing ones. */
+/** Installs the servers that are missing. */
 export async function provideRedisServers(): Promise<void> {
   for (const server of otherServers) await otherServerPath(server);
 }

@@ -1,3 +1,5 @@
+// Starts a real Redis for a test, as a child process or in a container. `test/released/released-parts.ts` loads this
+// file from released commits by its path.
 import { errorText } from '#core/base/error-text.ts';
 import { startLocalRedis } from './redis-process.ts';
 import { dockerAnswers } from './docker-engine.ts';
@@ -6,12 +8,12 @@ import type { RedisOptions, RunningRedis } from './running-redis.ts';
 export type { RedisOptions, RunningRedis } from './running-redis.ts';
 
 /**
- * Starts Redis on a free port and resolves when it answers. A process starts faster than a container, and is reached
- * without a proxy, so it is the default. `ARPEGGIO_TEST_REDIS=process` or `=container` forces one of the two.
+ * Starts Redis on a free port, and resolves when it is ready. A process is the default, because it starts faster than a
+ * container and needs no proxy. `ARPEGGIO_TEST_REDIS=process` or `=container` forces one of the two.
  */
 export async function startRedis(options: RedisOptions = {}): Promise<RunningRedis> {
   if (!(await isInContainer(options))) return startLocalRedis(options);
-  // Loading Testcontainers takes half a second, which most test files need not pay.
+  // Imported on demand, because Testcontainers takes half a second to load and most test files do not need it.
   const { startContainerRedis } = await import('./redis-container.ts');
   return startContainerRedis(options);
 }
@@ -22,7 +24,10 @@ async function isInContainer({ server, inContainer = false }: RedisOptions): Pro
   return wanted === 'container' || (inContainer && (await dockerAnswers()) && (await mayUseImage()));
 }
 
-/** `npm test` asks for no Docker. So an engine that cannot get the image fails a test only where one is required. */
+/**
+ * `npm test` does not require Docker. So if Docker cannot get the image, a test fails only with
+ * `ARPEGGIO_TEST_DOCKER=required`.
+ */
 async function mayUseImage(): Promise<boolean> {
   if (process.env['ARPEGGIO_TEST_DOCKER'] === 'required') return true;
   const { provideRedisImage } = await import('./redis-container.ts');

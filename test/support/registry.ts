@@ -1,3 +1,5 @@
+// Runs a real container image registry (`docker-registry`) on the loopback address, for tests that push and pull
+// Arpeggio's images.
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type Server } from 'node:net';
@@ -13,19 +15,19 @@ import { readState } from '../../tools/cluster/state.ts';
 import { startBoundProcess } from './bound-process.ts';
 
 export const REGISTRY_LOGIN = { username: 'pusher', password: 'registry-password' } as const;
-/** The registry reads passwords only as bcrypt. */
+/** The registry accepts only bcrypt hashes in its password file. */
 const PASSWORD_HASH = '$2b$04$l9hXfRIqCXyUL5rynzXoEue/2kgJCIV4DUCxoyQH1DYEWWNYFn7sK';
 
-/** A real registry of images, with plain HTTP. */
+/** A running registry, which serves plain HTTP. */
 export interface Registry {
   /** `localhost:PORT` */
   readonly host: string;
-  /** Lets the nodes of the full cluster in this folder pull from it, by the same name. */
+  /** Lets the nodes of the full cluster in this folder pull from it under the same host name. */
   openToNodes(clusterFolder: string): Promise<void>;
   stop(): Promise<void>;
 }
 
-/** With `hasLogin`, it answers only to `REGISTRY_LOGIN`. */
+/** Starts a registry. With `hasLogin`, it requires `REGISTRY_LOGIN`. */
 export async function startRegistry({ hasLogin = false } = {}): Promise<Registry> {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-registry-'));
   const [port = 0] = await freePorts(1);
@@ -66,7 +68,10 @@ function writeSettings(folder: string, port: number, hasLogin: boolean): string 
   return file;
 }
 
-/** The nodes have a loopback of their own. The registry itself listens on no address that others could reach. */
+/**
+ * Relays from the address at which the nodes reach the host, because they have their own loopback interface. The
+ * registry itself listens on no address that others could reach.
+ */
 async function relayFrom(address: string, port: number): Promise<Server> {
   const relay = createServer((node) => pipeline(node, connect(port, '127.0.0.1'), node, () => undefined));
   await once(relay.listen(port, address), 'listening');

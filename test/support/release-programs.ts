@@ -4,7 +4,10 @@ import { load } from 'js-yaml';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { condaPackages } from './conda-packages.ts';
 
-/** The folder with the programs that the release's workflow installs, and with actionlint. */
+/**
+ * Installs the tools that the GitHub release workflow uses, and actionlint, from conda-forge. Returns the folder of
+ * their binaries.
+ */
 export async function releasePrograms(): Promise<string> {
   const environment = readFileSync(join(REPOSITORY, 'scripts/release/environment.yml'), 'utf8');
   const packages = [...(load(environment) as { dependencies: readonly string[] }).dependencies, 'actionlint=1.7.12'];

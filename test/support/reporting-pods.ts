@@ -1,3 +1,5 @@
+// Makes the simulated pods of a test cluster look like idle workers. No process runs in those pods, so this writes
+// their worker leases to Redis for them.
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import type { KubeApi } from '../../tools/cluster/kube-api.ts';
@@ -15,8 +17,8 @@ interface PodList {
 }
 
 /**
- * Reports to the broker for the simulated pods of a namespace, in which no worker runs, as idle workers do. What a test
- * itself writes for a pod stays. Pods of the image `except` stay silent. Returns a function that ends it.
+ * Keeps writing a lease for each running pod of the namespace, except the pods with the image `except`. It does not
+ * overwrite a lease that the test wrote. Returns a function that stops it.
  */
 export function reportForPods(
   { api, namespace, except }: { readonly api: KubeApi; readonly namespace: string; readonly except: string },

@@ -1,3 +1,4 @@
+// Builders for the arguments of `RunStore.advance` (requests, state slots and publishes), for tests of the run stores.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { AdvanceRequest, Publish, SlotRecord } from '#core/workflow/state/advance.ts';
 import type { Slot } from '#core/workflow/state/slots.ts';

@@ -1,3 +1,5 @@
+// Wraps the in-memory and the Redis run store in one test interface, so that the same conformance tests can inspect
+// both and simulate data loss in them.
 import type { Redis } from 'ioredis';
 import { shardOf } from '#core/base/task-id.ts';
 import { parseRedisAddress } from '#core/connection/redis-address.ts';
@@ -8,18 +10,18 @@ import { RunKeys } from '#io/runs/run-keys.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 import { endWithFile } from './leftovers.ts';
 
-/** A run store under test, with access to the data beside it. */
+/** A run store under test, with access to the queues and counts that it writes. */
 export interface OpenRunStore {
   readonly store: RunStore;
   /** The same store, over a separate connection if it uses connections. */
   readonly another: RunStore;
   /** The messages in a list, in the order in which a worker takes them. */
   readonly pushed: (list: string) => Promise<readonly string[]>;
-  /** The number of tasks that the run holds back from a queue. */
+  /** The backlog count: how many of the run's tasks for this queue are held by backpressure. */
   readonly held: (run: RunKey, queue: string) => Promise<number>;
   /** Deletes everything that belongs to a run. */
   readonly lose: (run: RunKey) => Promise<void>;
-  /** Deletes the slots of a run. A store that does not keep them apart deletes the whole run. */
+  /** Deletes the state slots of a run. A store that does not store them separately deletes the whole run. */
   readonly loseSlots: (run: RunKey) => Promise<void>;
   /** Deletes everything of every run, including fences and registry. */
   readonly wipe: () => Promise<void>;
@@ -56,7 +58,7 @@ export function redisClient(url: string, db = 0): Redis {
   const address = parseRedisAddress(url.replace(/\/\d+$/, `/${db}`));
   if (!address.ok) throw new Error(address.error);
   const client = openRedis({ address: address.value, name: 'arpeggio-test' });
-  // It would go on calling its port for as long as the process lives.
+  // It would otherwise keep reconnecting for as long as the process lives.
   client.once('end', endWithFile({ end: () => client.disconnect() }));
   return client;
 }

@@ -1,3 +1,5 @@
+// Builds a `RunView` from a spec and the states of its tasks, so that unit tests of status and evaluation need no
+// engine.
 import { parseJson, type JsonText } from '#core/base/json-text.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { planOf } from '#core/canvas/compile.ts';
@@ -13,7 +15,7 @@ import { initialState } from '#core/workflow/state/initial-state.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import { encodeSlot, slotBytes, type Slot } from '#core/workflow/state/slots.ts';
 
-/** The state of one member of a task, given by the task's name. A task that runs once has only member 0. */
+/** The state of one member of a task. A task that runs once has only member 0. */
 export interface Became extends Partial<Slot> {
   readonly member?: number;
   readonly kept?: string;
@@ -28,7 +30,8 @@ export interface RunViewOptions {
 const untouched: Slot = { state: 'Waiting', lost: 0, carried: false, attempt: 0, atTicks: 0 };
 
 /**
- * A run whose maps have begun, and whose tasks are in the given states. Everything that follows from that is evaluated.
+ * Returns the evaluated view of a run whose maps have begun, and whose tasks are in the given states, keyed by task
+ * name.
  */
 export function aRunView(
   spec: object,

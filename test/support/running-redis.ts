@@ -1,15 +1,14 @@
+// The options and the interface that both kinds of test Redis share: the child process and the container.
+
 /** No snapshots, and enough databases for each test of a file to have its own. */
 export const FOR_TESTS: readonly string[] = ['--save', '', '--databases', '64'];
 
 export type RedisOptions = {
-  /**
-   * Write every change to an append-only file at once, so that nothing is lost by a kill and a restart. Default:
-   * persist nothing.
-   */
+  /** Sync every change to an append-only file, so that a kill and a restart lose nothing. Default: persist nothing. */
   readonly appendOnly?: boolean;
   /** Require this password from clients. Default: none. */
   readonly password?: string;
-  /** Run it in a container, from the image that the chart names, if a Docker engine answers. Default: as a process. */
+  /** Run it in a container, from the image that the chart names, if Docker is available. Default: as a process. */
   readonly inContainer?: boolean;
   /** The server program, run as a process. Default: the machine's `redis-server`. */
   readonly server?: string;

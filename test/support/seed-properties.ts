@@ -1,12 +1,13 @@
+// Vitest setup file for every suite: sets the seed of fast-check before each test, so that property-based tests are
+// reproducible. A repeat of a test gets the next seed of its `alsoWithSeeds`.
 import fc from 'fast-check';
 import { beforeEach } from 'vitest';
 import { propertySeed, SEED_VARIABLE } from './property-seeds.ts';
 
-/** Vitest runs this before each file of every suite. */
 
 const seed = propertySeed(process.env[SEED_VARIABLE]);
 
-// A file may draw samples while it loads.
+// Also set it now, because a test file may draw samples while it loads.
 fc.configureGlobal({ seed });
 
 beforeEach(({ task }) => {

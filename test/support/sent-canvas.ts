@@ -1,3 +1,5 @@
+// Builders for canvases in the JSON form in which a Celery client sends them, for tests of how the operator parses and
+// accepts sent canvases.
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
@@ -22,14 +24,14 @@ export const canvasFacts: CanvasParseContext = {
   ...{ queues: [], declared: {}, nowMs: 0 },
 };
 
-/** The message that sends a canvas, given as a value or as text, to `arpeggio.run`. */
+/** Encodes the `arpeggio.run` message that submits a canvas, which is given as a value or as JSON text. */
 export function runMessage(canvas: object | string, more: Partial<TaskMessageDraft> = {}): string {
   const argsText = `[${typeof canvas === 'string' ? canvas : JSON.stringify(canvas)}]` as JsonText;
   const draft = { id: 'sent', task: 'arpeggio.run', argsText, kwargsText: '{}' as JsonText };
   return encodeTaskMessage({ ...draft, queue: 'workflows', deliveryTag: 't', ...more });
 }
 
-/** The Workflow of a reading, as if it had been created. */
+/** The Workflow of a parsed canvas, with the metadata that the API server would add on creation. */
 export function workflowOf(reading: ParsedCanvas): Workflow {
   if (reading.is !== 'Workflow') throw new Error(JSON.stringify(reading));
   const { wanted } = reading;

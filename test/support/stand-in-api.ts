@@ -1,3 +1,5 @@
+// A stub of the Kubernetes API server with canned responses, for what the simulated nodes of a test cluster cannot
+// provide.
 import { once } from 'node:events';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -6,12 +8,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 export interface StandInApi {
-  /** For a user with the token `none`, in the namespace `ml`. */
+  /** A kubeconfig for the stub, with the token `none` and the namespace `ml`. */
   readonly kubeconfigPath: string;
   stop(): void;
 }
 
-/** A small server in place of the API server, for what simulated nodes cannot do. `answerOf` returns undefined for 404. */
+/** Starts the stub. `answerOf` returns the response body for a path, or undefined for 404. */
 export async function startStandInApi(answerOf: (path: string) => string | undefined): Promise<StandInApi> {
   const server = createServer((request, response) => {
     const answer = answerOf(request.url ?? '');

@@ -1,3 +1,4 @@
+// A TCP proxy whose target a test can change, to simulate a failover behind a fixed address.
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 
 /** An address that stays the same while the server behind it changes, like that of a Service. */

@@ -1,7 +1,8 @@
+// A minimal OpenTelemetry collector (OTLP over HTTP, as JSON) that keeps all spans in memory, for tests of tracing.
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-/** A span as OTLP's JSON has it, with the name of the program that sent it. */
+/** A span in OTLP's JSON form, with the `service.name` of the program that sent it. */
 export interface CollectedSpan {
   readonly service: string;
   readonly traceId: string;
@@ -34,7 +35,7 @@ interface Sent {
   }[];
 }
 
-/** A collector of OpenTelemetry on the loopback address that keeps every span. */
+/** Starts the collector on the loopback address. */
 export async function startTraceCollector(): Promise<TraceCollector> {
   const spans: CollectedSpan[] = [];
   const server = createServer((request, response) => {

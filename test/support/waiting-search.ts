@@ -1,8 +1,9 @@
+// Helpers for tests of the incremental search through a queue's waiting messages (`WaitingMessages.search`).
 import { messageId } from '#io/brokers/message-text.ts';
 import type { WaitingMessages } from '#io/brokers/queue-contents.ts';
 import type { FoundMessage, WaitingSearchOptions } from '#io/brokers/waiting-search.ts';
 
-/** Searches a queue to its end. `between` runs before each step. */
+/** Runs a search to the end of the queue, and returns all matches. `between` runs before each step. */
 export async function searchAll(
   waiting: WaitingMessages,
   order: WaitingSearchOptions = { matches: () => true },
@@ -18,7 +19,7 @@ export async function searchAll(
   }
 }
 
-/** `3 c` for the task with the id `c` at position 3. */
+/** Formats each match as its position and task id, such as `3 c`. */
 export function placesOf(found: readonly FoundMessage[]): readonly string[] {
   return found.map(({ position, entry }) => `${position} ${messageId(entry.tail ?? entry.head)}`);
 }

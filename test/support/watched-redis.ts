@@ -1,3 +1,4 @@
+// Starts a Redis master, a replica and their Sentinels as local processes, for failover tests.
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,30 +8,30 @@ import { startBoundProcess, type BoundProcess } from './bound-process.ts';
 import { callRedis } from './redis-call.ts';
 
 export interface WatchedRedisOptions {
-  /** Default: 3. */
+  /** The number of Sentinels. Default: 3. */
   readonly sentinels?: number;
   /** Clients of the Sentinels need this password. Default: none. */
   readonly sentinelPassword?: string;
 }
 
-/** A master, a replica and their Sentinels, as processes of this machine. */
+/** The running servers, with methods that cause failures. */
 export interface WatchedRedis {
   readonly sentinelPorts: readonly number[];
-  /** The URLs as Celery has them. */
+  /** The Sentinel URLs in Celery's format, separated by semicolons. */
   url(db?: number): string;
-  /** The port of the server that the Sentinels name. */
+  /** The port of the server that the Sentinels report as master. */
   master(): Promise<number>;
   /** Resolves once the replica has everything that the master has now. */
   untilReplicated(): Promise<void>;
   /** Cuts the replication. What is written from now on is lost with the master, if it is killed within ten seconds. */
   cutReplication(): Promise<void>;
-  /** Kills the master and resolves when the Sentinels name the other server. */
+  /** Kills the master, and resolves when the Sentinels have promoted the replica. */
   killMaster(): Promise<void>;
-  /** Stops the master as a process that hangs, and resolves when the Sentinels name the other server. */
+  /** Suspends the master with SIGSTOP, and resolves when the Sentinels have promoted the replica. */
   hangMaster(): Promise<void>;
   /** Starts the killed server again, without data, as a replica. */
   startKilled(): Promise<void>;
-  /** Has the Sentinels change the roles of the servers, and resolves when they have. */
+  /** Requests a failover from a Sentinel, and resolves when the replica is master. */
   changeRoles(): Promise<void>;
   stop(): Promise<void>;
 }
@@ -39,7 +40,7 @@ export interface WatchedRedis {
 export const masterName = 'mymaster';
 
 const withinMs = 60_000;
-/** Only this account may copy a master, so that a test can forbid it. */
+/** Replication uses its own ACL user, so that a test can cut it by disabling that user. */
 const copying = ['user copier on nopass +psync +replconf +ping', 'masteruser copier', 'masterauth any'];
 const serverLines = [...copying, 'save ""', 'databases 64', 'repl-diskless-sync-delay 0'];
 
@@ -79,9 +80,9 @@ export async function startWatchedRedis(options: WatchedRedisOptions = {}): Prom
     Promise.all(
       sentinelPorts.map((port) => call(port, 'SENTINEL', 'SET', masterName, 'down-after-milliseconds', `${ms}`)),
     );
-  /** Only now are the Sentinels impatient, so that a busy machine causes no fail-over of its own. */
+  /** Shortens the Sentinels' timeout only while a failover is expected, so that a busy machine does not cause one. */
   const untilGivenUp = async (before: number): Promise<void> => {
-    // A replica that was cut off for ten times as long is not promoted.
+    // Sentinel does not promote a replica that has been disconnected for ten times this long.
     await giveUpAfter(1_000);
     await untilChanged(before);
     await giveUpAfter(withinMs);
@@ -135,7 +136,7 @@ export async function startWatchedRedis(options: WatchedRedisOptions = {}): Prom
     changeRoles: async () => {
       const port = await master();
       const begin = async (): Promise<boolean> => (await call(sentinel, 'SENTINEL', 'FAILOVER', masterName)) === 'OK';
-      // Refused until the Sentinel knows that the replica is there.
+      // Sentinel refuses until it has discovered the replica.
       await until('a fail-over begins', withinMs, begin);
       await untilChanged(port);
     },

@@ -1,3 +1,5 @@
+// Builders for minimal Workflows, WorkerPools and TaskQueues with a given status, for tests of the explanations that
+// `why` prints.
 import type { Condition } from '#core/resources/condition.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';

@@ -1,4 +1,5 @@
-// Lets the operator treat a Celery worker that a test has launched as a pool that continues canvases.
+// Enables worker-driven runs for a Celery worker that a test has started outside the cluster. The operator allows them
+// only for queues that a Celery WorkerPool serves, so this creates such a pool.
 import type { Redis } from 'ioredis';
 import { until } from '../../tools/cluster/kube-api.ts';
 import type { TestNamespace } from './namespace.ts';

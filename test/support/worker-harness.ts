@@ -1,3 +1,5 @@
+// A harness for tests of the TypeScript worker without an operator: the test publishes Celery messages to Redis, and
+// real worker processes run them.
 import { Redis } from 'ioredis';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
@@ -18,7 +20,7 @@ const WITHIN_MS = 90_000;
 /** A Redis server and worker processes for one test file, with functions to send tasks and to read their results. */
 export class WorkerHarness {
   readonly redis: RunningRedis;
-  /** The database that holds messages and results alike, as with Celery's clients and workers. */
+  /** A client of the database that holds both messages and results, as is usual with Celery. */
   readonly queues: Redis;
   readonly broker: RedisBroker;
   readonly #tasks: string;
@@ -75,8 +77,8 @@ export class WorkerHarness {
   }
 
   /**
-   * Resolves when so many workers answer remote control. A worker says that it is there before it listens, and a request
-   * is sent only once.
+   * Resolves when this number of workers reply to a remote control ping. A worker announces itself before it subscribes
+   * to remote control, and a request is sent only once, so tests must wait for this.
    */
   async untilHeardBy(workers: number): Promise<void> {
     const questions = new RedisInspector({ client: this.queues, prefix: '' });

@@ -1,3 +1,5 @@
+// Runs the TypeScript worker as a child process. `test/released/released-parts.ts` loads this file from released
+// commits by its path.
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -25,7 +27,10 @@ export interface WorkerProcess {
   stop(signal: NodeJS.Signals): Promise<number | null>;
 }
 
-/** The tests start a hundred workers, and the program of the image starts in two thirds of the time of the sources. */
+/**
+ * Bundles the worker as for its image, once for each Vitest run. The tests start a hundred workers, and the bundle
+ * starts in two thirds of the time that the sources need.
+ */
 async function bundledWorker(): Promise<string> {
   const folder = await builtOnce('worker', async (outdir) => {
     const { bundleProgram, workerEntries } = await import('../../scripts/program-bundle.ts');
@@ -42,7 +47,7 @@ export async function startWorker(options: WorkerOptions): Promise<WorkerProcess
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {
       PATH: process.env['PATH'],
-      // Without it, each thread of each worker compiles the sources anew.
+      // Without the compile cache, each thread of each worker recompiles the sources.
       NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],
       ARPEGGIO_BROKER_URL: url,
       ARPEGGIO_RESULTS_URL: url.replace(/\/0$/, '/1'),

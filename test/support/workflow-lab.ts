@@ -1,3 +1,6 @@
+// The standard fixture ("lab") of the Workflow integration tests: a cluster with the chart, a Redis, a namespace with
+// two queues, and a worker whose tasks block until the test releases them. `test/released/released-parts.ts` loads this
+// file from released commits by its path.
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,7 +28,7 @@ export interface WorkflowLab extends LabOnRedis {
 }
 
 /**
- * A cluster and a worker whose tasks wait until the test opens their gate
+ * A cluster and a worker. Each task blocks at a named gate until the test opens it
  * (`test/integration/tasks/gate-tasks.ts`).
  */
 export interface LabOnRedis {
@@ -35,7 +38,7 @@ export interface LabOnRedis {
   readonly worker: WorkerProcess;
   /** Starts another worker, whose tasks wait at gates as well. The caller stops it. */
   startWorker(options: Partial<WorkerOptions>): Promise<WorkerProcess>;
-  /** Opens a gate: tasks that wait at it go on, and later ones do not wait. */
+  /** Opens a gate: the tasks that are blocked at it continue, and later ones do not block. */
   open(gate: string): void;
   /** The task ids of the calls at this gate. */
   calls(gate: string): readonly string[];
@@ -48,19 +51,19 @@ export interface LabOnRedis {
   untilStatus(name: string, holds: (status: WorkflowStatus) => boolean, withinMs?: number): Promise<WorkflowStatus>;
   untilState(name: string, state: string, withinMs?: number): Promise<WorkflowStatus>;
   isThere(name: string): Promise<boolean>;
-  /** The events so far, each as `Type Reason`, sorted. */
+  /** The Workflow's Kubernetes Events so far, each as `Type Reason`, sorted. */
   eventsOf(name: string): Promise<readonly string[]>;
   /**
-   * Resolves when exactly these events are written, in any order. The operator does not wait for the writing of an
-   * event, so the change that an event reports may be visible earlier.
+   * Resolves when exactly these Events exist, in any order. The operator writes Events asynchronously, so the change
+   * that one reports may be visible before it.
    */
   untilEvents(name: string, wanted: readonly string[]): Promise<void>;
   stop(): Promise<void>;
 }
 
 /**
- * Starts everything except the operator, which each test starts itself. TaskQueue `default` has the worker, `nobody`
- * has none. `main` is the program of the worker; default: this checkout's.
+ * Starts everything except the operator, which each test starts itself. The worker serves the TaskQueue `default`, and
+ * nothing serves `nobody`. `main` is the worker's program; default: this checkout's.
  */
 export async function openWorkflowLab(name: string, main?: string): Promise<WorkflowLab> {
   const redis = await startRedis({ appendOnly: true });
@@ -71,12 +74,12 @@ export async function openWorkflowLab(name: string, main?: string): Promise<Work
 /** What a lab needs to know of a Redis that the test started. */
 export interface RedisOfLab {
   readonly url: string;
-  /** The master's name, if the URL is one of Sentinels. */
+  /** The master's name, if `url` lists Sentinels. */
   readonly masterName?: string;
   stop(): Promise<void>;
 }
 
-/** The same on a Redis that the test started. */
+/** Like `openWorkflowLab`, on a Redis that the test started. */
 export async function openLabOnRedis(name: string, redis: RedisOfLab, main?: string): Promise<LabOnRedis> {
   const gates = mkdtempSync(join(tmpdir(), 'arpeggio-gates-'));
   const cluster = await borrowCluster();
@@ -85,7 +88,7 @@ export async function openLabOnRedis(name: string, redis: RedisOfLab, main?: str
   const space = await openTestNamespace(cluster.api, name, url, masterName === undefined ? {} : { masterName });
   for (const queue of ['default', 'nobody']) {
     await space.create('TaskQueue', queue, {});
-    // kwok only simulates the pool's pods. The worker process beside them does the work.
+    // kwok only simulates pods, so the pool has none. The worker process outside the cluster runs the tasks.
     await space.create('WorkerPool', queue, { queues: [queue], image: 'none', replicas: 0 });
   }
   const env = {

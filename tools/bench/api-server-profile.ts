@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import type { ApiCluster } from '../cluster/api-level.ts';
 
 /**
- * Writes a profile of the API server's processor time for `go tool pprof`. Resolves after some seconds, when the file
- * is written.
+ * Records a CPU profile of the Kubernetes API server for `seconds` during a benchmark, and saves it under `folder` for
+ * `go tool pprof`. Resolves when the file is written.
  */
 export async function startApiServerProfile(
   { kubectl, kubeconfigPath }: Pick<ApiCluster, 'kubectl' | 'kubeconfigPath'>,

@@ -1,8 +1,8 @@
 import type { KubeApi } from '../cluster/kube-api.ts';
 
 /**
- * The number of writes that the API server has answered, from its own metrics. `labels` chooses the resources, such as
- * `resource="(workflows|events)"`.
+ * The number of write requests that the Kubernetes API server has served, from its own metrics. The benchmark uses it
+ * to measure the operator's write load. `labels` selects the resources, such as `resource="(workflows|events)"`.
  */
 export async function apiWrites(api: KubeApi, ...labels: readonly RegExp[]): Promise<number> {
   const { body } = await api.call('GET', '/metrics');

@@ -1,3 +1,4 @@
+// Builds and runs the benchmark's program for asynq, a task queue for Go, with whose throughput Arpeggio's is compared.
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { runCommand } from '../cluster/command.ts';
@@ -7,15 +8,15 @@ import { patienceMs } from './size.ts';
 
 const sources = join(import.meta.dirname, 'asynq');
 
-/** asynq, a queue for Go: one process with as many slots as our worker. */
+/** One asynq process with the same concurrency as Arpeggio's worker. */
 export type AsynqPeer = {
   readonly options: BenchOptions;
-  /** Tasks per second, from a full queue until all results are stored. */
+  /** Fills the queue, and returns the tasks per second until all results are stored. */
   drained(tasks: number): Promise<number>;
   stop(): Promise<void>;
 };
 
-/** Resolves to the path of our program. */
+/** Builds the Go program in `tools/bench/asynq`, unless it is cached, and resolves to its path. */
 export async function installAsynq(): Promise<string> {
   const folder = await cachedInstall({
     name: 'asynq',
@@ -30,7 +31,7 @@ export async function installAsynq(): Promise<string> {
   return join(folder, 'asynq');
 }
 
-/** Go needs no warming up, so each measurement is a new process. */
+/** Go needs no warm-up, so each measurement starts a new process. */
 export async function startAsynqPeer(options: BenchOptions, redisUrl: string): Promise<AsynqPeer> {
   const program = await installAsynq();
   const redis = new Redis(redisUrl);

@@ -1,4 +1,5 @@
-// The commit that `--against` names. It runs as a second Arpeggio, with servers of its own, in turns with this checkout.
+// Checks out the baseline commit for `npm run bench -- --against <commit>`. The baseline runs as a second Arpeggio with
+// its own servers, and its measurements alternate with those of this checkout.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,8 +10,8 @@ import type { BenchOptions } from './bench-options.ts';
 import { UsageError } from './options.ts';
 
 /**
- * Extracts the commit into a temporary folder, which is removed when the process exits, and returns the options for its
- * side. It shares this checkout's packages, so only the product's own code differs.
+ * Extracts the commit into a temporary folder, which is removed when the process exits, and returns the options that
+ * measure it. It shares this checkout's `node_modules`, so only the product's own code differs.
  */
 export function checkOutBaseline(options: BenchOptions): BenchOptions | undefined {
   const { against, profile } = options;
@@ -27,7 +28,9 @@ export function checkOutBaseline(options: BenchOptions): BenchOptions | undefine
   return { ...options, checkout, profile: profile === undefined ? undefined : join(profile, 'against') };
 }
 
-/** A measurement that calls this checkout's code directly would not measure the baseline, and is skipped there. */
+/**
+ * Whether these options measure the baseline. A measurement that calls this checkout's code directly is skipped there.
+ */
 export function isBaseline({ checkout }: BenchOptions): boolean {
   return checkout !== ROOT;
 }

@@ -1,28 +1,33 @@
-/** Options of the command line. */
+/**
+ * The parsed command line of `npm run bench`. A row is one benchmark scenario, and a peer is another task queue with
+ * which Arpeggio is compared.
+ */
 export type BenchOptions = {
   /** Ids of the rows to measure; empty: all. */
   readonly only: readonly string[];
-  /** Measure the figures whose target is a ratio to a peer, besides the rows of `only`. */
+  /** Measure the figures whose target is a ratio to a peer, in addition to the rows of `only`. */
   readonly isHeadline: boolean;
-  /** The factor for the amounts of every row; 1 is the usual size. */
+  /** The scale factor for the workload of every row; 1 is the default size. */
   readonly size: number;
-  /** How often each side of a comparison is measured. */
+  /** How many times each side of a comparison is measured. */
   readonly rounds: number;
-  /** Seconds after which a row fails; undefined: what suits the row and its size. */
+  /** Seconds after which a row fails; undefined: a default that depends on the row and its size. */
   readonly deadline: number | undefined;
-  /** Members of Celery's largest group and chord; ours are measured with 10,000, except in the row celery-pool. */
+  /**
+   * The number of members in Celery's largest group and chord. Arpeggio's have 10,000, except in the row `celery-pool`.
+   */
   readonly celeryMembers: number;
-  /** TaskQueues of the row flood. The numbers of its other objects are in proportion. */
+  /** The number of TaskQueues in the row `flood`. The numbers of its other objects are in proportion. */
   readonly floodQueues: number;
-  /** CronWorkflows of the row schedules. */
+  /** The number of CronWorkflows in the row `schedules`. */
   readonly schedules: number;
   /** Measure the rows that take minutes as well. */
   readonly withHeavy: boolean;
   /** Measure the peers as well. */
   readonly withPeer: boolean;
-  /** Tasks that our one worker process runs at once. */
+  /** The concurrency of Arpeggio's single worker process. */
   readonly concurrency: number;
-  /** A commit that runs in turns with this checkout. */
+  /** A baseline commit, whose measurements alternate with those of this checkout. */
   readonly against: string | undefined;
   /** The folder with the product that is measured: this checkout, or that of `against`. */
   readonly checkout: string;

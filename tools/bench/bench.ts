@@ -1,3 +1,5 @@
+// Starts the system that the benchmark measures: a Kubernetes API server with the chart, the bundled operator, and one
+// worker, on a given Redis. Every benchmark row gets the resulting `Bench`.
 import { Redis } from 'ioredis';
 import { KubeClient } from '#io/kube/client.ts';
 import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
@@ -11,7 +13,7 @@ import { bundlePrograms, startWorkerProcess } from './programs.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { WorkflowFeed } from './workflow-feed.ts';
 
-/** Names of the queues in Redis. The worker serves the first one, the benchmark itself the second. */
+/** The queues' names in Redis. The worker serves the first. The benchmark itself consumes the second. */
 export const benchQueue = 'bench';
 export const probeQueue = 'bench-probe';
 
@@ -32,7 +34,7 @@ export type Bench = {
   stop(): Promise<void>;
 };
 
-/** A namespace with its servers. The benchmark's own namespace is one, and the row `rabbitmq` makes another. */
+/** A namespace and its servers. The benchmark has one, and the row `rabbitmq` creates another. */
 export type Site = Pick<Bench, 'api' | 'namespace' | 'options' | 'redisUrl'> & {
   /** The broker, if that is a RabbitMQ. */
   readonly amqpUrl?: string;

@@ -1,3 +1,5 @@
+// Installs and runs BullMQ, a task queue for Node, so that the benchmark can compare Arpeggio with it on plain tasks,
+// deduplication, fan-in and chains.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -15,17 +17,20 @@ const queueName = 'bench';
 const A_CALL = 1000;
 const LOOK_AGAIN_MS = 5;
 
-/** BullMQ, a queue for Node: one worker process with as many slots as ours. Its client runs in this process, as ours. */
+/**
+ * One BullMQ worker process with the same concurrency as Arpeggio's. Like Arpeggio's client, its client runs in this
+ * process.
+ */
 export type BullMqPeer = {
   readonly options: BenchOptions;
-  /** Tasks per second, from a full queue until all results are stored. */
+  /** Fills the queue, and returns the tasks per second until all results are stored. */
   drained(tasks: number): Promise<number>;
   /**
-   * Adds jobs for so many different tenants to the paused queue, and then lets them run. With `isUnique` the tenant is
-   * the id of their `deduplication`.
+   * Adds jobs for `tenants` different tenants to the paused queue, and then resumes it. With `isUnique`, the tenant is
+   * each job's `deduplication` id.
    */
   timedDrain(calls: TenantCalls): Promise<{ sentMs: number; ranMs: number }>;
-  /** Seconds from submitting a flow until its parent has counted the results of so many children. */
+  /** Seconds from submitting a flow until its parent job has counted the results of all its children. */
   fanIn(children: number): Promise<number>;
   /** Sends flows of three nested jobs. */
   readonly chains: ChainClient;
@@ -47,13 +52,15 @@ type Settings = { readonly connection: { readonly url: string } };
 const noop: Flow = { name: 'noop', queueName };
 /** A chain in BullMQ: each job is the only child of the next. */
 const chain: Flow = { ...noop, children: [{ ...noop, children: [noop] }] };
-/** Without the option, the last job would wait for ever. */
+/** Without `failParentOnFailure`, the last job would wait forever. */
 const failingChain: Flow = {
   ...noop,
   children: [{ name: 'fail', queueName, opts: { failParentOnFailure: true }, children: [noop] }],
 };
 
-/** The part of BullMQ that is used here. The product does not depend on it, so its own types are not at hand. */
+/**
+ * The part of BullMQ's API that is used here. The product does not depend on BullMQ, so its types cannot be imported.
+ */
 interface Library {
   readonly Queue: new (
     name: string,
@@ -71,7 +78,7 @@ interface Library {
   };
 }
 
-/** Resolves to the folder with its packages. */
+/** Installs BullMQ into the cache, and resolves to the folder with its packages. */
 export function installBullMq(): Promise<string> {
   return cachedPackages('bullmq', sources);
 }
@@ -88,7 +95,10 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
   const [redis, queue, flows] = [new Redis(url), new Queue(queueName, settings), new FlowProducer(settings)];
   const completed = (): Promise<number> => redis.zcard(`bull:${queueName}:completed`);
 
-  /** Seconds from `submit` until so many more jobs have succeeded and the results of the ids that it gives are read. */
+  /**
+   * Seconds from `submit` until `jobs` more jobs have succeeded, and the results of the ids that `submit` returns have
+   * been read.
+   */
   async function timed(jobs: number, submit: () => Promise<readonly string[]>, expected?: number): Promise<number> {
     const wanted = (await completed()) + jobs;
     const startedMs = performance.now();

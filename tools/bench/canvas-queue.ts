@@ -1,3 +1,4 @@
+// Creates a temporary canvas queue, and clients that send to it, for the benchmark rows that measure sent canvases.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
@@ -16,10 +17,10 @@ import { each } from './each.ts';
 import type { ChainClient } from './sent-and-read.ts';
 import { patienceMs } from './size.ts';
 
-/** No run may get an object, however slow the machine is. */
+/** Long enough that no run is promoted to a Workflow, however slow the machine is. */
 const withoutObjects: object = { workflowAfter: '1h' };
 
-/** A TaskQueue that takes canvases from clients. It is deleted after `use`. */
+/** Creates a canvas queue, waits until clients can send to it, calls `use`, and deletes the queue. */
 export async function withCanvasQueue<T>(
   site: Site,
   name: string,
@@ -54,7 +55,7 @@ async function queuesWithWorkers({ api, namespace }: Site): Promise<readonly str
   return status === 200 ? [benchQueue, poolQueueInRedis] : [benchQueue];
 }
 
-/** Such a queue, and `arpeggio/client` for it. */
+/** Like `withCanvasQueue`, and passes `use` an `arpeggio/client` for the queue. */
 export function withClient<T>(
   bench: Bench,
   canvasQueue: string,
@@ -71,7 +72,7 @@ export function withClient<T>(
   });
 }
 
-/** Such a queue, and a client that sends chains of three to it. */
+/** Like `withCanvasQueue`, and passes `use` a client that sends chains of three tasks. */
 export function withChainClient<T>(bench: Bench, canvasQueue: string, use: (client: ChainClient) => Promise<T>) {
   return withClient(bench, canvasQueue, (client, { chain }) => {
     const [noop, fail] = [client.task<() => null>('noop'), client.task<() => null>('fail')];
@@ -83,7 +84,7 @@ export function withChainClient<T>(bench: Bench, canvasQueue: string, use: (clie
   });
 }
 
-/** Deletes the Workflows that were made for canvases, so that later rows find the operator without them. */
+/** Deletes the Workflows that were created for sent canvases, so that they do not affect later rows. */
 export async function deleteCanvasWorkflows({ api, namespace }: Bench): Promise<void> {
   const path = collectionPath(resources.workflows, namespace.name);
   const { items } = (await api.expect('GET', path)) as { readonly items: readonly KubeObject[] };

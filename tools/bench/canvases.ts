@@ -1,3 +1,5 @@
+// Builds the Workflow specs that the benchmark runs (chains, groups, chords and maps of no-op tasks), and defines their
+// maximum sizes.
 import { limits } from '#core/base/limits.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { capped, counted, sized, type Cap } from './size.ts';
@@ -14,7 +16,7 @@ export function chainLength(options: BenchOptions): number {
   return Math.max(3, sized(options, 10));
 }
 
-/** Members of a chord that Arpeggio and Celery both run whole. */
+/** The size of a chord that both Arpeggio and Celery run in full, so that no time has to be extrapolated. */
 export function sharedMembers(options: BenchOptions): number {
   return Math.min(capped(options, 1000, writtenOutCap), options.celeryMembers);
 }

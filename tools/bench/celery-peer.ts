@@ -1,3 +1,5 @@
+// Runs native Celery, without Arpeggio, so that the benchmark can compare the two. It starts an unmodified worker, and
+// runs the measurements of `bench_app.py` in Python client processes.
 import { execFile } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -9,7 +11,7 @@ const DRIVE_WITHIN_MS = 20 * 60_000;
 /** The tasks and the client of the benchmark in Python. */
 export const celeryApp = join(ROOT, 'tools', 'bench', 'celery', 'bench_app.py');
 
-/** Processes of each Celery worker. */
+/** The number of child processes of each Celery worker. */
 export const celeryProcesses = 2;
 export const celeryQueue = 'bench-celery';
 
@@ -27,7 +29,7 @@ export type CeleryPeer = {
 export type PeerSettings = {
   /** The queue of the worker and of the client. */
   readonly queue: string;
-  /** The end of the worker's command line. */
+  /** Arguments for the end of the worker's command line. */
   readonly settings: readonly string[];
   /** The broker, if that is a RabbitMQ. */
   readonly amqpUrl?: string | undefined;
@@ -59,7 +61,7 @@ export type ClientSettings = {
   readonly redisUrl: string;
   readonly queue: string;
   readonly amqpUrl?: string | undefined;
-  /** With it, the client has `arpeggio_celery` installed and sends its canvases there. */
+  /** If set, the client uses `arpeggio_celery` and sends its canvases to this queue. */
   readonly canvasQueue?: string;
 };
 

@@ -1,3 +1,5 @@
+// Sets up both sides of the benchmark rows about Celery pools: a Celery worker under Arpeggio's launcher, and a native
+// Celery worker with equivalent settings.
 import type { Launcher } from '#operator/desired/runtimes/launcher.ts';
 import { startLaunched } from '../../test/support/launched-celery.ts';
 import { importMeasured } from './baseline.ts';
@@ -10,12 +12,12 @@ import { standIn } from './programs.ts';
 export const poolQueue = 'celery';
 export const poolQueueInRedis = 'bench-celery-pool';
 
-/** What a pool's worker has by default, as options of an unmodified worker: both sides then work alike. */
+/** The defaults of a pool's worker, as options for an unmodified worker, so that both sides behave alike. */
 export const asInPool = ['--prefetch-multiplier', '1', '--without-gossip', 'task.acks_late=true'];
 
 /**
- * A pool with `runtime: Celery`, and one worker of it, started as in the pool's pods. Removes all of it after `use`, so
- * that later rows find the operator without it.
+ * Creates a pool with `runtime: Celery`, and starts one worker as the pool's pods would. Removes both after `use`, so
+ * that they do not affect later rows.
  */
 export async function withCeleryPool<T>(site: Site, use: (workerPid: number) => Promise<T>): Promise<T> {
   const { api, namespace, options, redisUrl, amqpUrl } = site;
@@ -33,7 +35,7 @@ export async function withCeleryPool<T>(site: Site, use: (workerPid: number) => 
     launcher: await launcherOf(options),
     concurrency: celeryProcesses,
     env: { ARPEGGIO_POOL: 'celery', ARPEGGIO_POD_NAMESPACE: namespace.name },
-    // The same as native Celery has here: a line for each task takes time.
+    // The same log level as native Celery has here, because logging a line for each task takes time.
     args: ['-l', 'WARNING'],
   });
   try {
@@ -52,7 +54,10 @@ export async function launcherOf(options: BenchOptions): Promise<Launcher> {
   return (await importMeasured<{ launcher: Launcher }>(options, 'operator/desired/runtimes/launcher.ts')).launcher;
 }
 
-/** Native Celery with the settings of that pool's worker. The worker with Celery's defaults idles meanwhile. */
+/**
+ * Starts a second native Celery worker with the settings of a pool's worker. The one with Celery's defaults is idle
+ * meanwhile.
+ */
 export async function withPeerAsInPool<T>(
   { options, redisUrl, amqpUrl }: CeleryPeer,
   use: (peer: CeleryPeer) => Promise<T>,

@@ -1,3 +1,5 @@
+// A fake worker for the benchmark's probe queue. It claims messages and stores their results only on request, so that a
+// row can keep tasks in flight and decide when they end.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
@@ -7,10 +9,9 @@ import { successOf } from './success-of.ts';
 
 const A_CALL = 500;
 const LOOK_AGAIN_MS = 5;
-/** Kombu's record of claimed messages. The operator takes a message that is neither there nor in its queue for lost. */
+/** Kombu's hash of claimed messages. The operator considers a message lost if it is neither there nor in its queue. */
 const UNACKED = 'unacked';
 
-/** Takes the worker's place at the probe queue, so that the benchmark decides when a task ends. */
 export class Claimer {
   readonly #redis: Redis;
   readonly #store: RedisResultStore;
@@ -36,7 +37,7 @@ export class Claimer {
     return ids;
   }
 
-  /** Stores in one call that these tasks returned null. */
+  /** Stores a null result for each of these tasks in one call, and acknowledges their messages. */
   async answer(ids: readonly string[]): Promise<void> {
     await this.#store.store(ids.map((id) => ({ id, text: successOf(id) })));
     await this.#redis.hdel(UNACKED, ...ids);

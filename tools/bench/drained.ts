@@ -1,3 +1,5 @@
+// Measures a worker's throughput on plain tasks: it puts all messages into the queue at one moment, and takes the time
+// until every result is in Redis.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
@@ -10,7 +12,7 @@ import { Standstill } from './standstill.ts';
 
 const A_CALL = 500;
 const LOOK_AGAIN_MS = 5;
-/** On a busy machine a worker may be slow. It has failed only when nothing moves any more. */
+/** A worker may be slow on a busy machine, so a measurement fails only after this long without progress. */
 const MOST_STILL_MS = 60_000;
 
 /** Tasks per second. */
@@ -69,7 +71,7 @@ async function untilStored(redis: Redis, queue: StagedQueue, ids: readonly strin
   while (left.length > 0) {
     const some = left.slice(-A_CALL).map(resultKey);
     const waiting = await queue.waiting();
-    // Look for results only when the queue is empty, because looking takes processor time from the workers.
+    // Check for results only when the queue is empty, because checking takes CPU time from the workers.
     const stored = waiting === 0 ? await redis.exists(...some) : 0;
     if (stored === some.length) left = left.slice(0, -A_CALL);
     else if (standstill.holds(`${waiting} ${left.length} ${stored}`, performance.now()))
@@ -78,7 +80,10 @@ async function untilStored(redis: Redis, queue: StagedQueue, ids: readonly strin
   }
 }
 
-/** A failure is a result too. Results are read only after the time is taken, because that costs more than to count them. */
+/**
+ * A stored result may be a failure. Results are read only after the timing has ended, because reading costs more than
+ * counting them.
+ */
 async function refuseFailures(redis: Redis, task: string, ids: readonly string[]): Promise<void> {
   for (let first = 0; first < ids.length; first += A_CALL) {
     for (const text of await redis.mget(ids.slice(first, first + A_CALL).map(resultKey))) {

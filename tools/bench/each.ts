@@ -1,4 +1,7 @@
-/** How many requests the benchmark sends at once. */
+// Calls an async function for every item with limited concurrency. The benchmark uses it to create and delete many
+// objects.
+
+/** How many requests the benchmark has in flight by default. */
 const AT_ONCE = 32;
 
 export async function each<T>(

@@ -1,3 +1,5 @@
+// Fills Redis with two days of made-up task attempts of an online shop, so that tests and the benchmark have tasks,
+// failures and statistics to query.
 import { randomUUID } from 'node:crypto';
 import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-event.ts';
 import type { ClusterFacts } from '#core/attempts/aggregate/track-worker.ts';
@@ -9,9 +11,9 @@ import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 
 export interface FillOptions extends AttemptStatsLocation {
   readonly namespace: string;
-  /** How many attempts end. */
+  /** The number of ended attempts. */
   readonly count: number;
-  /** The name of the queue in the notes. Default: `celery`. */
+  /** The name of the queue in the attempt events. Default: `celery`. */
   readonly queue?: string;
 }
 
@@ -24,7 +26,7 @@ const releases = [
 /** The task that takes three times as long in the second release. */
 export const slowerTask = 'shop.render_invoice';
 
-/** Each with its usual milliseconds, and the error of one in fifty. */
+/** Each task's name and typical duration, and the error with which one in fifty of its attempts fails. */
 const tasks: readonly (readonly [name: string, ms: number, error?: (n: number) => string])[] = [
   ['shop.send_email', 120, () => "SMTPServerDisconnected('Connection unexpectedly closed')"],
   [slowerTask, 800],
@@ -36,8 +38,8 @@ const tasks: readonly (readonly [name: string, ms: number, error?: (n: number) =
 ];
 
 /**
- * Writes made-up notes of the last two days as workers do, and folds them as the operator does. The second release began
- * a day ago. Three attempts stay running, until an operator finds that their pod does not exist.
+ * Writes attempt events as workers do, and aggregates them as the operator does. The second release began a day ago.
+ * Three attempts stay running, until an operator finds that their pod does not exist.
  */
 export async function fillTasks(options: FillOptions): Promise<void> {
   const { client, prefix, namespace, count, queue = 'celery' } = options;

@@ -1,4 +1,5 @@
-/** Runs idle pools of one runtime, each with one worker and four queues, for the row `idle`. */
+// Runs idle pools of one runtime, each with one worker and four queues, so that the benchmark row `idle` can count the
+// Redis commands that they cause.
 
 import { Redis } from 'ioredis';
 import type { BoundProcess } from '../../test/support/bound-process.ts';
@@ -15,7 +16,7 @@ export type Runtime = 'TypeScript' | 'Celery';
 export const IDLE_POOLS = 5;
 export const QUEUES_PER_POOL = 4;
 
-/** A database belongs to one namespace. */
+/** Each namespace needs its own Redis database. */
 const databases: Readonly<Record<Runtime, number>> = { TypeScript: 14, Celery: 15 };
 
 interface IdlePool {
@@ -25,7 +26,7 @@ interface IdlePool {
   readonly redisUrl: string;
 }
 
-/** The pools have a namespace and a database of their own on the benchmark's Redis. All of it is removed after `use`. */
+/** Starts the pools in their own namespace and database, calls `use`, and removes them. */
 export async function withIdlePools<T>(
   bench: Bench,
   runtime: Runtime,

@@ -1,3 +1,5 @@
+// The noisy-neighbour measurement of the benchmark row `keys`. One tenant has a large backlog in a queue with `perKey`,
+// and this measures how long another tenant's tasks wait, along with the time and memory needed to park the backlog.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
@@ -15,7 +17,10 @@ const A_CALL = 500;
 const QUIET_TASKS = 5;
 const perKey = { key: 'args[1]' };
 
-/** Sorts the backlog of one tenant, and then sends the tasks of another. It leaves the queue empty and paused. */
+/**
+ * Lets the backlog be sorted into its per-key queue, and then sends the other tenant's tasks one by one. Leaves the
+ * queue empty and paused.
+ */
 export async function besideLoudTenant(bench: Bench, backlog: number): Promise<Values> {
   const { redis, redisUrl, options } = bench;
   await setRules(bench, { perKey, paused: true });

@@ -1,7 +1,7 @@
+// Describes the hardware and software on which the benchmark runs, for the header of its report.
 import { execFileSync } from 'node:child_process';
 import { cpus, totalmem } from 'node:os';
 
-/** The properties of the machine on which the figures depend. */
 export type Machine = {
   readonly cpu: string;
   readonly cores: number;

@@ -1,3 +1,6 @@
+// `npm run bench`: measures the selected rows (benchmark scenarios) on Arpeggio and on the task queues that it is
+// compared with, and prints the results as a Markdown table. Exits with 1 if a row fails, but not if a target is
+// missed.
 import { writeFileSync } from 'node:fs';
 import { errorText } from '#core/base/error-text.ts';
 import { installPrerequisites } from '../test-run/prerequisites.ts';
@@ -48,7 +51,7 @@ async function measureAll(
     measured.push(...outcome.measured);
     failures.push(...outcome.failures.map((failure) => `row ${each.row.id}: ${failure}`));
     if (outcome.failures.length === 0) continue;
-    // What the failed row has left behind would change the next ones.
+    // Start new servers, because what the failed row left behind would affect the next rows.
     await stage.stop();
     stage = new Stage(options, baseline);
   }
@@ -92,9 +95,9 @@ async function main(): Promise<void> {
   report(options, await measureAll(options, baseline, possible), missing);
 }
 
-// Each server and worker listens for the end of this process.
+// Each server and worker adds an exit listener to this process.
 process.setMaxListeners(50);
-// Work of a failed row may fail later. The figures of the other rows must not be lost through that.
+// A failed row's work may still reject later. That must not end the process and lose the figures of the other rows.
 process.on('unhandledRejection', (error) => {
   progress(`unhandled: ${errorText(error)}`);
   if (failures.length === 0) failures.push(errorText(error));
@@ -108,5 +111,5 @@ try {
   console.error(`${error.message}\n\n${usage}`);
   process.exitCode = 2;
 }
-// A row that hangs would keep the process alive.
+// Exit explicitly once stdout is flushed, because a row that hangs would keep the process alive.
 process.stdout.write('', () => process.exit());

@@ -1,3 +1,5 @@
+// Helpers for the benchmark rows that create thousands of queues and pools: a temporary namespace that is emptied
+// afterwards, and a way to keep Kubernetes from creating their pods.
 import { Redis } from 'ioredis';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { ourProcesses } from '../cluster/processes.ts';
@@ -7,13 +9,13 @@ import type { Bench } from './bench.ts';
 import { each } from './each.ts';
 import { patienceMs } from './size.ts';
 
-/** A namespace with a database of its own. */
+/** A namespace with its own Redis database. */
 interface Place {
   readonly namespace: TestNamespace;
   readonly redis: Redis;
 }
 
-/** Measures in a namespace for one row, so that its queues and pools cost nothing in later rows. */
+/** Runs `measure` in a new namespace, and then deletes its queues and pools so that they cost nothing in later rows. */
 export async function withNamespace<T>(
   { api, options, redisUrl }: Bench,
   { name, db }: { readonly name: string; readonly db: number },
@@ -35,16 +37,13 @@ export async function withNamespace<T>(
   }
 }
 
-/** One by one, because a request for a collection of thousands is not answered in time. */
+/** Deletes objects one by one, because a request to delete a collection of thousands times out. */
 async function deleteAll(api: Bench['api'], path: string): Promise<void> {
   const { items } = (await api.expect('GET', path)) as { items: { metadata: { name: string } }[] };
   await each(items, ({ metadata }) => api.call('DELETE', `${path}/${metadata.name}`));
 }
 
-/**
- * Pauses the controllers of Kubernetes. Without them Deployments get no pods, which would need the machine for
- * themselves.
- */
+/** Suspends kube-controller-manager during `act`, so that Deployments get no pods, which would use up the machine. */
 export async function withoutPods<T>({ cluster }: Bench, act: () => Promise<T>): Promise<T> {
   const controllers = ourProcesses(cluster.folder).filter(({ name }) => name === 'kube-controller-manager');
   for (const { pid } of controllers) process.kill(pid, 'SIGSTOP');

@@ -1,3 +1,5 @@
+// Measures the time, the operator's CPU time, and the memory of operator and Redis that one large map needs. Shared by
+// the benchmark rows about maps.
 import type { Redis } from 'ioredis';
 import type { Bench } from './bench.ts';
 import { mapOf } from './canvases.ts';
@@ -8,9 +10,9 @@ export interface MapCost {
   /** From sending the POST until a watch shows the end. */
   readonly seconds: number;
   readonly operatorSeconds: number;
-  /** The operator's resident memory at most. */
+  /** The operator's peak resident memory. */
   readonly operatorMb: number;
-  /** Redis' memory at most, beyond what it used before. */
+  /** The peak memory of Redis, above what it used before. */
   readonly redisMb: number;
 }
 
@@ -27,7 +29,7 @@ export async function mapCost({ feed, redis, operatorPid }: Bench, name: string,
   return { seconds: value.sentToEndMs / 1000, operatorSeconds, operatorMb, redisMb: peak - before.redis };
 }
 
-/** Redis' own figure of its memory. */
+/** The `used_memory` that Redis reports, in MB. */
 export async function usedMb(redis: Redis): Promise<number> {
   return Number(/used_memory:(\d+)/.exec(await redis.info('memory'))?.[1]) / 1e6;
 }

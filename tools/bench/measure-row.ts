@@ -1,3 +1,5 @@
+// Runs one row (scenario) of the benchmark on every side: Arpeggio, the baseline commit if there is one, and the peers.
+// It enforces the row's deadline, and matches the measured values to the row's figures.
 import { errorText } from '#core/base/error-text.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { progress } from './progress.ts';
@@ -36,7 +38,7 @@ export async function measureRow(chosen: ChosenRow, stage: Place, options: Bench
     for (const name of peers) sides.push(peerSide(name, await stage.peer(name), row.peers ?? {}, isWhole));
     if (baseline !== undefined)
       sides.push({ name: baselineName, measure: (inTurns) => row.ours(baseline, { inTurns, isWhole }) });
-    // Arpeggio comes last. So if it has only one round, a peer has rounds before and after it.
+    // Arpeggio comes last, so that if it has only one round, a peer has rounds before and after it.
     sides.push({ name: us, measure: (inTurns) => row.ours(bench, { inTurns, isWhole }) });
     const onRound = (name: string, round: Values): void => progress(`  ${name}: ${valuesText(round)}`);
     const turns = takeTurns(sides, { rounds: options.rounds, settle: () => stage.settle(), onRound });
@@ -63,7 +65,7 @@ function peerSide<Name extends PeerName>(name: Name, peer: Peers[Name], sides: P
   return { name, measure: async (inTurns) => (await sides[name]?.(peer, { inTurns, isWhole })) ?? {} };
 }
 
-/** A peer owes a value to each figure whose target names it. */
+/** A peer must give a value for each figure whose target names it. A missing one becomes NaN, which fails the row. */
 function peerValue({ key, ratioTarget }: Figure, name: PeerName, values: Values | undefined): [PeerName, number][] {
   const value = values?.[key] ?? (ratioTarget?.of.includes(name) === true ? Number.NaN : undefined);
   return value === undefined ? [] : [[name, value]];
@@ -74,7 +76,7 @@ function withoutValue({ figure, ours, peers }: Measured): string[] {
   return wrong.map(([name, value]) => `${name}: the figure ${figure.key} is ${value}`);
 }
 
-/** A target with a unit holds for size 1 only. */
+/** Drops an absolute target unless the size is 1, the only size for which it holds. */
 function atSize(figure: Figure, { size }: BenchOptions): Figure {
   const { target: _target, ...rest } = figure;
   return size === 1 || figure.unit === '×' ? figure : rest;
@@ -92,7 +94,7 @@ function within<T>(seconds: number, work: Promise<T>): Promise<T> {
   return Promise.race([work, late.promise]).finally(() => clearTimeout(timer));
 }
 
-/** Prints where the error was thrown, and returns its message. */
+/** Prints the error's stack, and returns its message. */
 function reported(error: unknown): string {
   progress(error instanceof Error ? (error.stack ?? error.message) : String(error));
   return errorText(error);

@@ -1,3 +1,5 @@
+// Lets a benchmark row run the same measurement on Redis and on RabbitMQ, for Arpeggio and for native Celery. For
+// RabbitMQ it starts a server and extra workers, and stops them afterwards.
 import { randomUUID } from 'node:crypto';
 import { Redis } from 'ioredis';
 import type { BoundProcess } from '../../test/support/bound-process.ts';
@@ -12,7 +14,7 @@ import { WorkflowFeed } from './workflow-feed.ts';
 
 export type BrokerName = 'Redis' | 'RabbitMQ';
 
-/** Arpeggio on one broker: where Workflows go, and where their worker takes its messages. */
+/** Arpeggio on one broker: the namespace for its Workflows, and the queue that its worker serves. */
 export type Place = { readonly site: Site; readonly feed: WorkflowFeed; readonly queue: WorkerQueue };
 
 /** Celery on one broker. */
@@ -20,7 +22,10 @@ export type PeerPlace = { readonly peer: CeleryPeer; readonly queue: WorkerQueue
 
 const namespace = 'bench-rabbitmq';
 
-/** On RabbitMQ this starts a worker and a namespace of their own, and ends them after `use`. */
+/**
+ * Calls `use` with Arpeggio on this broker. For RabbitMQ it creates a separate namespace and worker, and removes them
+ * afterwards.
+ */
 export async function withArpeggioOn<T>(
   broker: BrokerName,
   bench: Bench,
@@ -29,7 +34,7 @@ export async function withArpeggioOn<T>(
   const { api, client, feed, options, redisUrl } = bench;
   if (broker === 'Redis') return use({ site: bench, feed, queue: { name: benchQueue, redisUrl } });
   return withRabbit(async (url) => {
-    // A database belongs to one namespace.
+    // Each namespace needs its own Redis database.
     const resultsUrl = redisUrl.replace(/\/\d+$/, '/1');
     const space = await openTestNamespace(api, namespace, resultsUrl, { broker: url });
     await space.create('TaskQueue', 'default', { queueName: benchQueue });
@@ -61,7 +66,7 @@ async function startWorkerOn(
   }
 }
 
-/** On RabbitMQ this starts a Celery worker of its own. The worker on Redis idles meanwhile. */
+/** Calls `use` with Celery on this broker. For RabbitMQ it starts a separate worker, while the one on Redis is idle. */
 export async function withCeleryOn<T>(
   broker: BrokerName,
   peer: CeleryPeer,
@@ -82,7 +87,7 @@ export async function withCeleryOn<T>(
 
 let shared: { readonly server: Promise<RunningRabbit>; readonly users: Set<string> } | undefined;
 
-/** The sides of a row share one server, and each has a virtual host of its own. The last one ends the server. */
+/** The sides of a row share one server, and each has its own virtual host. The last to finish stops the server. */
 async function withRabbit<T>(use: (url: string) => Promise<T>): Promise<T> {
   const { server: starting, users } = (shared ??= { server: startRabbit(), users: new Set() });
   const vhost = randomUUID();

@@ -1,3 +1,4 @@
+// Manages the benchmark's operator processes, so that a row can kill the leader and measure a failover or a restart.
 import { once } from 'node:events';
 import type { BoundProcess } from '../../test/support/bound-process.ts';
 import type { InstalledChart } from '../../test/support/chart.ts';
@@ -34,7 +35,7 @@ export class OperatorSeat {
     this.#standBy ??= await this.#start();
   }
 
-  /** Ends the leader; the operator on standby, if there is one, takes over. Resolves when the process is gone. */
+  /** Signals the leader, and resolves when its process has exited. The standby, if there is one, becomes the leader. */
   async end(signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
     const { child } = this.#leader;
     const gone = once(child, 'exit');

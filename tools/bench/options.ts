@@ -1,3 +1,4 @@
+// Parses the command line of `npm run bench`, and has its usage text.
 import { parseArgs } from 'node:util';
 import { errorText } from '#core/base/error-text.ts';
 import { ROOT } from '../../scripts/command.ts';

@@ -1,6 +1,9 @@
 const EVERY_MS = 100;
 
-/** Samples a value while `run` works. Returns the largest sample and the result of `run`. */
+/**
+ * Measures the peak of a value, such as memory use, by sampling it while `run` is running. Returns the largest sample
+ * and the result of `run`.
+ */
 export async function peakWhile<T>(
   sample: () => number | Promise<number>,
   run: () => Promise<T>,

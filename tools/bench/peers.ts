@@ -1,3 +1,5 @@
+// The registry of peers, the other task queues with which the benchmark compares Arpeggio: how to install and start
+// each of them.
 import { errorText } from '#core/base/error-text.ts';
 import { celeryPython } from '../../test/support/celery.ts';
 import { installAsynq, startAsynqPeer } from './asynq-peer.ts';
@@ -7,7 +9,7 @@ import { startCeleryPeer } from './celery-peer.ts';
 import type { PeerName, Peers } from './row.ts';
 
 interface PeerKind<Peer> {
-  /** Its release and how it runs, for the line above the table. */
+  /** The peer's version and configuration, for the line above the results table. */
   readonly label: string;
   readonly install: () => Promise<unknown>;
   readonly start: (options: BenchOptions, redisUrl: string) => Promise<Peer>;

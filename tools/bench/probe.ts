@@ -1,12 +1,17 @@
+// Measures the operator's latency between the steps of a chain. The benchmark acts as the worker of the probe queue: it
+// pops a message, stores a result, and takes the time until the next message arrives.
 import { Redis } from 'ioredis';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { probeQueue, type Bench } from './bench.ts';
 import { successOf } from './success-of.ts';
 
-/** Stands in for a worker: it pops a message, stores a result, and measures the time until the next message arrives. */
+/** A running probe. */
 export type Probe = {
-  /** Times within one run, from just before a result was sent to Redis until the next step's message arrived. */
+  /**
+   * One sample for each step within a run: from just before a result was sent to Redis until the next step's message
+   * arrived.
+   */
   readonly gapsMs: number[];
   close(): Promise<void>;
 };

@@ -1,3 +1,4 @@
+// Reads the memory and CPU time of processes from Linux's /proc, for the benchmark.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 
@@ -10,7 +11,7 @@ export function residentMb(pid: number): number {
   return (Number(kb) * 1024) / 1e6;
 }
 
-/** Processor time used so far, in seconds. */
+/** The CPU time used so far, in seconds. */
 export function cpuSeconds(pid: number): number {
   const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');

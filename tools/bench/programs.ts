@@ -1,3 +1,5 @@
+// Bundles the operator, the worker and the dashboard as for their images, and starts them as local processes for the
+// benchmark.
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
@@ -12,7 +14,7 @@ import type { BenchOptions } from './bench-options.ts';
 
 const READY_WITHIN_MS = 150_000;
 
-/** This checkout has a separate folder, because another command may be reading its `dist`. */
+/** The folder of the bundles. This checkout's are not in `dist`, because another command may be reading that. */
 function bundlesOf(options: BenchOptions): string {
   return isBaseline(options)
     ? join(options.checkout, 'dist')
@@ -78,12 +80,12 @@ export type WorkerPlace = {
   /** The broker, if that is a RabbitMQ. */
   readonly brokerUrl?: string;
   readonly queue: string;
-  /** The pod for which the worker reports. Default: a new one. */
+  /** The pod whose identity the worker uses. Default: a new placeholder pod. */
   readonly pod?: { readonly name: string; readonly uid: string };
   readonly env?: Readonly<Record<string, string>>;
 };
 
-/** Starts one worker of a pool as a process outside the cluster, and creates a pod object that stands for it. */
+/** Starts one worker of a pool as a process outside the cluster, with a placeholder pod that represents it. */
 export async function startWorkerProcess(place: WorkerPlace, options: BenchOptions): Promise<BoundProcess> {
   const name = place.pod?.name ?? `${place.pool}-outside`;
   const uid = place.pod?.uid ?? (await standIn(place, name));
@@ -110,7 +112,7 @@ export async function startWorkerProcess(place: WorkerPlace, options: BenchOptio
   return worker;
 }
 
-/** Creates a pod object, because the operator asks the cluster whether a worker's pod exists. Returns its UID. */
+/** Creates a pod object, because the operator checks that a worker's pod exists. Returns its UID. */
 export async function standIn(
   { api, namespace, pool }: Pick<WorkerPlace, 'api' | 'namespace' | 'pool'>,
   name: string,
@@ -139,6 +141,6 @@ export async function untilStarted(what: string, program: BoundProcess, holds: (
     await program.stop(0);
     throw new Error(`${String(error)}; it said: ${program.output()}`, { cause: error });
   }
-  // Every program spends its first moments compiling its code. Do not measure that.
+  // Every program spends its first moments compiling its code, which must not be measured.
   await sleep(500);
 }

@@ -1,3 +1,5 @@
+// Times runs from outside, through Redis notifications, so that the benchmark measures Arpeggio and Celery in the same
+// way: from the push of a run's first message to the publication of its final result.
 import { Redis } from 'ioredis';
 import { until } from '../cluster/kube-api.ts';
 import { median } from './percentile.ts';
@@ -5,8 +7,8 @@ import { median } from './percentile.ts';
 const ANNOUNCED_WITHIN_MS = 60_000;
 
 /**
- * Records when a list was pushed to and when each result was announced. One connection receives both, so their order is
- * Redis' own.
+ * Records when a queue's list was pushed to, and when each result was published. One connection receives both, so they
+ * arrive in the order in which they happened in Redis.
  */
 export class RedisObserver {
   readonly #subscriber: Redis;
@@ -36,8 +38,8 @@ export class RedisObserver {
   }
 
   /**
-   * Durations of runs that followed one another: from the first push after the previous run until the announcement of
-   * the run's final result. Waits for announcements that are still on their way.
+   * The durations of consecutive runs: from the first push after the previous run until the run's final result is
+   * published. Waits for notifications that have not arrived yet.
    */
   async spansMs(finalIds: readonly string[]): Promise<number[]> {
     await until('every final result is announced', ANNOUNCED_WITHIN_MS, () =>
@@ -58,9 +60,7 @@ export class RedisObserver {
   }
 }
 
-/**
- * The median duration of runs that follow one another, as Redis saw them. `run` returns the ids of their final results.
- */
+/** The median duration of consecutive runs, as observed in Redis. `run` returns the task ids of their final results. */
 export async function observedMs(
   redisUrl: string,
   queue: string,

@@ -1,3 +1,5 @@
+// The types that define a benchmark row. A row is one scenario: it declares the figures that it reports, and how to
+// measure them on each side (Arpeggio, and the peers that it is compared with).
 import type { AsynqPeer } from './asynq-peer.ts';
 import type { BenchOptions } from './bench-options.ts';
 import type { Bench } from './bench.ts';
@@ -7,37 +9,40 @@ import type { InTurns, Values } from './turns.ts';
 
 export type { Values } from './turns.ts';
 
-/** The other queues that the benchmark runs. */
+/** The other task queues with which Arpeggio is compared. */
 export type Peers = { readonly Celery: CeleryPeer; readonly asynq: AsynqPeer; readonly BullMQ: BullMqPeer };
 
 export type PeerName = keyof Peers;
 
 export const peerNames: readonly PeerName[] = ['Celery', 'asynq', 'BullMQ'];
 
-/** One line of the table. */
+/** One measured quantity, and one line of the results table. */
 export type Figure = {
   readonly key: string;
   readonly what: string;
   readonly unit: 'µs' | 'ms' | 's' | '/s' | 'B' | 'KiB' | 'MB' | '%' | '×' | '';
   readonly better: 'Lower' | 'Higher';
-  /** The value to reach at size 1, in the figure's unit; absent where nothing was promised. */
+  /** The value to reach at size 1, in the figure's unit. Absent if there is no target. */
   readonly target?: number;
-  /** How many times better than the fastest of these peers Arpeggio shall be. `--headline` selects such figures. */
+  /** How many times better than the fastest of these peers Arpeggio should be. `--headline` selects such figures. */
   readonly ratioTarget?: { readonly times: number; readonly of: readonly PeerName[] };
   /** Shown below the table: facts that a reader needs to compare the figures. */
   readonly note?: string;
 };
 
-/** How a side measures its row. */
+/** What a side receives in order to measure a row. */
 export type Turns = {
   readonly inTurns: InTurns;
-  /** False if only the figures with a `ratioTarget` are wanted. */
+  /** False if only the figures with a `ratioTarget` are needed. */
   readonly isWhole: boolean;
 };
 
 export type PeerSides = { readonly [Name in PeerName]?: (peer: Peers[Name], turns: Turns) => Promise<Values> };
 
-/** Figures that come from one measurement. Its amounts and waits go through size.ts, because the tests run it tiny. */
+/**
+ * A scenario and its figures. It must scale its amounts and waits with `size.ts`, because the tests run it at a tiny
+ * size.
+ */
 export type Row = {
   /** The name for `--only`. */
   readonly id: string;

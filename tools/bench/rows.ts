@@ -1,3 +1,5 @@
+// The list of all rows (scenarios) that `npm run bench` can measure. They share one operator and one Redis, so their
+// order matters.
 import type { Row } from './row.ts';
 import { aheadRow } from './rows/ahead.ts';
 import { behindRow } from './rows/behind.ts';
@@ -35,8 +37,8 @@ import { writesRow } from './rows/writes.ts';
 import { writtenOutRow } from './rows/written-out.ts';
 
 /**
- * Rows in the order of measurement. Rows that need a fresh operator come first; the memory after all work comes late;
- * rows that replace the operator or leave runs behind come last.
+ * Rows that need a fresh operator come first. The row that measures memory after all work comes late. Rows that replace
+ * the operator or leave runs behind come last.
  */
 export const rows: readonly Row[] = [
   idleRow,

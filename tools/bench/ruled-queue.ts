@@ -1,3 +1,5 @@
+// Switches the benchmark's TaskQueue between `perKey`, `unique` and `paused` for the row `keys`, and measures what its
+// per-key queues leave in Redis.
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
@@ -10,7 +12,10 @@ export type Rules = Pick<TaskQueueSpec, 'perKey' | 'unique' | 'paused'>;
 
 const keys = new BrokerKeys('');
 
-/** Gives the worker's TaskQueue these rules and no others. Resolves when they hold, and lines without a rule are gone. */
+/**
+ * Replaces the rules of the worker's TaskQueue. Resolves when they are in effect in Redis, and the per-key queues are
+ * gone if no rule needs them.
+ */
 export async function setRules({ client, redis, options }: Bench, rules: Rules): Promise<void> {
   const patch = [{ op: 'replace', path: '/spec', value: { queueName: benchQueue, ...rules } }];
   await client.call({
@@ -28,7 +33,7 @@ export async function setRules({ client, redis, options }: Bench, rules: Rules):
   });
 }
 
-/** What the lines of the queue keep in Redis once no task has a place there any more. */
+/** The bytes that the per-key queues still use in Redis once no task holds a permit. */
 export async function bytesOfIdleLines({ redis, options }: Bench): Promise<number> {
   const base = keys.keyQueues(benchQueue);
   await until('all places are free', patienceMs(options), async () => (await redis.exists(`${base}workers`)) === 0);

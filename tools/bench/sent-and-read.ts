@@ -1,3 +1,5 @@
+// Sends many short chains and waits for their results. The benchmark uses this one loop for both Arpeggio and BullMQ,
+// so that their times are comparable.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { BenchOptions } from './bench-options.ts';
 import { each } from './each.ts';
@@ -5,7 +7,7 @@ import { patienceMs } from './size.ts';
 
 const LOOK_AGAIN_MS = 5;
 
-/** A client that sends chains of three. The second step of one that `fails` throws. */
+/** A client that sends chains of three tasks. With `fails`, the second task throws. */
 export interface ChainClient {
   /** Resolves to the id of the chain's result. */
   send(fails: boolean): Promise<string>;
@@ -18,7 +20,7 @@ export interface Chains {
   readonly doesTenthFail?: boolean;
 }
 
-/** Seconds from sending the first chain until all results are read. Arpeggio and its peer both send and wait here. */
+/** Seconds from sending the first chain until all results have been read. */
 export async function sentAndRead(client: ChainClient, chains: Chains, options: BenchOptions): Promise<number> {
   const failing = Array.from({ length: chains.count }, (_, at) => chains.doesTenthFail === true && at % 10 === 0);
   const sent: { readonly id: string; readonly fails: boolean }[] = [];
@@ -32,7 +34,8 @@ export async function sentAndRead(client: ChainClient, chains: Chains, options: 
     if (hasFailed !== fails) throw new Error(`the chain ${id} has ${hasFailed ? 'failed' : 'not failed'}`);
   };
   await each(failing, async (fails) => sent.push({ id: await client.send(fails), fails }));
-  // Looking for many results that are not there yet would take the processor from the side that is measured.
+  // Wait for the last chain first. Polling for many results that do not exist yet would take CPU time from the side
+  // that is measured.
   await each(sent.splice(-1), read);
   await each(sent, read);
   return (performance.now() - startedMs) / 1000;

@@ -1,13 +1,15 @@
+// Scales the amounts, repetitions and waits of every benchmark row by `--size`, so that the same row can run tiny in
+// the tests and ten times as large on request.
 import type { BenchOptions } from './bench-options.ts';
 
 type Sized = Pick<BenchOptions, 'size'>;
 
-/** A number of tasks, objects or pods at this size. */
+/** Scales a number of tasks, objects or pods. */
 export function sized({ size }: Sized, usual: number): number {
   return Math.max(1, Math.round(usual * size));
 }
 
-/** A limit of the product. */
+/** A limit of the product, beyond which an amount is not scaled. */
 export interface Cap {
   readonly most: number;
   /** Completes "the size is capped: …". */
@@ -18,18 +20,18 @@ export function capped(options: Sized, usual: number, { most }: Cap): number {
   return Math.min(most, sized(options, usual));
 }
 
-/** The notes of a figure, followed by the reason if the cap holds it below the chosen size. */
+/** Joins the footnotes of a figure, and adds the cap's reason if it keeps the amount below the chosen size. */
 export function noteWithCap(options: Sized, usual: number, cap: Cap, ...notes: readonly string[]): { note?: string } {
   const all = sized(options, usual) > cap.most ? [...notes, `the size is capped: ${cap.why}`] : notes;
   return all.length === 0 ? {} : { note: all.join('; ') };
 }
 
-/** How often something is repeated. A small size shortens the run; a large size makes each repetition larger instead. */
+/** Scales a number of repetitions, only downward. A size above 1 makes each repetition larger instead. */
 export function repeats({ size }: Sized, usual: number): number {
   return sized({ size: Math.min(1, size) }, usual);
 }
 
-/** How long a row rests or observes. */
+/** Scales the time for which a row sleeps or observes, only downward. */
 export function waitMs({ size }: Sized, usualMs: number): number {
   return usualMs * Math.min(1, Math.max(0.02, size));
 }

@@ -1,3 +1,5 @@
+// Owns the systems that the benchmark measures: Arpeggio, the baseline commit and the peers. Each starts with its own
+// Redis when a row first needs it, and is idle while the others are measured.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText } from '#core/base/error-text.ts';
 import { startLocalRedis } from '../../test/support/redis-process.ts';
@@ -11,11 +13,10 @@ import type { PeerName, Peers } from './row.ts';
 import { waitMs } from './size.ts';
 
 const LOOK_MS = 200;
-/** Operator, worker and Kubernetes together use about half of this share of a core when they are idle. */
+/** When idle, the operator, the worker and Kubernetes together use about half of this fraction of a core. */
 const QUIET_SHARE = 0.2;
 const SETTLE_WITHIN_MS = 10_000;
 
-/** Arpeggio and the peers. Each starts with a Redis of its own when a row first needs it, and idles between its turns. */
 export class Stage {
   readonly #options: BenchOptions;
   readonly #undo: (() => Promise<void>)[] = [];
@@ -47,7 +48,10 @@ export class Stage {
     return this.#peers.get(name) as Peers[Name];
   }
 
-  /** Arpeggio works on after a run has ended, for example on the record of attempts. That must not slow a peer down. */
+  /**
+   * Waits until Arpeggio is idle. It keeps working after a run has ended, for example to aggregate attempt events, and
+   * that must not slow a peer down.
+   */
   async settle(): Promise<void> {
     const benches = [this.#bench, this.#baseline].filter((bench) => bench !== undefined);
     if (benches.length === 0) return;

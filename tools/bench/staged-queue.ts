@@ -1,3 +1,5 @@
+// Fills a queue on Redis or RabbitMQ while its worker cannot see the messages, and then releases them all at once. That
+// keeps the time to publish out of a throughput measurement.
 import type { Redis } from 'ioredis';
 import { parseAmqpAddress } from '#core/connection/amqp-address.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
@@ -13,7 +15,7 @@ export type StagedQueue = {
   close(): Promise<void>;
 };
 
-/** Where a worker takes its messages. */
+/** The queue that a worker serves. */
 export type WorkerQueue = {
   readonly name: string;
   /** The Redis of the results, and of the queue unless there is a RabbitMQ. */

@@ -1,6 +1,6 @@
 /**
- * Tells work that goes slowly, as on a busy machine, from work that has stopped. Only the second is a reason to give
- * up.
+ * Distinguishes work that is slow, as on a busy machine, from work that has stopped. The benchmark fails a measurement
+ * only for the latter.
  */
 export class Standstill {
   readonly #mostMs: number;
@@ -11,7 +11,7 @@ export class Standstill {
     this.#mostMs = mostMs;
   }
 
-  /** Whether the same has been seen for too long. `seen` changes whenever anything has been done. */
+  /** Whether `seen` has been unchanged for longer than the timeout. It must change whenever there is progress. */
   holds(seen: string, nowMs: number): boolean {
     if (seen !== this.#seen) this.#sinceMs = nowMs;
     this.#seen = seen;

@@ -1,13 +1,14 @@
+// Lets a benchmark row wait until the operator has worked off its backlog, judged by its CPU use.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../cluster/kube-api.ts';
 import type { Bench } from './bench.ts';
 import { cpuSeconds } from './process-usage.ts';
 import { patienceMs } from './size.ts';
 
-/** Below this share of a core the operator counts as steady: it has no backlog any more. */
+/** Below this fraction of a core, the operator counts as steady. */
 const STEADY_SHARE = 0.1;
 
-/** Resolves when the operator has been steady for so long. */
+/** Resolves when the operator has been steady for `forMs`. */
 export async function steady({ operators, options }: Bench, forMs: number): Promise<void> {
   await until('the operator is steady', patienceMs(options), async () => {
     const before = cpuSeconds(operators.pid);

@@ -1,3 +1,5 @@
+// Formats the benchmark's results as a Markdown table and as JSON, with the ratios to the peers and whether each target
+// is met.
 import { peerNames, type Figure, type PeerName } from './row.ts';
 
 /** One figure with its measured values. */
@@ -10,7 +12,10 @@ export type Measured = {
   readonly peers: Readonly<Partial<Record<PeerName, number>>>;
 };
 
-/** The table in Markdown, so that it can be pasted into a page. Its notes follow as a list. `against` heads the columns of the baseline. */
+/**
+ * Formats the table as Markdown, so that it can be pasted into a page. Footnotes follow as a list. `against` is the
+ * heading of the baseline's columns.
+ */
 export function tableText(measured: readonly Measured[], against?: string): string {
   const shownPeers = peerNames.filter((name) => measured.some(({ peers }) => name in peers));
   const baselineHead = against === undefined ? [] : [against, `ratio to ${against}`];

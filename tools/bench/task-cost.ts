@@ -1,3 +1,5 @@
+// Measures the CPU time per no-op task of several workers and of Redis, in alternating rounds. The benchmark row
+// `task-cost` uses it to compare variants of a worker.
 import { Redis } from 'ioredis';
 import { drained } from './drained.ts';
 import { median } from './percentile.ts';
@@ -10,18 +12,21 @@ export type Contender = {
   readonly pid: number;
 };
 
-/** The processor time of one no-op in each round, in microseconds. */
+/** The CPU time of one no-op in each round, in microseconds. */
 export type TaskCost = {
   /** All processes of the worker. */
   readonly worker: number[];
-  /** Its main process, which limits a Celery worker with many processes. */
+  /** Its main process, which is the bottleneck of a Celery worker with many processes. */
   readonly main: number[];
   readonly redis: number[];
 };
 
 export type CostRounds = { readonly redisUrl: string; readonly rounds: number; readonly tasks: number };
 
-/** The workers take turns, so other load on the machine affects all of them alike. The first round warms them up. */
+/**
+ * The workers alternate, so that other load on the machine affects all of them alike. The first round is a warm-up and
+ * is discarded.
+ */
 export async function taskCosts(
   contenders: readonly Contender[],
   { redisUrl, rounds, tasks }: CostRounds,

@@ -1,9 +1,14 @@
+// Interleaves the measurements of a benchmark row's sides (Arpeggio and the systems that it is compared with), so that
+// only one works at a time and a machine that slows down affects all of them alike.
 import { median } from './percentile.ts';
 
 /** Values by the figure's key. */
 export type Values = Readonly<Record<string, number>>;
 
-/** Measures `round` in turns with the other sides, at most `most` times. Resolves to the median of each value. */
+/**
+ * Runs `round` repeatedly, alternating with the other sides, at most `most` times. Resolves to the median of each
+ * value.
+ */
 export type InTurns = (round: () => Promise<Values>, most?: number) => Promise<Values>;
 
 /** Arpeggio or a peer in one row. It prepares, calls `inTurns` or measures only once, and cleans up. */
@@ -14,14 +19,14 @@ export interface Side {
 
 export interface TurnRules {
   readonly rounds: number;
-  /** Resolves when the last turn has no more effect on the machine. */
+  /** Resolves when the previous round no longer loads the machine. */
   readonly settle: () => Promise<void>;
   readonly onRound: (side: string, values: Values) => void;
 }
 
 /**
- * Runs all sides of a row, so that only one of them works at any moment: A prepares, B prepares, then A, B, A, B, ….
- * A machine that slows down therefore slows all of them alike. A side that fails does not stop the others.
+ * Runs all sides of a row under a FIFO lock: A prepares, B prepares, then A, B, A, B, …. A side that fails does not
+ * stop the others.
  */
 export function takeTurns(sides: readonly Side[], rules: TurnRules): Promise<PromiseSettledResult<Values>[]> {
   let lastInLine: Promise<unknown> = Promise.resolve();
@@ -55,7 +60,7 @@ export function takeTurns(sides: readonly Side[], rules: TurnRules): Promise<Pro
   return Promise.allSettled(sides.map(run));
 }
 
-/** A round without a finite value makes the median NaN: the other rounds must not hide it. */
+/** A round without a finite value makes the median NaN, so that the other rounds do not hide it. */
 function mediansOf(rounds: readonly Values[]): Values {
   const keys = new Set(rounds.flatMap((values) => Object.keys(values)));
   return Object.fromEntries(

@@ -1,3 +1,5 @@
+// Sets up a namespace whose connection stores large values in an S3 server, with a TypeScript and a Celery worker, for
+// the benchmark row `lists`.
 import { Redis } from 'ioredis';
 import { startLaunched } from '../../test/support/launched-celery.ts';
 import { openTestNamespace } from '../../test/support/namespace.ts';
@@ -8,7 +10,7 @@ import { launcherOf } from './celery-pool.ts';
 import { standIn, startWorkerProcess } from './programs.ts';
 import { WorkflowFeed } from './workflow-feed.ts';
 
-/** Each has a TaskQueue and a pool of its name in lower case. */
+/** Each runtime has a TaskQueue and a pool, named after it in lower case. */
 export const runtimes = ['TypeScript', 'Celery'] as const;
 
 export interface StorePlace {
@@ -18,7 +20,7 @@ export interface StorePlace {
 
 const namespace = 'bench-values';
 
-/** A namespace with an S3 server, and a worker of each runtime with two slots. Ends all of it after `use`. */
+/** Starts the S3 server and a worker of each runtime with two slots, calls `use`, and stops them. */
 export async function withValueStore<T>(bench: Bench, use: (place: StorePlace) => Promise<T>): Promise<T> {
   const undo: (() => unknown)[] = [];
   try {
@@ -31,7 +33,7 @@ export async function withValueStore<T>(bench: Bench, use: (place: StorePlace) =
 async function open({ api, client, options, ...bench }: Bench, undo: (() => unknown)[]): Promise<StorePlace> {
   const objects = await startObjectStore();
   undo.push(() => objects.stop());
-  // A database belongs to one namespace.
+  // Each namespace needs its own Redis database.
   const [redisUrl, concurrency, { keys }] = [bench.redisUrl.replace(/\/\d+$/, '/2'), celeryProcesses, objects];
   const space = await openTestNamespace(api, namespace, redisUrl, keys);
   undo.push(() => api.expect('DELETE', `/api/v1/namespaces/${namespace}`));

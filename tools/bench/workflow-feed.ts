@@ -1,3 +1,5 @@
+// The benchmark's Kubernetes client for Workflows. It creates them, learns of their end through one watch on the
+// namespace, and records the timestamps that the rows report.
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -83,8 +85,8 @@ export class WorkflowFeed {
   }
 
   /**
-   * The server ends a watch that reads too slowly. The next one continues from its last line: one that began with all
-   * existing objects would be ended again before it had read tens of thousands.
+   * Watches until closed. The API server ends a watch that is read too slowly. The next watch resumes from the last
+   * event, because one that began by replaying tens of thousands of objects would be ended again.
    */
   async #follow(): Promise<void> {
     const path = collectionPath(resources.workflows, this.#namespace);
@@ -100,12 +102,12 @@ export class WorkflowFeed {
         console.error(`  the watch broke: ${String(error)}`);
         if (last === undefined) resourceVersion = undefined;
       }
-      // The line that says that a version has expired has none.
+      // The error event for an expired resourceVersion has no version, which leads to a new list.
       if (last !== undefined) resourceVersion = (JSON.parse(last) as WatchLine).object.metadata.resourceVersion;
     }
   }
 
-  /** Notes the Workflows that have ended, and returns the version from which to watch. */
+  /** Records the Workflows that have already ended, and returns the resourceVersion from which to watch. */
   async #list(): Promise<string> {
     const scope = { resource: resources.workflows, namespace: this.#namespace };
     const { objects, resourceVersion } = await listObjects<Workflow>(this.#client, scope, this.#stop.signal);
@@ -118,7 +120,7 @@ export class WorkflowFeed {
   }
 
   #hear(line: string): void {
-    // Most of a large Workflow's lines consist of its spec, so only the last one is worth parsing.
+    // Most of a large Workflow's events consist of its spec, so only the final one is worth parsing.
     if (line.includes('"finishedAt"')) this.#note((JSON.parse(line) as WatchLine).object);
   }
 

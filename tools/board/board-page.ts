@@ -1,3 +1,5 @@
+// Renders the panels of Arpeggio's Grafana dashboard as one HTML page of uPlot charts, from data that `npm run board`
+// has queried from Prometheus.
 import { readFileSync } from 'node:fs';
 import type { Panel } from '../../scripts/generated/grafana-dashboard.ts';
 import type { Line } from './panel-lines.ts';
@@ -32,9 +34,9 @@ for (const [at, { row, title, unit, lines }] of panels.entries()) {
   }, [times, ...lines.map(({ values }) => values)], document.body);
 }`;
 
-/** A page that needs no other file. */
+/** Returns a self-contained page, with the data and the chart library inlined. */
 export function buildBoardPage(times: readonly number[], panels: readonly DrawnPanel[]): string {
-  // No label may end the script.
+  // Escape `<`, so that no label can close the script element.
   const data = JSON.stringify({ times, panels }).replaceAll('<', '\\u003c');
   return `<!doctype html><meta charset="utf-8"><title>Arpeggio</title>
 <style>${readLibrary('uPlot.min.css')}${style}</style>

@@ -1,3 +1,5 @@
+// `npm run board`: previews Arpeggio's Grafana dashboard without Grafana. It sends every panel's query to a Prometheus,
+// and draws the last half hour in an HTML file.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { errorText } from '#core/base/error-text.ts';
 import { dashboardRows } from '../../scripts/generated/grafana-dashboard.ts';

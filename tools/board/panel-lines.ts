@@ -1,4 +1,6 @@
-/** One series in Prometheus' answer to a query over a range of time. */
+// Converts the result of a Prometheus range query into the lines of a chart, for `npm run board`.
+
+/** One series in the result of a range query. */
 export interface Series {
   readonly metric: Readonly<Record<string, string>>;
   readonly values: readonly (readonly [seconds: number, value: string])[];
@@ -6,16 +8,16 @@ export interface Series {
 
 export interface Line {
   readonly label: string;
-  /** One for each time. Null is a gap: unknown must not look like zero. */
+  /** One value for each time. Null is a gap, because a missing value must not look like zero. */
   readonly values: readonly (number | null)[];
 }
 
-/** Replaces the variables of the board as Grafana does when all namespaces are chosen. */
+/** Substitutes the dashboard's variables as Grafana does when all namespaces are selected. */
 export function withoutVariables(expression: string): string {
   return expression.replaceAll('$namespace', '.*').replaceAll('$__rate_interval', '2m');
 }
 
-/** The lines that an answer gives at these times. A series without any number, as from 0/0, gives none. */
+/** One line for each series, sampled at `times`. A series without any finite value, as from 0/0, is dropped. */
 export function linesOf(answer: readonly Series[], legend: string, times: readonly number[]): readonly Line[] {
   const lines = answer.map(({ metric, values }): Line => {
     const byTime = new Map(values);

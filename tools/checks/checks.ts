@@ -1,3 +1,5 @@
+// Defines the checks of `npm run check` (lint, types, format, generated files, Python, unit tests and import
+// boundaries), and runs them in parallel.
 import { join } from 'node:path';
 import { durationText, ROOT, runQuietly, type Command, type Outcome } from '../../scripts/command.ts';
 
@@ -6,7 +8,7 @@ const REMIND_AFTER_MS = 10_000;
 
 const bin = (name: string): string => join(ROOT, 'node_modules', '.bin', name);
 
-/** It checks each file's types by the nearest tsconfig.json: what runs in a browser knows other names. */
+/** oxlint checks each file's types with the nearest tsconfig.json, because browser code has different globals. */
 const lint: Command = { name: 'lint and types', argv: ['node', bin('oxlint'), '--deny-warnings'] };
 const format: Command = { name: 'format', argv: ['node', bin('oxfmt'), '--check'] };
 const generated: Command = { name: 'generated files', argv: ['node', 'scripts/generate.ts', '--check'] };

@@ -1,3 +1,5 @@
+// `npm run fix`: regenerates the generated files, and applies the automatic fixes of the linters and formatters for
+// TypeScript and Python. Exits with 1 if problems remain.
 import { join } from 'node:path';
 import { durationText, ROOT, runWithOutput, type Command } from '../../scripts/command.ts';
 

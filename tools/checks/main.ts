@@ -1,3 +1,4 @@
+// `npm run check`: runs the static checks and the unit tests, and exits with 1 if any of them fails.
 import { allChecks, runChecks } from './checks.ts';
 import { durationText, exitOnSignals } from '../../scripts/command.ts';
 

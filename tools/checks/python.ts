@@ -1,16 +1,20 @@
+// Runs one kind of check on the Python code: `lint` (ruff), `types` (mypy), `tests` (pytest) or `fix`, as its first
+// argument says. `npm run check` and `npm run fix` call it. The tools are pinned, in a cached virtual environment.
 import { join } from 'node:path';
 import { ROOT, runWithOutput } from '../../scripts/command.ts';
 import { withPythonChecks } from '../../test/support/celery.ts';
 import { NEWEST_PYTHON } from '../../test/support/python-interpreters.ts';
 import { pythonWith } from '../../test/support/python-venv.ts';
 
-/** Runs the checks of Python that the first argument names, in an environment of pinned tools. */
 
 const cache = join(ROOT, 'node_modules', '.cache', 'arpeggio');
-/** The oldest Python that mypy can check for. ruff checks the syntax of the oldest supported one. */
+/** The oldest Python that mypy can target. ruff checks the syntax for the oldest version that we support. */
 const OLDEST_PYTHON_OF_MYPY = '3.10';
 
-/** The target does not depend on this machine, so that mypy sees the branches for every Python and system we ship for. */
+/**
+ * Sets the target explicitly, so that mypy checks the branches for every Python and platform that we support, on any
+ * machine.
+ */
 function mypy(version: string, platform: string): readonly string[] {
   const target = ['--python-version', version, '--platform', platform];
   return ['mypy', '--config-file', 'python/pyproject.toml', '--cache-dir', join(cache, 'mypy'), ...target];

@@ -1,3 +1,5 @@
+// Starts a lightweight Kubernetes cluster for tests and the benchmark, the "api" level: a real control plane as local
+// processes, with nodes and pods that kwok simulates. It needs no root, and runs no containers.
 import { mkdir, mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,7 +11,7 @@ import { FAKE_NODES, startFakeNodes, type FakeNode } from './kwok.ts';
 import { boundLauncher, endProcesses, ourProcesses, type Launcher } from './processes.ts';
 import { serviceAccountKubeconfig } from './service-account.ts';
 
-/** A real API server with RBAC, controllers and a scheduler. kwok simulates its nodes and pods. */
+/** A running cluster of the api level: an API server with RBAC, controllers and a scheduler. */
 export type ApiCluster = {
   readonly folder: string;
   /** A kubeconfig of `system:masters`, for the actions of a cluster's administrator. */
@@ -20,8 +22,8 @@ export type ApiCluster = {
   /** The URL of etcd. The API server treats objects that are written there as its own. */
   readonly storeUrl: string;
   /**
-   * Returns the path of a kubeconfig for this ServiceAccount, which must exist. It has only the rights of the account's
-   * roles.
+   * Returns the path of a kubeconfig for this ServiceAccount, which must exist. It has only the permissions of the
+   * account's roles.
    */
   asServiceAccount(namespace: string, name: string): Promise<string>;
   /** Ends every process and removes the folder. Calling it twice is harmless. */
@@ -29,7 +31,7 @@ export type ApiCluster = {
 };
 
 export type ApiClusterOptions = {
-  /** Default: a new folder in the system's folder for temporary files. */
+  /** Default: a new temporary folder. */
   readonly directory?: string;
   /** Default: two nodes without GPUs and two with GPUs. */
   readonly nodes?: readonly FakeNode[];
@@ -89,7 +91,7 @@ export async function startApiLevel(
 export async function endApiLevel(folder: string): Promise<void> {
   await endProcesses(
     ourProcesses(folder).map(({ pid }) => pid),
-    // No time to shut down is needed, because the data is deleted with the folder.
+    // No grace period is needed, because the data is deleted with the folder.
     0,
   );
 }

@@ -1,13 +1,17 @@
+// Retries downloads and installations, so that a brief network failure does not fail a tool or a test run.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText } from '#core/base/error-text.ts';
 import { say } from './progress.ts';
 
-/** Pauses between attempts: long enough for a mirror that is being updated, short enough for a person who waits. */
+/**
+ * The pauses between tries: long enough for a mirror that is being updated, and short enough for a person who is
+ * waiting.
+ */
 const PAUSES_MS = [5_000, 20_000];
 
 /**
- * Does work that depends on the network. While it fails, repeats it after each pause. Prints every failure but the
- * last, which it throws.
+ * Runs `work`, and after a failure runs it again after the next pause. Prints every failure but the last, which it
+ * throws.
  */
 export async function attempted<T>(what: string, work: () => Promise<T>, pausesMs = PAUSES_MS): Promise<T> {
   for (const [index, pauseMs] of pausesMs.entries()) {

@@ -1,3 +1,5 @@
+// Builds the Go binary that contains all components of the local cluster (etcd, the Kubernetes programs, kwok, CoreDNS,
+// kubectl and helm) from `tools/cluster/controlplane`, and caches it.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -7,7 +9,7 @@ import { cacheFolder, REPOSITORY } from './folders.ts';
 import { withLock } from './lock.ts';
 import { withProgress } from './progress.ts';
 
-/** The Kubernetes version of this cluster. go.mod must ask for the same one. */
+/** The Kubernetes version of the local cluster. go.mod must require the same one. */
 const KUBERNETES_VERSION = 'v1.36.3';
 
 const MODULE = join(REPOSITORY, 'tools/cluster/controlplane');
@@ -15,8 +17,8 @@ const INSTEAD =
   'or set ARPEGGIO_CLUSTER=existing to use the cluster of your current kubeconfig (docs/contribute/clusters.md)';
 
 /**
- * The path of the binary that contains every part of the cluster; its first argument names the part. It is built once
- * for each content of the Go module (about six minutes on two cores), then found in the cache.
+ * The path of the binary, whose first argument selects the component. It is built once for each content of the Go
+ * module (about six minutes on two cores), and then taken from the cache.
  */
 export function controlPlaneBinary(): Promise<string> {
   const what = `building Kubernetes ${KUBERNETES_VERSION}, once for this machine (about 6 minutes on 2 cores)`;
@@ -24,7 +26,8 @@ export function controlPlaneBinary(): Promise<string> {
 }
 
 /**
- * The path of a static program that waits for SIGTERM. It is the only file in the image that holds a pod's namespaces.
+ * The path of a static program that waits for SIGTERM. It is the only file in the pause image, which holds a pod's
+ * namespaces.
  */
 export function pauseBinary(): Promise<string> {
   return built('pause', 'building the pause program', (path) => build(path, './pause', []));
@@ -38,8 +41,8 @@ async function built(name: string, what: string, make: (path: string) => Promise
     await assertGo();
     const unfinished = `${path}.${process.pid}.part`;
     try {
-      // Go downloads its modules, so the network can fail. The next attempt does not compile again what is compiled
-      // already.
+      // Retry, because Go downloads its modules and the network can fail. Go's build cache keeps what is already
+      // compiled.
       await withProgress(what, () => attempted(`building ${name}`, () => make(unfinished)));
       renameSync(unfinished, path);
     } finally {
@@ -49,7 +52,7 @@ async function built(name: string, what: string, make: (path: string) => Promise
   });
 }
 
-/** The user's own `kubectl` and `helm` if installed; else ours, as links with those names in `folder`. */
+/** The user's own `kubectl` and `helm` if they are installed, or else symlinks in `folder` to our binary. */
 export function clientPrograms(binary: string, folder: string): { kubectl: string; helm: string } {
   mkdirSync(folder, { recursive: true });
   return { kubectl: programOr('kubectl', binary, folder), helm: programOr('helm', binary, folder) };

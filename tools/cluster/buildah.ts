@@ -1,10 +1,12 @@
+// Wraps buildah, which builds the images of the local cluster without a Docker daemon. It uses a private image storage
+// in the cache folder.
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { findProgram, runCommand, tryCommand, type CommandOptions } from './command.ts';
 import { cacheFolder } from './folders.ts';
 import { installPackages } from './packages.ts';
 
-/** Builds images without a daemon, in a storage that only we use. Needs root. Returns the command's output. */
+/** Runs buildah on our storage, and installs it first if it is missing. Needs root. Returns the command's output. */
 export async function buildah(args: readonly string[], options: CommandOptions = {}): Promise<string> {
   await requireBuildah();
   const { run, flags } = places();

@@ -1,3 +1,5 @@
+// Installs third-party programs that developer tools need, such as the benchmark's peers, into the cache folder. An
+// installation is keyed by a hash of its lock files, and appears atomically.
 import { createHash } from 'node:crypto';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,14 +11,17 @@ import { withProgress } from './progress.ts';
 
 export interface InstallRecipe {
   readonly name: string;
-  /** The files that pin what is installed. A change of one installs it anew. */
+  /** The files that pin what is installed. A change to any of them causes a new installation. */
   readonly files: readonly string[];
   /** The program that installs it, and where to get that. */
   readonly needs: { readonly program: string; readonly from: string };
   readonly install: (folder: string) => Promise<unknown>;
 }
 
-/** The folder in the cache that holds what the recipe installs. The first call installs it. Rejects with the reason if it cannot. */
+/**
+ * Returns the folder of the recipe's installation, and installs it on the first call. Rejects with the reason if it
+ * cannot.
+ */
 export async function cachedInstall({ name, files, needs, install }: InstallRecipe): Promise<string> {
   const hash = createHash('sha256').update(process.arch);
   for (const file of files) hash.update(readFileSync(file));
@@ -35,7 +40,7 @@ export async function cachedInstall({ name, files, needs, install }: InstallReci
   return folder;
 }
 
-/** The same for the packages that package.json and package-lock.json in the folder `sources` name. */
+/** Installs the npm packages of package.json and package-lock.json in the folder `sources`, in the same way. */
 export function cachedPackages(name: string, sources: string): Promise<string> {
   const pins = ['package.json', 'package-lock.json'];
   return cachedInstall({

@@ -1,3 +1,4 @@
+// Creates the certificate authority, the certificates and the kubeconfigs of a local cluster.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
@@ -11,14 +12,14 @@ export type CertificateRequest = {
   readonly hosts?: readonly string[];
 };
 
-/** The identity in a kubeconfig: the name of a certificate that was made here, or a token. */
+/** The identity in a kubeconfig: the name of a certificate from `makeCertificates`, or a token. */
 export type Credentials = { readonly certificate: string } | { readonly token: string };
 
-/** The name by which the servers of aggregated APIs know the API server. */
+/** The common name with which the API server authenticates to the servers of aggregated APIs. */
 export const FRONT_PROXY = 'front-proxy-client';
 
 /**
- * The certificates for the parts of a control plane, with the names that Kubernetes expects. A member of
+ * The certificates for the components of a control plane, with the names that Kubernetes expects. A member of
  * `system:masters` may do anything.
  */
 export function controlPlaneCertificates(addresses: readonly string[], serviceAddress: string): CertificateRequest[] {

@@ -1,3 +1,5 @@
+// Creates and removes the Linux cgroups in which the kubelets of the local cluster run their pods. Supports cgroup v1
+// and v2.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from './kube-api.ts';
@@ -12,8 +14,8 @@ export function makeCgroup(path: string): void {
 }
 
 /**
- * Lets a cgroup count as so many processes when the processors are busy. By itself it counts as one, however many pods
- * it holds, and on a busy machine they would miss their probes.
+ * Gives a cgroup the CPU weight of this many processes. By default it has the weight of one, however many pods it
+ * holds, and on a busy machine they would fail their probes.
  */
 export function weighCgroup(path: string, processes: number): void {
   const weights = isUnified()

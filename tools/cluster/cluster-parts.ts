@@ -2,7 +2,9 @@ import type { ControlPlane } from './control-plane.ts';
 import type { Launcher } from './processes.ts';
 import type { Slot } from './slot.ts';
 
-/** What each further part of a full cluster needs to start. */
+/**
+ * What is needed to start a kubelet, kube-proxy or CoreDNS in a local cluster whose control plane is already running.
+ */
 export type ClusterParts = {
   readonly launcher: Launcher;
   readonly binary: string;

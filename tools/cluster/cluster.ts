@@ -1,3 +1,5 @@
+// Opens the Kubernetes cluster that the demo and the cluster tests use, and loads Arpeggio's images into it. It is a
+// local cluster of two real nodes, which is started if it is not running, or the user's own.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -31,14 +33,17 @@ const PARTS: Readonly<Record<ClusterState['level'], readonly string[]>> = {
 };
 
 /**
- * The cluster for trying out: the one that runs already, or a new one. With `ARPEGGIO_CLUSTER=existing` it is the
- * cluster of the current kubeconfig context. Calling it again costs nothing while all parts of the cluster run.
+ * Returns the local cluster, and starts it unless all its components are running. With `ARPEGGIO_CLUSTER=existing`,
+ * returns the cluster of the current kubeconfig context instead.
  */
 export async function openCluster(folder = clusterFolder()): Promise<Cluster> {
   return process.env['ARPEGGIO_CLUSTER'] === 'existing' ? existingCluster() : openFullCluster(folder);
 }
 
-/** The cluster of two real nodes in this folder, whatever `ARPEGGIO_CLUSTER` says: for those who break its parts. */
+/**
+ * Opens the local cluster in this folder regardless of `ARPEGGIO_CLUSTER`, for callers that inject faults into its
+ * components.
+ */
 export async function openFullCluster(folder: string): Promise<Cluster> {
   return withLock(`${folder}.lock`, async () => {
     const missing = missingParts(folder, 'full');
@@ -68,15 +73,15 @@ export async function loadImages(cluster: Cluster): Promise<Image[]> {
   return images;
 }
 
-/** The names of processes that a cluster of this level needs, and that do not run for this folder. */
+/** The names of the processes that a cluster of this level needs, and that are not running for this folder. */
 export function missingParts(folder: string, level: ClusterState['level']): string[] {
   const running = new Set(ourProcesses(folder).map(({ name }) => name));
   return PARTS[level].filter((name) => !running.has(name));
 }
 
 /**
- * Whether the kubeconfig in this folder leads to this cluster. After a crash or a reboot the file is still there, and
- * its address may be anybody's.
+ * Whether the kubeconfig in this folder points to a running cluster of ours. After a crash or a reboot the file still
+ * exists, and its address may belong to something else.
  */
 export function hasApiServer(folder: string): boolean {
   return existsSync(join(folder, 'kubeconfig')) && ourProcesses(folder).some(({ name }) => name === 'kube-apiserver');
@@ -108,7 +113,8 @@ async function fullCluster(folder: string): Promise<Cluster> {
 }
 
 /**
- * Loads each archive once. An archive with other content has another name, and a new cluster starts with a new folder.
+ * Loads each archive only once. That is safe because an archive's name depends on its content, and a new cluster starts
+ * with an empty folder.
  */
 async function loadOnce(folder: string, archive: string, load: () => Promise<unknown>): Promise<void> {
   const note = join(folder, 'loaded', basename(archive));

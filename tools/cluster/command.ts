@@ -1,3 +1,4 @@
+// Runs external programs for the developer tools and tests, with a timeout and captured output.
 import { spawn } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -39,7 +40,7 @@ export function tryCommand(
     child.once('close', (code) =>
       resolve({ code, stdout: Buffer.concat(stdout).toString(), stderr: Buffer.concat(stderr).toString() }),
     );
-    // Writing fails if the program ends before it has read its input. Its exit code then says what happened.
+    // Writing fails if the program exits before it has read its input. Its exit code then shows what happened.
     child.stdin?.on('error', () => undefined);
     child.stdin?.end(options.input);
   });

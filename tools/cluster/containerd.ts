@@ -1,3 +1,4 @@
+// Configures and starts the containerd of each node of the local cluster, and imports images into it.
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -16,10 +17,7 @@ export function socketOf(slot: Slot, node: NodeName): string {
   return join(slot.runFolder, node, 'containerd.sock');
 }
 
-/**
- * Starts a separate containerd for this node. It shares neither root, state, socket nor networks with the machine's
- * own.
- */
+/** Starts a separate containerd for this node. It shares no root, state, socket or network with the machine's own. */
 export async function startContainerd(
   launcher: Launcher,
   slot: Slot,
@@ -60,12 +58,15 @@ export async function importImage(slot: Slot, node: NodeName, archive: string): 
   return [...said.matchAll(/^unpacking (\S+)/gm)].map(([, name = '']) => name);
 }
 
-/** Gives an image of this node a further name. A pod that names it pulls nothing, whatever digest the name has. */
+/**
+ * Gives an image on this node an additional name. A pod that uses that name pulls nothing, whatever digest the name
+ * contains.
+ */
 export async function nameImage(slot: Slot, node: NodeName, image: string, name: string): Promise<void> {
   await runCommand('ctr', ['--address', socketOf(slot, node), '--namespace', 'k8s.io', 'images', 'tag', image, name]);
 }
 
-/** From now on the nodes of the cluster in this folder pull the images of `host` from this URL, and from nowhere else. */
+/** Makes the nodes of the cluster in this folder pull the images of `host` only from this URL. */
 export function redirectRegistry(folder: string, host: string, url: string): void {
   mkdirSync(join(registriesOf(folder), host), { recursive: true });
   writeFileSync(join(registriesOf(folder), host, 'hosts.toml'), `server = "${url}"\n\n[host."${url}"]\n`);
@@ -76,8 +77,8 @@ function registriesOf(folder: string): string {
 }
 
 /**
- * A routed network, not a bridged one, so that every packet between pods passes the iptables rules that implement
- * Services.
+ * The CNI configuration. The network is routed, not bridged, so that every packet between pods passes the iptables
+ * rules that implement Services.
  */
 function networkOf(slot: Slot, node: NodeName, run: string): object {
   const ipam = {

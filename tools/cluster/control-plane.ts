@@ -1,3 +1,5 @@
+// Starts the Kubernetes control plane of a local cluster as plain processes: etcd, the API server, the controller
+// manager and the scheduler. Both the api level and the full level use it.
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
@@ -19,7 +21,7 @@ export type ControlPlaneOptions = {
   /** The address range of Services, and the first address in it. */
   readonly services: { readonly range: string; readonly first: string };
   readonly network?: string;
-  /** Certificates beyond the control plane's own: one per node. */
+  /** Certificates in addition to the control plane's own, such as one for each node. */
   readonly certificates?: readonly CertificateRequest[];
   /** Seconds without a heartbeat until a node counts as lost, and then until the pods on it are evicted. */
   readonly nodeLoss?: { readonly graceSeconds: number; readonly tolerationSeconds: number };
@@ -105,7 +107,7 @@ function etcdArguments(folder: string, ports: ControlPlaneOptions['ports']): str
     ...['--name', 'arpeggio', '--data-dir', join(folder, 'etcd'), '--log-level', 'warn'],
     ...['--listen-client-urls', client, '--advertise-client-urls', client],
     ...['--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer, '--initial-cluster', `arpeggio=${peer}`],
-    // A power cut may destroy the data. That is acceptable in a cluster for trying out.
+    // A power cut may destroy the data, which is acceptable in a development cluster.
     '--unsafe-no-fsync',
     // By default an idle etcd wakes up ten times a second for each of these. It has no peers, and no data to protect.
     ...['--heartbeat-interval', '250', '--election-timeout', '1250', '--backend-batch-interval', '1s'],
@@ -137,7 +139,7 @@ function apiServerArguments(options: ControlPlaneOptions, pki: string): string[]
       '--tls-private-key-file',
       file('apiserver.key'),
     ],
-    // With these it passes requests on to the servers of aggregated APIs, and tells them who asks.
+    // With these flags it proxies requests to the servers of aggregated APIs, and passes on the caller's identity.
     ...['--requestheader-client-ca-file', file('ca.crt'), '--requestheader-allowed-names', FRONT_PROXY],
     ...['--requestheader-username-headers', 'X-Remote-User', '--requestheader-group-headers', 'X-Remote-Group'],
     ...['--requestheader-extra-headers-prefix', 'X-Remote-Extra-'],

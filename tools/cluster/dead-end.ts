@@ -1,12 +1,14 @@
+// Adds an `unreachable` fallback route for the local cluster's address range. Without it, a client of a cluster that is
+// down would send its packets, and its password, out through the default route.
 import { runCommand, tryCommand } from './command.ts';
 
-/** The worst metric that a route can have: every other route to the same addresses wins, the cluster's own first. */
+/** The highest possible metric, so that every other route to the same range wins, the cluster's own included. */
 const METRIC = String(2 ** 32 - 1);
 
 /**
- * Makes the kernel refuse every packet to a range for which it has no other route than the default one. A client of a
- * cluster that is down then gets `EHOSTUNREACH`, in whatever process it runs. Otherwise its packets, and its password,
- * would leave the machine. Nothing of ours removes this route: nobody knows when the last client has gone.
+ * Makes the kernel reject every packet to a range that has no other route than the default one. A client in any process
+ * then gets `EHOSTUNREACH`. We never remove this route, because there is no way to know when the last client has
+ * exited.
  */
 export async function makeDeadEnd(range: string): Promise<void> {
   await runCommand('ip', ['route', 'replace', 'unreachable', range, 'metric', METRIC]);
@@ -17,7 +19,7 @@ export function isDeadEnd(route: string): boolean {
   return route.startsWith('unreachable ') && route.includes(` metric ${METRIC}`);
 }
 
-/** Rejects if this address has a route in spite of its dead end. The routing rules of a VPN can cause that. */
+/** Rejects if this address still has a route despite the unreachable one. The routing rules of a VPN can cause that. */
 export async function assertLeadsNowhere(address: string): Promise<void> {
   const { code, stdout } = await tryCommand('ip', ['route', 'get', address]);
   if (code !== 0) return;

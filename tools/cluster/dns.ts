@@ -1,3 +1,4 @@
+// Runs CoreDNS for the local cluster, as a process outside any pod.
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,8 +9,8 @@ import type { ClusterParts } from './cluster-parts.ts';
 export const DNS_CERTIFICATE: CertificateRequest = { name: 'coredns', commonName: 'system:coredns' };
 
 /**
- * Starts CoreDNS at the address that pods ask. It answers names of Services from the API server and forwards all others
- * to the machine's resolver.
+ * Starts CoreDNS at the DNS address of the pods. It resolves the names of Services from the API server, and forwards
+ * all others to the machine's resolver.
  */
 export async function startDns({ launcher, binary, slot, controlPlane }: ClusterParts): Promise<void> {
   await allowToRead(controlPlane);

@@ -1,3 +1,4 @@
+// Implements `ARPEGGIO_CLUSTER=existing`: the demo and the tests use the user's own cluster instead of starting one.
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
@@ -9,8 +10,8 @@ import { findImageLoader } from './image-loader.ts';
 import type { Cluster } from './running-cluster.ts';
 
 /**
- * The cluster of the current context in the user's kubeconfig (`KUBECONFIG`, by default `~/.kube/config`). If it is no
- * local cluster and `ARPEGGIO_LOAD_IMAGE` is not set, its nodes must have the images already, or pull them.
+ * The cluster of the current context in the user's kubeconfig (`KUBECONFIG`, by default `~/.kube/config`). If it is not
+ * a local cluster and `ARPEGGIO_LOAD_IMAGE` is not set, its nodes must already have the images, or pull them.
  */
 export async function existingCluster(): Promise<Cluster> {
   const kubeconfigPath = currentKubeconfig();

@@ -1,3 +1,4 @@
+// The folders that the cluster tools use: the repository, the cache, and the state of the local cluster.
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cacheFolder } from '../../scripts/cache-folder.ts';

@@ -1,3 +1,5 @@
+// Allocates TCP ports for the servers that tests and tools start. All processes on the machine share a counter in a
+// file, so that parallel tests never get the same port.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
@@ -5,7 +7,7 @@ import { cacheFolder } from './folders.ts';
 import { withLock } from './lock.ts';
 
 const FIRST = 15_000;
-/** Kubernetes itself opens ports from here on. */
+/** Kubernetes uses the ports from here on. */
 const END = 30_000;
 const FEWEST = 1_000;
 
@@ -19,7 +21,8 @@ export async function freePort(): Promise<number> {
 /** `count` different free ports. Processes that must not get the same ports have to use the same `folder`. */
 export async function freePorts(count: number, folder = cacheFolder()): Promise<number[]> {
   mkdirSync(folder, { recursive: true });
-  // The lock covers all processes. Without it, another process could get a port whose server does not listen yet.
+  // The lock is shared by all processes. Without it, another process could get a port whose server is not listening
+  // yet.
   return withLock(join(folder, 'ports.lock'), () => nextPorts(count, join(folder, 'last-port')));
 }
 
@@ -37,9 +40,8 @@ async function nextPorts(count: number, file: string): Promise<number[]> {
 }
 
 /**
- * The end of the range is below the ports that the kernel assigns by itself. Otherwise any new connection could take a
- * port between the moment in which it is chosen and the moment in which its server listens, or while that server
- * restarts.
+ * The range ends below the kernel's ephemeral ports. Otherwise any new connection could take a port before its server
+ * listens, or while that server restarts.
  */
 function endOfRange(): number {
   const low = Number.parseInt(contentOf('/proc/sys/net/ipv4/ip_local_port_range'), 10);

@@ -1,3 +1,5 @@
+// Starts the "full" level of the local Kubernetes cluster: a control plane and two real nodes, each with its own
+// kubelet and containerd, in one network namespace. It runs real pods, and needs Linux and root.
 import { controlPlaneBinary } from './binary.ts';
 import { makeCgroup, weighCgroup } from './cgroups.ts';
 import { importImage, startContainerd } from './containerd.ts';
@@ -20,7 +22,10 @@ export const NODES: readonly NodeName[] = ['cpu', 'gpu'];
 /** The path of a socket has at most 107 characters, and the kubelet creates sockets deep below this folder. */
 const LONGEST_FOLDER = 55;
 
-/** All pods together count as this many processes: about as many as the parts of the cluster that are busy with them. */
+/**
+ * All pods together get the CPU weight of this many processes, about as many as the cluster components that they keep
+ * busy.
+ */
 const PODS_WEIGHT = 5;
 
 /**
@@ -49,7 +54,7 @@ async function start(folder: string, slot: Slot, binary: string, pause: string):
       launcher,
       address: slot.apiAddress,
       network: slot.network,
-      // The cluster has its own network, so the usual ports are free.
+      // The cluster has its own network namespace, so the standard ports are free.
       ports: { api: 6443, etcd: 2379, etcdPeer: 2380 },
       services: { range: slot.serviceRange, first: slot.firstService },
       certificates: [...NODES.map((node) => nodeCertificate(slot, node)), KUBE_PROXY_CERTIFICATE, DNS_CERTIFICATE],

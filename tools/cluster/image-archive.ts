@@ -1,3 +1,5 @@
+// Builds a container image from a Dockerfile with buildah, and saves it as an archive that nodes can import. Archives
+// are cached by a hash of the build's inputs.
 import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -17,11 +19,13 @@ export type ImageBuild = {
   readonly bases?: readonly string[];
   /** Values for the Dockerfile's `ARG`s. */
   readonly args?: Readonly<Record<string, string>>;
-  /** Files of this machine that the build may read, as `path:path in the build:ro`. They are not inputs. */
+  /**
+   * Files of this machine that the build may read, as `host path:path in the build:ro`. They do not count as inputs.
+   */
   readonly volumes?: readonly string[];
   /**
-   * Whether files get the time of the build, not 1970. Python needs that: it compiles a module again whose time is not
-   * the one that it noted.
+   * Whether files get the time of the build instead of 1970. Python needs that, because it recompiles a module whose
+   * time differs from the one recorded in its bytecode.
    */
   readonly keepsTimes?: boolean;
 };
@@ -53,8 +57,8 @@ export async function buildImage(build: ImageBuild, files?: readonly string[]): 
       build.context,
     ];
     await buildah(['bud', '--quiet', '--isolation', 'chroot', ...what]);
-    // Remove the previous image of this name. It has no name any more and is as large as this one. Images that another
-    // build uses, or used when it was interrupted, cannot be removed. That only costs their place on the disk.
+    // Remove the previous image of this name, which is now untagged and as large as this one. Images that another build
+    // uses, or used when it was interrupted, cannot be removed. That only costs disk space.
     await buildah(['rmi', '--prune']).catch(() => undefined);
     return archive(build.name, key);
   });
@@ -105,7 +109,10 @@ async function keyOf(build: ImageBuild, files: readonly string[]): Promise<strin
   return hash.digest('hex').slice(0, 12);
 }
 
-/** Adds all files below a folder. A link counts as such, as in the image: it may lead to a folder, or nowhere. */
+/**
+ * Adds all files under a folder to the hash. A symlink is hashed by its target path, as the image stores it: it may
+ * point to a folder, or to nothing.
+ */
 export function addTree(hash: ReturnType<typeof createHash>, folder: string): void {
   const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
   const paths = entries.filter((entry) => !entry.isDirectory()).map((entry) => join(entry.parentPath, entry.name));

@@ -23,7 +23,10 @@ export interface Node extends KubeObject {
 
 export const nodeResource = { group: '', version: 'v1', plural: 'nodes', kind: 'Node' };
 
-/** The command in `ARPEGGIO_LOAD_IMAGE` wins over detection. Undefined if the images must come from a registry. */
+/**
+ * The command in `ARPEGGIO_LOAD_IMAGE` takes precedence over detection. Undefined if the images must come from a
+ * registry.
+ */
 export async function findImageLoader(client: KubeClient, context: string): Promise<ImageLoader | undefined> {
   const template = process.env['ARPEGGIO_LOAD_IMAGE'] ?? '';
   if (template !== '') return customLoader(template);
@@ -85,7 +88,7 @@ function minikubeLoader(profile: string): ImageLoader {
       const { stderr } = await runToolWithLog('minikube', args);
       const failures = stderr.match(/Failed to load cached images.*|failed pushing to: \S.*/g);
       if (failures !== null) throw new Error(`minikube could not load ${archive}: ${failures.join('\n')}`);
-      // An archive of the user's comes without a name. minikube lists short names with a registry.
+      // An archive that the user supplied has no name here. minikube lists short names with a registry prefix.
       if (name === '' || (await listImages()).split('\n').some((line) => `/${line}`.endsWith(`/${name}`))) return;
       throw new Error(`minikube does not list ${name} after loading it; its log ends with:\n${stderr.slice(-2_000)}`);
     },

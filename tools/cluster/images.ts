@@ -1,3 +1,4 @@
+// Builds Arpeggio's container images from the working tree with buildah, for the local cluster.
 import { chmodSync, cpSync, linkSync, mkdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand } from './command.ts';
@@ -81,6 +82,6 @@ function copyLinked(from: string, to: string): void {
   try {
     linkSync(from, to);
   } catch {
-    cpSync(from, to); // A link cannot lead to another filesystem.
+    cpSync(from, to); // A hard link cannot cross filesystems.
   }
 }

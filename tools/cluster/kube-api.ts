@@ -1,3 +1,5 @@
+// A minimal Kubernetes API client for the cluster tools and the tests, independent of the product's client. Also has
+// `until`, their polling helper.
 import { readFileSync } from 'node:fs';
 import { Agent, request } from 'node:https';
 import { load } from 'js-yaml';
@@ -5,7 +7,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText } from '#core/base/error-text.ts';
 
 const CALL_WITHIN_MS = 60_000;
-/** The API server closes a connection after 90 s without a call. One that is used just then gets no answer. */
+/**
+ * The API server closes a connection after 90 s without a request, and a request sent at that moment gets no response.
+ * So close idle connections earlier.
+ */
 const IDLE_MS = 30_000;
 
 export type ApiAnswer = { readonly status: number; readonly body: unknown };
@@ -13,7 +18,7 @@ export type ApiAnswer = { readonly status: number; readonly body: unknown };
 /** The part of the Kubernetes API that starting a cluster needs. */
 export type KubeApi = {
   readonly server: string;
-  /** Resolves with any status; rejects only if there is no answer. */
+  /** Resolves with any status. Rejects only if there is no response. */
   call(method: string, path: string, body?: unknown, contentType?: string): Promise<ApiAnswer>;
   /** Rejects with the server's message unless the status is below 400 or listed in `also`. */
   expect(method: string, path: string, body?: unknown, also?: readonly number[]): Promise<unknown>;
@@ -43,7 +48,7 @@ export function openKubeApi(kubeconfigPath: string): KubeApi {
   let isClosed = false;
 
   function call(method: string, path: string, body?: unknown, contentType = 'application/json'): Promise<ApiAnswer> {
-    // Once a cluster is gone, its address may lead to somebody else.
+    // Once a cluster has stopped, its address may belong to another server.
     if (isClosed) return Promise.reject(new Error(`${method} ${path}: the client is closed`));
     return new Promise((resolve, reject) => {
       const headers = { accept: 'application/json', 'content-type': contentType, ...authorization };
@@ -78,9 +83,7 @@ export function openKubeApi(kubeconfigPath: string): KubeApi {
   return { server: cluster.server, call, expect, close };
 }
 
-/**
- * Waits until `holds` returns true; an error counts as false. When time is up, rejects with `what` and the last error.
- */
+/** Polls until `holds` returns true; an error counts as false. On timeout, rejects with `what` and the last error. */
 export async function until(what: string, withinMs: number, holds: () => Promise<boolean>): Promise<void> {
   const endMs = Date.now() + withinMs;
   let last = 'it is not so yet';

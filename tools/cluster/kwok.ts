@@ -1,3 +1,5 @@
+// Gives a test cluster simulated nodes through kwok (Kubernetes WithOut Kubelet). Pods are scheduled on them and report
+// a status, but no container runs.
 import { join } from 'node:path';
 import { errorText } from '#core/base/error-text.ts';
 import type { ControlPlane } from './control-plane.ts';
@@ -41,7 +43,8 @@ export async function startFakeNodes(
         '40',
         '--cidr',
         '10.0.0.0/16',
-        // The API server calls this address for logs and exec. Any other than the loopback may be somebody's.
+        // The API server connects to this address for logs and exec. Any address but the loopback could belong to a
+        // real host.
         '--node-ip',
         '127.0.0.1',
       ],

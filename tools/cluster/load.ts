@@ -1,3 +1,5 @@
+// Implements `npm run cluster -- load`: puts a user's image, from an archive or built from a Dockerfile, into every
+// node of the cluster.
 import { existsSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { importImage } from './containerd.ts';
@@ -14,7 +16,10 @@ export type Loadable =
   | { readonly kind: 'Archive'; readonly archive: string }
   | { readonly kind: 'Folder'; readonly folder: string; readonly name: string };
 
-/** Relative paths start at the folder `from`. Throws an error that says what to enter instead. */
+/**
+ * Parses the command's arguments. Relative paths are resolved from `from`. Throws an error that says what to enter
+ * instead.
+ */
 export function loadableOf([what, name, ...more]: readonly string[], from = process.cwd()): Loadable {
   if (what === undefined || more.length > 0)
     throw new Error('load takes an archive, or a folder and the name of its image');
@@ -51,7 +56,7 @@ export async function loadIntoCluster(folder: string, loadable: Loadable): Promi
       ? { name: '', archive: loadable.archive }
       : await buildUserImage(loadable.folder, loadable.name);
   const names = await withProgress('loading the image into the nodes', () => load(image));
-  // The archive of a build contains further names, which the user does not need.
+  // The archive of a build contains additional names, which the user does not need.
   return loadable.kind === 'Folder' ? [loadable.name] : names;
 }
 

@@ -1,3 +1,5 @@
+// Provides the third-party images that the local cluster needs, such as the base image and Redis. Each is pulled if
+// possible. Otherwise a substitute with the same name is assembled from this machine's programs and libraries.
 import { realpathSync } from 'node:fs';
 import { buildah, hasImage, imageLabel } from './buildah.ts';
 import { findProgram } from './command.ts';
@@ -10,8 +12,8 @@ import { makeImage, RECIPE_LABEL, recipeOf, type RootFilesystem } from './root-f
 import { REDIS_IMAGE } from './redis-image.ts';
 
 /**
- * The base image in `operator/Dockerfile` and `worker-image/Dockerfile`, without the digest, which an image made here
- * does not have.
+ * The base image of `operator/Dockerfile` and `worker-image/Dockerfile`. It has no digest here, because a substitute
+ * would not match it.
  */
 export const BASE_IMAGE = 'gcr.io/distroless/cc-debian13:nonroot';
 
@@ -67,8 +69,8 @@ export async function provide(image: RootFilesystem): Promise<void> {
 }
 
 /**
- * Whether an image can stay. A pulled image has no recipe and always stays; one of ours stays while its recipe is the
- * same.
+ * Whether the stored image is up to date. A pulled image has no recipe and always is. An assembled one is while its
+ * recipe is unchanged.
  */
 async function isCurrent(image: RootFilesystem): Promise<boolean> {
   if (!(await hasImage(image.name))) return false;

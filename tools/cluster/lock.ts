@@ -1,3 +1,5 @@
+// A lock between the processes of one machine, made of a folder that names its holder. It protects the shared caches of
+// tools and tests.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -6,10 +8,7 @@ import { say } from './progress.ts';
 
 const LOOK_AGAIN_MS = 200;
 
-/**
- * Runs `work` while no other process on this machine does so with the same path. The lock of a dead process is taken
- * over.
- */
+/** Runs `work` while holding the lock at `path`. The lock of a dead process is taken over. */
 export async function withLock<T>(path: string, work: () => Promise<T>): Promise<T> {
   mkdirSync(dirname(path), { recursive: true });
   await acquire(path);

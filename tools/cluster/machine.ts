@@ -1,9 +1,11 @@
+// A local cluster with real nodes changes kernel settings and creates folders on the host. This saves their state
+// before the first cluster starts, and restores it when the last one is removed.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { mountsBelow } from './mounts.ts';
 
 /**
- * Changes that full clusters make to the machine outside their own folders: this is the state before the first cluster.
- * It is restored when the last cluster is removed. A reboot deletes the file, because it undoes the changes as well.
+ * The host's state before the first cluster. Its file is in /run, so a reboot deletes it, just as it undoes the
+ * changes.
  */
 type Before = { readonly sysctls: Readonly<Record<string, string>>; readonly missingFolders: readonly string[] };
 
@@ -21,7 +23,7 @@ const SYSCTLS = [
 ];
 
 /**
- * Folders that a kubelet, containerd or runc create at fixed places. We remove only those that did not exist before.
+ * Folders that a kubelet, containerd or runc creates at fixed paths. We remove only those that did not exist before.
  */
 const FOLDERS = ['/var/lib/kubelet', '/var/log/containers', '/var/lib/cni', '/run/containerd'];
 

@@ -1,3 +1,5 @@
+// `npm run cluster`: starts, inspects and removes a Kubernetes cluster on this machine, for the demo and for
+// development.
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';

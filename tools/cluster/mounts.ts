@@ -1,3 +1,5 @@
+// Lists and removes the mounts that a local cluster's containers leave under its folder, and tests whether overlayfs
+// works there.
 import { readFileSync } from 'node:fs';
 import { runCommand, tryCommand } from './command.ts';
 
@@ -21,7 +23,9 @@ function unescape(path: string): string {
   return path.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(Number.parseInt(octal, 8)));
 }
 
-/** Whether this folder's filesystem can hold an overlay. A filesystem that is itself an overlay cannot. */
+/**
+ * Whether overlayfs can be mounted on this folder's filesystem. It cannot on a filesystem that is itself an overlay.
+ */
 export async function holdsOverlay(folder: string): Promise<boolean> {
   const parts = ['lower', 'upper', 'work', 'merged'].map((name) => `${folder}/overlay-trial/${name}`);
   const [lower = '', upper = '', work = '', merged = ''] = parts;

@@ -1,3 +1,4 @@
+// Creates and removes the Linux network namespace of a local cluster with real nodes, and connects it to the host.
 import { existsSync, writeFileSync } from 'node:fs';
 import { errorText } from '#core/base/error-text.ts';
 import { runCommand, tryCommand } from './command.ts';
@@ -6,13 +7,13 @@ import { say } from './progress.ts';
 import type { Slot } from './slot.ts';
 
 /**
- * Creates the network namespace of the cluster, and a virtual cable to it. The rules of kube-proxy and of the nodes are
- * in the namespace and vanish with it. The machine itself gets one cable, one route and two rules: with them it reaches
+ * Creates the network namespace, and a veth pair to it. The iptables rules of kube-proxy and of the nodes are inside
+ * the namespace and vanish with it. The host gets only one interface, one route and two rules, with which it reaches
  * pods and Services, and pods reach the outside.
  */
 export async function makeNetwork(slot: Slot): Promise<void> {
   const { network, cable } = slot;
-  // First of all: from here on no crash can leave an address of the cluster that leads outside.
+  // Do this first, so that no later crash can leave cluster addresses that are routed outside the machine.
   await makeDeadEnd(slot.range);
   await assertLeadsNowhere(slot.apiAddress);
   await runCommand('ip', ['netns', 'add', network]);
@@ -56,12 +57,12 @@ async function openToTheWorld({ chain, range }: Slot): Promise<void> {
   }
 }
 
-/** Removes everything that `makeNetwork` made but the dead end, even if only parts of it exist. */
+/** Removes everything that `makeNetwork` created, even if only parts of it exist, except the unreachable route. */
 export async function removeNetwork({ network, cable, chain, range }: Slot): Promise<void> {
-  // An older checkout may have started the cluster without one.
+  // An older checkout may have started the cluster without that route.
   await makeDeadEnd(range);
   if (existsSync(`/run/netns/${network}`)) await runCommand('ip', ['netns', 'del', network]);
-  // The cable disappears a moment after the namespace. If there was no namespace, the cable may have been left behind.
+  // The veth pair disappears a moment after the namespace. If there was no namespace, it may have been left behind.
   await tryCommand('ip', ['link', 'del', cable]);
   for (const [table, parent] of [['nat', 'POSTROUTING'] as const, ['filter', 'FORWARD'] as const]) {
     await tryCommand('iptables', ['-w', '-t', table, '-D', parent, '-j', chain]);

@@ -1,3 +1,5 @@
+// Starts the kubelets and kube-proxy of the local cluster's two real nodes, and waits until the nodes are Ready. One
+// node advertises fake GPUs.
 import { mkdir, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,7 +30,7 @@ export function nodeCertificate(slot: Slot, node: NodeName): CertificateRequest 
 
 export interface StartedKubelet {
   readonly node: NodeName;
-  /** Starts it again if it has ended, a few times at most. */
+  /** Restarts the kubelet if it has exited, until it has been started `MOST_STARTS` times. */
   readonly restartIfEnded: () => 'Runs' | 'Restarted' | 'GivenUp';
 }
 
@@ -54,7 +56,8 @@ export async function startKubelet(parts: ClusterParts, node: NodeName): Promise
     ],
   };
   let [pid, starts] = [launcher.launch(kubelet), 1];
-  // All kubelets of a machine make their socket for device plugins at one fixed path. If two do so at once, one ends.
+  // All kubelets on a machine create their device plugin socket at the same fixed path. If two do so at the same time,
+  // one exits.
   const restartIfEnded: StartedKubelet['restartIfEnded'] = () => {
     if (isRunning(pid)) return 'Runs';
     if (starts === MOST_STARTS) return 'GivenUp';
@@ -109,8 +112,8 @@ function kubeletConfiguration(home: string, slot: Slot, node: NodeName, pki: str
 }
 
 /**
- * Pods are in another network namespace, where a resolver on the loopback address (systemd's) cannot be reached. They
- * ask its upstream servers instead.
+ * Pods are in another network namespace, from which a resolver on the loopback address (systemd's) is unreachable. They
+ * use its upstream servers instead.
  */
 function resolvConf(): string {
   const behindStub = '/run/systemd/resolve/resolv.conf';
@@ -147,7 +150,9 @@ async function isReady(controlPlane: ControlPlane, name: NodeName): Promise<bool
   return false;
 }
 
-/** The kubelet does not change resources that it does not know, and offers them to pods. */
+/**
+ * Adds the GPUs to the node's status. The kubelet preserves resources that it does not know, and offers them to pods.
+ */
 async function advertiseGpus(controlPlane: ControlPlane, name: NodeName): Promise<void> {
   const quantity = { 'nvidia.com/gpu': String(GPU_COUNT) };
   const status = { capacity: quantity, allocatable: quantity };

@@ -1,3 +1,4 @@
+// Installs the Debian packages that the local cluster and the tests need, with apt-get.
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { attempted } from './attempts.ts';
@@ -6,8 +7,8 @@ import nodePrograms from './node-programs.json' with { type: 'json' };
 import { say, withProgress } from './progress.ts';
 
 /**
- * Installs missing programs of the full level with apt, and prints that it does. Rejects if there is no apt.
- * `node-programs.json` has the Debian packages, each with the names or paths at which one of its programs may be.
+ * Installs the missing programs of a cluster with real nodes. Rejects if there is no apt. `node-programs.json` maps
+ * each Debian package to the names or paths at which one of its programs may be found.
  */
 export async function installForFullLevel(): Promise<void> {
   const isThere = (place: string): boolean =>
@@ -36,8 +37,8 @@ export async function installPackages(packages: readonly string[]): Promise<void
 }
 
 /**
- * Installs packages without starting their services, by Debian's own mechanism (policy-rc.d). An existing policy stays
- * in place.
+ * Wraps an install command so that it starts no services, through Debian's policy-rc.d. An existing policy is left
+ * unchanged.
  */
 function withoutServices(command: string): string {
   const policy = '/usr/sbin/policy-rc.d';

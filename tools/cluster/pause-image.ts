@@ -1,3 +1,5 @@
+// Builds the pause image of the local cluster, whose container holds a pod's namespaces, so that the nodes need not
+// pull one.
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { buildah, saveImage } from './buildah.ts';
@@ -6,7 +8,7 @@ import { PAUSE_IMAGE } from './containerd.ts';
 import { cacheFolder } from './folders.ts';
 import { withLock } from './lock.ts';
 
-/** The archive of the image that holds a pod's namespaces. It is made once for each content of its program. */
+/** Returns the path of the image's archive. It is built once for each version of the pause program. */
 export async function pauseArchive(): Promise<string> {
   const program = await pauseBinary();
   const archive = join(cacheFolder(), 'images', `${basename(program)}.tar`);

@@ -1,11 +1,13 @@
+// Passes this machine's pip configuration, such as a package index or a certificate, into image builds, so that `RUN
+// pip install` works wherever pip does.
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 import { findProgram, runCommand } from './command.ts';
 
 /**
- * Runs a build with the settings of this machine's pip, such as a package index or a certificate, so that
- * `RUN pip install` works wherever pip does. They are mounted during the build and do not become part of the image.
+ * Calls `build` with the volumes that provide the settings. They are mounted only during the build, and do not become
+ * part of the image.
  */
 export async function withPipSettings<T>(build: (volumes: readonly string[]) => Promise<T>): Promise<T> {
   if (findProgram('python3') === undefined) return build([]);
@@ -23,8 +25,8 @@ export async function withPipSettings<T>(build: (volumes: readonly string[]) => 
 }
 
 /**
- * Reads what `pip config list` prints: `global.index-url='…'`, or `:env:.index-url='…'` for a variable, which pip
- * prefers.
+ * Parses the output of `pip config list`: `global.index-url='…'`, or `:env:.index-url='…'` for an environment variable,
+ * which takes precedence.
  */
 export function pipSettings(listing: string): ReadonlyMap<string, string> {
   const lines = [...listing.matchAll(/^(global|install|:env:)\.([\w-]+)='(.*)'$/gm)];

@@ -1,3 +1,4 @@
+// Fault injection for the local cluster: kills or freezes the processes of pods from the host, bypassing Kubernetes.
 import { readdirSync, readFileSync } from 'node:fs';
 import { ourProcesses } from './processes.ts';
 import type { NodeName } from './slot.ts';
@@ -11,8 +12,8 @@ export function killPodProcesses(podName: string): number {
 }
 
 /**
- * Makes a node silent, like a frozen machine: stops its kubelet and the programs of these pods without ending them.
- * Returns a function that lets them continue.
+ * Makes a node unresponsive, like a frozen machine: suspends its kubelet and the processes of these pods with SIGSTOP.
+ * Returns a function that resumes them.
  */
 export function freezeNode(folder: string, node: NodeName, podNames: readonly string[]): () => void {
   const kubelet = ourProcesses(folder).filter(({ name }) => name === `kubelet-${node}`);

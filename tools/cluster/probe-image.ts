@@ -5,7 +5,10 @@ import { provideLocal } from './local-images.ts';
 
 const PROBE_IMAGE = 'arpeggio.dev/probe:1';
 
-/** An image that contains only Node, for tests that need a pod with a certain behaviour. Its entrypoint is node. */
+/**
+ * Builds an image that contains only Node, which is its entrypoint. Cluster tests use it to run a small script in a
+ * pod.
+ */
 export async function probeImage(): Promise<Image> {
   const node = realpathSync(process.execPath);
   await provideLocal({

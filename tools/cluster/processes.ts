@@ -1,3 +1,5 @@
+// Starts, finds and stops the processes of a local cluster. Each is tagged with an environment variable, so that a
+// later command can find them in /proc without PID files.
 import { spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -6,8 +8,8 @@ import { findProgram } from './command.ts';
 import { CONTROL_PLANE_SLACK, withTimerSlack } from './timer-slack.ts';
 
 /**
- * Every process that we start has this variable, with the folder of its cluster as the value. Nothing else marks a
- * process as ours.
+ * Every process that we start has this variable, with its cluster's folder and its name as the value. Nothing else
+ * identifies a process as ours.
  */
 const MARK = 'ARPEGGIO_CLUSTER_PROCESS';
 
@@ -27,7 +29,7 @@ export type OurProcess = { readonly pid: number; readonly name: string };
 /** Starts processes of one cluster. Their logs are `<folder>/logs/<name>.log`. */
 export type Launcher = {
   readonly folder: string;
-  /** Starts a process and returns its id at once. The caller has to check whether the process lives. */
+  /** Starts a process and returns its id immediately. The caller must check whether it is still running. */
   launch(what: Launch): number;
 };
 
@@ -59,8 +61,8 @@ function start(folder: string, what: Launch, binding: readonly string[]): number
         env: { ...process.env, ...what.env, [MARK]: `${folder}#${what.name}` },
       }),
     );
-    // The caller waits for the program to answer, and so notices a failure. Without a listener this event would end the
-    // whole script.
+    // The caller waits for the program to become ready, and so notices a failure. Without a listener, this event would
+    // crash the calling process.
     child.on('error', () => undefined);
     child.unref();
     return child.pid ?? -1;
@@ -73,7 +75,7 @@ function logOf(folder: string, name: string): string {
   return join(folder, 'logs', `${name}.log`);
 }
 
-/** The living processes that have the mark of this folder, whatever started them. */
+/** The running processes that are tagged with this folder, whichever command started them. */
 export function ourProcesses(folder: string): OurProcess[] {
   const mark = `${MARK}=${folder}#`;
   const found: OurProcess[] = [];
@@ -95,7 +97,9 @@ function variableOf(pid: string, start: string): string | undefined {
   }
 }
 
-/** A container's shim inherits the mark of the containerd that started it, so only its program tells the two apart. */
+/**
+ * A container's shim inherits the tag of the containerd that started it, so only its executable distinguishes the two.
+ */
 function nameOf(pid: string, marked: string): string {
   try {
     return readlinkSync(`/proc/${pid}/exe`).includes('containerd-shim') ? `${marked}-shim` : marked;
@@ -104,7 +108,10 @@ function nameOf(pid: string, marked: string): string {
   }
 }
 
-/** Asks all processes to end, kills those that have not ended within `graceMs`, and returns when all are gone. */
+/**
+ * Sends SIGTERM to the processes, kills those that are still running after `graceMs`, and resolves when all have
+ * exited.
+ */
 export async function endProcesses(pids: readonly number[], graceMs: number): Promise<void> {
   for (const pid of pids) signal(pid, 'SIGTERM');
   if (await goneWithin(pids, graceMs)) return;
@@ -126,7 +133,7 @@ function signal(pid: number, name: NodeJS.Signals): void {
   try {
     process.kill(pid, name);
   } catch {
-    // Already gone.
+    // The process has already exited.
   }
 }
 
@@ -154,7 +161,7 @@ export function identityOf(pid: number): string | undefined {
   }
 }
 
-/** The last lines of a part's log, for the error message if it does not start. */
+/** The last lines of a component's log, for the error message if it does not start. */
 export function tailOf(folder: string, name: string, lines = 12): string {
   try {
     return readFileSync(logOf(folder, name), 'utf8').trimEnd().split('\n').slice(-lines).join('\n');

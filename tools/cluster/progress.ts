@@ -1,3 +1,5 @@
+// Progress messages on stderr for the slow steps of the developer tools.
+
 const QUIET_FOR_MS = 2_000;
 const REPEAT_EVERY_MS = 10_000;
 

@@ -1,3 +1,5 @@
+// Provides the official Python image on which a user's Dockerfile is based. If it cannot be pulled, this assembles a
+// substitute from the machine's python3.
 import { createHash } from 'node:crypto';
 import {
   chmodSync,
@@ -18,7 +20,7 @@ import { findProgram, runCommand } from './command.ts';
 import { provide } from './local-images.ts';
 import { installPackages } from './packages.ts';
 
-/** Where a Python keeps its files, by its own words. */
+/** Where a Python installation keeps its files, as it reports them. */
 type Places = {
   readonly version: string;
   readonly program: string;
@@ -27,7 +29,10 @@ type Places = {
   readonly scripts: string;
 };
 
-/** A virtual environment has no library of its own, and the image would not find packages in its folder. */
+/**
+ * Resolves a virtual environment to its base Python. It has no standard library of its own, and the image would not
+ * find packages in its folder.
+ */
 const ASK_BASE = 'import os, sys; print(os.path.realpath(sys._base_executable))';
 
 const ASK_PLACES = `
@@ -47,8 +52,8 @@ const TIME_ZONES = '/usr/share/zoneinfo';
 const LEFT_OUT = /^(test|idlelib|tkinter|turtledemo|lib2to3|config-.*|site-packages|dist-packages|EXTERNALLY-MANAGED)$/;
 
 /**
- * Puts an official Python image into buildah's storage: pulled, or made from this machine's python3 under the same name.
- * The made one has a shell and pip, but no package manager of a distribution, and perhaps another version of Python.
+ * Puts the image into buildah's storage. The substitute has a shell and pip, but no system package manager, and may
+ * have a different version of Python.
  */
 export async function providePython(name: string): Promise<void> {
   if (findProgram('python3') === undefined) await installPackages(['python3', 'python3-venv']);
@@ -69,7 +74,7 @@ export async function providePython(name: string): Promise<void> {
   });
 }
 
-/** Where a Python keeps its files; for that of a virtual environment, the Python from which it was made. */
+/** The paths of a Python installation. For a virtual environment, those of its base Python. */
 export async function placesOf(python: string): Promise<Places> {
   const base = (await runCommand(python, ['-c', ASK_BASE])).trim();
   return JSON.parse(await runCommand(base, ['-c', ASK_PLACES])) as Places;
@@ -82,7 +87,7 @@ function recipeOf(places: Places): string {
     .digest('hex');
 }
 
-/** Adds the standard library and pip, each at the same place as on this machine, and the usual names of the programs. */
+/** Adds the standard library and pip, at the same paths as on this machine, and the usual names of the programs. */
 async function addPython(root: string, places: Places): Promise<void> {
   cpSync(places.library, join(root, places.library), {
     recursive: true,
@@ -101,7 +106,7 @@ async function addPython(root: string, places: Places): Promise<void> {
   }
 }
 
-/** Copies pip out of a new virtual environment, which has one wherever the machine itself keeps its own. */
+/** Copies pip from a new virtual environment, where its path is known, wherever the machine keeps its own. */
 async function addPip(packages: string): Promise<void> {
   const scratch = mkdtempSync(join(tmpdir(), 'arpeggio-pip-'));
   try {

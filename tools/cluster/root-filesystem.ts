@@ -1,3 +1,5 @@
+// Assembles a minimal container image from programs and shared libraries of this machine, for use where no registry is
+// reachable.
 import { createHash } from 'node:crypto';
 import {
   copyFileSync,
@@ -22,14 +24,14 @@ export type RootFilesystem = {
   readonly programs: readonly string[];
   /** Paths of programs whose libraries are copied, but not the programs themselves. */
   readonly librariesOf: readonly string[];
-  /** File names of further libraries that stand beside libc. Those that this machine lacks are left out. */
+  /** File names of additional libraries in the folder of libc. Those that this machine lacks are skipped. */
   readonly libraries?: readonly string[];
   /** Users in addition to root. */
   readonly users: readonly { readonly name: string; readonly id: number }[];
   /** Folders that belong to the first of `users`, or to root if there are none. */
   readonly writable: readonly string[];
   readonly config: readonly string[];
-  /** Adds further files to the folder that becomes the image. `recipe` changes when these files change. */
+  /** Adds more files to the folder that becomes the image. `recipe` must change when these files change. */
   readonly more?: { readonly recipe: string; readonly add: (root: string) => Promise<void> };
 };
 
@@ -105,8 +107,8 @@ async function fill(root: string, image: RootFilesystem): Promise<void> {
 }
 
 /**
- * The libraries that the loader loads for these programs, the loader itself, and the libraries that it loads only to
- * look up a name.
+ * The shared libraries of these programs, the dynamic loader itself, and the libraries that libc loads only to resolve
+ * names.
  */
 async function librariesOf(programs: readonly string[], further: readonly string[] = []): Promise<string[]> {
   const found = new Set<string>();

@@ -1,6 +1,9 @@
 import type { Image } from './images.ts';
 
-/** A cluster that runs pods: ours, or the one in the user's kubeconfig. */
+/**
+ * A handle to a Kubernetes cluster that runs real pods, for the demo and the tests: the local one of `npm run cluster`,
+ * or the one in the user's kubeconfig.
+ */
 export type Cluster = {
   /** A kubeconfig of the cluster's administrator. */
   readonly kubeconfigPath: string;

@@ -1,3 +1,5 @@
+// Creates kubeconfigs for the ServiceAccounts of a local cluster, so that tests can run a program with exactly the
+// permissions of its RBAC roles.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
@@ -6,10 +8,7 @@ import type { ControlPlane } from './control-plane.ts';
 
 const TOKEN_SECONDS = 24 * 60 * 60;
 
-/**
- * Writes a kubeconfig for a ServiceAccount, with a token that is valid for a day, and returns its path. The
- * ServiceAccount must exist. The kubeconfig has only the rights of its roles.
- */
+/** Writes a kubeconfig for an existing ServiceAccount, with a token that is valid for a day, and returns its path. */
 export async function serviceAccountKubeconfig(
   controlPlane: ControlPlane,
   namespace: string,

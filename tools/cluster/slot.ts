@@ -1,3 +1,5 @@
+// Lets several local clusters run on one machine. Each claims a numbered slot, from which its network namespace, cgroup
+// and IP addresses are derived.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand } from './command.ts';
@@ -15,12 +17,12 @@ export type Slot = {
   readonly number: number;
   /** The network namespace that holds the control plane, both nodes and every iptables rule of the cluster. */
   readonly network: string;
-  /** The machine's end of the virtual cable into that namespace. */
+  /** The host's end of the veth pair into that namespace. */
   readonly cable: string;
   /** The cgroup that contains all containers. */
   readonly cgroup: string;
   /**
-   * The folder of sockets and of state that a reboot may delete. Its path is short, because that of a socket has at
+   * The folder for sockets and for state that a reboot may delete. Its path is short, because a socket's path has at
    * most 107 characters.
    */
   readonly runFolder: string;
@@ -35,7 +37,7 @@ export type Slot = {
   readonly podsRange: string;
   readonly serviceRange: string;
   readonly firstService: string;
-  /** The iptables chain that contains our few rules on the machine itself. */
+  /** The iptables chain for our few rules on the host. */
   readonly chain: string;
 };
 
@@ -61,8 +63,8 @@ export function slotOf(number: number): Slot {
 }
 
 /**
- * Claims the first slot that no cluster holds and whose addresses have no route but a dead end, for the cluster in
- * this folder. Two callers at the same time get two slots.
+ * Claims a slot for the cluster in this folder: the first that no cluster holds, and whose addresses have no route
+ * except our unreachable one. Concurrent callers get different slots.
  */
 export async function claimSlot(folder: string): Promise<Slot> {
   const lines = (await runCommand('ip', ['-4', 'route', 'show', 'table', 'all'])).split('\n');
@@ -78,8 +80,8 @@ export async function claimSlot(folder: string): Promise<Slot> {
 }
 
 /**
- * Whether the cluster in this folder still holds this slot. After a reboot another cluster may hold it, because slots
- * are then given out anew.
+ * Whether the cluster in this folder still holds this slot. After a reboot, slots are assigned anew, so another cluster
+ * may hold it.
  */
 export function isHolder(slot: Slot, folder: string): boolean {
   try {

@@ -1,10 +1,9 @@
+// Reads and writes `state.json` in a local cluster's folder, from which later commands learn what kind of cluster it is
+// and how to remove it.
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/**
- * What must be known to remove a cluster. It is written before anything is created, so that everything is found that a
- * crash left half-made.
- */
+/** Written before anything is created, so that whatever a crash leaves half-made can be found. */
 export type ClusterState = {
   readonly level: 'api' | 'full';
   /**
@@ -22,7 +21,7 @@ export function readState(folder: string): ClusterState | undefined {
   }
 }
 
-/** Writes the file completely or not at all, even if the machine stops during the write. */
+/** Replaces the file atomically, so that it is never left half-written. */
 export function writeState(folder: string, state: ClusterState): void {
   mkdirSync(folder, { recursive: true, mode: 0o755 });
   const path = join(folder, 'state.json');

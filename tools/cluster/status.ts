@@ -1,3 +1,4 @@
+// Implements `npm run cluster -- status`.
 import { join } from 'node:path';
 import { hasApiServer, missingParts } from './cluster.ts';
 import { clusterCommand } from './folders.ts';
@@ -10,7 +11,10 @@ type Node = {
   status: { conditions?: { type: string; status: string }[]; allocatable?: Record<string, string> };
 };
 
-/** Describes the cluster in this folder for a person: its nodes, its parts, and what to do next. */
+/**
+ * Describes the cluster in this folder for the user: its nodes, its components, and what to do next. `isWhole` is true
+ * if all components run and the API server responds.
+ */
 export async function describeCluster(folder: string): Promise<{ text: string; isWhole: boolean }> {
   const level = readState(folder)?.level;
   const running = ourProcesses(folder);

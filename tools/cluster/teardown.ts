@@ -1,3 +1,5 @@
+// Removes a local cluster with real nodes, and everything that it created on the host: processes, cgroups, mounts, the
+// network and its folders.
 import { readdir, readlink, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { removeCgroup } from './cgroups.ts';
@@ -10,8 +12,8 @@ import { isHolder, slotOf } from './slot.ts';
 import { readState } from './state.ts';
 
 /**
- * Ends and removes a full cluster in any state: running, half-started, killed, or gone after a reboot. It works without
- * any living part of the cluster. The order matters: no remaining process may restart one that was just ended.
+ * Works on a cluster in any state (running, half-started, killed, or gone after a reboot), and needs none of its
+ * components. The order matters: no remaining process may restart one that was just killed.
  */
 export async function endFullLevel(folder: string): Promise<void> {
   const state = readState(folder);

@@ -1,10 +1,11 @@
-/**
- * Lets Linux delay the timers of new processes, so that it can serve several with one wakeup. Wakeups are most of what an
- * idle server costs. Network events are not delayed.
- */
+// Sets the Linux timer slack of new processes, so that the kernel can serve several timers with one wakeup. Wakeups are
+// most of what an idle test server costs. Network events are not delayed.
 import { readFileSync, writeFileSync } from 'node:fs';
 
-/** The variable with the slack for a control plane, in milliseconds. The tests set it, and `npm run bench` does not. */
+/**
+ * The environment variable with the slack for a control plane, in milliseconds. The tests set it, and `npm run bench`
+ * does not.
+ */
 export const CONTROL_PLANE_SLACK = 'ARPEGGIO_TEST_CONTROL_PLANE_SLACK_MS';
 
 const OWN_SLACK = '/proc/self/timerslack_ns';

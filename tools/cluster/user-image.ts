@@ -1,3 +1,5 @@
+// Builds an image from a user's Dockerfile for the local cluster, without Docker. The Dockerfile is based either on an
+// official Python image or on Arpeggio's worker image.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { REPOSITORY } from './folders.ts';
@@ -6,7 +8,10 @@ import { buildImage } from './image-archive.ts';
 import { withPipSettings } from './pip-settings.ts';
 import { providePython } from './python-image.ts';
 
-/** A Dockerfile that copies from this name gets the folder of the package, as with `docker build --build-context`. */
+/**
+ * The name of a build context with the Python package, as with `docker build --build-context`. A Dockerfile uses it
+ * with `COPY --from`.
+ */
 const PYTHON_PACKAGE = 'arpeggio-celery';
 
 /** Builds a folder's Dockerfile, after providing the images on which it is based. */

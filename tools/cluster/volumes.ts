@@ -1,13 +1,12 @@
+// Gives the local cluster persistent storage without a provisioner: a default StorageClass and a fixed number of
+// hostPath volumes.
 import { chmod, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ControlPlane } from './control-plane.ts';
 
 const VOLUMES = 16;
 
-/**
- * Creates a default StorageClass, and volumes for claims of that class. They are folders in which any user of any pod
- * may write.
- */
+/** Creates the StorageClass and its volumes. They are folders to which any user of any pod may write. */
 export async function makeVolumes({ api, folder }: ControlPlane): Promise<void> {
   const storageClass = {
     metadata: { name: 'standard', annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } },
@@ -22,7 +21,7 @@ export async function makeVolumes({ api, folder }: ControlPlane): Promise<void> 
     await chmod(path, 0o777);
     const spec = {
       capacity: { storage: '10Gi' },
-      // Both nodes are on this machine.
+      // ReadWriteMany works because both nodes are on this machine.
       accessModes: ['ReadWriteOnce', 'ReadWriteMany'],
       persistentVolumeReclaimPolicy: 'Retain',
       storageClassName: 'standard',

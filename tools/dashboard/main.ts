@@ -1,3 +1,5 @@
+// `npm run dashboard`: a development server for the dashboard. It starts a Kubernetes API server without an operator,
+// fills it with sample Workflows that keep changing, and prints a sign-in link.
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';

@@ -1,3 +1,5 @@
+// Creates made-up Workflows, a queue and a pool with plausible statuses, so that the dashboard can be developed, tested
+// and benchmarked without an operator.
 import type { TaskQueueStatus } from '#core/resources/task-queue.ts';
 import type { WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
@@ -11,7 +13,7 @@ const condition = (type: string, status: 'True' | 'False' | 'Unknown', reason: s
   lastTransitionTime: at(60),
 });
 
-/** One of the cases of which the samples consist. `n` makes the numbers differ. */
+/** Builds one kind of sample status. `n` varies its numbers. */
 type Case = (n: number) => WorkflowStatus;
 
 const running: Case = (n) => ({
@@ -32,7 +34,7 @@ const failed: Case = (n) => ({
 });
 const cases: readonly Case[] = [succeeded, succeeded, succeeded, running, running, failed];
 
-/** The status of the sample with this number. Another `turn` gives another one. */
+/** The status of sample number `n`. A different `turn` gives a different status. */
 export function sampleStatus(n: number, turn = 0): WorkflowStatus {
   const make = cases[(n + turn) % cases.length] ?? succeeded;
   return make(n + turn);
@@ -87,7 +89,7 @@ export async function changeSampleWorkflow(api: KubeApi, namespace: string, n: n
 
 const nameOf = (n: number): string => `train-${String(n).padStart(5, '0')}`;
 
-/** Creates a namespace with a queue, a pool and its pods. Their nodes do not exist, so nothing runs. */
+/** Creates a namespace with a queue, a pool and its pods. The nodes are simulated, so nothing runs. */
 export async function createSampleNamespace(api: KubeApi, name: string): Promise<void> {
   await api.expect('POST', '/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, [409]);
   const queue = { apiVersion, kind: 'TaskQueue', metadata: { name: 'default' }, spec: {}, status: queueStatus };

@@ -1,3 +1,5 @@
+// The Celery part of `npm run demo`: builds and deploys `examples/celery-app` (a Django site, its Redis and its pools),
+// and runs its canvases as Workflows, natively, and from the site.
 import { join } from 'node:path';
 import type { Cluster } from '../cluster/cluster.ts';
 import { CELERY_APP_IMAGE, type Image } from '../cluster/images.ts';
@@ -6,7 +8,7 @@ import { ROOT } from '../../scripts/command.ts';
 import type { Kubectl } from './kubectl.ts';
 import { applyPools, applyWorkflows } from './run-examples.ts';
 
-/** The namespace of `examples/celery-app`. `redis.yaml` there names it. */
+/** The namespace of `examples/celery-app`. Its `redis.yaml` refers to this name. */
 export const CELERY_NAMESPACE = 'celery-app';
 
 const folder = join(ROOT, 'examples/celery-app');
@@ -21,18 +23,18 @@ export async function loadCeleryImage(cluster: Cluster): Promise<void> {
   if (cluster.takesImages) await cluster.loadImage(await buildCeleryImage());
 }
 
-/** Starts the app's Redis and its site, and creates its queues and pools, which have no pod. */
+/** Deploys the app's Redis and its site, and creates its queues and pools, which start without pods. */
 export async function applyCeleryApp(kubectl: Kubectl): Promise<void> {
   const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: CELERY_NAMESPACE } };
   await kubectl.run(['apply', '-f', '-'], JSON.stringify(namespace));
   await applyFile(kubectl, 'redis.yaml');
   await applyPools(kubectl, CELERY_NAMESPACE, join(folder, 'pools.yaml'));
-  // A site of an earlier run would go on with the image of that time.
+  // The site of an earlier demo run would keep running with the old image.
   await kubectl.run(['delete', '-n', CELERY_NAMESPACE, '--ignore-not-found', '-f', join(folder, 'site.yaml')]);
   await applyFile(kubectl, 'site.yaml');
 }
 
-/** Applies the canvases that the app has as Workflows. */
+/** Applies the Workflow versions of the app's canvases. */
 export function applyCeleryWorkflows(kubectl: Kubectl): Promise<void> {
   return applyWorkflows(kubectl, CELERY_NAMESPACE, [join(folder, 'workflow.yaml')]);
 }
@@ -43,7 +45,7 @@ export async function runNativeCanvases(kubectl: Kubectl): Promise<string> {
   return output.trim();
 }
 
-/** Does what the button of the site does, and asks for the state until the canvas has ended. */
+/** A Python script that sends the same request as the site's button, and polls until the canvas has ended. */
 const USE_SITE = `
 import json, time
 from urllib.request import urlopen

@@ -1,3 +1,4 @@
+// The last step of `npm run demo`: gives the user a link that signs in to the dashboard.
 import { OPERATOR_NAMESPACE } from './install.ts';
 import type { Kubectl } from './kubectl.ts';
 
@@ -6,8 +7,9 @@ const USER = 'dashboard-visitor';
 const LOCAL_PORT = 8080;
 
 /**
- * Makes a user who may see and steer these namespaces, and returns what to tell him: the address of the dashboard, with
- * his token. The nodes of the demo's own cluster are on this machine, so its Services are reached by their addresses.
+ * Creates a ServiceAccount that may view and change these namespaces, and returns the text to print: the dashboard's
+ * URL with its token. The nodes of the demo's own cluster are on this machine, so its Services are reachable without
+ * port forwarding.
  */
 export async function dashboardDirections(
   kubectl: Kubectl,

@@ -1,3 +1,4 @@
+// Installs Arpeggio with Helm, with the chart's bundled Redis, for the demo, the cluster tests and the endurance runs.
 import { basename, join } from 'node:path';
 import type { Cluster } from '../cluster/cluster.ts';
 import { runCommand } from '../cluster/command.ts';
@@ -28,7 +29,7 @@ export async function installArpeggio(
   const values = [
     'redis.enabled=true',
     'metrics.enabled=true',
-    // By name only: an image that was built on this machine does not have the digest from the chart.
+    // Without a digest, because an image that was built on this machine does not have the chart's digest.
     `redis.image=${REDIS_IMAGE}`,
     `redis.connectionNamespaces={${wanted.namespaces.join(',')}}`,
     `podAnnotations.arpeggio\\.dev/image=${basename(wanted.operator.archive)}`,

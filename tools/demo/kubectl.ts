@@ -1,3 +1,5 @@
+// A thin wrapper around kubectl, with which the demo, the cluster tests and the endurance runs act on a cluster as a
+// user would.
 import type { Cluster } from '../cluster/cluster.ts';
 import { runCommand } from '../cluster/command.ts';
 

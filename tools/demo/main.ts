@@ -1,3 +1,5 @@
+// `npm run demo`: starts a local Kubernetes cluster, installs Arpeggio, runs the examples and checks their results. It
+// ends by printing commands with which to explore the cluster, and exits with 1 if an example misbehaved.
 import { errorText } from '#core/base/error-text.ts';
 import { loadImages, openCluster, type Cluster } from '../cluster/cluster.ts';
 import { findProgram } from '../cluster/command.ts';
@@ -23,7 +25,7 @@ import { step } from './step.ts';
 
 const NAMESPACE = 'examples';
 const RUN_WITHIN_MS = 180_000;
-/** Whether the demo makes its cluster itself. */
+/** Whether the demo starts its own cluster. */
 const isOurs = process.env['ARPEGGIO_CLUSTER'] !== 'existing';
 const USAGE = `usage: npm run demo
   Starts a Kubernetes cluster on this machine, installs Arpeggio and runs the examples. It takes no arguments.
@@ -77,7 +79,7 @@ async function runCeleryApp(cluster: Cluster, kubectl: Kubectl): Promise<Verdict
   return [...judge(promisesOfCeleryApp, seen), { workflow: 'site', says: 'its canvas ran through Arpeggio', kept }];
 }
 
-/** Prints lines with the time since now. */
+/** Returns a function that prints lines with the time elapsed since this call. */
 function teller(): (line: string) => void {
   const began = performance.now();
   return (line) => console.log(`  ${durationText(performance.now() - began).padStart(8)}  ${line}`);

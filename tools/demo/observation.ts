@@ -1,3 +1,5 @@
+// Takes snapshots of the Workflows, pools and worker pods of a namespace through kubectl. The demo prints its progress
+// from them, and checks the examples' results against the last one.
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import type { Kubectl } from './kubectl.ts';
@@ -24,7 +26,7 @@ export type Observation = {
 
 export const nothingSeen: Observation = { workflows: new Map(), pools: new Map(), pods: new Map(), livePods: 0 };
 
-/** Reads workflows, pools and worker pods once and adds them to the earlier observation. */
+/** Reads Workflows, pools and worker pods once, and merges them into the earlier observation. */
 export async function observe(kubectl: Kubectl, namespace: string, before: Observation): Promise<Observation> {
   const list = await kubectl.read<{ items: readonly Listed[] }>(['get', 'workflows,workerpools,pods', '-n', namespace]);
   const statuses = <Status>(kind: string): Map<string, Status> =>

@@ -1,3 +1,5 @@
+// A step of `npm run demo` that runs the ML example a second time, to show the result cache, a GPU pod that starts in
+// advance, and the cost of a run.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../cluster/kube-api.ts';
@@ -10,7 +12,7 @@ import { watchWorkflows } from './run-examples.ts';
 const workflow = 'ml-pipeline-again';
 const WITHIN_MS = 180_000;
 
-/** Runs the ML example a second time, from pools without pods. Tells what that run and the GPU pool do. */
+/** Waits until all pools are at zero, applies the Workflow under a new name, and prints what it and the GPU pool do. */
 export async function runPipelineAgain(
   kubectl: Kubectl,
   namespace: string,
@@ -25,7 +27,7 @@ export async function runPipelineAgain(
       if (line.startsWith(`workflow ${workflow} `) || line.startsWith('pool gpu ')) tell(line);
     },
   });
-  // The last notes of the workers arrive after the end. Until then the GPU may seem to have run nothing.
+  // The workers' last attempt events arrive after the run has ended. Until then the cost may show no GPU time.
   const settled = ['wait', `workflow/${workflow}`, '--for=jsonpath={.status.cost.settled}=true', '--timeout=60s'];
   const hasCost = await kubectl.run([...settled, '-n', namespace]).then(
     () => true,

@@ -1,7 +1,9 @@
+// The expected outcome of each example in `examples/`. The demo and the cluster tests check the Workflows' final
+// statuses against this list.
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Observation } from './observation.ts';
 
-/** One promise of an example: in words, and as a check of what was seen. */
+/** One expected outcome: `says` describes it, and `holds` checks it. */
 export type Promised = {
   readonly workflow: string;
   readonly says: string;
@@ -23,7 +25,7 @@ function fieldOf(result: unknown, name: string): unknown {
   return typeof result === 'object' && result !== null ? (result as Record<string, unknown>)[name] : undefined;
 }
 
-/** Promises that do not depend on the cluster's nodes. */
+/** Expectations that do not depend on the cluster's nodes. */
 const promisesAnywhere: readonly Promised[] = [
   {
     workflow: 'sum-of-squares',
@@ -109,7 +111,7 @@ const promisesAnywhere: readonly Promised[] = [
   },
 ];
 
-/** The promises of the examples in `examples/`, on a cluster in which these nodes have a GPU. */
+/** The expectations for the examples, on a cluster in which these nodes have a GPU. */
 export function promisesOfExamples(gpuNodes: readonly string[]): readonly Promised[] {
   return [
     {
@@ -129,7 +131,7 @@ export function promisesOfExamples(gpuNodes: readonly string[]): readonly Promis
   ];
 }
 
-/** The promises of `examples/celery-app`, in whose namespace only its own workflows are seen. */
+/** The expectations for `examples/celery-app`, which has its own namespace. */
 export const promisesOfCeleryApp: readonly Promised[] = [
   {
     workflow: 'training',
@@ -150,7 +152,7 @@ export const promisesOfCeleryApp: readonly Promised[] = [
 
 export type Verdict = { readonly workflow: string; readonly says: string; readonly kept: boolean };
 
-/** Every promise, and whether it was kept. A workflow that was not seen keeps none. */
+/** Returns a verdict for each expectation. One whose Workflow was not observed is not met. */
 export function judge(promises: readonly Promised[], seen: Observation): Verdict[] {
   return promises.map(({ workflow, says, holds }) => {
     const status = seen.workflows.get(workflow);

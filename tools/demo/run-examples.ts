@@ -1,3 +1,4 @@
+// Applies the pools and Workflows of `examples/` with kubectl, and prints their progress until they have ended.
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../cluster/kube-api.ts';
@@ -37,8 +38,8 @@ export async function applyWorkflows(kubectl: Kubectl, namespace: string, files 
 }
 
 /**
- * Looks once a second until every workflow is over or time is up, and prints the changes. Meanwhile `steering` acts as
- * the user of the example that waits for people.
+ * Polls once a second until every Workflow has ended or the time is up, and prints the changes. Meanwhile `steering`
+ * applies the patches that the example `steered` waits for.
  */
 export async function watchWorkflows(
   kubectl: Kubectl,

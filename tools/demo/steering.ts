@@ -1,3 +1,5 @@
+// Plays the user for the example `steered`: it patches the Workflow to cancel, retry and resume it, each time that it
+// reaches the expected state.
 import { join, relative } from 'node:path';
 import { ROOT } from '../../scripts/command.ts';
 import type { Kubectl } from './kubectl.ts';
@@ -7,14 +9,14 @@ export const steeredWorkflow = 'steered';
 
 const folder = join(ROOT, 'examples', steeredWorkflow);
 
-/** What a person does to the example `steered`, in order: the state to wait for, and the file with the patch. */
+/** The actions in order: the state to wait for, and the file with the patch. */
 const steeringSteps: readonly (readonly [state: string, patch: string])[] = [
   ['Suspended', join(folder, 'cancel.json')],
   ['Cancelled', join(folder, 'retry.json')],
   ['Suspended', join(folder, 'resume.json')],
 ];
 
-/** Steers the example `steered`, one action at a time. */
+/** Tracks which action is next. */
 export class Steering {
   readonly #kubectl: Kubectl;
   readonly #namespace: string;

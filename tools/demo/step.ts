@@ -1,6 +1,9 @@
 import { durationText } from '../../scripts/command.ts';
 
-/** Prints what begins and, when it has ended, how long it took. */
+/**
+ * Runs one step of a command such as `npm run demo` or `npm run deploy`. Prints its title when it starts, and its
+ * duration when it has succeeded.
+ */
 export async function step<T>(what: string, work: () => Promise<T>): Promise<T> {
   const started = performance.now();
   console.log(`▸ ${what}`);

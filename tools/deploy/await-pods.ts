@@ -1,3 +1,5 @@
+// The step of `npm run deploy` that waits for the chart's pods to become ready. It fails early on errors that waiting
+// cannot fix, and prints Kubernetes' warnings meanwhile.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatDuration } from '#core/base/format-duration.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -14,15 +16,15 @@ const LOOK_EVERY_MS = 500;
 
 export interface Waiting {
   readonly namespace: string;
-  /** Those of the chart. */
+  /** The chart's objects. */
   readonly objects: readonly KubeObject[];
   readonly timeoutMs: number;
   readonly say: (line: string) => void;
 }
 
 /**
- * Resolves when all Deployments and StatefulSets are rolled out. Rejects as soon as a pod cannot pull or start. What may
- * pass, such as the lack of a node, is said at once and waited for.
+ * Resolves when all Deployments and StatefulSets are rolled out. Rejects as soon as a pod cannot pull its image or
+ * start. A problem that may be transient, such as the lack of a node, is printed immediately and waited out.
  */
 export async function awaitPods(client: KubeClient, { namespace, objects, timeoutMs, say }: Waiting): Promise<void> {
   const untilMs = Date.now() + timeoutMs;
@@ -51,8 +53,8 @@ function unlessPassing(error: unknown): undefined {
 }
 
 /**
- * Pods that an earlier attempt left broken would try again only after minutes, and a StatefulSet never replaces one
- * that is not ready.
+ * Deletes the pods that an earlier deployment left broken. They would retry only after minutes, and a StatefulSet never
+ * replaces a pod that is not ready.
  */
 async function replaceStuck(client: KubeClient, rollouts: readonly Rollout[]): Promise<void> {
   const isStuck = (pod: Pod, { newPods }: Rollout): boolean =>
@@ -79,8 +81,8 @@ interface KubeEvent extends KubeObject {
 }
 
 /**
- * What Kubernetes says of pods that it cannot make, place or give a disk. `troubleOf` tells of `Failed`. A probe that
- * fails while its pod still counts as pending has only come early.
+ * The warning Events about pods that cannot be created, scheduled or given a volume. `Failed` is left to `troubleOf`.
+ * `Unhealthy` is ignored, because a probe that fails while its pod is still pending has only run too early.
  */
 async function warningsOf(client: KubeClient, namespace: string, open: readonly Rollout[]): Promise<readonly string[]> {
   const pods = open.flatMap(({ newPods }) => newPods).filter(({ status }) => status?.phase === 'Pending');

@@ -1,27 +1,29 @@
+// Computes the Helm values with which `npm run deploy` installs or upgrades the chart. It combines the user's options,
+// the values of the installed release, and the names of the images that it builds.
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Helm } from './helm.ts';
 import { LOCAL_REPOSITORY, localTag } from './local-images.ts';
 import type { Request } from './request.ts';
 
-/** What Helm will be asked for, as far as it is known before the images are built. */
+/** What Helm will be asked to install, as far as that is known before the images are built. */
 export interface ChartPlan {
   readonly isUpgrade: boolean;
   /** Options for Helm. */
   readonly values: readonly string[];
   readonly objects: readonly KubeObject[];
-  /** The user's own image for pools that name none, which stays. */
+  /** The user's own default image for pools, which is preserved. Undefined if they use ours. */
   readonly ownWorkerImage: string | undefined;
 }
 
 export interface Earlier {
   readonly isUpgrade: boolean;
-  /** As JSON. */
+  /** The release's values, as JSON. */
   readonly values: string;
 }
 
 export const nothingEarlier: Earlier = { isUpgrade: false, values: '{}' };
 
-/** Rejects while Helm would refuse an upgrade. */
+/** Reads the state of the installed release. Rejects if it is pending, because Helm would refuse an upgrade. */
 export async function readEarlier(helm: Helm, { release, namespace }: Request): Promise<Earlier> {
   const history = await helm.history();
   const last = history.at(-1);
@@ -30,7 +32,7 @@ export async function readEarlier(helm: Helm, { release, namespace }: Request): 
     const undo = `helm ${history.length === 1 ? 'uninstall' : 'rollback'} ${release} -n ${namespace}`;
     throw new Error(`the release ${release} is ${last.status}; if no Helm works on it any more, run: ${undo}`);
   }
-  // Helm takes the values of the same revision.
+  // Helm reuses the values of this same revision.
   const kept = history.findLast(({ status }) => status === 'deployed') ?? last;
   return { isUpgrade: true, values: await helm.valuesOf(kept) };
 }
@@ -41,7 +43,7 @@ export async function planChart(helm: Helm, request: Request, earlier: Earlier):
   return { isUpgrade: earlier.isUpgrade, values, objects, ownWorkerImage: ownWorkerImageOf(objects, request) };
 }
 
-/** Helm replaces a list as a whole, so the namespaces that have a connection are named again. */
+/** Helm replaces a list as a whole, so the namespaces that already have a connection must be listed again. */
 async function redisValues(helm: Helm, { redis, helmValues }: Request, earlier: Earlier): Promise<readonly string[]> {
   if (redis === undefined) return [];
   const enabled = '--set=redis.enabled=true';
@@ -73,7 +75,10 @@ export function operatorContainerOf(objects: readonly Workload[]): Container | u
   return objects.flatMap(({ spec }) => spec?.template?.spec?.containers ?? []).find(workerImageOf);
 }
 
-/** Ours lies beside the operator's image, the earlier or the new one. Users call their images `worker` too. */
+/**
+ * Our worker image is in the same folder of the registry as the operator's, the installed or the new one. The name
+ * alone is not enough, because users also call their images `worker`.
+ */
 function ownWorkerImageOf(objects: readonly Workload[], request: Request): string | undefined {
   const { helmValues, registry = LOCAL_REPOSITORY } = request;
   const operator = operatorContainerOf(objects);
@@ -89,7 +94,10 @@ export interface Digests {
   readonly worker: string;
 }
 
-/** Names the images by their content, so that other images of the same version replace the pods, and the same do not. */
+/**
+ * Refers to the images by their content, so that changed images of the same version replace the pods, and unchanged
+ * ones do not.
+ */
 export function imageValues({ registry }: Request, digests: Digests, { ownWorkerImage }: ChartPlan): readonly string[] {
   const repository = registry ?? LOCAL_REPOSITORY;
   const [host = '', ...path] = repository.split('/');
@@ -98,7 +106,7 @@ export function imageValues({ registry }: Request, digests: Digests, { ownWorker
   return [
     `image.registry=${host}`,
     `image.repository=${[...path, 'operator'].join('/')}`,
-    // The chart prefers a digest to a tag, so that of an earlier push must be cleared.
+    // The chart prefers a digest to a tag, so the digest of an earlier push must be cleared.
     ...(isLocal ? [`image.tag=${localTag(digests.operator)}`, 'image.digest='] : [`image.digest=${digests.operator}`]),
     `workerImage=${ownWorkerImage ?? `${repository}/${worker}`}`,
   ].map((value) => `--set-string=${value}`);

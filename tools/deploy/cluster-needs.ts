@@ -1,3 +1,5 @@
+// Preflight checks of `npm run deploy` on the cluster: its Kubernetes version, the architectures of its nodes, its
+// namespaces and its storage classes. A check returns a message for each problem.
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
@@ -9,7 +11,7 @@ import { nodeResource } from '../cluster/image-loader.ts';
 import { operatorContainerOf } from './chart-plan.ts';
 import { LOCAL_REPOSITORY } from './local-images.ts';
 
-/** As `kubeVersion` of the chart. */
+/** The same as `kubeVersion` of the chart. */
 export const OLDEST_KUBERNETES = '1.31';
 
 const claims = { group: '', version: 'v1', plural: 'persistentvolumeclaims', kind: 'PersistentVolumeClaim' };
@@ -28,7 +30,10 @@ interface Node extends KubeObject {
   readonly status?: { readonly nodeInfo?: { readonly architecture?: string; readonly operatingSystem?: string } };
 }
 
-/** All of them where no node can be seen: an autoscaler may bring any. Rejects if no node can run the images. */
+/**
+ * The supported architectures among the nodes, or all of them if no node is visible, since an autoscaler may add any.
+ * Rejects if no node can run the images.
+ */
 export async function architecturesOfNodes(client: KubeClient): Promise<readonly Architecture[]> {
   const listed = await unlessForbidden(listObjects<Node>(client, { resource: nodeResource }));
   const platforms = (listed?.objects ?? []).flatMap(({ status }) => {
@@ -52,8 +57,9 @@ export async function absentNamespaces(client: KubeClient, names: readonly strin
 }
 
 /**
- * For an installation without a registry. If the running operator is from one, the user has probably forgotten it or has
- * the wrong context: `ARPEGGIO_LOAD_IMAGE` makes any cluster look local, and its nodes could not pull the new images.
+ * Guards an installation without a registry. If the running operator's image is from a registry, the user has probably
+ * forgotten to name it, or has the wrong context: `ARPEGGIO_LOAD_IMAGE` makes any cluster look local, and its nodes
+ * could not pull the new images.
  */
 export async function registryLacks(client: KubeClient, objects: readonly KubeObject[]): Promise<readonly string[]> {
   const planned = objects.find((each) => operatorContainerOf([each]) !== undefined);
@@ -73,7 +79,7 @@ interface TrialServer extends KubeObject {
   };
 }
 
-/** The trial servers need a disk each, unless they have one from before. */
+/** Each of the chart's trial servers needs a StorageClass for its volume, unless its claim already exists. */
 export async function storageLacks(client: KubeClient, objects: readonly KubeObject[]): Promise<readonly string[]> {
   const lacks: string[] = [];
   for (const { metadata, spec } of objects.filter((each): each is TrialServer => each.kind === 'StatefulSet')) {
@@ -99,7 +105,7 @@ function classLacks(server: string, named: string | undefined, all: readonly Kub
   ];
 }
 
-/** Undefined if the user may not know. */
+/** Resolves to undefined if the user lacks the permission for the request. */
 export async function unlessForbidden<T>(answer: Promise<T>): Promise<T | undefined> {
   try {
     return await answer;

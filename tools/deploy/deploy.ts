@@ -1,3 +1,5 @@
+// Performs `npm run deploy` once the preflight checks have passed: builds the images, pushes or loads them, installs or
+// upgrades the chart, waits for the pods, and optionally installs the kubectl plugin.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { join } from 'node:path';
 import { version } from '#cli/version.ts';
@@ -64,7 +66,10 @@ async function deliverImages(
   for (const image of local.appImages) await step(`load ${image.name}`, () => loadAppImage(local, image, scratch));
 }
 
-/** `--plain-http` is about the user's registry. The login for a mirror elsewhere must not go without TLS. */
+/**
+ * `--plain-http` applies only to the user's registry. The credentials for a mirror on another host must not be sent
+ * without TLS.
+ */
 export function baseOptionsOf(request: Request): Pick<BuildOptions, 'baseImage' | 'plainHttp'> {
   const { registry = '', baseImage, plainHttp = false } = request;
   if (baseImage === undefined) return {};
@@ -81,7 +86,10 @@ export async function applyChart(request: Request, plan: Plan, digests: Digests)
   await helm.upgrade([...chart.values, ...imageValues(request, digests, chart), ...ownership]);
 }
 
-/** It registers itself after its start. On some clusters a firewall keeps the API server from it for ever. */
+/**
+ * Polls, because the data API registers itself only after it has started. On some clusters a firewall permanently keeps
+ * the API server from reaching it.
+ */
 async function dataApiAnswers(client: KubeClient): Promise<boolean> {
   const untilMs = Date.now() + DATA_API_WITHIN_MS;
   while (Date.now() < untilMs) {

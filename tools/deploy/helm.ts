@@ -1,3 +1,5 @@
+// Runs the user's `helm` for `npm run deploy`, always against the context that was checked, and hides the differences
+// between Helm 3 and Helm 4.
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -21,7 +23,7 @@ export interface Revision {
   readonly status: string;
 }
 
-/** The user's Helm, for one release. Its methods reject with what Helm says. */
+/** The Helm commands for one release. They reject with Helm's error message. */
 export class Helm {
   readonly version: string;
   readonly #release: Release;
@@ -31,7 +33,7 @@ export class Helm {
     this.#release = release;
   }
 
-  /** Rejects if there is none, or none that can keep earlier values beside the defaults of a newer chart. */
+  /** Rejects if Helm is missing, or too old to combine a release's values with the defaults of a newer chart. */
   static async open(release: Release): Promise<Helm> {
     const answer = await tryCommand('helm', ['version', '--template={{.Version}}']).catch(() => undefined);
     if (answer === undefined) throw new Error(`the program helm is not on the PATH; ${WAY_TO_HELM}`);
@@ -61,17 +63,17 @@ export class Helm {
     return this.#run(['get', 'values', this.#release.name, `--revision=${revision}`, '--output=json']);
   }
 
-  /** The objects of the chart with these values over the earlier ones. It does not ask the cluster. */
+  /** Renders the chart with `values` on top of the installed release's. It does not contact the cluster. */
   async render(earlier: string, values: readonly string[]): Promise<readonly KubeObject[]> {
-    // Without a cluster, Helm assumes the Kubernetes of its own time, which the chart may refuse.
+    // Without a cluster, Helm assumes the Kubernetes version of its own release date, which the chart may reject.
     const words = ['template', this.#release.name, CHART, '--kube-version=1.99.0', '--values=-', ...values];
     return (loadAll(await this.#run(words, earlier)) as (KubeObject | null)[]).filter((each) => each !== null);
   }
 
   /** Installs or upgrades, and does not wait for pods. The release keeps the values that these do not replace. */
   async upgrade(words: readonly string[]): Promise<void> {
-    // Helm 4 applies on the server, where kubectl owns the fields of CRDs that it made. It can force only there, and by
-    // itself would not go there with a release of Helm 3.
+    // Helm 4 uses server-side apply, in which kubectl owns the fields of CRDs that it created. Conflicts can be forced
+    // only in that mode, and Helm would not choose it by itself for a release made by Helm 3.
     const force = this.version.startsWith('3.') ? [] : ['--server-side=true', '--force-conflicts'];
     const how = ['--install', '--reset-then-reuse-values', ...force];
     await this.#run(['upgrade', this.#release.name, CHART, ...how, ...words]);
@@ -79,14 +81,14 @@ export class Helm {
 
   async #run(words: readonly string[], input = ''): Promise<string> {
     const { namespace, kubeconfig, context } = this.#release;
-    // The context is always named: the current one may change while the images are built.
+    // Always name the context, because the current one may change while the images are built.
     const where = [`--namespace=${namespace}`, `--kube-context=${context}`];
     if (kubeconfig !== undefined) where.push(`--kubeconfig=${kubeconfig}`);
-    // These would lead Helm to another cluster, or as another user, than the one that was checked and shown.
+    // Clear the variables that would make Helm use a different cluster or user than the one that was checked and shown.
     const env = { HELM_KUBEAPISERVER: '', HELM_KUBETOKEN: '', HELM_KUBEASUSER: '', HELM_KUBEASGROUPS: '' };
     const { code, stdout, stderr } = await tryCommand('helm', [...words, ...where], { input, env });
     if (code === 0) return stdout;
-    // Not the command line, which may hold a password.
+    // Omit the command line, which may contain a password.
     throw new Error(`helm says: ${stderr.replace(/^[\s\S]*^Error: /m, '').trim()}`);
   }
 }

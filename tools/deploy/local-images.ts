@@ -1,4 +1,5 @@
-// The images of `npm run deploy` on a local cluster: ours and those of `--load-image` are loaded into the nodes.
+// Delivers images to a local cluster, such as kind, for `npm run deploy` without a registry. Arpeggio's images and
+// those of `--load-image` are loaded directly into the nodes.
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { version } from '#cli/version.ts';
@@ -18,14 +19,17 @@ export type Engine = 'docker' | 'podman';
 /** How images reach a local cluster. */
 export interface LocalDelivery {
   readonly loader: ImageLoader;
-  /** Has the images of `--load-image`, and gets the worker image to build on. Undefined if none answers. */
+  /**
+   * The source of the images of `--load-image`. It also gets the worker image, for users to build on. Undefined if
+   * neither Docker nor Podman responds.
+   */
   readonly engine: Engine | undefined;
   readonly appImages: readonly AppImage[];
 }
 
 /** An image of `--load-image`. */
 export interface AppImage {
-  /** The name that the engine and the nodes know, which may differ from the typed one. */
+  /** The name that the engine and the nodes know, which may differ from the one that the user gave. */
   readonly name: string;
   /** The architectures to try to export, best first. */
   readonly architectures: readonly string[];
@@ -47,7 +51,10 @@ export async function findEngine(): Promise<Engine | undefined> {
   return undefined;
 }
 
-/** Rejects unless the engine has the image. Warns if pods need another name for it, or could only emulate it. */
+/**
+ * Rejects unless the engine has the image. Warns if pods must use a different name for it, or could run it only by
+ * emulation.
+ */
 export async function findAppImage(
   engine: Engine | undefined,
   typed: string,
@@ -73,7 +80,7 @@ export async function findAppImage(
   return { name, architectures: [nodes, architecture] };
 }
 
-/** `folder` takes the archives. */
+/** Loads the operator and worker images into the nodes. Their archives are written to `folder`. */
 export async function loadOwnImages(
   { loader, engine }: LocalDelivery,
   images: Readonly<Record<'operator' | 'worker', Image>>,

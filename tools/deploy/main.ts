@@ -1,3 +1,5 @@
+// `npm run deploy`: installs Arpeggio from this clone into the user's cluster. It checks all prerequisites, prints the
+// plan, deploys, and prints the next steps. With `--check` it stops after the plan.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -54,7 +56,7 @@ async function nextSteps(request: Request, { chart, cluster, local }: Plan): Pro
 }
 
 async function main(): Promise<void> {
-  // npm runs this at the top of the clone, and the user's paths begin where the command was typed.
+  // npm runs this in the root of the clone, but the user's paths are relative to where the command was typed.
   process.chdir(process.env['INIT_CWD'] ?? '.');
   const request = readRequest(process.argv.slice(2));
   const plan = await preflight(request, console.log);
@@ -82,5 +84,5 @@ try {
   if (!(error instanceof CommanderError)) console.error(`✘ ${errorText(error)}`);
   process.exitCode = error instanceof CommanderError ? error.exitCode : 1;
 }
-// Connections to the cluster are open, and after a failure the plugin may still be built.
+// Exit explicitly: connections to the cluster are open, and after a failure the plugin's build may still be running.
 process.exit();

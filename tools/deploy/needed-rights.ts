@@ -1,3 +1,5 @@
+// A preflight check of `npm run deploy`: asks the cluster, with SelfSubjectAccessReviews, whether the user has every
+// RBAC permission that installing the chart needs.
 import type { KubeClient } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 
@@ -5,18 +7,18 @@ interface Right {
   readonly verb: string;
   readonly group: string;
   readonly resource: string;
-  /** Undefined for objects of the whole cluster. */
+  /** Undefined for cluster-scoped objects. */
   readonly namespace: string | undefined;
 }
 
 export interface Work {
   readonly objects: readonly KubeObject[];
-  /** The operator's. */
+  /** The operator's namespace. */
   readonly namespace: string;
   readonly makesNamespaces: boolean;
 }
 
-/** One sentence with all rights that the user lacks for this work, or none. */
+/** One message that lists all the permissions that the user lacks, or no message. */
 export async function rightLacks(client: KubeClient, work: Work): Promise<readonly string[]> {
   const rights = [...new Map(rightsFor(work).map((right) => [JSON.stringify(right), right])).values()];
   const answers = await Promise.all(rights.map((right) => isAllowed(client, right)));

@@ -1,3 +1,5 @@
+// Implements `npm run deploy -- --plugin`: builds `kubectl arpeggio` as a single executable, and installs it into a
+// folder on the user's PATH.
 import { accessSync, constants, existsSync } from 'node:fs';
 import { copyFile, mkdir, rename } from 'node:fs/promises';
 import { homedir } from 'node:os';
@@ -7,12 +9,14 @@ import { runCommand } from '../cluster/command.ts';
 
 const PLUGIN = 'kubectl-arpeggio';
 
-/** The first folder of the PATH in which a user would keep the plugin. Throws if there is none. */
+/**
+ * The folder `named`, or else the first folder on the PATH that is suitable for the plugin. Throws if there is none.
+ */
 export function pluginFolderOf(named: string | undefined, path = process.env['PATH'] ?? '', home = homedir()): string {
-  // npm puts folders of this clone first, which the user's shell does not have.
+  // npm prepends folders of this clone, which are not on the PATH of the user's shell.
   const folders = path.split(delimiter).filter((each) => isAbsolute(each) && !each.includes('node_modules'));
   const usual = [...['.local/bin', 'bin', '.krew/bin'].map((each) => join(home, each)), '/usr/local/bin'];
-  // Version managers empty their shims, and the system owns the others.
+  // Version managers clear their shim folders, and /bin and /usr/bin belong to the system.
   const isBesideKubectl = (folder: string): boolean =>
     existsSync(join(folder, 'kubectl')) && !/shims|^(\/usr)?\/bin$/.test(folder);
   const fits = (folder: string): boolean =>
@@ -35,7 +39,10 @@ function isWritable(folder: string): boolean {
   }
 }
 
-/** Builds it as one file that needs neither Node nor this clone, checks that it starts, and resolves to its path. */
+/**
+ * Builds the plugin as one file that needs neither Node nor this clone, checks that it starts, and resolves to its
+ * path.
+ */
 export async function buildPlugin(scratch: string): Promise<string> {
   const { code, output } = await runQuietly({
     name: PLUGIN,
@@ -49,7 +56,7 @@ export async function buildPlugin(scratch: string): Promise<string> {
 export async function installPlugin(built: string, folder: string): Promise<void> {
   const unfinished = join(folder, `.${PLUGIN}.part`);
   await mkdir(folder, { recursive: true });
-  // The old one may be running, or be a link into a package.
+  // Copy and rename, because the old file may be running, or may be a symlink into a package.
   await copyFile(built, unfinished);
   await rename(unfinished, join(folder, PLUGIN));
 }

@@ -1,3 +1,5 @@
+// Recognizes from a pod's status that it will not become ready: its image cannot be pulled, its container cannot start,
+// or it keeps crashing. `npm run deploy` then fails early, with advice.
 import type { ContainerState } from '#cli/kubectl/init/inspection-result.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { LOCAL_REPOSITORY } from './local-images.ts';
@@ -16,18 +18,18 @@ export interface Pod extends KubeObject {
 
 export interface PodTrouble {
   readonly sentence: string;
-  /** The container whose log says more. */
+  /** The container whose log has the details. */
   readonly logOf?: string;
 }
 
 const PULLS = /^(ErrImagePull|ImagePullBackOff|ErrImageNeverPull|InvalidImageName)$/;
 const STARTS = /^(CreateContainerConfigError|CreateContainerError|RunContainerError)$/;
-/** What a busy node says before it succeeds. */
+/** Errors that a busy node reports before it succeeds. */
 const BUSY = /failed to sync \w+ cache|deadline exceeded|failed to reserve container name/;
-/** One end may be chance: the roles of a new account take a moment to count. */
+/** One crash may be transient, because the roles of a new ServiceAccount take a moment to apply. */
 const LASTING_RESTARTS = 2;
 
-/** Why waiting for this pod is in vain. Undefined while it may still get ready. */
+/** Why it is pointless to wait for this pod. Undefined while it may still become ready. */
 export function troubleOf({ metadata, status }: Pod): PodTrouble | undefined {
   const troubles = (status?.containerStatuses ?? []).map((each) => containerTrouble(`pod ${metadata.name}`, each));
   return troubles.find((each) => each !== undefined);

@@ -1,3 +1,5 @@
+// Checks every prerequisite of `npm run deploy` before anything is changed: the cluster, Helm, the chart's values,
+// permissions, and the registry or image loader. It reports all problems together, or returns the plan.
 import { openCluster, type Cluster } from '#cli/kubectl/cluster.ts';
 import { formatCommandError } from '#cli/kubectl/format-error.ts';
 import { defined } from '#core/base/defined.ts';
@@ -39,11 +41,11 @@ export interface Plan extends OnCluster {
   readonly pluginFolder: string | undefined;
 }
 
-/** Collects what is missing, so that one failed check hides no other. */
+/** Collects problems, so that one failed check does not hide the others. */
 class Lacks {
   readonly sentences: string[] = [];
 
-  /** Undefined if the work fails. */
+  /** Runs `work`. If it throws, records the error as a problem and returns undefined. */
   async attempt<T>(work: () => T | Promise<T>): Promise<T | undefined> {
     try {
       return await work();
@@ -59,7 +61,7 @@ class Lacks {
   }
 }
 
-/** Changes nothing. Rejects with a list of all that is missing. */
+/** Changes nothing. Rejects with a list of all problems. */
 export async function preflight(request: Request, say: (line: string) => void): Promise<Plan> {
   const [here, there] = [new Lacks(), new Lacks()];
   const { registry, plainHttp } = request;
@@ -92,7 +94,7 @@ async function checkCluster(
     request.registry === undefined ? await checkLocal(cluster, request, { objects, lacks, say }) : undefined;
   if (planned === undefined || found === undefined) return undefined;
   const { helm, chart } = planned;
-  // It would only repeat the others in Helm's words.
+  // Skip the dry run after other problems, because it would only repeat them in Helm's words.
   if (lacks.sentences.length === 0) await lacks.add(() => refusalsOfHelm(helm, chart, request));
   return { cluster, helm, chart, local, ...found };
 }
@@ -127,7 +129,7 @@ async function checkLocal(
   return { loader, engine, appImages };
 }
 
-/** An archive holds one architecture. It is that of the nodes, whatever this machine or its Node has. */
+/** An archive holds one architecture. It must be that of the nodes, whatever this machine or its Node has. */
 async function loadedArchitecture(client: Cluster['client'], { architectures }: Request): Promise<Architecture> {
   const ofNodes = await architecturesOfNodes(client);
   const [only, ...others] = architectures ?? ofNodes;
@@ -165,7 +167,10 @@ async function reachCluster(
   return cluster;
 }
 
-/** Whether the cluster has namespaces, disks and nodes for these objects, and the user the rights. */
+/**
+ * Checks that the cluster has the namespaces, storage and nodes for these objects, and that the user has the
+ * permissions.
+ */
 async function checkRoom(
   { client }: Cluster,
   request: Request,
@@ -187,7 +192,7 @@ async function checkRoom(
   return architectures && { architectures, newNamespaces };
 }
 
-/** Helm knows which objects belong to something else. */
+/** Runs the upgrade as a dry run, because only Helm knows which existing objects belong to something else. */
 async function refusalsOfHelm(helm: Helm, chart: ChartPlan, { takeOwnership }: Request): Promise<readonly string[]> {
   const newerHelm = `install Helm 3.17 or newer (this is ${helm.version})`;
   if (takeOwnership && !helm.canTakeOwnership) return [`for --take-ownership, ${newerHelm}`];

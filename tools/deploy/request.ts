@@ -1,8 +1,9 @@
+// Parses and validates the command line of `npm run deploy`.
 import { Command, InvalidArgumentError, Option, type OutputConfiguration } from 'commander';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { ARCHITECTURES, type Architecture } from '../../scripts/images/build-images.ts';
 
-/** What the user asks of `npm run deploy`. */
+/** The parsed options. */
 export interface Request {
   /** The images become `REGISTRY/operator` and `REGISTRY/worker`. Without it, they are loaded into a local cluster. */
   readonly registry: string | undefined;
@@ -24,7 +25,7 @@ export interface Request {
   readonly plainHttp?: true;
   /** In milliseconds. */
   readonly timeout: number;
-  /** Options that give Helm values, in the order in which they were typed. */
+  /** The options that set Helm values, in the order in which they were given. */
   readonly helmValues: readonly string[];
   readonly takeOwnership?: true;
 }
@@ -37,7 +38,7 @@ const VALUE_FLAGS = [
   '--set-file <key=file>',
 ];
 
-/** Throws `CommanderError` after it has printed the help, or what is wrong. */
+/** Throws `CommanderError` after it has printed the help or a usage error. */
 export function readRequest(words: readonly string[], output: OutputConfiguration = {}): Request {
   const helmValues: string[] = [];
   const program = new Command('npm run deploy --')
@@ -82,7 +83,10 @@ export function readRequest(words: readonly string[], output: OutputConfiguratio
   return { ...options, registry, helmValues };
 }
 
-/** Before `--`, npm keeps an option as a variable. Without its `--context` or `--check`, the command would do harm. */
+/**
+ * npm turns an option that comes before `--` into an environment variable, and does not pass it on. Running without the
+ * user's `--context` or `--check` could do harm.
+ */
 function refuseTakenByNpm(program: Command): void {
   const isTaken = (name: string): boolean => process.env[`npm_config_${name.replaceAll('-', '_')}`] !== undefined;
   // A timeout may be npm's own setting.

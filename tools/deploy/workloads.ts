@@ -1,3 +1,4 @@
+// Reads the rollout state of a Deployment or StatefulSet and its pods, for `npm run deploy` to wait on.
 import type { KubeClient } from '#io/kube/client.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -25,9 +26,9 @@ export interface Rollout {
   readonly name: string;
   readonly isDone: boolean;
   readonly pods: readonly Pod[];
-  /** Those of the newest template. An older one may be broken, and is being replaced. */
+  /** The pods of the newest template. An older pod may be broken, but is being replaced. */
   readonly newPods: readonly Pod[];
-  /** The UIDs of the objects whose events say why pods are missing. */
+  /** The UIDs of the objects whose Events explain why pods are missing. */
   readonly makers: readonly (string | undefined)[];
 }
 
@@ -44,7 +45,7 @@ export async function readRollout(client: KubeClient, { kind, metadata }: KubeOb
   const scope = { namespace, labelSelector: labels.map((pair) => pair.join('=')).join(',') };
   const { objects } = await listObjects<Pod>(client, { resource: resources.pods, ...scope });
   const pods = objects.filter((pod) => pod.metadata.deletionTimestamp === undefined);
-  // Until then, the status is that of the template before.
+  // Until the controller has seen this generation, the status describes the previous template.
   if (workload.status?.observedGeneration !== workload.metadata.generation)
     return { name, isDone: false, pods, newPods: [], makers: [] };
   const sets = kind === 'Deployment' ? (await listObjects(client, { resource: replicaSets, ...scope })).objects : [];

@@ -1,21 +1,24 @@
-/** A pod that was asked to go. */
+// Evaluates the task log of an endurance run on a cluster: for each pod that was told to terminate while it ran tasks,
+// whether it finished them or they were requeued. Also finds tasks that ended twice.
+
+/** A pod whose termination was requested. */
 export interface AskedPod {
   readonly name: string;
-  /** In whole seconds, as Kubernetes has it: the true moment is up to a second later. */
+  /** When that happened. Kubernetes stores whole seconds, so the true moment is up to a second later. */
   readonly atMs: number;
-  /** What it had to go for. */
+  /** The reason for the termination. */
   readonly why: string;
 }
 
-/** What became of the busy pods that had to go for one reason. */
+/** What became of the busy pods that were terminated for one reason. */
 export interface GonePods {
-  /** Those that ended all their tasks. */
+  /** The number that finished all their tasks. */
   readonly finished: number;
-  /** The others, whose tasks ran again elsewhere. */
+  /** The number of the others, whose tasks ran again elsewhere. */
   readonly handedBack: number;
 }
 
-/** A task in one pod. */
+/** One execution of a task in a pod. */
 interface Span {
   readonly task: string;
   readonly beganMs: number;
@@ -24,7 +27,10 @@ interface Span {
 
 const PRECISION_MS = 1_000;
 
-/** What became of the pods that ran tasks when they were asked to go, by reason. A line is `began STEP/ITEM POD MS`. */
+/**
+ * Counts the outcomes, by reason, of the pods that were running tasks when they were terminated. Each of `lines` is
+ * `began STEP/ITEM POD MS`, or the same with `ended`.
+ */
 export function busyPodsGone(lines: readonly string[], asked: readonly AskedPod[]): ReadonlyMap<string, GonePods> {
   const spans = spansByPod(lines);
   const gone = new Map<string, GonePods>();

@@ -1,3 +1,5 @@
+// The faults that the cluster endurance test injects into a real cluster under load: rollouts, killed workers, deleted
+// pods, drained nodes, preemption, and a killed operator.
 import type { Kubectl } from '../demo/kubectl.ts';
 import { leaderOf } from '../demo/leader-of.ts';
 import { killPodProcesses } from '../cluster/pod-process.ts';
@@ -5,20 +7,20 @@ import { freshWork, type Work } from './load.ts';
 import { preempt } from './preemption.ts';
 import { apply, NAMESPACE, POOL, poolOf, RELEASES } from './setup.ts';
 
-/** The functions with which a disturbance acts on a cluster under load. */
+/** What a disturbance needs in order to act on the cluster. */
 export interface Disturber {
   readonly kubectl: Kubectl;
   /** The names of the live worker pods. */
   readonly pods: () => readonly string[];
-  /** Creates this workflow and resolves when it is over. */
+  /** Creates this Workflow, and resolves when it has ended. */
   readonly submit: (work: Work) => Promise<void>;
-  /** Notes that this pod was ended on purpose. */
+  /** Records that this pod was ended on purpose. */
   readonly ended: (pod: string) => void;
 }
 
 type Disturbance = (on: Disturber, number: number) => Promise<void>;
 
-/** In turn, each in the middle of whatever runs. */
+/** They are applied in rotation, each while tasks are running. */
 export const disturbances: readonly (readonly [what: string, Disturbance])[] = [
   ['the pool is restarted', restartPool],
   ['a worker is killed', killWorker],
@@ -52,21 +54,26 @@ function killWorker({ pods, ended }: Disturber): Promise<void> {
   });
 }
 
-/** Applied in one breath, so that pods of the old release meet the new task. */
+/**
+ * Submits the new task and changes the image together, so that pods of the old release receive a task that they do not
+ * know.
+ */
 async function rollOut({ kubectl, submit }: Disturber, number: number): Promise<void> {
   const over = submit(freshWork(`fresh${String(number)}`));
   await apply(kubectl, poolOf(RELEASES[1], 6));
   await over;
 }
 
-/** Clouds give notice of a minute or two, some only of seconds: shorter than pods may take to finish their tasks. */
+/**
+ * Clouds give a minute or two of notice, and some only seconds, which is less than pods may need to finish their tasks.
+ */
 export function loseSpotNode(on: Disturber): Promise<void> {
   return drain(on, ['--grace-period=10']);
 }
 
 export async function drain({ kubectl }: Disturber, more: readonly string[] = []): Promise<void> {
   const options = ['--ignore-daemonsets', '--delete-emptydir-data', '--force', '--timeout=60s', ...more];
-  // Tasks that outlast the time are cut off, and run again: that is no failure of the drain.
+  // Tasks that outlast the timeout are interrupted and run again, which is not a failure of the drain.
   await kubectl.run(['drain', 'gpu', ...options]).catch(() => undefined);
   await kubectl.run(['uncordon', 'gpu']);
 }

@@ -1,3 +1,5 @@
+// The default endurance test (`npm run endure`). It runs long and short tasks on a cluster of real nodes while pods are
+// killed, drained, rolled out and scaled. Then it checks that no task was lost, or ran twice without a cause.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { durationText } from '../../scripts/command.ts';
 import { clusterFolder } from '../cluster/folders.ts';
@@ -10,10 +12,10 @@ import { Watched } from './watched.ts';
 const SUBMIT_EVERY_MS = 10_000;
 const DISTURB_EVERY_MS = 35_000;
 const LOOK_EVERY_MS = 2_000;
-/** What was begun last has so long to end. */
+/** How long the last Workflows may take to end. */
 const END_WITHIN_MS = 900_000;
 
-/** Long and short tasks on a cluster of real nodes, while pods are killed, drained, rolled out and scaled. */
+/** Runs the test for `lengthMs`, and resolves to whether it passed. */
 export async function endureCluster(lengthMs: number): Promise<boolean> {
   const watched = new Watched(await setUp(clusterFolder()));
   const began = performance.now();
@@ -26,7 +28,7 @@ export async function endureCluster(lengthMs: number): Promise<boolean> {
     if (atMs() >= submitted * SUBMIT_EVERY_MS) await watched.create(workOf(submitted++));
     if (atMs() >= (disturbed + 1) * DISTURB_EVERY_MS) {
       const number = disturbed++;
-      // One at a time: what a task ran twice for must be known.
+      // One disturbance at a time, so that the cause of each repeated execution is known.
       disturbing = disturbing.then(async () => {
         const [what, act] = disturbances[number % disturbances.length] ?? ['nothing', () => Promise.resolve()];
         tell(`${what}; ${watched.summary}`);

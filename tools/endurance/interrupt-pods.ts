@@ -1,3 +1,5 @@
+// The endurance test of graceful shutdown (`npm run endure -- --interrupted N`). It keeps a pool's pods busy,
+// terminates them by rollouts, node drains, preemption and spot losses, and checks that each task ends exactly once.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { durationText } from '../../scripts/command.ts';
 import { clusterFolder } from '../cluster/folders.ts';
@@ -10,17 +12,17 @@ import { apply, NAMESPACE, POOL, setUp, steadyPool } from './setup.ts';
 import { Watched } from './watched.ts';
 
 const LOOK_EVERY_MS = 1_000;
-/** So many workflows are open at any time, which is work for more than all pods. */
+/** The number of Workflows that are kept running, which is more work than all pods can do. */
 const OPEN_WORKFLOWS = 4;
-/** After an interruption all pods are busy again within this time, or the next one follows nevertheless. */
+/** How long to wait for all pods to be busy again before the next interruption. */
 const BUSY_WITHIN_MS = 120_000;
 const END_WITHIN_MS = 900_000;
-/** If pods are not interrupted any more, something is wrong with the cluster. */
+/** The time limit for each pod to be interrupted. If it is exceeded, something is wrong with the cluster. */
 const MOST_FOR_ONE_MS = 120_000;
 
 type Interruption = (on: Disturber) => Promise<void>;
 
-/** In this order each finds the pods on the node that it needs. */
+/** In this order, each finds the pods on the node that it needs. */
 const interruptions: readonly (readonly [why: string, Interruption])[] = [
   ['replaced by a rollout', rollOut],
   ['on a drained node', drain],
@@ -33,7 +35,10 @@ async function rollOut(on: Disturber): Promise<void> {
   await on.kubectl.run(['rollout', 'status', `deployment/${POOL}`, '-n', NAMESPACE, '--timeout=180s']);
 }
 
-/** Makes busy pods go until so many had to, and says what became of them and of every task. */
+/**
+ * Terminates busy pods until `count` have been hit, and reports what became of them and of every task. Resolves to
+ * whether the test passed.
+ */
 export async function interruptPods(count: number): Promise<boolean> {
   const watched = new Watched(await setUp(clusterFolder()));
   await apply(watched.kubectl, steadyPool());
@@ -60,7 +65,7 @@ export async function interruptPods(count: number): Promise<boolean> {
   return faults.length === 0;
 }
 
-/** More work than all pods can do, and a look at them every second. */
+/** Keeps submitting more work than the pods can do, and polls the cluster every second. */
 async function keepBusy(watched: Watched, end: AbortSignal): Promise<void> {
   for (let made = 0; !end.aborted;) {
     await watched.look();

@@ -1,36 +1,37 @@
+// The oracle of the cluster endurance tests. It checks that no task was lost, that no healthy Workflow failed, and that
+// a task ran again only if its pod had ended.
 import type { TaskMarks } from './ledger.ts';
 
 /** What became of one workflow. */
 export interface SeenWorkflow {
   readonly name: string;
-  /** Whether all its tasks are healthy: then it must succeed. */
+  /** Whether all its tasks are healthy, in which case it must succeed. */
   readonly isHealthy: boolean;
   /** Absent while it has not ended. */
   readonly outcome?: 'Succeeded' | 'Failed';
-  /** Why, where it failed. */
+  /** The reason, if it failed. */
   readonly message?: string;
-  /** Tasks that leave marks. */
+  /** Its tasks that write to the task log. */
   readonly tasks: readonly string[];
 }
 
-/** All that was seen, when everything has had its time to end. */
+/** Everything that was observed, once all Workflows have had time to end. */
 export interface Seen {
   readonly workflows: readonly SeenWorkflow[];
   readonly marks: ReadonlyMap<string, TaskMarks>;
-  /** Pods that were asked to go, were killed, or whose container died at least once. */
+  /** Pods that were terminated or killed, or whose container died at least once. */
   readonly endedPods: ReadonlySet<string>;
 }
 
 export interface Verdict {
   readonly workflows: number;
   readonly tasks: number;
-  /** Runs beyond the first that the end of a pod explains. */
+  /** The number of repeated executions that the end of a pod explains. */
   readonly explainedRuns: number;
-  /** Each is a broken promise, in a sentence. */
+  /** One sentence for each violation. */
   readonly faults: readonly string[];
 }
 
-/** No task is lost, no healthy one fails, and whatever ran twice did so since its pod ended. */
 export function judge({ workflows, marks, endedPods }: Seen): Verdict {
   const faults = workflows.flatMap(faultOf);
   let explainedRuns = 0;
@@ -45,7 +46,7 @@ export function judge({ workflows, marks, endedPods }: Seen): Verdict {
   return { workflows: workflows.length, tasks: workflows.flatMap(({ tasks }) => tasks).length, explainedRuns, faults };
 }
 
-/** What is wrong with how a workflow ended. */
+/** What is wrong with the way in which a Workflow ended, if anything. */
 function faultOf({ name, isHealthy, outcome, message = '' }: SeenWorkflow): readonly string[] {
   if (outcome === undefined) return [`${name} did not end: ${message}`];
   if (isHealthy && outcome === 'Failed') return [`${name} is healthy and failed: ${message}`];

@@ -1,11 +1,14 @@
-/** What the tasks of all workflows say of themselves, read from the lines that they leave. */
+// Parses the task log of the cluster endurance tests: the lines that each task appends to a Redis list when it begins
+// and when it ends.
+
+/** What the log says about one task: where it began, and how many times it ended. */
 export interface TaskMarks {
   /** The pods in which it began, in order. */
   readonly beganIn: readonly string[];
   readonly ended: number;
 }
 
-/** By `step/item`. A line is `began STEP/ITEM POD MS` or `ended STEP/ITEM POD MS`. */
+/** Keyed by `step/item`. A line is `began STEP/ITEM POD MS` or `ended STEP/ITEM POD MS`. */
 export function readMarks(lines: readonly string[]): ReadonlyMap<string, TaskMarks> {
   const marks = new Map<string, { beganIn: string[]; ended: number }>();
   for (const line of lines) {

@@ -1,22 +1,28 @@
-/** A workflow to be made, and what is expected of it. */
+// The Workflows that the cluster endurance tests submit: maps of short and of long tasks, tasks that kill their worker,
+// and tasks that only a new release knows.
+
+/** A Workflow to create, and what is expected of it. */
 export interface Work {
   readonly name: string;
   readonly spec: object;
   readonly isHealthy: boolean;
-  /** Its tasks that leave marks, as `step/item`. */
+  /** Its tasks that write to the task log, as `step/item`. */
   readonly tasks: readonly string[];
 }
 
-/** The list in which all marks stand. */
+/** The name of the Redis list that holds the task log. */
 export const RUN = 'endurance';
 
-/** One workflow out of `kinds`, in turn: short ones beside long ones that outlast a drain, and some that are greedy. */
+/**
+ * The Workflow with this number, cycling through `kinds`: short ones, long ones that outlast a drain, and some greedy
+ * ones that kill their worker.
+ */
 export function workOf(number: number): Work {
   const kind = kinds[number % kinds.length] ?? long;
   return kind(`w${String(number)}`);
 }
 
-/** Tasks that usually end while their pod drains, and every third time some that do not. */
+/** A Workflow whose tasks usually end while their pod drains. In every third one they take too long for that. */
 export function steadyWork(number: number): Work {
   return mapped(`w${String(number)}`, { range: 12, holdMs: [4_000, 9_000, 25_000][number % 3] ?? 0 });
 }
@@ -43,12 +49,18 @@ function greedy(name: string): Work {
   return { name, spec, isHealthy: false, tasks: [`${name}/0`] };
 }
 
-/** A task that only the second release knows; to be made together with it. It is urgent, since that release goes soon. */
+/**
+ * A Workflow whose task only the second release knows, to be created together with its rollout. It has a high priority,
+ * because that release is soon replaced.
+ */
 export function freshWork(name: string): Work {
   return { name, spec: { map: { task: 'fresh', range: 10, priority: 9 } }, isHealthy: true, tasks: [] };
 }
 
-/** One in twenty is greedy: each of its deaths costs a pod Kubernetes' growing wait before the next start. */
+/**
+ * Only one in twenty is greedy, because each death that it causes increases Kubernetes' back-off before the pod
+ * restarts.
+ */
 const kinds = [
   ...[long, short, short, short, long, short, short, greedy, short, short],
   ...[long, short, short, short, long, short, short, short, short, short],

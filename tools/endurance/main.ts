@@ -1,3 +1,5 @@
+// `npm run endure`: runs one of the endurance tests, which put Arpeggio under load for minutes or hours while injecting
+// failures, or while watching its memory. Exits with 1 if the test finds a violation.
 import { durationText } from '../../scripts/command.ts';
 import { installPrerequisites } from '../test-run/prerequisites.ts';
 import { endureBeat } from './beat/endure-beat.ts';
@@ -8,7 +10,7 @@ import { interruptPods } from './interrupt-pods.ts';
 import { endureMemory } from './memory/endure-memory.ts';
 import { parseOptions, usage, type EndureOptions } from './options.ts';
 
-/** The time between two faults, on average. A Celery worker needs some seconds to start. */
+/** The average time between two faults. A Celery worker needs some seconds to start. */
 const FAULT_EVERY_MS = 4_000;
 
 async function celery(options: EndureOptions): Promise<boolean> {
@@ -22,7 +24,7 @@ async function celery(options: EndureOptions): Promise<boolean> {
     return false;
   }
   await installPrerequisites(['end-to-end']);
-  // Each process that is started listens for the end of this one.
+  // Each child process adds an exit listener to this one.
   process.setMaxListeners(0);
   const began = performance.now();
   const tell = (text: string): void => console.log(`${durationText(performance.now() - began).padStart(10)}  ${text}`);

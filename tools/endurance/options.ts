@@ -1,3 +1,4 @@
+// Parses the command line of `npm run endure`, and has its usage text.
 import { parseArgs } from 'node:util';
 import { errorText } from '#core/base/error-text.ts';
 
@@ -29,9 +30,9 @@ npm run endure -- --celery [--tasks N] [--minutes N] [--seed N] [--broker redis|
 export interface EndureOptions {
   readonly isCelery: boolean;
   readonly isMemory: boolean;
-  /** So many busy pods have to go. 0: another trial. */
+  /** The number of busy pods to terminate. 0 if another test is selected. */
   readonly interrupted: number;
-  /** So many times a beat is killed or replaced. 0: another trial. */
+  /** How many times a beat is killed or replaced. 0 if another test is selected. */
   readonly beat: number;
   readonly minutes: number;
   readonly tasks: number;

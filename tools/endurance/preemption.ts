@@ -1,3 +1,5 @@
+// A fault of the cluster endurance tests: makes the Kubernetes scheduler preempt the worker pods of one node, by
+// creating a high-priority pod that requests all of their CPU.
 import type { Kubectl } from '../demo/kubectl.ts';
 import { PAUSE_IMAGE } from '../cluster/containerd.ts';
 import { NAMESPACE, POOL } from './setup.ts';
@@ -11,7 +13,7 @@ interface PodOnNode {
   };
 }
 
-/** The thousandths of a core that a pod must request so that no pod of this namespace has room beside it. */
+/** The millicores that a pod must request so that no pod of this namespace fits on the node beside it. */
 export function evictingMillicores(allocatable: string, pods: readonly PodOnNode[], namespace: string): number {
   const others = pods.filter(({ metadata }) => metadata.namespace !== namespace);
   const requests = others.flatMap(({ spec }) =>
@@ -31,7 +33,7 @@ export function fullestNode(pods: readonly { readonly spec: { readonly nodeName?
   return [...byNode].sort(([, one], [, other]) => other.length - one.length)[0]?.[0];
 }
 
-/** A pod with a higher priority needs the node with most workers for itself, so the scheduler ends all of them there. */
+/** Preempts all workers on the node that has most of them, and then deletes the high-priority pod. */
 export async function preempt(kubectl: Kubectl): Promise<void> {
   const ofPool = ['get', 'pods', '-n', NAMESPACE, '-l', `arpeggio.dev/pool=${POOL}`];
   const node = fullestNode((await kubectl.read<{ items: { spec: { nodeName?: string } }[] }>(ofPool)).items);
@@ -59,7 +61,7 @@ export async function preempt(kubectl: Kubectl): Promise<void> {
   };
   await kubectl.run(['apply', '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [priority, pod] }));
   try {
-    // The pods that make room may finish their tasks first.
+    // The preempted pods may finish their tasks first.
     await kubectl.run(['wait', '--for=condition=PodScheduled', `pod/${URGENT}`, '-n', 'default', '--timeout=90s']);
   } finally {
     await kubectl.run(['delete', 'pod', URGENT, '-n', 'default', '--grace-period=0', '--force']);

@@ -1,3 +1,5 @@
+// Prepares a cluster of real nodes for the endurance tests: installs Arpeggio, builds two releases of the test tasks,
+// and creates the queue and the pools.
 import { join } from 'node:path';
 import { installArpeggio, OPERATOR_NAMESPACE } from '../demo/install.ts';
 import { kubectlFor, type Kubectl } from '../demo/kubectl.ts';
@@ -9,7 +11,7 @@ import { RUN } from './load.ts';
 
 export const NAMESPACE = 'endurance';
 export const POOL = 'workers';
-/** Two releases of the same tasks; the second has one more. */
+/** The images of two releases of the same tasks. The second has one more task. */
 export const RELEASES = ['arpeggio.dev/effects:1', 'arpeggio.dev/effects:2'] as const;
 const MOST_PODS = 6;
 
@@ -39,7 +41,7 @@ export async function setUp(folder: string): Promise<Kubectl> {
   return kubectl;
 }
 
-/** The pool that does the work, with these tasks and so many pods at most. */
+/** The manifest of the pool that does the work, with this image and at most `maxReplicas` pods. */
 export function poolOf(image: string, maxReplicas: number) {
   return {
     kind: 'WorkerPool',
@@ -52,7 +54,7 @@ export function poolOf(image: string, maxReplicas: number) {
   };
 }
 
-/** The same pool with a fixed number of pods, which drain for a short time. */
+/** The same pool with a fixed number of pods and a short drain timeout. */
 export function steadyPool() {
   const { spec, ...pool } = poolOf(RELEASES[0], MOST_PODS);
   const { autoscaling: _, ...rest } = spec;
@@ -64,7 +66,7 @@ export async function apply(kubectl: Kubectl, ...objects: readonly object[]): Pr
   await kubectl.run(['apply', '-n', NAMESPACE, '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
 }
 
-/** Asks the Redis in which the tasks leave their marks. */
+/** Runs a command in the chart's Redis, to which the tasks write their log. */
 export function redis(kubectl: Kubectl, ...command: readonly string[]): Promise<string> {
   return kubectl.run(['exec', '-n', OPERATOR_NAMESPACE, 'arpeggio-redis-0', '--', 'redis-cli', ...command]);
 }

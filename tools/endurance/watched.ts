@@ -1,3 +1,5 @@
+// Tracks a cluster endurance test: it creates the Workflows, polls their statuses and the pool's pods with kubectl, and
+// remembers which pods ended and why. The test's oracle evaluates what it has collected.
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { isOver } from '../demo/observation.ts';
 import type { Kubectl } from '../demo/kubectl.ts';
@@ -18,7 +20,6 @@ type Pod = {
 };
 type Workflow = { readonly metadata: { readonly name: string }; readonly status?: WorkflowStatus };
 
-/** All that was made and what became of it, by looking now and then. */
 export class Watched implements Disturber {
   readonly kubectl: Kubectl;
   readonly #works = new Map<string, Work>();
@@ -39,12 +40,12 @@ export class Watched implements Disturber {
     this.#endedPods.add(pod);
   };
 
-  /** Pods that were seen on their way out. */
+  /** The pods that were observed while they were terminating. */
   get asked(): readonly AskedPod[] {
     return [...this.#asked.values()];
   }
 
-  /** From now on this is why pods have to go. */
+  /** Sets the reason that is recorded for the pods that terminate from now on. */
   because(why: string): void {
     this.#why = why;
   }
@@ -94,7 +95,7 @@ export class Watched implements Disturber {
     this.#asked.set(name, { name, atMs, why: this.#why });
   }
 
-  /** The marks of all tasks, in their order. */
+  /** The lines of the task log, in order. */
   async lines(): Promise<readonly string[]> {
     return (await redis(this.kubectl, 'LRANGE', `${NAMESPACE}:effects:${RUN}`, '0', '-1')).split('\n');
   }

@@ -6,7 +6,10 @@ import type { PlantedBug } from './planted-bug.ts';
 import { looseChain } from './recovery-bugs.ts';
 import type { SeedOptions } from './seed-run.ts';
 
-/** Bugs that begin with a fault and outlast it. An excuse without an end would hide them. */
+/**
+ * Planted bugs that a fault triggers, and that persist after it is over. They prove that the allowances for a fault end
+ * in time: an allowance without an end would hide them.
+ */
 export const aftermathBugs: Readonly<Record<string, PlantedBug>> = {
   deafAfterReconnect: {
     what: 'after a reconnect, the operator finds results only by its sweep',
@@ -20,7 +23,7 @@ export const aftermathBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-/** A chain that goes on long after the last fault. */
+/** A world with a chain that keeps running long after the last fault. */
 function troubledAtFirst(kind: FaultKind): SeedOptions {
   return smallWorld(looseChain(30), { strengths: new Map([[kind, 0.2]]), faultsEndMs: 15_000, taskMs: 2_000 });
 }

@@ -5,7 +5,10 @@ import type { RunStore } from '#io/runs/run-store.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { withoutBroker, type Swarm } from './swarm.ts';
 
-/** Bugs about a broker that is not the Redis of the runs, and takes nothing for minutes. */
+/**
+ * Planted bugs, which the simulation must detect, for worlds whose broker is a separate Redis that accepts no messages
+ * for minutes.
+ */
 export const brokerBugs: Readonly<Record<string, PlantedBug>> = {
   hostage: {
     what: 'while a message cannot be sent nothing of any run is decided',
@@ -49,7 +52,7 @@ function stubborn(ports: RunPorts): RunPorts {
   return { ...ports, broker: replaced(ports.broker, { publish }) };
 }
 
-/** The same with some of its methods replaced. */
+/** Returns a proxy of the object in which some methods are replaced. */
 function replaced<T extends object>(whole: T, methods: Partial<T>): T {
   return new Proxy(whole, {
     get: (target, name) => (Reflect.get(methods, name) as unknown) ?? (Reflect.get(target, name) as unknown),

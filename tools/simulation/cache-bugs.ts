@@ -12,7 +12,10 @@ import { replaced } from './replaced.ts';
 const [inTurn, slow] = [smallWorld(callsInTurn), { taskMs: 1_500, workers: 3 }];
 const lossy = smallWorld(callsInTurn, { strengths: new Map([['AnswerLost', 0.15]]), faultsEndMs: 60_000 });
 
-/** Bugs next to what `CacheAfterFault` and `SameCall` excuse. */
+/**
+ * Planted bugs in the task cache, which the simulation must detect. They lie just outside what the allowances
+ * `CacheAfterFault` and `SameCall` permit.
+ */
 export const cacheBugs: Readonly<Record<string, PlantedBug>> = {
   everFresh: {
     what: 'an entry of the cache is used after its ttl',
@@ -85,7 +88,7 @@ function everFresh(): () => void {
   return () => undo.forEach((each) => each());
 }
 
-/** All calls share one key among those that are in flight or wait. */
+/** Makes all calls that are in flight or waiting share one cache key. */
 function anyCallHolds(): () => void {
   const undo = (['senderOf', 'sent', 'ended', 'watch'] as const).map((name) =>
     replaced(SharedCalls.prototype, name, (real) => {

@@ -7,7 +7,10 @@ import type { PlantedBug } from './planted-bug.ts';
 import { withDrains, type Swarm } from './swarm.ts';
 import { replaced } from './replaced.ts';
 
-/** Bugs in what the end of a worker means for the tasks that it ran. The broker's own methods are replaced. */
+/**
+ * Planted bugs, which the simulation must detect, in deciding which tasks are blamed when a worker dies. Each one
+ * patches a method of the in-memory broker.
+ */
 export const deathBugs: Readonly<Record<string, PlantedBug>> = {
   neighboursPay: {
     what: 'whoever was there when a worker died is taken to be the reason',
@@ -28,7 +31,7 @@ export const deathBugs: Readonly<Record<string, PlantedBug>> = {
 
 const calm = { isCelery: false, pool: undefined, workers: 1, deletes: 0, cancels: 0, suspends: 0, deadlines: 0 };
 
-/** Tasks run side by side, and some take more memory than there is. */
+/** Tasks run concurrently, and some run their worker out of memory. */
 function withGreedy(drawn: Swarm): Swarm {
   drawn.strengths.set('TaskGreedy', 0.2);
   return { ...drawn, ...calm, slots: 4, size: { ...drawn.size, wide: 8 } };
@@ -70,7 +73,7 @@ function neighboursPay(): () => void {
   );
 }
 
-/** Every worker that is gone is taken to have ended in this way. */
+/** Makes the broker assume that every worker that disappears has ended in this way. */
 function endingAs(end: WorkerEnd): () => void {
   return replaced(
     MemoryBroker.prototype,

@@ -1,3 +1,5 @@
+// Injects the faults that occur at a scheduled time, and not during a call: operators crash or pause, servers go down
+// or lose data, pods are drained. The seed determines the time, target and duration of each.
 import type { RunKey } from '#io/runs/run-store.ts';
 import { createSecret, deleteSecret, touchSecret } from './actors/connection-secret.ts';
 import type { Leading } from './actors/leadership.ts';
@@ -11,17 +13,19 @@ import type { FakeRedis, Remains } from './servers/fake-redis.ts';
 import type { RedisData } from './servers/redis-data.ts';
 import type { Surroundings } from './surroundings.ts';
 
-/** Whom disasters strike. */
+/** The parts of a world that these faults affect. */
 interface Stricken extends Surroundings {
   readonly leadership: Leading;
   readonly fleet: WorkerFleet;
   readonly pool: PoolWorld | undefined;
 }
 
-/** A process that crashed takes its time to start again, also when all else is back. */
+/**
+ * The faults that `end` cuts short. A crashed process still needs its time to restart, even when everything else is
+ * back.
+ */
 const endedByCalm = /^(OperatorPause|SecretGone|ApiOutage|Redis|BrokerAway)/;
 
-/** What strikes at moments of its own: processes that stop, servers that go away and forget. */
 export class Disasters {
   readonly #world: Stricken;
   readonly #actor = new Actor('fate');
@@ -38,7 +42,7 @@ export class Disasters {
     }
   }
 
-  /** Whatever is away comes back now. */
+  /** Ends all outages now. */
   end(): void {
     const { faults, timeline } = this.#world;
     for (const comeBack of this.#returns) comeBack();
@@ -50,7 +54,7 @@ export class Disasters {
     const { timeline, faults, options, swarm } = this.#world;
     const key = `${kind}!${i}`;
     if (options.only !== undefined && !options.only.has(key)) return;
-    // Spread evenly over orders of magnitude: runs take from milliseconds to minutes.
+    // The times are log-uniform, because runs take from milliseconds to minutes.
     const share = hashOf(key, options.seed) / 4_294_967_296;
     const { disastersFromMs = 5, faultsEndMs } = swarm;
     const atMs = Math.exp(Math.log(disastersFromMs) + share * Math.log(faultsEndMs / disastersFromMs));
@@ -97,7 +101,7 @@ export class Disasters {
     if (operator !== undefined) strike(operator);
   }
 
-  /** Often too soon for what it runs. */
+  /** Asks a worker pod to stop. The grace period is often too short for its tasks. */
   #drain(key: string, graceMs: number): void {
     const { pool, fleet, faults } = this.#world;
     const which = faults.size(`${key}/who`, 0, 1_000);
@@ -140,7 +144,10 @@ export class Disasters {
     this.#later(ms, `${redis.actor.name} is back`, start);
   }
 
-  /** One key of one run is gone, as by eviction or a hand on the keyboard. A head without slots is no run, as is no head. */
+  /**
+   * Deletes one Redis key of one run, as an eviction or a manual command would. A run whose head has no slots counts as
+   * missing, like one without a head.
+   */
   #keyLost(key: string, lose: (runs: RedisData['runs'], run: RunKey) => void): void {
     const { home, faults, oracle } = this.#world;
     const runs = [...home.data.runs.snapshot().registry].map(([run48, uid]) => ({ run48, uid }));
@@ -159,7 +166,7 @@ export class Disasters {
     return this.#world.faults.size(`${key}/reserve`, 0, 1) === 0 ? 'Full' : 'FullWithReserve';
   }
 
-  /** It is there, and does not do what it is asked. */
+  /** The server stays reachable, but hangs or refuses commands. */
   #broken(redis: FakeRedis, how: 'Full' | 'FullWithReserve' | 'Readonly' | 'Hangs', ms: number): void {
     if (how === 'Hangs') redis.isHanging = true;
     else redis.refused = ({ Full: 'Growth', FullWithReserve: 'NewWork', Readonly: 'Writes' } as const)[how];
@@ -170,7 +177,7 @@ export class Disasters {
     });
   }
 
-  /** Longer than anybody waits: what does not need the broker goes on meanwhile. */
+  /** An outage that outlasts every timeout. Work that does not need the broker must continue meanwhile. */
   #brokerAway(key: string, ms: number): void {
     const { broker, faults } = this.#world;
     const how = (['Refused', 'Hangs', 'Full', 'Readonly'] as const)[faults.size(`${key}/how`, 0, 3)]!;

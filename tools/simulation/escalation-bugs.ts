@@ -6,7 +6,10 @@ import type { PlantedBug } from './planted-bug.ts';
 import type { Swarm } from './swarm.ts';
 import { replaced } from './replaced.ts';
 
-/** Bugs about retries that have a queue of their own. Routes have no ports: their own methods are replaced. */
+/**
+ * Planted bugs, which the simulation must detect, in retries that go to their own queue (`escalateTo`). Routing has no
+ * port to wrap, so each bug patches its methods.
+ */
 export const escalationBugs: Readonly<Record<string, PlantedBug>> = {
   wrongPlace: {
     what: 'when an attempt fails its place is given back in the queue of the next one',
@@ -29,7 +32,7 @@ export const escalationBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-/** All items of a wide map fail at first; of many workers none takes the retries for a while. */
+/** All items of a wide map fail at first. There are many workers, but for a while none takes the retries. */
 function paused(drawn: Swarm): Swarm {
   const { size } = escalating(new Chance(1, 'escalation'), drawn);
   const escalation = { workers: 1, slowness: 1, pausedUntilMs: 30_000, comesAtMs: 0 };
@@ -50,7 +53,7 @@ function wrongPlace(): () => void {
 
 type Attempt = Parameters<RouteCache['find']>[1];
 
-/** A route is found as if the attempt were another one. */
+/** Makes routing look up the queue of a different attempt. */
 function routedAs(change: (attempt: Attempt) => Attempt): () => void {
   return replaced(
     RouteCache.prototype,

@@ -1,19 +1,21 @@
+// Configures the simulated worlds in which retries go to a separate queue (`escalateTo`), whose workers may be few,
+// slow or paused.
 import type { CanvasSize } from './canvas/random-canvas.ts';
 import type { Chance } from './kernel/chance.ts';
 
-/** What the queue for retries is like; times are in milliseconds. */
+/** The settings of the queue for retries. Times are in milliseconds. */
 export interface Escalation {
-  /** Workers of its own, each with one slot. */
+  /** The number of its workers, each with one slot. */
   readonly workers: number;
-  /** So many times as long as usual a task takes there. */
+  /** The factor by which tasks take longer there. */
   readonly slowness: number;
-  /** Until then its workers take nothing; virtual time. */
+  /** The virtual time until which its workers claim nothing. */
   readonly pausedUntilMs: number;
-  /** When its TaskQueue appears; virtual time. */
+  /** The virtual time at which its TaskQueue is created. */
   readonly comesAtMs: number;
 }
 
-/** What is drawn before it is known whether retries have a queue of their own. */
+/** The part of a world's configuration that these functions read. */
 interface Drawn {
   readonly size: CanvasSize;
   readonly pool?: object | undefined;
@@ -21,17 +23,17 @@ interface Drawn {
 
 type Escalating<World extends Drawn> = World & { readonly escalation?: Escalation };
 
-/** Of the worlds without a pool. */
+/** The fraction of the worlds without a pool that have a queue for retries. */
 const share = 0.05;
-/** Of these, the ones with more retries than the queue may hold. */
+/** The fraction of those with more retries than the queue's backpressure limit. */
 const shareOfWide = 0.1;
 
-/** In some worlds retries may name a queue of their own, that is small, slow, late or paused. */
+/** Gives a few worlds a queue for retries, which is small, slow, created late or paused. */
 export function withEscalation<World extends Drawn>(chance: Chance, drawn: World): Escalating<World> {
   return drawn.pool === undefined && chance.happens(share) ? escalating(chance, drawn) : drawn;
 }
 
-/** The same world with a queue for retries. */
+/** Adds a queue for retries to the configuration of a world. */
 export function escalating<World extends Drawn>(chance: Chance, drawn: World): Escalating<World> {
   const escalation = {
     workers: chance.between(1, 2),

@@ -2,7 +2,10 @@ import type { Canvas } from './canvas/canvas.ts';
 import type { OrdersTried } from './order-share.ts';
 import { inThread, newCounter } from './world-threads.ts';
 
-/** Runs a canvas in every order with at most two preemptions, in two threads. */
+/**
+ * Simulates a canvas under every interleaving of its processes that has at most two preemptions, using two threads.
+ * Returns the number of interleavings and the invariant violations that were found.
+ */
 export async function tryEveryOrder(canvas: Canvas): Promise<OrdersTried> {
   const share = { canvas, taken: newCounter() };
   const whole = { orders: 0, violations: [] as string[] };

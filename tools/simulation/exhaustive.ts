@@ -1,3 +1,5 @@
+// Tools for exhaustive tests of small worlds, as opposed to random ones: crash the operator before or after each of its
+// calls, or run the processes in a chosen interleaving.
 import type { Agenda, Happening } from './kernel/agenda.ts';
 import { isBefore } from './kernel/agenda.ts';
 import type { Canvas } from './canvas/canvas.ts';
@@ -22,12 +24,12 @@ export const calmSwarm: Partial<Swarm> = {
   },
 };
 
-/** A small world in which nothing fails by itself: two operators, two workers, one Workflow. */
+/** A small world without random faults: two operators, two workers, one Workflow. */
 export function smallWorld(canvas: Canvas, change: Partial<Swarm> = {}): SeedOptions {
   return { kinds: [], canvases: [canvas], swarm: (drawn) => ({ ...drawn, ...calmSwarm, ...change }) };
 }
 
-/** One crash: at which call of the operators, and on which side of it. */
+/** Where an operator crashes: the number of the call, and whether before or after it. */
 export interface CrashPoint {
   readonly effect: number;
   readonly when: 'Before' | 'After';
@@ -47,7 +49,7 @@ export async function effectsOf(seed: number, options: SeedOptions): Promise<num
   return effects;
 }
 
-/** Runs the world with one crash: the operator that makes the call is gone, and its pod starts another process. */
+/** Runs the world with one crash. The operator that makes the call is killed, and its pod starts another process. */
 export async function crashedAt(seed: number, point: CrashPoint, options: SeedOptions): Promise<SeedResult> {
   let effects = 0;
   let isCounted = false;
@@ -64,11 +66,11 @@ export async function crashedAt(seed: number, point: CrashPoint, options: SeedOp
   });
 }
 
-/** Calls for one shard after the other, of which there are 256, are alike but for the first few. */
+/** These calls are made once for each of the 256 shards. After the first few, crashing at one tests nothing new. */
 const likeCalls: ReadonlySet<string> = new Set(['takeShard', 'registered']);
 const mostLikeCalls = 3;
 
-/** Whether a call of an operator is one at which a crash tells something new. */
+/** Returns a function that says whether a call of an operator is worth crashing at. */
 function countsCalls(): (client: string, what: string) => boolean {
   const seen = new Map<string, number>();
   return (client, what) => {
@@ -80,18 +82,18 @@ function countsCalls(): (client: string, what: string) => boolean {
   };
 }
 
-/** At this many happenings someone else goes first, and whoever would have been next waits for all others. */
+/** The numbers of the choice points at which the process that would run next is moved behind all others. */
 export type Preemptions = readonly number[];
 
-/** Reads of what nobody changes while they are under way. Their place in the order tells nothing. */
+/** Reads of data that nobody changes while they are under way. Their position in the order makes no difference. */
 const unchanging = /^(GET team|read objectless|read past runs)( answered)?$/;
 
 /**
- * Orders by process, not by time: whoever goes on goes on until it waits; timers come when nothing else is left. At each
- * preemption the one whose turn it is falls behind everybody.
+ * Orders events by process instead of by time. A process runs until it has to wait, and timers fire only when no IO is
+ * pending. At each preemption, the process that would run next is moved behind all others.
  */
 export class PreemptiveAgenda implements Agenda {
-  /** Turns so far at which another could have gone first. */
+  /** The number of choice points so far: steps at which another process could have run first. */
   choices = 0;
   readonly #preemptions: Preemptions;
   readonly #behind = new Map<string, number>();
@@ -108,7 +110,7 @@ export class PreemptiveAgenda implements Agenda {
   pop(): Happening | undefined {
     this.#happenings = this.#happenings.filter(({ isOff, actor }) => !isOff && !actor.isDead);
     const exchanges = this.#happenings.filter(({ kind }) => kind === 'Io');
-    // Time passes for all alike: whoever fell behind has its timers when they are due.
+    // Time passes equally for all, so the timers of a preempted process still fire when they are due.
     let next = exchanges.length > 0 ? this.#first(exchanges) : earliest(this.#happenings);
     if (next === undefined) return undefined;
     const isChoice = !unchanging.test(next.what) && exchanges.some(({ actor }) => actor !== next?.actor);
@@ -140,7 +142,7 @@ function earliest(happenings: readonly Happening[]): Happening | undefined {
   );
 }
 
-/** Runs the world in this order; says how many choices there were. */
+/** Runs the world with these preemptions, and also returns the number of choice points. */
 export async function ordered(
   seed: number,
   preemptions: Preemptions,

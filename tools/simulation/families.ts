@@ -1,3 +1,5 @@
+// Defines the families of simulated worlds. A family is built to exercise one invariant that random worlds rarely
+// reach.
 import type { Canvas, Task } from './canvas/canvas.ts';
 import { smallWorld } from './exhaustive.ts';
 import type { FaultKind } from './kernel/faults.ts';
@@ -8,18 +10,18 @@ import { looseChain } from './recovery-bugs.ts';
 import type { SeedOptions } from './seed-run.ts';
 import type { Swarm } from './swarm.ts';
 
-/** Worlds that are made for one promise, which worlds of all kinds seldom put to the test. */
+/** A family: its invariant, and the options that generate its worlds. */
 export interface Family {
   readonly promise: PromiseName;
-  /** A planted bug that breaks the promise in these worlds. */
+  /** A planted bug that breaks the invariant in these worlds. */
   readonly bug: string;
   readonly options: SeedOptions;
 }
 
-/** When a pool is put to the test. */
+/** The virtual time at which the test of a pool begins. */
 const testedAtMs = 25_000;
 
-/** By name, as `npm run simulate -- --family NAME` takes it. */
+/** The families by name, as `npm run simulate -- --family NAME` takes it. */
 export const families: Readonly<Record<string, Family>> = {
   newImage: { promise: 'P26', bug: 'newTasksFail', options: withPool([looseChain(3)], withLateRelease) },
   pausedPool: { promise: 'P29', bug: 'pausedPoolWorks', options: withPool([burstOf(10)], pausedWhileBusy) },
@@ -40,7 +42,10 @@ export const families: Readonly<Record<string, Family>> = {
   },
 };
 
-/** Faults are drawn as in any world, and end early: the excuse for them is over when the pool is put to the test. */
+/**
+ * Faults are drawn as in any world but end early, so that their allowances have expired when the test of the pool
+ * begins.
+ */
 function withPool(canvases: readonly Canvas[], change: (pool: PoolSwarm) => PoolSwarm): SeedOptions {
   const plain = { edits: 0, limits: undefined, pause: undefined, beside: undefined, releasesAtMs: undefined };
   const swarm = (drawn: Swarm): Swarm => ({
@@ -51,7 +56,7 @@ function withPool(canvases: readonly Canvas[], change: (pool: PoolSwarm) => Pool
   return { pools: true, canvases, swarm };
 }
 
-/** The Workflows come together with the image. */
+/** The Workflows are submitted together with the new image. */
 function withLateRelease(pool: PoolSwarm): PoolSwarm {
   return { ...withRelease(pool), releasesAtMs: testedAtMs };
 }

@@ -1,6 +1,9 @@
 import type { Swarm } from './swarm.ts';
 
-/** The same world with `dependsOn` and with maps within maps. */
+/**
+ * Changes the configuration of a simulated world, so that its random canvases are larger and have `dependsOn` and
+ * nested maps.
+ */
 export function withGraphs(drawn: Swarm): Swarm {
   const { size } = drawn;
   const larger = { depth: Math.max(size.depth, 4), width: size.width + 1, tasks: size.tasks + 3, maps: size.maps * 3 };

@@ -10,7 +10,10 @@ import { looseChain } from './recovery-bugs.ts';
 import { namespace } from './surroundings.ts';
 import type { Swarm } from './swarm.ts';
 
-/** Bugs in who leads, and in what a leader writes at the API server. */
+/**
+ * Planted bugs, which the simulation must detect, in leader election, in fencing, and in what a leader writes to the
+ * API server.
+ */
 export const leaderBugs: Readonly<Record<string, PlantedBug>> = {
   deafLeader: {
     what: 'a renewal that fails counts as one: whoever lost its Lease leads on',
@@ -33,7 +36,7 @@ function underLease(drawn: Swarm): Swarm {
   return { ...drawn, hasLease: true, operators: 2, taskMs: 300 };
 }
 
-/** The Lease is deleted again and again while a run changes all the time. */
+/** The Lease is deleted repeatedly while a run changes all the time. */
 function oftenTwo(drawn: Swarm): Swarm {
   const strengths: Swarm['strengths'] = new Map([['TwoLeaders', 6]]);
   return { ...underLease(drawn), strengths, taskMs: 100, faultsEndMs: 2_000, pool: undefined };
@@ -50,7 +53,7 @@ function deafLease(lease: Lease): Lease {
 
 function unfenced(ports: RunPorts): RunPorts {
   const { store } = ports;
-  // Higher than any that is given out: it is never refused.
+  // Higher than any fence that is issued, so the write is never refused.
   const advance = (run: RunKey, request: AdvanceRequest): Promise<AdvanceResponse> =>
     store.advance(run, { ...request, fence: request.fence + 1_000_000 });
   return { ...ports, store: replaced<RunStore>(store, { advance }) };
@@ -90,7 +93,7 @@ function anEvent(name: string, regarding: object): object {
   };
 }
 
-/** The same with some of its methods replaced. */
+/** Returns a proxy of the object in which some methods are replaced. */
 function replaced<T extends object>(whole: T, methods: Partial<T>): T {
   return new Proxy(whole, {
     get: (target, name) => {

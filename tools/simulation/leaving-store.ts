@@ -1,8 +1,10 @@
+// Makes small simulated runs behave like runs with many large results. For such a run, the run store returns only the
+// length of a result, and the operator has to fetch its text when it needs it.
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
 import type { RunStore } from '#io/runs/run-store.ts';
 
-/** A store that answers as one does of which a run keeps much: of results that are longer than this, with their lengths. */
+/** Wraps a store, so that its responses have lengths in place of the results that are longer than `maxLength`. */
 export function leavingStore(store: RunStore, longest = 0): RunStore {
   return new Proxy(store, {
     get: (target, name) => {
@@ -16,7 +18,7 @@ export function leavingStore(store: RunStore, longest = 0): RunStore {
   });
 }
 
-/** Whatever was answered: a run, or something that holds one as `stored`. */
+/** Replaces long results by their lengths in any response: a run, or an object that has one as `stored`. */
 export function withLengths(answer: unknown, longest = 0): unknown {
   if (typeof answer !== 'object' || answer === null) return answer;
   if ('stored' in answer) return { ...answer, stored: withLengths(answer.stored, longest) };

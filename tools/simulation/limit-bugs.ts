@@ -3,7 +3,10 @@ import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import { unequalCalls } from './canvas/written-maps.ts';
 import type { PlantedBug } from './planted-bug.ts';
 
-/** Bugs in what bounds a run: its timers, how much of it goes on at once, whether it goes on at all. */
+/**
+ * Planted bugs, which the simulation must detect, in the limits of a run: its timers, `maxParallel`, `suspend` and
+ * backpressure.
+ */
 export const limitBugs: Readonly<Record<string, PlantedBug>> = {
   earlyTimer: {
     what: 'a timer goes off 400 ms early, and whoever set it believes that its time has come',
@@ -46,7 +49,7 @@ function earlyTimer(ports: RunPorts): RunPorts {
     clock: {
       ...clock,
       nowMs: () => (clock.nowMs() === believedAtMs ? believedAtMs + aheadMs : clock.nowMs()),
-      // A shorter one is let be: it would go off again and again.
+      // Shorter timers are left unchanged, because they would fire over and over.
       after: (delayMs, call) =>
         clock.after(delayMs > aheadMs ? delayMs - aheadMs : delayMs, () => {
           if (delayMs > aheadMs) believedAtMs = clock.nowMs();

@@ -1,3 +1,5 @@
+// Defines the simulated worlds in which lists of results are too long for a message and are passed by reference, and
+// the planted bug that these worlds must detect.
 import { ReferenceList } from '#core/workflow/values/reference-list.ts';
 import type { Canvas, Element, FoldedMap, Task } from './canvas/canvas.ts';
 import type { PlantedBug } from './planted-bug.ts';
@@ -6,7 +8,7 @@ import type { SeedOptions } from './seed-run.ts';
 
 const alone = { link: [], linkError: [] } as const;
 
-/** Five of its results are more than a message carries in these worlds. */
+/** A task with a large result. In these worlds, five such results do not fit into a message. */
 function task(name: string, more: Partial<Task> = {}): Task {
   const call = { args: [], kwargs: '{}', immutable: false };
   return {
@@ -43,7 +45,7 @@ const canvases: readonly Canvas[] = [
   }),
 ];
 
-/** Worlds with all kinds of faults, in which lists travel by reference. Only our own workers can read them. */
+/** These worlds have all kinds of faults. They use Arpeggio's workers, because Celery's cannot resolve references. */
 export const withLongLists: SeedOptions = {
   canvases,
   swarm: (drawn) => ({ ...drawn, hasLongLists: true, isCelery: false, workflows: canvases.length, crowd: undefined }),

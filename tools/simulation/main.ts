@@ -1,3 +1,5 @@
+// The command `npm run simulate`: deterministic simulation testing of the operator. It runs many seeds in threads, or
+// traces a single one, reports the coverage, and shrinks each failing seed to the faults that it needs.
 import { parseArgs } from 'node:util';
 import { kindOf } from './kernel/faults.ts';
 import { setTraps } from './kernel/traps.ts';
@@ -148,14 +150,14 @@ async function runMany(count: number, from: number, threads: number): Promise<vo
   console.log(`\n${strictnessText(tally)}`);
   await showFailures(tally.failures);
   const { seeds, failures } = tally;
-  // Only worlds of all kinds can be expected to meet all: not those that are drawn with one thing in them.
+  // Only a run with all kinds of worlds can be expected to cover everything.
   const gaps = worldFlags === '' ? gapsOf(tally) : [];
   console.log(['', ...gaps, again].join('\n'));
   console.log(`${seeds - failures.length} of ${seeds} seeds kept every promise; ${rateOf(seeds, begunMs)} seeds/s`);
   process.exitCode = failures.length === 0 && seeds === count && gaps.length === 0 ? 0 : 1;
 }
 
-/** What so many worlds should have tried or checked, and did not. In fewer worlds that may be chance. */
+/** Lists what a large run should have covered or checked, but did not. In a small run, gaps may be chance. */
 function gapsOf(tally: Tally): readonly string[] {
   if (tally.seeds < SEEDS_THAT_MEET_ALL) return [];
   const untried = neverMet(tally.faults, tally.coverage);
@@ -163,7 +165,7 @@ function gapsOf(tally: Tally): readonly string[] {
   return [...untried.map((each) => `never met: ${each}`), ...unchecked.map((each) => `checked too seldom: ${each}`)];
 }
 
-/** Some of them whole, of others the seeds. */
+/** Prints the first five failures in full, and only the seeds of the others. */
 async function showFailures(failures: Tally['failures']): Promise<void> {
   for (const { seed, violation } of failures.slice(0, 5)) await showFailure(seed, violation);
   const others = failures.slice(5, 30).map(({ seed }) => seed);

@@ -1,3 +1,4 @@
+// Runs a range of simulation seeds in parallel threads, and merges their results into one tally.
 import { emptyTally, merge, type Tally } from './report.ts';
 import type { SeedShare } from './seed-share.ts';
 import { inThread, newCounter } from './world-threads.ts';
@@ -5,35 +6,35 @@ import { inThread, newCounter } from './world-threads.ts';
 export interface ManySeeds {
   readonly from: number;
   readonly count: number;
-  /** Threads that share the seeds. Default 2. */
+  /** The number of threads. Default 2. */
   readonly threads?: number;
   readonly endsAtFailure?: boolean;
-  /** So many of the first seeds run twice. Default 0. */
+  /** How many of the first seeds run twice, to check that they are deterministic. Default 0. */
   readonly twice?: number;
-  /** Redis may forget, in part or wholly. */
+  /** Whether Redis may lose some or all of its data in every world. */
   readonly forgets?: boolean;
-  /** Every world has a pool; else a share of them has. */
+  /** Whether every world has a pool. Otherwise a fraction of them has one. */
   readonly pools?: boolean;
-  /** Busy pods have to go all the time; every world has a pool then. */
+  /** Whether busy pods are terminated all the time. Every world then has a pool. */
   readonly interrupted?: boolean;
-  /** A Celery client sends canvases in every world. */
+  /** Whether a Celery client sends canvases in every world. */
   readonly canvases?: boolean;
-  /** Canvases have `dependsOn` and maps within maps. */
+  /** Whether canvases have `dependsOn` and nested maps. */
   readonly graphs?: boolean;
   readonly cached?: boolean;
   readonly costs?: boolean;
   readonly keys?: boolean;
-  /** So many operators divide the namespaces. Default: one leads in all. */
+  /** The number of operators that partition the namespaces. By default, one leads in all. */
   readonly operators?: number | undefined;
   readonly family?: string | undefined;
   readonly bug?: string;
-  /** With `bug`: the same worlds without it. Default no. */
+  /** With `bug`: runs the worlds of that bug without planting it. Default false. */
   readonly isHealthy?: boolean;
-  /** Told now and then how far it is. */
+  /** Called periodically with the tally so far. */
   readonly told?: (tally: Tally) => void;
 }
 
-/** Runs many seeds in threads of their own, in which real time and chance are trapped. */
+/** Real time and randomness throw in the threads. */
 export async function runSeeds({ threads = 2, told, ...many }: ManySeeds): Promise<Tally> {
   const whole = emptyTally();
   const taken = newCounter();
@@ -48,7 +49,7 @@ export async function runSeeds({ threads = 2, told, ...many }: ManySeeds): Promi
   try {
     await Promise.all(Array.from({ length: Math.min(threads, many.count) }, work));
   } finally {
-    // If a thread fell over, the others end too.
+    // If one thread has failed, this makes the others stop too.
     Atomics.store(taken, 0, many.count);
   }
   return whole;

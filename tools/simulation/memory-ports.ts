@@ -4,7 +4,10 @@ import { leavingStore } from './leaving-store.ts';
 
 const nothing = { run: 0, namespace: 0, all: 0 };
 
-/** The ports of an operator that leaves every result in its run's store, until the moment in which it is needed. */
+/**
+ * Gives a simulated operator no memory budget for results. It leaves every result in the run store, and fetches it only
+ * when it is needed.
+ */
 export function holdingNothing(ports: RunPorts): RunPorts {
   return { ...ports, store: leavingStore(ports.store), memory: new RunsMemory({ held: nothing }) };
 }

@@ -1,10 +1,14 @@
+// The job of one thread in an exhaustive test: it runs a small world under the interleavings that have at most two
+// preemptions. Threads divide them by the position of the first preemption.
 import type { Canvas } from './canvas/canvas.ts';
 import { ordered, smallWorld, type Preemptions } from './exhaustive.ts';
 
-/** Every order of a small world with at most two preemptions. Each thread takes the next place for the first one. */
 export interface OrderShare {
   readonly canvas: Canvas;
-  /** How many places were taken. The first stands for the order without any preemption. */
+  /**
+   * A shared counter of the positions that threads have claimed. The first stands for the interleaving without any
+   * preemption.
+   */
   readonly taken: Int32Array;
 }
 
@@ -13,9 +17,10 @@ export interface OrdersTried {
   readonly violations: readonly string[];
 }
 
-/** Tries this thread's part of the orders, until one breaks a promise. */
+/** Runs this thread's part of the interleavings, until one breaks an invariant. */
 export async function tryOrders({ canvas, taken }: OrderShare): Promise<OrdersTried> {
-  // Nobody crashes here, so a standby would only read, and each order would be tried again for each moment of its reads.
+  // No operator crashes here, so a standby would only read, and each interleaving would be repeated for each timing of
+  // its reads.
   const options = smallWorld(canvas, { operators: 1 });
   const violations: string[] = [];
   let orders = 0;

@@ -1,9 +1,12 @@
 import type { SeedOptions } from './seed-run.ts';
 
-/** A bug that an operator like ours may have, made by standing between its parts and their ports. */
+/**
+ * A deliberate bug that the simulation must detect, as in mutation testing. It proves that the checkers work. Its
+ * options wrap a port or patch a method of the product, and choose worlds in which the bug shows.
+ */
 export interface PlantedBug {
   readonly what: string;
-  /** It is found within so many seeds. */
+  /** The number of seeds within which it must be found. */
   readonly within: number;
   readonly options: SeedOptions;
 }

@@ -1,3 +1,5 @@
+// The registry of all planted bugs: deliberate bugs that the simulation must detect, as in mutation testing. The bugs
+// of the engine are defined here, and each wraps one of its ports.
 import { decodeTaskId, encodeTaskId } from '#core/base/task-id.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -107,7 +109,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   ...aftermathBugs,
 };
 
-/** The store with some of its methods replaced. */
+/** Returns a proxy of the store in which some methods are replaced. */
 function storeWith(store: RunStore, changes: Partial<RunStore>): RunStore {
   return new Proxy(store, {
     get: (target, name) => (Reflect.get(changes, name) as unknown) ?? (Reflect.get(target, name) as unknown),
@@ -127,7 +129,7 @@ function resultsWith(ports: RunPorts, changes: Partial<ResultStore>): RunPorts {
   return { ...ports, results: all };
 }
 
-/** `repeated` is told of what was heard before. */
+/** Wraps a listener, and calls `repeated` for each result that it has received before. */
 function hearing(listener: ResultListener, repeated: (id: string, text: string) => void): ResultListener {
   const heard = new Set<string>();
   return {
@@ -228,7 +230,7 @@ function recordLater(ports: RunPorts): RunPorts {
   });
 }
 
-/** Two calls where the deciding script makes one. */
+/** Records and publishes in two calls, where the real script does both atomically. */
 function publishingApart(
   ports: RunPorts,
   both: (record: () => Promise<AdvanceResponse>, send: () => Promise<void>) => Promise<AdvanceResponse>,

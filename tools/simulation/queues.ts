@@ -1,11 +1,13 @@
-/** The queue of every task, and the one that `escalateTo` may name for its retries. */
+// The names of the queues that simulated worlds use.
+
+/** The default queue of every task, and the queue that `escalateTo` may name for retries. */
 export const usualQueue = 'default';
 export const retryQueue = 'large';
-/** What a pool may serve beside the usual one. */
+/** The queues that a pool may serve in addition to the default one. */
 export const furtherQueues = ['orders', 'mail'] as const;
 export const everyQueue: readonly string[] = [usualQueue, retryQueue, ...furtherQueues];
 
-/** When the TaskQueue is created in a world in which it comes late; virtual time. */
+/** The virtual time at which the TaskQueue is created, in worlds where it comes late. */
 export const lateQueueMs = 3_000;
 
 /** The queue to which a Celery client sends its canvases. */

@@ -7,7 +7,7 @@ import type { PlantedBug } from './planted-bug.ts';
 import type { Swarm } from './swarm.ts';
 import { replaced } from './replaced.ts';
 
-/** Bugs in what becomes of a run whose Redis lost data. */
+/** Planted bugs, which the simulation must detect, in the recovery of a run after Redis has lost its data. */
 export const recoveryBugs: Readonly<Record<string, PlantedBug>> = {
   neverRecovers: {
     what: 'a run that lost data is given up as DataLost, whatever its status and the operator remember',
@@ -26,7 +26,7 @@ export const recoveryBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-/** A chain in which no task needs the result of another, so none that has ended has a reason to run again. */
+/** A chain in which no task needs the result of another, so a task that has ended never has to run again. */
 export function looseChain(length: number): Canvas {
   const none = { link: [], linkError: [] };
   const members = Array.from({ length }, (_, nth): Task => ({
@@ -42,7 +42,7 @@ export function looseChain(length: number): Canvas {
   return { root: { kind: 'chain', members, ...none }, finally: [] };
 }
 
-/** Redis loses everything and operators crash, while runs go on. */
+/** Redis loses everything and operators crash while runs are live. */
 function wiped(drawn: Swarm): Swarm {
   drawn.strengths.set('RedisWiped', 4).set('OperatorCrash', 4);
   return { ...drawn, pool: undefined, taskMs: 1_500, faultsEndMs: 60_000, hasNoCheckpoints: false };
@@ -69,7 +69,7 @@ function beginsAnew(): () => void {
   return takingUpWith(() => undefined);
 }
 
-/** Engines remember nothing, and get a changed account of the status. */
+/** Makes engines resume a run without anything that they remember of it, and from a modified status. */
 function takingUpWith(change: (shown: RunInStatus | undefined) => RunInStatus | undefined): () => void {
   return replaced(
     RunEngine.prototype,

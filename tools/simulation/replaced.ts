@@ -1,4 +1,7 @@
-/** Replaces a method for all objects of a class; the function that it returns brings the real one back. */
+/**
+ * Monkey-patches a method on a prototype, to plant a bug in all objects of a class. The function that it returns
+ * restores the real method.
+ */
 export function replaced<T extends object, K extends keyof T>(
   methods: T,
   name: K,

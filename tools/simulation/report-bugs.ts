@@ -3,7 +3,10 @@ import type { PlantedBug } from './planted-bug.ts';
 import { reporting } from './reports.ts';
 import { replaced } from './replaced.ts';
 
-/** A bug in how often status is written for what tasks report. The budget has no ports: its own method is replaced. */
+/**
+ * A planted bug, which the simulation must detect: the progress that tasks report reaches the Workflow's status too
+ * late. The rate limiter of status writes has no port to wrap, so the bug patches its method.
+ */
 export const reportBugs: Readonly<Record<string, PlantedBug>> = {
   noTurns: {
     what: 'nobody gets a turn to show what tasks report: it is written as seldom as anything else',

@@ -1,18 +1,19 @@
+// Sums up the results of many simulation seeds: the faults that occurred, the coverage, the invariants that were
+// checked, the allowances that were used, and the failures.
 import { kindOf } from './kernel/faults.ts';
 import type { SeedResult } from './seed-run.ts';
 
-/** What many seeds came to. */
 export interface Tally {
   seeds: number;
   happenings: number;
   virtualMs: number;
-  /** How often each kind of fault struck, over all seeds. */
+  /** How often each kind of fault occurred. */
   readonly faults: Record<string, number>;
   /** How often each pair of state and event occurred. */
   readonly coverage: Record<string, number>;
-  /** By promise: the worlds in which it was checked. */
+  /** By invariant: the number of worlds in which it was checked. */
   readonly checked: Record<string, number>;
-  /** By allowance: how often it was used, and in how many worlds. */
+  /** By allowance: how often it was used. `excused` has the number of worlds in which it was. */
   readonly uses: Record<string, number>;
   readonly excused: Record<string, number>;
   readonly failures: { readonly seed: number; readonly violation: string; readonly faults: readonly string[] }[];

@@ -1,19 +1,20 @@
+// Configures the simulated worlds in which tasks run for about a minute and report their progress.
 import type { Chance } from './kernel/chance.ts';
 import type { Swarm } from './swarm.ts';
 
-/** Of the worlds of all kinds. */
+/** The fraction of unrestricted worlds that have such tasks. */
 const share = 0.02;
-/** Of these, the ones in which nothing else goes wrong. */
+/** The fraction of those that have no faults. */
 const shareOfCalm = 0.7;
 
-/** In some worlds tasks run for a minute and tell how far they are. */
+/** Gives a few worlds such tasks. */
 export function withReports(chance: Chance, drawn: Swarm): Swarm {
   if (!chance.happens(share)) return drawn;
   if (chance.happens(shareOfCalm)) drawn.strengths.clear();
   return reporting(drawn);
 }
 
-/** The same world with such tasks: few of them, and a worker for each, so that none waits for minutes. */
+/** Gives a world such tasks: only a few, with a worker for each, so that none waits for minutes. */
 export function reporting(drawn: Swarm): Swarm {
   const { size } = drawn;
   const few = { tasks: Math.min(size.tasks, 4), width: Math.min(size.width, 3), maps: 0, wide: 0 };

@@ -1,3 +1,5 @@
+// Runs the simulation for one seed: draws the configuration, builds the world, runs it to its end, and returns any
+// violation. Some seeds also get a second, specialized world.
 import { withBoundedCanvases } from './canvas/random-bounds.ts';
 import { CostWorld } from './cost/cost-world.ts';
 import { Chance } from './kernel/chance.ts';
@@ -14,10 +16,10 @@ import { withDivision } from './shares/division.ts';
 import { drawSwarm, type Swarm } from './swarm.ts';
 import { World, type WorldOptions } from './world.ts';
 
-/** What became of one seed. */
+/** The result of one seed. */
 export interface SeedResult {
   readonly seed: number;
-  /** What promise was broken and how; undefined when all were kept. */
+  /** Which invariant was broken, and how. Undefined if all held. */
   readonly violation: string | undefined;
   readonly hash: number;
   readonly happenings: number;
@@ -29,28 +31,31 @@ export interface SeedResult {
 }
 
 export interface SeedOptions extends Partial<Omit<WorldOptions, 'seed' | 'swarm'>> {
-  /** Only these kinds of faults are drawn; absent: the swarm decides. */
+  /** The kinds of faults to inject. If absent, they are chosen at random. */
   readonly kinds?: readonly FaultKind[] | undefined;
-  /** Redis may forget, in part or wholly. */
+  /** Whether Redis may lose some or all of its data. */
   readonly forgets?: boolean;
-  /** Every world has a pool. */
+  /** Whether every world has a pool. */
   readonly pools?: boolean | undefined;
-  /** A Celery client sends canvases. Default: in a second world of every twentieth seed that has no other options. */
+  /**
+   * Whether a Celery client sends canvases. Default: in a second world of every twentieth seed that has no other
+   * options.
+   */
   readonly canvasesSent?: boolean | undefined;
-  /** Pods run drawn tasks, and their costs are booked. Default: in a second world of every fiftieth such seed. */
+  /** Whether the world tests cost accounting. Default: in a second world of every fiftieth such seed. */
   readonly costs?: boolean | undefined;
-  /** The queue of a pool has rules by key. Default: in a second world of every hundredth such seed. */
+  /** Whether the queue of a pool is keyed. Default: in a second world of every hundredth such seed. */
   readonly keys?: boolean | undefined;
-  /** So many operators divide the namespaces. Default: one leads in all. */
+  /** The number of operators that partition the namespaces. By default, one leads in all. */
   readonly operators?: number | undefined;
-  /** Changes what the swarm drew. */
+  /** Changes the configuration that was drawn. */
   readonly swarm?: (drawn: Swarm) => Swarm;
 }
 
-/** Options that leave it to the seed what its worlds are like. */
+/** The options that do not influence which worlds a seed gets. */
 const neutral: ReadonlySet<string> = new Set(['only', 'tell']);
 
-/** The worlds of a seed from their beginning to their end. The same seed and options give the same hash. */
+/** The same seed and options always give the same hash. */
 export async function runSeed(seed: number, options: SeedOptions = {}): Promise<SeedResult> {
   const first = await runWorld(seed, options);
   const isPlain = Object.entries(options).every(([key, value]) => neutral.has(key) || value === false);
@@ -62,14 +67,14 @@ export async function runSeed(seed: number, options: SeedOptions = {}): Promise<
   return together(first, await runWorld(seed, { ...options, canvasesSent: true }), canvasPromises);
 }
 
-/** Of a world with bounded canvases only a broken promise counts. */
+/** The world with limits on its canvases counts only if it has a violation. */
 function unlessBroken(first: SeedResult, second: SeedResult): SeedResult {
   return second.violation === undefined ? first : second;
 }
 
 /**
- * Faults and states count only in the first world, so that the second cannot fill a gap in what that one tries. Only the
- * second has worker-driven runs.
+ * Faults and states count only in the first world, so that the second cannot hide a gap in its coverage. The exception
+ * is worker-driven runs, which only the second has.
  */
 function together(first: SeedResult, second: SeedResult, ofSecond: ReadonlySet<PromiseName>): SeedResult {
   if (second.violation !== undefined) return second;

@@ -1,3 +1,5 @@
+// The job of one simulation thread: it claims the next seed of a range from a shared counter and runs it, until none is
+// left. Also translates the flags of a run into the options of its worlds.
 import { defined } from '#core/base/defined.ts';
 import { families } from './families.ts';
 import { withGraphs } from './graphs.ts';
@@ -7,46 +9,46 @@ import { withInterruptions } from './pools/interruptions.ts';
 import { plantedBugs } from './planted-bugs.ts';
 import { withCachedCanvases } from './canvas/random-cache.ts';
 
-/** What the threads are to do together. Each takes the next seed that nobody has taken. */
+/** The job that all threads share. */
 export interface SeedShare {
   readonly from: number;
   readonly count: number;
-  /** One number in shared memory: how many seeds were taken. To end the work, set it to `count`. */
+  /** A counter in shared memory: how many seeds have been claimed. To stop the threads, set it to `count`. */
   readonly taken: Int32Array;
-  /** Ends at the first failure. */
+  /** Whether to stop at the first failure. */
   readonly endsAtFailure: boolean;
-  /** So many of the first seeds run twice: both runs must give one hash. */
+  /** How many of the first seeds run twice. Both runs must give the same hash. */
   readonly twice: number;
-  /** Redis may forget. */
+  /** Whether Redis may lose data. */
   readonly forgets: boolean;
-  /** Every world has a pool. */
+  /** Whether every world has a pool. */
   readonly pools: boolean;
-  /** Busy pods have to go all the time. */
+  /** Whether busy pods are terminated all the time. */
   readonly interrupted: boolean;
-  /** A Celery client sends canvases in every world. */
+  /** Whether a Celery client sends canvases in every world. */
   readonly canvases: boolean;
-  /** Canvases have `dependsOn` and maps within maps. */
+  /** Whether canvases have `dependsOn` and nested maps. */
   readonly graphs: boolean;
-  /** Workflows share a canvas whose tasks have `cache`. */
+  /** Whether Workflows share a canvas whose tasks have `cache`. */
   readonly cached?: boolean;
-  /** Pods run drawn tasks, and their costs are booked. */
+  /** Whether the worlds test cost accounting. */
   readonly costs?: boolean;
-  /** The queue of a pool has rules by key. */
+  /** Whether the queue of a pool is keyed. */
   readonly keys?: boolean;
-  /** So many operators divide the namespaces. Default: one leads in all. */
+  /** The number of operators that partition the namespaces. By default, one leads in all. */
   readonly operators?: number | undefined;
   /** Name of a family of worlds. */
   readonly family?: string | undefined;
   /** Name of a planted bug. */
   readonly bug?: string | undefined;
-  /** The worlds that show the bug, without it. */
+  /** Whether to run the worlds of the bug without planting it. */
   readonly isHealthy: boolean;
 }
 
-/** After so many seeds a thread tells how far it is. */
+/** A thread reports its progress after this many seeds. */
 const tellEvery = 100;
 
-/** Runs this thread's part of the seeds. Resolves to what it has found since it last called `tell`. */
+/** Runs this thread's part of the seeds. Resolves to the results since its last call of `report`. */
 export async function runShare(share: SeedShare, tell: (tally: Tally) => void): Promise<Tally> {
   const options = optionsOf(share);
   const take = (): number => Atomics.add(share.taken, 0, 1);
@@ -66,7 +68,7 @@ export async function runShare(share: SeedShare, tell: (tally: Tally) => void): 
   return tally;
 }
 
-/** Which worlds the seeds stand for. Default: worlds of all kinds, without a planted bug. */
+/** Selects the worlds that the seeds generate. Default: worlds of all kinds, without a planted bug. */
 export type WorldKind = Partial<
   Pick<
     SeedShare,

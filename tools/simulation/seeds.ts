@@ -1,9 +1,12 @@
 import { randomInt } from 'node:crypto';
 
-/** The worlds of `npm test`. They are the same in every run, so a red test means a fault. */
+/**
+ * The simulation seeds that `npm test` runs. They are the same every time, so a failing test means a bug and not bad
+ * luck.
+ */
 export const fixedSeeds = { from: 1, count: 5_000 } as const;
 
-/** A first seed that nobody is likely to have tried. */
+/** A random first seed that probably nobody has tried yet. */
 export function firstFreshSeed(): number {
   return randomInt(1_000_000, 2_000_000_000);
 }

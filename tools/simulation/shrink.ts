@@ -1,9 +1,11 @@
+// Shrinks a failing simulation seed to a minimal set of faults that still breaks an invariant, so that its trace is
+// easier to debug.
 import type { Struck } from './kernel/faults.ts';
 import { runSeed, type SeedOptions } from './seed-run.ts';
 
 /**
- * The fewest faults with which a seed still breaks a promise: halves first, then one by one, until leaving out any of
- * them keeps every promise. A seed that fails without any fault gives the empty script.
+ * Removes halves of the faults, then smaller parts, and finally single ones, as long as the seed still fails. Returns
+ * the keys of the remaining faults: none if the seed fails without any.
  */
 export async function shrunkScript(
   seed: number,
@@ -20,7 +22,7 @@ export async function shrunkScript(
   return script;
 }
 
-/** Leaves out runs of so many faults as long as the seed still fails. */
+/** Removes consecutive groups of `size` faults as long as the seed still fails. */
 async function without(
   script: readonly string[],
   size: number,

@@ -1,8 +1,10 @@
+// Reports how strict the simulation's checkers were over many seeds: in what percentage of the worlds each invariant
+// was checked, and how often each allowance was used.
 import { allowanceNames } from './oracle/allowances.ts';
 import { leastChecked, promiseNames, type PromiseName } from './oracle/promises.ts';
 import type { Tally } from './report.ts';
 
-/** How strict the judges were: in which share of the worlds they checked each promise, and how often they used each allowance. */
+/** The two tables, as `npm run simulate` prints them. */
 export function strictnessText(tally: Tally): string {
   const { uses, excused } = tally;
   const column = (count = 0): string => String(count).padStart(9);
@@ -15,7 +17,7 @@ export function strictnessText(tally: Tally): string {
   ].join('\n');
 }
 
-/** One line for each promise that was checked in fewer worlds than its recorded share. */
+/** One line for each invariant that was checked in fewer worlds than its minimum. */
 export function tooSeldomChecked(tally: Tally): readonly string[] {
   return promiseNames
     .filter((promise) => shareOf(tally, promise) < leastChecked[promise])

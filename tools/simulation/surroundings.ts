@@ -1,3 +1,5 @@
+// The parts of a simulated world that its actors and checkers share: configuration, virtual time, fault injection, the
+// oracle and the fake servers.
 import type { HintChannel } from './actors/hint-channel.ts';
 import type { SimulatedOperator } from './actors/simulated-operator.ts';
 import type { Actor } from './kernel/actor.ts';
@@ -10,12 +12,11 @@ import type { FakeRedis } from './servers/fake-redis.ts';
 import type { FakeValues } from './servers/fake-values.ts';
 import type { Swarm } from './swarm.ts';
 
-/** Where everything of a simulated world lives. */
+/** The Kubernetes namespace of all objects in a world. */
 export const namespace = 'team';
 
-/** What a simulated world is to those who act in it. */
 export interface Surroundings {
-  /** `only`: the faults that may strike; absent: all. */
+  /** If `only` is set, only those faults are injected. */
   readonly options: { readonly seed: number; readonly only?: ReadonlySet<string> | undefined };
   readonly swarm: Swarm;
   readonly chance: Chance;
@@ -26,11 +27,11 @@ export interface Surroundings {
   readonly apiServer: { readonly actor: Actor; isUp: boolean; incarnation: number };
   /** The Redis of the runs. */
   readonly home: FakeRedis;
-  /** The Redis of the queues; often the same. */
+  /** The Redis of the queues. Often the same as `home`. */
   readonly broker: FakeRedis;
   readonly values: FakeValues;
   readonly hints: HintChannel;
   readonly operators: SimulatedOperator[];
-  /** Starts one more process of an operator. */
+  /** Starts another operator process. */
   addOperator(name: string): SimulatedOperator;
 }

@@ -1,3 +1,6 @@
+// Draws the configuration of a simulated world from its seed: the size of the cluster, the workload, and which faults
+// occur how often. This is swarm testing: each seed enables a random subset of the faults and features, which finds
+// more bugs than enabling all of them.
 import type { Chance } from './kernel/chance.ts';
 import type { FaultKind } from './kernel/faults.ts';
 import type { CanvasSize } from './canvas/random-canvas.ts';
@@ -8,7 +11,7 @@ import { withWeights } from './pools/queue-weights.ts';
 import type { SentSwarm } from './sent/sent-swarm.ts';
 import type { Division } from './shares/division.ts';
 
-/** What one seed's world is like: which faults there are and how strong, and limits that are absurdly small. */
+/** The configuration of one world. Its limits are deliberately tiny, so that small runs reach them. */
 export interface Swarm {
   readonly strengths: Map<FaultKind, number>;
   readonly operators: number;
@@ -16,71 +19,76 @@ export interface Swarm {
   readonly workflows: number;
   readonly size: CanvasSize;
   readonly prefetch: number;
-  /** Tasks that a worker runs at once. */
+  /** The number of tasks that a worker runs concurrently. */
   readonly slots: number;
   readonly taskMs: number;
   readonly latencyMs: number;
   readonly tellsStart: boolean;
-  /** Workers are unmodified Celery's: errbacks travel in carriers, and absence has to be asked for. */
+  /**
+   * Whether the workers are unmodified Celery workers. Errbacks then travel in carriers, and the operator has to ask
+   * the workers to find lost tasks.
+   */
   readonly isCelery: boolean;
-  /** The queue is in another Redis than the runs: messages go through the outbox. */
+  /** Whether the queues are in a different Redis than the runs. Messages then go through the outbox. */
   readonly isElsewhere: boolean;
   readonly showResults: boolean;
-  /** Operators leave every result in its run's store and fetch it when it is needed; else they hold all. */
+  /**
+   * Whether operators leave every result in the run store and fetch it when needed. Otherwise they keep all in memory.
+   */
   readonly holdsNothing: boolean;
-  /** The operator knows how many workers live; else it sends without looking. */
+  /** Whether the operator knows how many workers are alive. Otherwise it sends without regard to their slots. */
   readonly knowsSlots: boolean;
-  /** The TaskQueue appears only when the Workflow is there. */
+  /** Whether the TaskQueue is created only after the Workflow. */
   readonly queueComesLate: boolean;
   readonly deletes: number;
   readonly cancels: number;
   readonly suspends: number;
   readonly retries: number;
   readonly deadlines: number;
-  /** Operators lead by the product's own Lease; else they are told. */
+  /** Whether operators elect their leader with the product's Lease. Otherwise the simulation appoints it. */
   readonly hasLease: boolean;
-  /** Operators divide the namespaces, and start by themselves; absent: one leads in all. */
+  /** If set, operators partition the namespaces and start on their own. Otherwise one leads in all. */
   readonly division?: Division;
-  /** Wide runs that wait for one queue, as urgent as each of these says; absent: as chance has them. */
+  /** If set, wide runs compete for one queue, and this has the priority of each. */
   readonly crowd?: readonly (number | undefined)[] | undefined;
-  /** Two Workflows whose UIDs begin alike. */
+  /** Whether the UIDs of Workflows have the same prefix, so that their short run ids collide. */
   readonly collides: boolean;
   readonly faultsEndMs: number;
-  /** No disaster strikes before. Default 5. */
+  /** The earliest time of a scheduled fault. Default 5. */
   readonly disastersFromMs?: number;
-  /** Retries may have a queue of their own; absent: there is no such queue. */
+  /** If set, retries may go to a queue of their own. */
   readonly escalation?: Escalation | undefined;
-  /** Workers run in pods of a pool that the operator scales; absent: they are there from the beginning. */
+  /** If set, workers run in the pods of a pool that the operator scales. Otherwise they exist from the start. */
   readonly pool?: PoolSwarm | undefined;
-  /** A Celery client sends canvases; absent: a user submits Workflows. */
+  /** If set, a Celery client sends canvases. Otherwise a user submits Workflows. */
   readonly sent?: SentSwarm;
-  /** The queue of the pool has rules by key, and a client sends plain calls to it; absent: neither. */
+  /** If set, the pool's queue is keyed, and a client sends plain calls to it. */
   readonly keys?: KeySwarm;
-  /** Tasks run for long and tell how far they are. Default no. */
+  /** Whether tasks run for long and report their progress. Default false. */
   readonly reports?: boolean;
-  /** Canvases have `maxFailures`, and maps `maxParallel` and `batch`. Default no. */
+  /** Whether canvases have `maxFailures`, and maps have `maxParallel` and `batch`. Default false. */
   readonly isBounded?: boolean;
-  /** All Workflows have one canvas, whose tasks have `cache`. Default no. */
+  /** Whether all Workflows share one canvas, whose tasks have `cache`. Default false. */
   readonly isCached?: boolean;
-  /** There is a value store, and messages carry only short lists. Default no. */
+  /** Whether there is a value store, and messages carry only short lists. Default false. */
   readonly hasLongLists?: boolean;
-  /** Checkpoints count as too large for a status, and are left out. Default no. */
+  /** Whether checkpoints are left out of the status, as if they were too large. Default false. */
   readonly hasNoCheckpoints?: boolean;
 }
 
 export interface SwarmWishes {
-  /** Only these kinds of faults are drawn; absent: chance decides. */
+  /** The kinds of faults to inject. If absent, they are chosen at random. */
   readonly kinds?: readonly FaultKind[] | undefined;
-  /** Redis may forget, in part or wholly. */
+  /** Whether Redis may lose some or all of its data in every world. */
   readonly forgets?: boolean | undefined;
-  /** Every world has a pool; else a share of them has. */
+  /** Whether every world has a pool. Otherwise a fraction of them has one. */
   readonly pools?: boolean | undefined;
 }
 
-/** Of the worlds whose workers are ours. */
+/** Among the worlds with Arpeggio's own workers. */
 const shareWithPool = 0.2;
 
-/** Asked at every occasion: how likely at most. */
+/** The faults that are decided at each occasion, with the maximum probability of each. */
 const occasions: Readonly<Partial<Record<FaultKind, number>>> = {
   RequestLost: 0.1,
   AnswerLost: 0.1,
@@ -109,7 +117,7 @@ const occasions: Readonly<Partial<Record<FaultKind, number>>> = {
   ResultVanishes: 0.05,
 };
 
-/** Planned at moments of their own: how many at most. */
+/** The faults that occur at scheduled times, with the maximum count of each. */
 const plans: Readonly<Partial<Record<FaultKind, number>>> = {
   OperatorCrash: 4,
   OperatorPause: 3,
@@ -127,37 +135,43 @@ const shareThatForgets = 0.3;
 /** Worlds in which no status has a checkpoint. It matters only to those whose Redis loses a whole run. */
 const shareWithoutCheckpoints = 0.1;
 
-/** Worlds in which several wide runs wait for one queue, and of those the ones in which nothing is broken. */
+/**
+ * The fraction of worlds in which several wide runs compete for one queue, and the fraction of those that have no
+ * faults.
+ */
 const shareOfCrowds = 0.015;
 const shareOfCalmCrowds = 0.7;
 
-/** Redis forgets. */
+/** The faults in which Redis loses data. */
 const losses: Readonly<Partial<Record<FaultKind, number>>> = { RedisTailLost: 2, RedisFailover: 2, RedisWiped: 1 };
 
-/** Redis answers, and does not do what it is asked. */
+/** The faults in which Redis is reachable, but refuses commands or hangs. */
 const refusals: Readonly<Partial<Record<FaultKind, number>>> = { RedisFull: 2, RedisReadonly: 2, RedisHangs: 2 };
 const shareThatRefuses = 0.1;
-/** A key of a run is gone, and all others are there. */
+/** The faults in which a single key of a run is lost. */
 const lostKeys: Readonly<Partial<Record<FaultKind, number>>> = { RunLost: 1, ValuesLost: 2, OutboxLost: 1 };
 const shareThatLosesKeys = 0.05;
-/** Of the worlds whose queue is elsewhere: those in which its Redis is away for minutes, and nothing else goes wrong. */
+/** Among the worlds with a separate broker: the fraction in which it is down for minutes, and nothing else fails. */
 const shareWithoutBroker = 0.15;
 
-/** Worlds in which tasks take more memory than there is, and such in which pods are asked to go again and again. */
+/** The fractions of worlds in which tasks run out of memory, and in which pods are drained repeatedly. */
 const shareWithGreedy = 0.06;
 const shareWithDrains = 0.04;
 
-/** Worlds with a pool: those in which another one has the same queue and cannot run a pod. */
+/** Among the worlds with a pool: the fraction in which a second pool of the same queue cannot run any pod. */
 const shareOfHomeless = 0.1;
 
 const longOutagesEndMs = 240_000;
 
-/** Draws a world. Each kind of fault is on or off first, so that a seed may be wholly about one of them. */
+/**
+ * Draws the configuration of a world. Each kind of fault is first switched on or off, so that a seed may concentrate on
+ * one of them.
+ */
 export function drawSwarm(chance: Chance, { kinds, forgets = false, pools = false }: SwarmWishes): Swarm {
   const isCelery = chance.happens(0.3) && !pools;
   const strengths = drawStrengths(chance, kinds);
   addLosses(strengths, chance, { kinds, forgets });
-  // A stream of its own: worlds without a pool are what they would be if there were none at all.
+  // A separate random stream, so that these draws do not change the worlds without a pool.
   const ofPool = chance.split('pool');
   const hasPool = pools || (!isCelery && ofPool.happens(shareWithPool));
   const pool = hasPool ? drawPool(ofPool) : undefined;
@@ -210,10 +224,10 @@ export function drawSwarm(chance: Chance, { kinds, forgets = false, pools = fals
   return kinds === undefined ? perhapsWithoutBroker(chance.split('broker'), drawn) : drawn;
 }
 
-/** Each from a stream of its own: worlds without them are what they would be if there were none at all. */
+/** Each kind has a separate random stream, so that it does not change the worlds that lack it. */
 function addRareKinds(strengths: Map<FaultKind, number>, chance: Chance, isCelery: boolean): void {
   const ofDeaths = chance.split('deaths');
-  // A worker that counts no deaths would run a greedy task for ever.
+  // A Celery worker counts no deaths, so it would retry a greedy task forever.
   if (!isCelery && ofDeaths.happens(shareWithGreedy)) strengths.set('TaskGreedy', 0.3 * ofDeaths.next());
   addSome(strengths, chance.split('drains'), { kinds: { PodDrained: 20 }, share: shareWithDrains });
   if (strengths.size === 0) return;
@@ -239,7 +253,7 @@ function perhapsWithoutBroker(chance: Chance, drawn: Swarm): Swarm {
   return withoutBroker(drawn, wishes);
 }
 
-/** Runs are to end in time though their broker takes nothing: by the clock, or because somebody asks for it. */
+/** Makes a long outage of the broker the only fault. Runs must still end in time, by a time limit or a cancel. */
 export function withoutBroker(
   drawn: Swarm,
   { bounds, ...wishes }: Pick<Swarm, 'cancels' | 'deadlines'> & Pick<CanvasSize, 'bounds'>,
@@ -251,7 +265,7 @@ export function withoutBroker(
   return { ...drawn, ...calm, ...wishes, size, isElsewhere: true };
 }
 
-/** Pods are asked to go while they run something, and so is the next one that has it. */
+/** Makes tasks long, so that a pod is drained while it runs one, and so is the next pod that gets it. */
 export function withDrains(drawn: Swarm): Swarm {
   const { strengths, taskMs, size, escalation } = drawn;
   // A hundred long tasks in a row would take hours.
@@ -260,7 +274,7 @@ export function withDrains(drawn: Swarm): Swarm {
   return isLong ? { ...drawn, taskMs: Math.max(taskMs, 8_000), faultsEndMs: 60_000 } : drawn;
 }
 
-/** In a few worlds several runs want more of one queue than it may hold. */
+/** In a few worlds, several runs together have more tasks for one queue than its backpressure limit allows. */
 function withCrowd(chance: Chance, drawn: Swarm): Swarm {
   if (!chance.happens(shareOfCrowds)) return drawn;
   if (chance.happens(shareOfCalmCrowds)) drawn.strengths.clear();
@@ -290,7 +304,7 @@ function drawStrengths(chance: Chance, kinds: readonly FaultKind[] | undefined):
   return strengths;
 }
 
-/** In a share of the worlds in which anything goes wrong Redis forgets; in all, where that is asked for. */
+/** Adds data loss in Redis to a fraction of the worlds that have faults, or to all worlds with `forgets`. */
 function addLosses(strengths: Map<FaultKind, number>, chance: Chance, { kinds, forgets }: SwarmWishes): void {
   const ofLoss = chance.split('loss');
   const isDrawn = kinds === undefined && strengths.size > 0 && ofLoss.happens(shareThatForgets);
@@ -316,7 +330,7 @@ function addStrengths(
   if (isHomeless) strengths.set('PoolHomeless', 1);
 }
 
-/** Where one task can take others along, they run side by side. */
+/** If a task can kill its worker, workers may have several slots, so that other tasks die with it. */
 function slotsIn(strengths: Swarm['strengths'], chance: Chance): number {
   return strengths.has('TaskGreedy') ? chance.pick([1, 2, 4]) : 1;
 }
@@ -325,7 +339,7 @@ function ofTasks(taskMs: number, pool: PoolSwarm | undefined): Pick<Swarm, 'task
   return { taskMs: pool?.taskMs ?? taskMs };
 }
 
-/** Off in most worlds, and of any strength in the others. */
+/** Returns 0 in most worlds, and a random probability in the others. */
 function sometimes(chance: Chance, share: number): number {
   return chance.happens(share) ? chance.next() : 0;
 }

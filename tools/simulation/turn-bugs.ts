@@ -5,7 +5,10 @@ import type { PlantedBug } from './planted-bug.ts';
 import { replaced } from './replaced.ts';
 import type { Swarm } from './swarm.ts';
 
-/** Bugs in whose turn it is. The window has no ports: its own methods are replaced. */
+/**
+ * Planted bugs, which the simulation must detect, in how runs share a queue: round-robin and priorities. Backpressure
+ * has no port to wrap, so each bug patches its methods.
+ */
 export const turnBugs: Readonly<Record<string, PlantedBug>> = {
   oneFirst: {
     what: 'only whoever waits first is looked at, and nobody notes whose turn it was',

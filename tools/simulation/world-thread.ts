@@ -1,3 +1,5 @@
+// The entry point of a worker thread that runs simulated worlds. It receives jobs (seeds or interleavings) from
+// `world-threads.ts`, and posts their results back. Real clocks and random numbers throw in this thread.
 import { on } from 'node:events';
 import { parentPort } from 'node:worker_threads';
 import { setTraps } from './kernel/traps.ts';
@@ -8,9 +10,9 @@ import { runShare, type SeedShare } from './seed-share.ts';
 export type Job = SeedShare | OrderShare;
 
 export interface Told<J extends Job = Job> {
-  /** What the thread has found since it last told. */
+  /** The results since the thread's previous message. */
   readonly found: J extends OrderShare ? OrdersTried : Tally;
-  /** It waits for another job. */
+  /** Whether the job is finished, and the thread waits for another. */
   readonly isDone: boolean;
 }
 

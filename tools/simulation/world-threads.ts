@@ -1,19 +1,20 @@
+// A pool of worker threads in which simulated worlds run.
 import { on } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { Job, Told } from './world-thread.ts';
 
 /**
- * Threads that have done their job. They are used again, because a new one takes a second to load the code, and
+ * Threads that have finished their job. They are reused, because a new one takes a second to load the code, and
  * thousands of worlds until V8 has compiled it. They do not keep the process alive.
  */
 const idle: Worker[] = [];
 
-/** One number in shared memory, by which threads divide a job: how many of its parts are taken. */
+/** Creates a counter in shared memory, with which threads divide a job. It counts the parts that have been claimed. */
 export function newCounter(): Int32Array {
   return new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
 }
 
-/** Does a job in a thread in which real time and chance are trapped. Gives what the thread finds, as it comes. */
+/** Runs a job in a thread in which real time and randomness throw. Yields its results as they arrive. */
 export async function* inThread<J extends Job>(job: J): AsyncGenerator<Told<J>['found']> {
   const worker = idle.pop() ?? newThread();
   worker.ref();

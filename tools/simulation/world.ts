@@ -1,3 +1,6 @@
+// One world of the deterministic simulation: a small cluster of fake servers, real operator code, workers and a user,
+// generated from a seed. It runs with faults, then without them until all work has ended, and checks the invariants
+// throughout.
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { Lease } from '#io/kube/lease.ts';
@@ -41,44 +44,49 @@ import type { Canvas } from './canvas/canvas.ts';
 
 const connection = secretName;
 
-/** After the last fault a run must have ended within this virtual time: a lost handler is given up after 20 minutes. */
+/**
+ * The virtual time after the last fault within which every run must end. It is long, because the operator waits 20
+ * minutes for a lost handler.
+ */
 const calmMs = 4_000_000;
-/** Shorter, because the queue for canvases is polled all the time. */
+/** The same for sent canvases. It is shorter, because their queue is polled all the time. */
 const sentCalmMs = 900_000;
 
-/** Without work a pool is at its least so long after the delay: what drains must end, and the last watch be noticed to be dead. */
+/**
+ * How long after its delays an idle pool must be at `minReplicas`. Draining pods must exit, and the last dead watch
+ * must be detected.
+ */
 const settlesWithinMs = 300_000;
-/** So long it is then watched. */
+/** How long the pool must then stay unchanged. */
 const restsMs = 5_000;
 
 export interface WorldOptions {
   readonly seed: number;
   readonly swarm: Swarm;
   readonly only?: ReadonlySet<string> | undefined;
-  /** The same canvases and disasters, while other calls of the operators are slow or lost. Default 0. */
+  /** Keeps the canvases and scheduled faults, but makes other calls of the operators slow or lost. Default 0. */
   readonly variant?: number | undefined;
   readonly agenda?: Agenda;
   readonly tell?: ((atMs: number, who: string, what: string) => void) | undefined;
-  /** Stands between the engine and its ports: where planted bugs live. */
+  /** Wraps the engine's ports, to plant a bug. */
   readonly ports?: ((ports: RunPorts) => RunPorts) | undefined;
-  /** The same between the poller and the depths that it reads. */
+  /** Wraps the reader of queue depths, to plant a bug. */
   readonly reader?: ReaderPlant | undefined;
-  /** The same between the operator and the API server. */
+  /** Wraps the operator's Kubernetes client, to plant a bug. */
   readonly kube?: ((client: KubeClient) => KubeClient) | undefined;
-  /** Stands between a Workflow and what its engine is asked for. */
+  /** Changes the settings that the engine gets from a Workflow, to plant a bug. */
   readonly asked?: ((settings: RunSettings) => RunSettings) | undefined;
-  /** The same between the gate and the Lease of an operator. */
+  /** Wraps the Lease that an operator's leader election uses, to plant a bug. */
   readonly lease?: ((lease: Lease) => Lease) | undefined;
-  /** Spoils a part of the product for as long as the world lasts; the function that it returns mends it. */
+  /** Patches a part of the product while the world runs. The function that it returns undoes the patch. */
   readonly spoil?: (() => () => void) | undefined;
-  /** Told of every call of an operator, before it leaves and after it was performed; may crash who makes it. */
+  /** Called before each call of an operator is sent and after it is performed. It may crash that operator. */
   readonly effects?: (when: 'Before' | 'After', client: Actor, what: string, crash: () => void) => void;
-  /** Called after each happening. */
+  /** Called after each event. */
   readonly afterEach?: (world: World) => void;
   readonly canvases?: readonly Canvas[];
 }
 
-/** One simulated world: servers, operators, workers and a user, under one seed. */
 export class World implements Surroundings {
   readonly options: WorldOptions;
   readonly swarm: Swarm;
@@ -166,7 +174,7 @@ export class World implements Surroundings {
     return this.oracle.cases;
   }
 
-  /** Runs to the end of everything, and judges. Throws the `Violation` that was found. */
+  /** Runs the world to its end and checks the final state. Throws the first `Violation`. */
   async run(): Promise<void> {
     this.#begin();
     await this.timeline.run(() => this.user.isDone && this.#isOver(), this.swarm.faultsEndMs);
@@ -178,7 +186,7 @@ export class World implements Surroundings {
     await this.#judge();
     await this.#settle();
     await this.keys?.judgeEnd();
-    // Whatever throws ends the world before this line.
+    // P13 says that nothing throws, and an exception would have ended the world before this line.
     this.oracle.findings.checked.add('P13');
   }
 
@@ -198,7 +206,7 @@ export class World implements Surroundings {
 
   addOperator(name: string): SimulatedOperator {
     const { timeline, faults, swarm, oracle, home, broker, hints, api, apiServer, chance } = this;
-    // A process that starts again must not draw the UIDs that the one before it gave to runs without an object.
+    // A restarted process must not draw the UIDs that its predecessor gave to CanvasRuns.
     const stream = swarm.sent !== undefined && timeline.nowMs > 0 ? `${name} at ${timeline.nowMs}` : name;
     const operator: SimulatedOperator = new SimulatedOperator(name, {
       ...{ timeline, faults, namespace, home, broker, hints, api, apiServer },
@@ -262,7 +270,7 @@ export class World implements Surroundings {
     if (escalation !== undefined) tellLater(retryQueue, Math.max(0, escalation.comesAtMs - this.timeline.nowMs));
   }
 
-  /** Chance says once for each process how wrong its clock is. */
+  /** Draws the clock skew of an operator, once for each name. */
   #skewOf(name: string): number {
     const known = this.#skews.get(name);
     if (known !== undefined) return known;
@@ -303,7 +311,7 @@ export class World implements Surroundings {
     return this.pool?.knowledgeOf(queue) ?? { slots: { least: alive, most: alive }, handedBack: 0 };
   }
 
-  /** No more faults: everything that was broken comes back. */
+  /** Injects no more faults, and restores everything that is down. */
   #calm(): void {
     this.faults.quieten();
     this.timeline.tell('world', () => 'no more faults');
@@ -319,19 +327,25 @@ export class World implements Surroundings {
     );
   }
 
-  /** Nothing is registered any more. An operator looks after a home once it has a Workflow for it, and not before. */
+  /**
+   * Whether the run registry is empty, or no operator could clean it. An operator manages a home only once it has a
+   * Workflow for it.
+   */
   #isCleaned(): boolean {
     return this.#registered().length === 0 || !this.operators.some(({ hasHome }) => hasHome);
   }
 
-  /** UIDs, as the registry itself holds them: what forgets may forget a run in it, or that it was taken out. */
+  /**
+   * The UIDs in the run registry, read from the registry itself. After a data loss, it may lack a run or have a removed
+   * one again.
+   */
   #registered(): readonly string[] {
     return [...this.home.data.runs.snapshot().registry.values()].filter(
       (uid) => this.client?.judge.goesOn(uid) !== true,
     );
   }
 
-  /** A pool without work comes to rest, and stays so. */
+  /** Checks that a pool without work scales down and stays there. */
   async #settle(): Promise<void> {
     const { pool, timeline, swarm } = this;
     if (pool === undefined) return;
@@ -341,14 +355,14 @@ export class World implements Surroundings {
       await timeline.run(() => pool.isSettled, untilMs);
       if (!pool.isSettled) throw pool.unsettled;
       ({ changes } = pool.judge);
-      // An operator may still hear of what was edited long ago: then it must come to rest anew.
+      // An operator may still receive an old edit. The pool must then settle again.
       await timeline.run(() => false, timeline.nowMs + restsMs);
     }
   }
 
   async #judge(): Promise<void> {
     const { findings } = this.oracle;
-    // Beside a pool whose pods find no node, runs end only if the other pool does the work.
+    // If the pods of one pool find no node, runs end only if the other pool does the work.
     if (this.faults.spells.some(({ kind }) => kind === 'PoolHomeless')) findings.checked.add('P25');
     for (const workflow of this.cases) {
       if (workflow.isDeleted) continue;
@@ -370,12 +384,18 @@ function leadingIn(world: Surroundings): Leading {
   return hasLease ? new LeaseLeadership(world) : new Leadership(world);
 }
 
-/** Leases, pools and queues for canvases are looked at all the time, and a slow queue for retries takes its time. */
+/**
+ * Whether the world needs more events than usual. Leases, pools and canvas queues are polled all the time, and a slow
+ * queue for retries takes long.
+ */
 function isLong({ hasLease, pool, escalation, sent }: Swarm): boolean {
   return hasLease || [pool, escalation, sent].some((part) => part !== undefined);
 }
 
-/** Controllers and jobs log what they throw, and go on. No fault explains these: a bug, a trap, or a call that no fake has. */
+/**
+ * Controllers and jobs log their exceptions and continue. No fault explains these errors: they mean a bug, a trap, or a
+ * call that no fake implements.
+ */
 function isBug(error: unknown): error is Error {
   return error instanceof TypeError || error instanceof ReferenceError || error instanceof Trapped;
 }
@@ -385,7 +405,7 @@ function errorIn(fields: object): string {
   return err instanceof Error ? err.message : typeof error === 'string' ? error : '';
 }
 
-/** Version 4, by chance; colliding ones share what a run's short id is made of. */
+/** A random version 4 UUID. With `collides`, all have the same prefix, from which the short id of a run is made. */
 function newUid(chance: Chance, collides: boolean): string {
   const hex = (digits: number): string =>
     Array.from({ length: digits }, () => chance.between(0, 15).toString(16)).join('');

@@ -1,3 +1,4 @@
+// Builds the manual as a static site with VitePress, for `npm run docs`.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ROOT } from '../../scripts/command.ts';
@@ -10,16 +11,20 @@ const sources = join(import.meta.dirname, 'vitepress');
 /** The build takes under a minute, but many times that on a slow or busy machine. */
 const buildTimeoutMs = 30 * 60_000;
 
-/** VitePress has a lock file of its own and goes into the cache, so that only who builds the site downloads it. */
+/**
+ * VitePress has its own lock file and is installed into the cache, so that only those who build the site download it.
+ */
 export function installSiteGenerator(): Promise<string> {
   return cachedPackages('vitepress', sources);
 }
 
-/** Writes the manual as a site. `base` is the path at which a server will show it. Resolves to the number of pages. */
+/**
+ * Writes the site to `target`. `base` is the URL path under which it will be served. Resolves to the number of pages.
+ */
 export async function buildSite(target: string, base = '/'): Promise<number> {
   const pages = sitePages(ROOT);
   const generator = await installSiteGenerator();
-  // The pages become modules that import Vue, so they must lie below its node_modules.
+  // The pages become modules that import Vue, so they must be in a folder from which its node_modules resolves.
   const folder = mkdtempSync(join(generator, 'pages-'));
   try {
     const sidebar = sidebarOf(readFileSync(join(ROOT, 'docs/README.md'), 'utf8'));

@@ -1,3 +1,4 @@
+// `npm run docs`: builds the manual as a static site in `dist/site`, and optionally serves it locally.
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { errorText } from '#core/base/error-text.ts';

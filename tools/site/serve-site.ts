@@ -1,3 +1,4 @@
+// Serves the built manual locally, for `npm run docs -- --serve` and for the tests of the site.
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { installSiteGenerator } from './build-site.ts';
@@ -5,7 +6,7 @@ import { installSiteGenerator } from './build-site.ts';
 type Preview = { readonly resolvedUrls: { readonly local: readonly [string] }; close(): Promise<void> };
 type Vite = { preview(settings: object): Promise<Preview> };
 
-/** Shows a built site to this machine alone, on a free port. The server is that of Vite, which VitePress brings. */
+/** Listens on a free port of the loopback address. The server is Vite's preview server, which comes with VitePress. */
 export async function serveSite(folder: string, base = '/'): Promise<{ url: string; stop(): Promise<void> }> {
   const entry = join(await installSiteGenerator(), 'node_modules/vite/dist/node/index.js');
   const vite = (await import(pathToFileURL(entry).href)) as Vite;

@@ -1,3 +1,4 @@
+// Builds the VitePress sidebar of the manual's site from `docs/README.md`, so that there is only one table of contents.
 import { join } from 'node:path';
 import { placeOf } from './site-pages.ts';
 
@@ -7,7 +8,7 @@ export type SidebarPart = {
   readonly items: readonly { readonly text: string; readonly link: string }[];
 };
 
-/** The menu of the site is the index of the manual: a part for each heading, and an entry for each item of its list. */
+/** One section for each heading of the index, and one entry for each item of its list. */
 export function sidebarOf(index: string): readonly SidebarPart[] {
   const [, ...parts] = index.split(/^## /m);
   return parts.map((part, at) => ({

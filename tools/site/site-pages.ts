@@ -1,14 +1,19 @@
+// Collects the pages of the manual's site by following links from README.md, and rewrites the links to their paths in
+// the site. A broken link fails the build.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join, relative } from 'node:path';
 
-/** A block of code, code within a line, or the target of a link. Only the last has a group of its own. */
+/**
+ * Matches a code block, inline code, or the target of a link, so that links within code are skipped. Only a link fills
+ * the second group.
+ */
 const codeOrLink = /^ *(`{3,})[\s\S]*?^ *\1|`[^`\n]*`|\]\((?![a-z]+:)([^)#\s]+)/gm;
 const languages: Readonly<Record<string, string>> = { '.ts': 'ts', '.py': 'py', '.yaml': 'yaml', '.json': 'json' };
 const isPicture = (path: string): boolean => /\.(png|svg)$/.test(path);
 
 /**
- * The files of the site, by their path in it: all that can be reached by links from README.md. A link to a source file
- * or a folder leads to a page that shows it, so the site needs no address of the repository.
+ * The files of the site, by their path in it. A link to a source file or a folder leads to a generated page that shows
+ * it, so the site needs no URL of the repository.
  */
 export function sitePages(root: string): ReadonlyMap<string, string | Buffer> {
   const files = new Map<string, string | Buffer>();
@@ -29,13 +34,13 @@ export function sitePages(root: string): ReadonlyMap<string, string | Buffer> {
   return files;
 }
 
-/** Where a file or folder of the repository stands in the site. */
+/** The path in the site of a file or folder of the repository. */
 export function placeOf(path: string): string {
   if (basename(path) === 'README.md') return join(dirname(path), 'index.md');
   return path.endsWith('.md') || isPicture(path) ? path : `${path}.md`;
 }
 
-/** What contributors read would crowd out the answers that users search for. */
+/** Pages for contributors are excluded from the search, because they would crowd out what users look for. */
 function isSearched(path: string): boolean {
   return /^(README\.md|(docs\/(?!decisions|contribute|look-up\/released-names)|charts|examples).*\.md)$/.test(path);
 }

@@ -1,16 +1,17 @@
+// Asks git which files differ from the base branch, for `npm test -- --changed`.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Sources } from './reach.ts';
 
 export interface Changes {
-  /** The commit with which the files were compared, as it was asked for or found. */
+  /** The ref with which the files were compared: the one that the user gave, or the default that was found. */
   readonly since: string;
   readonly paths: readonly string[];
   readonly sources: Sources;
 }
 
-/** What differs, committed or not, from the commit at which this clone's branch left `given`, by default main. */
+/** The files that differ, committed or not, from the merge base with `given`, by default main. */
 export function changesIn(clone: string, given: string | undefined): Changes {
   const git = (...args: readonly string[]): string[] | undefined => {
     const { status, stdout } = spawnSync('git', args, { cwd: clone, encoding: 'utf8', maxBuffer: 2 ** 26 });

@@ -1,22 +1,32 @@
+// The durations of test files. `npm test` prints the most expensive ones, and uses the durations committed in
+// `usual-times.json` to start long files first.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What a test file took. Its processor time includes the programs that it started, and no server that files share. */
+/**
+ * The elapsed and CPU time of a test file. Its CPU time includes the programs that it started, but not the servers that
+ * files share.
+ */
 export type FileTime = { readonly path: string; readonly seconds: number; readonly processorSeconds: number };
 
-/** The variable that names the file to which `test/support/note-time.ts` adds a line of JSON for each test file. */
+/**
+ * The environment variable that names the file to which `test/support/note-time.ts` appends a line of JSON for each
+ * test file.
+ */
 export const TIMES_FILE = 'ARPEGGIO_TEST_TIMES';
 
 const USUAL = join(import.meta.dirname, 'usual-times.json');
 /** Shorter files fill the gaps between the others, in any order. */
 const WORTH_KEEPING_SECONDS = 10;
 
-/** How many seconds the long test files take, by path. It is committed, because a new clone has no times of its own. */
+/**
+ * The typical seconds of the long test files, by path. They are committed, because a fresh clone has no measurements.
+ */
 export function usualSeconds(): Readonly<Record<string, number>> {
   return JSON.parse(readFileSync(USUAL, 'utf8')) as Record<string, number>;
 }
 
-/** Replaces the usual times of these files, and forgets those of files that are not among `existing`. */
+/** Updates the committed durations of these files, and removes those of files that are not in `existing`. */
 export function keepAsUsual(times: readonly FileTime[], existing: readonly string[]): void {
   const all = { ...usualSeconds(), ...Object.fromEntries(times.map(({ path, seconds }) => [path, seconds])) };
   const kept = existing.toSorted().filter((path) => (all[path] ?? 0) >= WORTH_KEEPING_SECONDS);
@@ -24,7 +34,7 @@ export function keepAsUsual(times: readonly FileTime[], existing: readonly strin
   writeFileSync(USUAL, `${JSON.stringify(Object.fromEntries(entries), undefined, 2)}\n`);
 }
 
-/** A table of the files that took most processor time. */
+/** A table of the files that used the most CPU time. */
 export function dearestFiles(times: readonly FileTime[], most: number): string[] {
   const row = (...[processor, whole, path]: readonly [string, string, string]): string =>
     `  ${processor.padStart(9)} ${whole.padStart(9)}   ${path}`;

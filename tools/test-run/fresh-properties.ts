@@ -1,10 +1,12 @@
+// Runs all property-based tests (fast-check) with a new random seed. Ordinary test runs use a fixed seed, so only this
+// explores new cases.
 import { randomInt } from 'node:crypto';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT, runWithOutput } from '../../scripts/command.ts';
 import { SEED_VARIABLE } from '../../test/support/property-seeds.ts';
 
-/** Checks every property of fast-check with a new seed. Resolves to whether all of them hold. */
+/** Resolves to whether all properties hold. */
 export async function checkPropertiesAfresh(): Promise<boolean> {
   const seed = String(randomInt(2, 2 ** 31));
   const files = globSync('test/**/*.test.ts', { cwd: ROOT }).filter((file) =>

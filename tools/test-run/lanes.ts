@@ -1,6 +1,11 @@
+// The schedule of `npm test`: which suites run in sequence and which in parallel, and with how many files at a time.
+// Stages run one after the other.
 import type { SuiteName } from './request.mjs';
 
-/** Suites that run in one call of Vitest. So no core waits for the last file of one before the next begins. */
+/**
+ * Suites that run in one invocation of Vitest, so that no core waits for the last file of one suite before the next
+ * begins.
+ */
 export type Batch = {
   readonly suites: readonly SuiteName[];
   readonly filesAtOnce: number;
@@ -11,14 +16,15 @@ export type Batch = {
 /** Batches that run one after the other. */
 export type Lane = readonly Batch[];
 
-/** Lanes that run side by side. */
+/** Lanes that run in parallel. */
 export type Stage = readonly Lane[];
 
 /**
- * The first stage finds most faults, and has the machine to itself so that it finds them soon. In the second, what
- * computes uses the time in which the clusters wait. In the third, files wait for servers or clocks, so more of them run
- * at once than there are cores. But each file's idle servers and operator use a tenth of a core, so more files than fill
- * the cores only add work. Among all their processes the simulation would need 50% more processor time.
+ * The first stage finds most bugs, and has the machine to itself so that it finds them quickly. In the second, the
+ * CPU-bound suites use the time in which the cluster suite waits. In the third, files wait for servers or clocks, so
+ * more of them run at once than there are cores. But each file's idle servers and operator use a tenth of a core, so
+ * any more than fill the cores only add work. Running among all their processes, the simulation would need 50% more CPU
+ * time.
  */
 const STAGES: readonly Stage[] = [
   [[{ suites: ['static'], filesAtOnce: 1 }], [{ suites: ['unit'], filesAtOnce: 2 }]],
@@ -34,7 +40,7 @@ const STAGES: readonly Stage[] = [
   [[{ suites: ['integration'], filesAtOnce: 4, timerSlackMs: 2 }]],
 ];
 
-/** The stages, with nothing in them but these suites. */
+/** The stages, reduced to these suites. */
 export function stagesOf(chosen: readonly SuiteName[]): readonly Stage[] {
   const narrowed = (lane: Lane): Lane =>
     lane

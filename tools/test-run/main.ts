@@ -1,3 +1,5 @@
+// `npm test`: selects the suites and test files, installs what they need, runs them in the order of `lanes.ts`, and
+// prints a summary.
 import { errorText } from '#core/base/error-text.ts';
 import { durationText, exitOnSignals } from '../../scripts/command.ts';
 import { dearestFiles, keepAsUsual } from './file-times.ts';
@@ -23,7 +25,7 @@ async function runAll({ suites, files }: Selection): Promise<BatchResult[]> {
     const result = await runBatch(batch, paths, isAlone);
     results.push(result);
     console.log(batchText(result));
-    // At once, so that a run which is interrupted later still leaves this to --failed.
+    // Record now, so that `--failed` knows these failures even if the run is interrupted later.
     remember(batch.suites.includes('static') ? ['static'] : paths, result);
   }
   for (const lanes of stagesOf(suites)) {
@@ -63,7 +65,7 @@ function selectionOf(request: Request): Selection {
 }
 
 exitOnSignals();
-// check-machine.mjs has refused unknown words already.
+// check-machine.mjs has already rejected unknown arguments.
 const request = requestOf(process.argv.slice(2));
 const selection = selectionOf(request);
 for (const reason of selection.reasons) console.error(reason);

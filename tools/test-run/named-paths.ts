@@ -1,31 +1,39 @@
+// Extracts from a source file the paths that it may depend on, by matching its imports and string literals. `npm test
+// -- --changed` builds its dependency graph from them.
 import { posix } from 'node:path';
 
 /** The `imports` of package.json. */
 const ALIASES: Readonly<Record<string, string>> = { '#worker': 'worker-image' };
 
-/** Types are gone when a test runs, and the static checks, which always run, see what a change does to them. */
+/**
+ * Type imports are ignored: they do not exist when a test runs, and the static checks, which always run, cover changes
+ * to types.
+ */
 const IMPORT_OF_TYPES = /^(?:import|export) type\b[^;=]*? from '[^']+';/gms;
 const COMMENT = /^\s*(?:\/\/|\/?\*).*$/gm;
-/** The words that follow the folder in `join(ROOT, 'charts', 'arpeggio', name)`. */
+/** Matches the segments after the folder in `join(ROOT, 'charts', 'arpeggio', name)`. */
 const JOINED = /\b(?:join|resolve)\(\s*(?:REPOSITORY|ROOT|root|checkout|import\.meta\.dirname)((?:,\s*'[^'\n]*')+)/g;
-/** A text that is more than one word, as `'./queue.ts'` or `'docs/look-up/limits.md'`; of a template, the folder before `${`. */
+/**
+ * Matches a string with a dot or a slash, such as `'./queue.ts'` or `'docs/look-up/limits.md'`, or the folder before
+ * `${` in a template.
+ */
 const PATH_LIKE = /'(#?[\w.-]*[./][\w./-]*)'|`([\w./-]+\/)[\w.-]*\$\{/g;
 
 /**
- * Every path of the repository that a source file may mean: what it imports, and the programs, pages and folders that it
- * names in order to start or read them. Many of these paths do not exist; the caller knows which do.
+ * Every path of the repository that a source file may refer to: its imports, and the programs, pages and folders that
+ * it names in order to start or read them. Many of these paths do not exist, and the caller filters them.
  */
 export function pathsNamedIn(file: string, source: string): string[] {
   if (file.endsWith('.py')) return modulesImportedIn(file, source);
   const code = source.replaceAll(IMPORT_OF_TYPES, '').replaceAll(COMMENT, '');
   const joined = [...code.matchAll(JOINED)].map(([, words = '']) => words.replaceAll(/[\s']/g, '').slice(1));
   const texts = [...code.replaceAll(JOINED, '').matchAll(PATH_LIKE)].map(([, text, folder]) => text ?? folder ?? '');
-  // A text of dots and slashes alone is a separator, or the way to the root.
+  // A string of only dots and slashes is a separator, or the path to the root.
   const named = [...joined.map((words) => words.replaceAll(',', '/')), ...texts].filter((text) => /\w/.test(text));
   return [...new Set(named.flatMap((text) => meaningsOf(text, posix.dirname(file))))];
 }
 
-/** The apps of the tests import the modules beside them. Packages are named by their folder. */
+/** The test apps import the modules next to them. Packages are covered where their folder is named. */
 function modulesImportedIn(file: string, source: string): string[] {
   const names = [...source.matchAll(/^\s*(?:from|import) (.*)/gm)].flatMap(([, line = '']) => line.match(/\w+/g) ?? []);
   return names.map((name) => posix.join(posix.dirname(file), `${name}.py`));

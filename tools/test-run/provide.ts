@@ -1,15 +1,16 @@
+// A helper process of `npm test`: builds or downloads one slow test dependency, such as the Kubernetes binary or
+// RabbitMQ, unless it is cached. Its argument is a name from `provisions.ts`.
 import { setPriority } from 'node:os';
 import { errorText } from '#core/base/error-text.ts';
 import { durationText, exitOnSignals } from '../../scripts/command.ts';
 import type { ProvisionName } from './provisions.ts';
 
-/** A program: makes the provision that its argument names, unless the cache has it. */
 
 const celery = () => import('../../test/support/celery.ts');
 const pythonWith = async (requirements: readonly string[]): Promise<string> =>
   (await import('../../test/support/python-venv.ts')).pythonWith(requirements);
 
-/** Each loads only its own modules: all of them together take seconds. */
+/** Each imports only its own modules, because loading all of them takes seconds. */
 const makers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
   Kubernetes: async () => (await import('../cluster/binary.ts')).controlPlaneBinary(),
   asynq: async () => (await import('../bench/asynq-peer.ts')).installAsynq(),
@@ -43,7 +44,7 @@ const makers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
 const WORTH_SAYING_MS = 5_000;
 
 exitOnSignals();
-// Tests that can run already come first.
+// Run at a low priority, so that tests that are already running come first.
 setPriority(10);
 const name = process.argv[2] as ProvisionName;
 try {

@@ -1,3 +1,5 @@
+// Prepares the test dependencies ("provisions") that take minutes to build or download, in the background while the
+// first suites run. Otherwise the first test that needs one would have to make it, and would time out.
 import { join } from 'node:path';
 import { runLineBuffered } from '../../scripts/command.ts';
 import type { SuiteName } from './request.mjs';
@@ -5,9 +7,8 @@ import type { SuiteName } from './request.mjs';
 const withServers: readonly SuiteName[] = ['servers', 'integration'];
 
 /**
- * Builds and downloads that take minutes. Otherwise the first test that needs one would make it, and exceed its time
- * limit. `provide.ts` knows how each is made. Those of one list are made in turn, and the lists side by side: the first
- * computes, and the second mostly waits for the network.
+ * The provisions and the suites that need them. `provide.ts` makes each. Those of one list are made in sequence, and
+ * the two lists in parallel: the first is CPU-bound, and the second mostly waits for the network.
  */
 const LISTS = [
   [
@@ -37,8 +38,8 @@ export type ProvisionName = (typeof LISTS)[number][number]['name'];
 type Provision = { readonly name: ProvisionName; readonly neededBy: readonly SuiteName[] };
 
 /**
- * Begins to make what these suites need. The function that it returns waits for what some of them need. If a provision
- * fails, the tests that need it report that.
+ * Starts to make what these suites need. Returns a function that waits for the provisions of some of them. If a
+ * provision fails, the tests that need it report that.
  */
 export function beginProvisions(
   suites: readonly SuiteName[],
@@ -55,7 +56,7 @@ export function beginProvisions(
   return (some) => Promise.all(begun.filter(({ provision }) => isFor(provision, some)).map(({ made }) => made));
 }
 
-/** Installers block their process, which here would hold back the output of the tests that run meanwhile. */
+/** Installers block their process, which here would delay the output of the tests that run meanwhile. */
 function inOwnProcess(name: ProvisionName): Promise<unknown> {
   return runLineBuffered({ name, argv: ['node', join(import.meta.dirname, 'provide.ts'), name] });
 }

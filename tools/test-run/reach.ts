@@ -1,17 +1,19 @@
+// Finds the test files that a set of changed files can affect, for `npm test -- --changed`. It follows imports and the
+// paths that code names, and selects every test when it cannot tell who uses a file.
 import { posix } from 'node:path';
 import { pathsNamedIn } from './named-paths.ts';
 import type { TestFile } from './test-files.ts';
 
-/** The files of a repository, with those that a change has deleted. */
+/** The files of a repository, including those that a change has deleted. */
 export interface Sources {
   readonly paths: readonly string[];
-  /** Empty for a file that is gone. */
+  /** Empty for a deleted file. */
   read(path: string): string;
 }
 
-/** What a file uses without naming it. */
+/** Dependencies that a file's source does not name. */
 const UNNAMED: Readonly<Record<string, readonly string[]>> = {
-  // It asks for its cluster through a socket.
+  // It requests its cluster through a socket.
   'test/support/shared-clusters/borrow-cluster.ts': ['test/support/shared-clusters/lender.ts'],
   // They run the manual's commands in a copy of the repository.
   'test/integration/install/documented-installs.ts': ['README.md', 'docs', 'cli/README.md', 'python/README.md'],
@@ -23,18 +25,18 @@ const UNNAMED: Readonly<Record<string, readonly string[]>> = {
   'tools/cluster/images.ts': ['operator/Dockerfile', 'worker-image/Dockerfile', 'dashboard/Dockerfile'],
 };
 
-/** They take seconds, and some of them read every file. */
+/** The unit tests take only seconds, and some of them read every file. */
 const ALWAYS_RUN = 'unit';
 const CONFIGURATION = 'vitest.config.ts';
 const isSource = (path: string): boolean => /\.(?:tsx?|mts|[cm]js)$/.test(path);
 
 export interface Reached {
   readonly tests: readonly TestFile[];
-  /** Changed paths of which nothing tells who uses them. Each of them selects every test. */
+  /** Changed paths whose dependents cannot be determined. Any of them selects every test. */
   readonly unknown: readonly string[];
 }
 
-/** Tells the tests whose outcome changed paths can change: by imports, and by the programs and files that code names. */
+/** Builds the dependency graph, and returns a function from changed paths to the tests that they can affect. */
 export function reachOf(tests: readonly TestFile[], sources: Sources): (changed: readonly string[]) => Reached {
   const usersOf = usersByPath(sources);
   const isUnknown = (path: string, users: ReadonlySet<string>): boolean => {
@@ -77,7 +79,10 @@ function foldersAbove(path: string): string[] {
   return folder === '.' ? [] : [folder, ...foldersAbove(folder)];
 }
 
-/** The path itself, its users, their users, and so on. Nothing runs a test file but Vitest, whoever names it. */
+/**
+ * The path itself and everything that depends on it, transitively. The search stops at test files, because only Vitest
+ * runs them, whichever file names them.
+ */
 function allUsers(path: string, usersOf: ReadonlyMap<string, readonly string[]>): ReadonlySet<string> {
   const found = new Set([path]);
   for (const each of found) {

@@ -1,3 +1,5 @@
+// Runs one batch of test suites for `npm test`, either the static checks or one invocation of Vitest, and collects its
+// counts, failures and durations.
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
@@ -19,14 +21,14 @@ import {
 export type BatchResult = Tally & {
   readonly name: string;
   readonly durationMs: number;
-  /** The share of the machine's cores that worked meanwhile. Near 1, only less work makes the run shorter. */
+  /** The fraction of the machine's cores that were busy meanwhile. Near 1, only less work can shorten the run. */
   readonly busyShare: number;
   readonly failures: readonly Failure[];
   readonly skippedTests: readonly SkippedTest[];
   readonly times: readonly FileTime[];
 };
 
-/** Runs these files of a batch, showing their output as it comes. `isAlone`: nothing else writes meanwhile. */
+/** Runs these files of a batch, and streams their output. `isAlone` means that no other batch prints meanwhile. */
 export async function runBatch(batch: Batch, files: readonly string[], isAlone: boolean): Promise<BatchResult> {
   const [started, idleBefore] = [performance.now(), idleMs()];
   const result = batch.suites.includes('static') ? await runStatic() : await runVitest(batch, files, isAlone);
@@ -58,7 +60,8 @@ async function runVitest(batch: Batch, files: readonly string[], isAlone: boolea
   try {
     const command: Command = {
       name: 'vitest',
-      // More memory saves API servers, kubectl and helm a quarter of their processor time, and a single thread a fifth.
+      // For the Go programs (API servers, kubectl and helm), more memory saves a quarter of the CPU time, and a single
+      // thread a fifth.
       env: { GOGC: '400', GOMAXPROCS: '1', [CONTROL_PLANE_SLACK]: '20', [TIMES_FILE]: timesFile },
       argv: [
         'node',

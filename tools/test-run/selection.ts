@@ -1,3 +1,5 @@
+// Decides which suites and test files `npm test` runs, from the requested suites and the options `--changed` and
+// `--failed`.
 import { ROOT } from '../../scripts/command.ts';
 import { changesIn } from './changes.ts';
 import { readLastRuns } from './last-runs.ts';
@@ -6,16 +8,16 @@ import { SUITES, type Request, type SuiteName } from './request.mjs';
 import { testFilesOf, type TestFile } from './test-files.ts';
 
 export interface Selection {
-  /** Those that have anything to run. */
+  /** The suites that have anything to run. */
   readonly suites: readonly SuiteName[];
   readonly files: readonly TestFile[];
-  /** Sentences that say why these. */
+  /** Sentences that explain the selection to the user. */
   readonly reasons: readonly string[];
 }
 
 type Part = { readonly hasStatic: boolean; readonly files: readonly TestFile[]; readonly reason: string };
 
-/** What a request runs. With both `--changed` and `--failed`, it is what either would run. */
+/** With both `--changed` and `--failed`, the selection is the union of the two. */
 export function select({ suites, changed, failed }: Request): Selection {
   const all = testFilesOf(SUITES);
   const parts = [...(changed === undefined ? [] : [reached(changed.since, all)]), ...(failed ? [red(all)] : [])];

@@ -1,10 +1,11 @@
+// Formats the summary that `npm test` prints: the result of each batch of suites, and which suites did not run.
 import { durationText } from '../../scripts/command.ts';
 import { OTHER_SUITES, QUICK_SUITES, SUITES, type SuiteName } from './request.mjs';
 import type { BatchResult } from './run-batch.ts';
 
 /**
- * A line for the batch, one for each failure, and one for each test that the machine could not run. Many files that
- * failed in the same way have one line together.
+ * One line for the batch, one for each failure, and one for each test that the machine could not run. More than ten
+ * files that failed in the same way share one line.
  */
 export function batchText(result: BatchResult): string {
   const { name, passed, failed, skipped, durationMs, busyShare, failures, skippedTests } = result;
@@ -19,7 +20,7 @@ export function batchText(result: BatchResult): string {
   return [line, ...[...said, ...leftOut].map((text) => `         ${text}`)].join('\n');
 }
 
-/** Which suites a run of these has left out, and the command that runs them. */
+/** Names the suites that are not among `suites`, and the command that runs them. */
 export function leftOutText(suites: readonly SuiteName[]): string[] {
   const left = SUITES.filter((name) => !suites.includes(name));
   if (left.length === 0) return [];

@@ -1,3 +1,6 @@
+// Reads Vitest's JSON report for `npm test`: counts the passed, failed and skipped tests, and lists the failures,
+// including files that did not load or did not run.
+
 /** The counts of a test run. `failed` is never 0 when something went wrong, even outside a test. */
 export type Tally = { readonly passed: number; readonly failed: number; readonly skipped: number };
 
@@ -50,7 +53,10 @@ export function failuresOf(report: VitestReport | undefined, exitCode: number, f
   return files.map((file) => ({ file, test: 'Vitest failed outside of the tests, as it says above' }));
 }
 
-/** The tests that gave a reason for their skip. The others do not apply, such as to one kind of broker. */
+/**
+ * The tests that gave a reason for being skipped. The other skipped tests do not apply, for example to one kind of
+ * broker.
+ */
 export function skippedTestsOf(report: VitestReport | undefined): SkippedTest[] {
   return (report?.testResults ?? []).flatMap(({ name, assertionResults }) =>
     assertionResults.flatMap(({ fullName, meta }) =>

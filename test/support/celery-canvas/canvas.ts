@@ -1,12 +1,15 @@
+// The canvas type of the differential tests, which run the same canvas in native Celery and in Arpeggio and compare the
+// outcomes. Also has the functions that traverse it.
+
 /** A JSON value; the canvases hold no numbers that JavaScript would change. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /** A task of `recording.py`. `at` is unique in a canvas and identifies the call. */
 export interface CanvasTask extends Handlers {
-  /** `told` is an errback: it notes which task failed. */
+  /** `told` is an errback, which records which task failed. */
   readonly task: 'succeed' | 'fail' | 'told';
   readonly args?: readonly Json[];
-  /** Without `gives` a task returns its own name. */
+  /** `gives` is the task's return value. Without it, a task returns its `at`. */
   readonly kwargs: { readonly at: string; readonly gives?: { readonly value: Json } };
   readonly immutable?: boolean;
 }
@@ -53,7 +56,9 @@ export function tasksOf(canvas: Canvas): readonly CanvasTask[] {
   ]);
 }
 
-/** The canvas, or any spec, whose tasks note their calls under the name of a run. */
+/**
+ * Copies a canvas, or any spec, with each `at` prefixed by `run`, so that its tasks record their calls under that run.
+ */
 export function addressed<Spec extends object>(spec: Spec, run: string): Spec {
   return JSON.parse(JSON.stringify(spec), (key: string, value: Json) =>
     key === 'at' ? `${run}/${value as string}` : value,

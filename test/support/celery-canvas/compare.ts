@@ -1,3 +1,5 @@
+// Differential test of canvases: runs each one as a Workflow and in native Celery, and compares both outcomes with the
+// reference model of Celery's user guide (`reference.ts`).
 import type { CeleryOptions } from '../celery.ts';
 import type { CeleryWorkflows } from '../celery-workflows.ts';
 import type { Canvas } from './canvas.ts';
@@ -8,7 +10,7 @@ import { shown } from './notation.ts';
 import { referenceOutcome } from './reference.ts';
 import { workflowOutcome } from './workflow-outcome.ts';
 
-/** One canvas, run twice over the same worker: how each differs from the user guide. */
+/** How the native run and the Workflow of one canvas each differ from the user guide. Both use the same worker. */
 export interface Compared {
   readonly canvas: Canvas;
   readonly native: ReadonlySet<Difference>;
@@ -19,7 +21,10 @@ export interface WaysToCompare {
   readonly workflows: CeleryWorkflows;
   /** The Python client that applies the canvases natively. */
   readonly client: CeleryOptions;
-  /** Resolves when no message is anywhere. Some canvases never end natively. */
+  /**
+   * Resolves when no message is waiting or in flight. Results cannot be awaited, because some canvases never end in
+   * native Celery.
+   */
   readonly untilQuiet: () => Promise<void>;
 }
 

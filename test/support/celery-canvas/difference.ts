@@ -1,3 +1,4 @@
+// Classifies how two outcomes of the same canvas differ, for the tests that compare Arpeggio with native Celery.
 import type { Json } from './canvas.ts';
 import type { CanvasCall, CanvasOutcome } from './reference.ts';
 
@@ -9,15 +10,15 @@ export type Difference =
   | 'NeverEnds'
   /** The canvas succeeded where it should have failed, or failed where it should have succeeded. */
   | 'OtherEnd'
-  /** The result has another value. */
+  /** The result has a different value. */
   | 'OtherValue'
-  /** A task was called that should not have been, or once too often. */
+  /** A task was called that should not have been, or was called too often. */
   | 'ExtraCall'
-  /** A task was not called, or too seldom. */
+  /** A task was not called, or not often enough. */
   | 'MissingCall'
-  /** The same calls, with other arguments. */
+  /** The same tasks were called, with different arguments. */
   | 'OtherArguments'
-  /** An errback was called for another failed task. */
+  /** An errback was called for a different failed task. */
   | 'OtherFailureTold'
   /** The tasks were called as expected, but ended differently. */
   | 'OtherState';

@@ -1,9 +1,12 @@
+// Waits until a Celery broker in Redis is idle. Tests use this in place of waiting for results, because some canvases
+// never end in native Celery.
 import { setTimeout as after } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 
 /**
- * Some canvases never end natively. They are over when no message is anywhere, for a while, and the worker waits for the
- * next: a Celery worker does not while it has one in its hands that it has not noted yet. Our workers note it at once.
+ * Resolves after ten polls that found no message queued, unacknowledged or scheduled, with none in between that did. A
+ * Celery worker must also be blocked in BRPOP, since it may otherwise hold a message that it has not yet added to
+ * `unacked`. The TypeScript worker records its claim immediately.
  */
 export async function nothingGoesOn(client: Redis, worker: 'Celery' | 'TypeScript' = 'Celery'): Promise<void> {
   const lists = [3, 6, 9].map((step) => `celery\x06\x16${step}`);

@@ -1,3 +1,5 @@
+// The catalogue of known canvas bugs in native Celery. The differential tests accept a difference between Celery and
+// its user guide only if one of these defects explains it.
 import { elementsOf, membersOf, type Canvas } from './canvas.ts';
 import type { Difference } from './difference.ts';
 import {
@@ -24,7 +26,10 @@ export interface NativeDefect {
   readonly example: string;
   /** The only differences that the defect can cause. */
   readonly differences: readonly Difference[];
-  /** Whether the defect is in this element. Without `isAnywhere` only asked for elements that the canvas reaches. */
+  /**
+   * Whether this element triggers the defect. Unless `isAnywhere` is set, it is called only for elements that execution
+   * reaches.
+   */
   readonly isIn: (element: Canvas, isStep: boolean) => boolean;
   /**
    * True if the defect counts even in elements that are not reached, because the canvas is refused as it is built.

@@ -1,3 +1,5 @@
+// Runs test canvases in native Celery, without Arpeggio, and reads their outcomes from Redis: the result, and the calls
+// that the tasks of `recording.py` recorded.
 import type { Redis } from 'ioredis';
 import { runPython, type CeleryOptions } from '../celery.ts';
 import { addressed, tasksOf, type Canvas, type Json } from './canvas.ts';
@@ -8,7 +10,7 @@ interface NotedCall extends CanvasCall {
   readonly id?: string;
 }
 
-/** A result as a Celery client holds it: that of a task, or a list of results with an id of its own. */
+/** A Celery result in its tuple form: the result of a task, or a list of results that has an id of its own. */
 type ResultTuple = readonly [readonly [string, ResultTuple | null], readonly ResultTuple[] | null];
 
 interface Applied {

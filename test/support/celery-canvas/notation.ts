@@ -1,8 +1,10 @@
+// A one-line text notation for test canvases, with a printer and a parser. Tests use it to write examples and to report
+// failures.
 import type { Canvas, CanvasTask } from './canvas.ts';
 
 /**
- * Writes a canvas in one line: `chain(t0, group(t1✗, t2), t3!>t4~t5)`. ✗ marks a task that fails, ! one that is
- * immutable. > stands before a callback, ~ before an errback. Arguments and return values are left out.
+ * Formats a canvas as one line: `chain(t0, group(t1✗, t2), t3!>t4~t5)`. ✗ marks a task that fails, and ! one that is
+ * immutable. > precedes a callback, and ~ an errback. Arguments and return values are omitted.
  */
 export function shown(canvas: Canvas): string {
   const handlers = [

@@ -1,20 +1,22 @@
+// Compares what tasks observe (request fields such as `parent_id`, `group` and `priority`) when a canvas runs in native
+// Celery and with the `arpeggio_celery` package installed. Only the differences that the manual documents are accepted.
 import { isDeepStrictEqual } from 'node:util';
 import { elementsOf, type Canvas } from './canvas.ts';
 import { defectsIn } from './native-defects.ts';
 import { endOf, isEmptyGroup, isGroup, joinsOf } from './shape.ts';
 
-/** What `Observer` of `observed.py` has found in one run of a canvas. */
+/** What `Observer` of `observed.py` recorded during one run of a canvas. */
 export interface Observed {
-  /** The name of a fact is that of a task, or `canvas`, and a word. A fact of a call has one entry for each call. */
+  /** Keyed by `<task> <property>` or `canvas <property>`. A property of calls has one entry for each call. */
   readonly facts: Readonly<Record<string, unknown>>;
-  /** What was drawn for each task, and for the call. */
+  /** The randomly chosen options of each task, and of the call that applied the canvas. */
   readonly traits: Readonly<Record<string, unknown>>;
   readonly workflow: string | null;
   readonly mayBeNative: boolean;
   readonly isWorkerDriven: boolean;
 }
 
-/** The package copies these habits of Celery, which a written Workflow does not have. */
+/** The package reproduces these defects of Celery, which a hand-written Workflow does not have. */
 const copiedDefects: ReadonlySet<string> = new Set([
   'an empty group is left out',
   'a group of one in a chain is that one',
@@ -23,7 +25,7 @@ const copiedDefects: ReadonlySet<string> = new Set([
   'the errback of a chord is told of its body, not of the task that failed',
 ]);
 
-/** Whether the canvas calls a task, and Celery runs it without a defect that the package mends. */
+/** Whether the canvas calls a task, and triggers no Celery defect that the package fixes. */
 export function isComparable(canvas: Canvas): boolean {
   const hasTask = elementsOf(canvas).some((each) => 'task' in each) && !isEmptyGroup(canvas);
   return hasTask && defectsIn(canvas).every(({ name }) => copiedDefects.has(name));
@@ -41,7 +43,7 @@ type Difference = (fact: Fact) => boolean;
 
 /** The differences that docs/celery/arpeggio-celery.md lists for every run. */
 const ofAllRuns: readonly Difference[] = [
-  // Which member of a header ends last is chance, in Celery too.
+  // Which member of a header ends last is nondeterministic, in Celery too.
   ({ word, task, native, installed }) =>
     word === 'parent_id' && [native, installed].every((run) => first(run, parentOf(run, task), 'group') === true),
   ({ word, task, installed }) => word === 'root_id' && followsMember(installed, task),
@@ -53,7 +55,7 @@ const ofAllRuns: readonly Difference[] = [
     isInBody(canvas, task),
 ];
 
-/** Those that it lists for a run that the engine drives. */
+/** The differences that the same page lists for engine-driven runs. */
 const ofEngine: readonly Difference[] = [
   ...ofAllRuns,
   // Celery also sets a group for a chord's body, and for the callbacks of a task that has several.
@@ -61,7 +63,7 @@ const ofEngine: readonly Difference[] = [
     ['group', 'group_index'].includes(word) && first(installed, task, 'group') === false && !isMember(canvas, task),
 ];
 
-/** One line for each fact that differs without being named above. */
+/** Returns one line for each fact that differs in a way that the manual does not list. */
 export function unnamedDifferences(canvas: Canvas, native: Observed, installed: Observed): readonly string[] {
   const named = installed.isWorkerDriven ? ofAllRuns : ofEngine;
   return Object.keys({ ...native.facts, ...installed.facts }).flatMap((key) => {
@@ -76,7 +78,7 @@ export function unnamedDifferences(canvas: Canvas, native: Observed, installed: 
   });
 }
 
-/** The callback of a group runs once for each member, in an order that is chance. */
+/** Sorts a fact's entries, because the callback of a group runs once for each member, in nondeterministic order. */
 function inAnyOrder(fact: unknown): unknown {
   if (!Array.isArray(fact)) return fact;
   return fact.toSorted((one, other) => JSON.stringify(one).localeCompare(JSON.stringify(other)));
@@ -95,7 +97,7 @@ function followsMember(run: Observed, task: unknown): boolean {
   return typeof parent === 'string' && (first(run, parent, 'group') === true || followsMember(run, parent));
 }
 
-/** As `OF_SIGNATURE` and `CLASSES` of `observed.py` set it. */
+/** The priority that `OF_SIGNATURE` and `CLASSES` of `observed.py` give a task with these traits. */
 function ownPriorityOf(traits: readonly string[]): number {
   if (traits.includes('priority')) return 6;
   return traits.includes('declared') ? 3 : 0;
@@ -105,7 +107,7 @@ function isNamed(element: Canvas, task: string): boolean {
   return 'task' in element && element.kwargs.at === task;
 }
 
-/** Whether the task gives the result of one of several members. */
+/** Whether the task produces the result of a member of a group or header that has several members. */
 function isMember(canvas: Canvas, task: string): boolean {
   return elementsOf(canvas)
     .map((each) => (isGroup(each) ? each.group : 'chord' in each ? each.chord.header : []))

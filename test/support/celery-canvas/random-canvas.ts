@@ -1,3 +1,4 @@
+// Generates random canvases with fast-check, for the tests that compare Arpeggio with native Celery.
 import fc from 'fast-check';
 import type { Canvas, CanvasTask, Json } from './canvas.ts';
 

@@ -1,3 +1,5 @@
+// The reference model of the differential tests: a small interpreter that computes what a canvas should do according to
+// Celery's user guide. Native Celery and Arpeggio are both compared with it.
 import { tasksOf, type Canvas, type CanvasTask, type Json } from './canvas.ts';
 
 /** One call of a task, as `recording.py` records it. */
@@ -27,10 +29,10 @@ type Input = readonly [] | readonly [Json];
 type Ended = { readonly value: Json } | { readonly failed: string };
 
 /**
- * Computes what a canvas does by Celery's user guide (userguide/canvas and userguide/calling, "Linking"). A chain hands
- * each result on and ends at the first failure. The members of a group or a header all run, and their results are a
- * list in written order. A body follows a header that succeeded. A callback gets the result of the element that it is
- * linked to. An errback is called once for the element that it is linked to.
+ * Computes the outcome that Celery's user guide specifies (userguide/canvas and userguide/calling, "Linking"). A chain
+ * passes each result to the next step, and ends at the first failure. All members of a group or a header run, and their
+ * results form a list in written order. A body runs after a header that succeeded. A callback receives the result of
+ * the element that it is linked to. An errback is called once for the element that it is linked to.
  */
 export function referenceOutcome(canvas: Canvas): CanvasOutcome {
   const calls: CanvasCall[] = [];

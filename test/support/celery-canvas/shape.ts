@@ -1,3 +1,5 @@
+// Predicates on the structure of a test canvas. `native-defects.ts` uses them to recognize the canvases that trigger a
+// known bug of Celery.
 import { elementsOf, membersOf, type Canvas, type CanvasGroup } from './canvas.ts';
 import { referenceOutcome } from './reference.ts';
 
@@ -17,12 +19,12 @@ export function isEmptyGroup(element: Canvas | undefined): boolean {
   return isGroup(element) && element.group.length === 0;
 }
 
-/** Whether an element fails. This does not depend on its place, because no task depends on its input. */
+/** Whether an element fails. This does not depend on its position, because no test task depends on its input. */
 export function fails(element: Canvas): boolean {
   return referenceOutcome(element).state === 'Failed';
 }
 
-/** The element that gives the result: the last step of a chain, the body of a chord. */
+/** The element that produces the result: the last step of a chain, or the body of a chord. */
 export function endOf(element: Canvas): Canvas {
   if ('chain' in element) return endOf(element.chain.at(-1)!);
   if ('chord' in element) return endOf(element.chord.body);

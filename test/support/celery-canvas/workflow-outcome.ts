@@ -1,9 +1,10 @@
+// Arpeggio's side of the differential tests: runs a test canvas as a Workflow, and returns its outcome in the form that
+// can be compared with native Celery's.
 import type { CeleryWorkflows, EndedWorkflow } from '../celery-workflows.ts';
 import { addressed, tasksOf, type Canvas, type Json } from './canvas.ts';
 import { callsOf } from './native.ts';
 import type { CanvasOutcome, CanvasState } from './reference.ts';
 
-/** The outcome of a canvas that Arpeggio runs as a Workflow. */
 export async function workflowOutcome(workflows: CeleryWorkflows, run: string, canvas: Canvas): Promise<CanvasOutcome> {
   const ended = await workflows.run(addressed(canvas, run));
   const isWhole = ended.state === 'Succeeded';

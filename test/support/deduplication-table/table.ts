@@ -1,7 +1,6 @@
-/*
- * Every way to call a unique task against every way to end, for First and Last. Each cell makes three equal calls, and
- * checks what each caller gets and which calls were executed.
- */
+// A table-driven test of deduplication (`unique`). It combines every way to call a task with every way for it to end,
+// for `keep: First` and `keep: Last`. Each cell makes three equal calls, and checks which result each caller gets and
+// which calls were executed.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -21,7 +20,7 @@ export const tableRules = {
   ],
 };
 
-/** More than there are cells, since all of them wait at once. */
+/** The concurrency that the pool needs: more slots than cells, since the tasks of all cells block at the same time. */
 export const TABLE_SLOTS = 120;
 
 /** A queue with `tableRules`, and a pool for it that has no worker yet. */
@@ -34,9 +33,9 @@ export interface TablePool {
   readonly keyPrefix: string;
   /** The prefix of the broker's keys in Redis. */
   readonly brokerPrefix: string;
-  /** Lets a worker start. */
+  /** Starts a worker, or allows one to start. */
   wake(): Promise<unknown>;
-  /** Kills the worker, and lets another one start. */
+  /** Kills the worker, and allows another one to start. */
   kill(): Promise<unknown>;
 }
 
@@ -50,13 +49,15 @@ interface Cell {
   readonly task: 'keep_first' | 'keep_last';
 }
 
-/** At zero all three calls wait. In a running pool the first call runs when the others come. */
+/**
+ * With the pool at `zero`, all three calls wait. In a `running` pool, the first call is running when the others arrive.
+ */
 type Start = 'zero' | 'running';
 
-/** The call that is revoked, or has expired: the one that would run next, or else a merged one. */
+/** The number of the call that is revoked or expires: the one that would run next, or else a duplicate. */
 const targetOf = ({ task }: Cell, start: Start): number => (task === 'keep_last' ? 3 : start === 'zero' ? 1 : 2);
 
-/** For each of the three calls, the one whose outcome it gets. 0 if it ends as revoked. */
+/** For each of the three calls, the number of the primary call whose outcome it gets, or 0 if it ends as revoked. */
 function survivorsOf(cell: Cell, start: Start): readonly number[] {
   const isRemoved = cell.ending === 'revoke' || cell.ending === 'expiry';
   if (cell.task === 'keep_last') {
@@ -64,7 +65,7 @@ function survivorsOf(cell: Cell, start: Start): readonly number[] {
     return [start === 'zero' ? newest : 1, newest, isRemoved ? 0 : 3];
   }
   if (start === 'zero') return isRemoved ? [0, 2, 2] : [1, 1, 1];
-  // An expiry limits when a task may start, and the task of a merged call has started.
+  // An expiry only limits when a task may start, and the primary call of this duplicate has already started.
   return [1, cell.ending === 'revoke' ? 0 : 1, 1];
 }
 
@@ -136,7 +137,7 @@ async function runCells(pool: TablePool, client: Client, start: Start): Promise<
     const expected = Object.assign({}, ...rows) as Record<string, unknown>;
     const stored = Object.keys(expected).filter((id) => (expected[id] as unknown[])[0] !== 'PENDING');
     await until(async () => {
-      // Celery's client needs a round trip for each result, so it is asked only when all of them exist.
+      // Celery's client needs a round trip for each result, so query it only when all results exist.
       const results = await redis.mget(stored.map((id) => `${keyPrefix}celery-task-meta-${id}`));
       expect(stored.filter((_, at) => results[at] === null)).toEqual([]);
       const outcomes = await client.ask('outcome', Object.keys(expected));
@@ -150,7 +151,7 @@ async function runCells(pool: TablePool, client: Client, start: Start): Promise<
   if (start === 'running') await until(async () => expect(await executed()).toHaveLength(cells.length));
   await send(2);
   await send(3);
-  // Under Last, a running pool has merged only the second call.
+  // With `keep: Last` in a running pool, only the second call has been merged.
   await until(async () => expect((await merged()) - mergedBefore).toBe(cells.length * (start === 'zero' ? 2 : 1.5)));
   const revoked = cells.flatMap((cell) => (cell.ending === 'revoke' ? `${cell.cell}:${targetOf(cell, start)}` : []));
   await client.ask('revoke', revoked);
@@ -170,7 +171,7 @@ async function runCells(pool: TablePool, client: Client, start: Start): Promise<
   expect((await executed()).toSorted()).toEqual(expected.toSorted());
 }
 
-/** Runs the table with the pool at zero, and again with the worker that has started for that. */
+/** Runs the table with the pool scaled to zero, and again with the worker that the first run started. */
 export async function runTable(pool: TablePool): Promise<void> {
   await using client = await startClient(pool);
   await runCells(pool, client, 'zero');

@@ -1,3 +1,5 @@
+// The client side of cluster sharing. Starting an API server and installing the chart takes ten seconds of CPU time, so
+// test files borrow a few clusters from `lender.ts`, one file at a time.
 import { once } from 'node:events';
 import { cpSync, mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -9,30 +11,29 @@ import { serviceAccountKubeconfig } from '../../../tools/cluster/service-account
 import { startClusterWithChart, type ClusterWithChart } from '../chart.ts';
 import { endWithFile } from '../leftovers.ts';
 
-/** The variable that holds the path of the lender's socket. */
+/** The environment variable with the path of the lender's socket. */
 export const LENDER = 'ARPEGGIO_TEST_CLUSTER_LENDER';
 
-/** `stop` gives it back. */
+/** `stop` returns it to the lender. */
 export type BorrowedCluster = ClusterWithChart;
 
-/** The lender's answer, as one line of JSON. */
+/** The lender's reply, sent as one line of JSON. */
 export type Loan = Omit<BorrowedCluster, 'api' | 'asServiceAccount' | 'stop'> | { readonly error: string };
 
 /**
- * A cluster that is this caller's alone until `stop`, and has nothing in it but its nodes and the chart. To start an API
- * server and install the chart takes ten seconds of a core, so test files use the same few one after the other. A test that
+ * Returns a cluster that has only its nodes and the chart, for the caller's exclusive use until `stop`. A test that
  * needs a cluster without the chart calls `startApiCluster` instead.
  */
 export async function borrowCluster(): Promise<BorrowedCluster> {
   const path = process.env[LENDER];
-  // A program that uses the labs of the tests, such as test/released/record.ts, has no lender.
+  // Scripts that use the test fixtures without Vitest, such as test/released/record.ts, have no lender.
   if (path === undefined) return startClusterWithChart();
   const socket = connect(path);
   const [line] = (await once(createInterface(socket), 'line')) as [string];
   socket.unref();
   const loan = JSON.parse(line) as Loan;
   if ('error' in loan) throw new Error(`no cluster could be started: ${loan.error}`);
-  // The files that a test writes must not reach the next one.
+  // Each borrower gets its own folder, so that the next one does not see its files.
   const folder = mkdtempSync(join(loan.folder, 'borrower-'));
   const pki = join(folder, 'pki');
   cpSync(join(loan.folder, 'pki'), pki, { recursive: true });

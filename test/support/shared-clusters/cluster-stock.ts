@@ -1,8 +1,10 @@
+// A pool of test clusters that have the chart installed, from which `lender.ts` serves the test files. A returned
+// cluster is reset to its initial objects, and stopped if it stays idle.
 import { errorText } from '#core/base/error-text.ts';
 import { startClusterWithChart, type ClusterWithChart } from '../chart.ts';
 import { objectsAtRest, restoreObjects, type StoredObjects } from './stored-objects.ts';
 
-/** After this time, an idle cluster has used about as much processor time as starting a new one would. */
+/** After this time, an idle cluster has used about as much CPU time as starting a new one would. */
 const KEPT_MS = 400_000;
 
 export interface StockedCluster {
@@ -11,18 +13,18 @@ export interface StockedCluster {
 }
 
 interface Returned {
-  /** Undefined if the cluster could not be made as new, and was stopped. */
+  /** Resolves when the cluster has been reset, or to undefined if that failed and it was stopped. */
   readonly asNew: Promise<StockedCluster | undefined>;
   readonly expiry: NodeJS.Timeout;
 }
 
-/** Clusters with the chart. Each has one user at a time, and is made as new for the next. */
+/** Starts clusters on demand. Each has one user at a time. */
 export class ClusterStock {
   readonly #returned: Returned[] = [];
   readonly #running = new Set<ClusterWithChart>();
 
   async take(): Promise<StockedCluster> {
-    // The latest first, so that those expire of which there are too many.
+    // Take the most recently returned, so that surplus clusters expire.
     for (let next = this.#returned.pop(); next !== undefined; next = this.#returned.pop()) {
       clearTimeout(next.expiry);
       const stocked = await next.asNew;

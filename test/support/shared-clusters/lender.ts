@@ -1,3 +1,5 @@
+// Vitest's global setup for shared Kubernetes test clusters. A test file borrows a cluster by connecting to a Unix
+// socket, and returns it by closing the connection, which also happens if its process dies.
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
@@ -7,10 +9,7 @@ import { errorText } from '#core/base/error-text.ts';
 import { LENDER, type Loan } from './borrow-cluster.ts';
 import { ClusterStock } from './cluster-stock.ts';
 
-/**
- * Vitest calls this before all test files, and what it returns after them. A test file borrows a cluster by connecting
- * to the socket, and gives it back by closing the connection, which also happens when its process dies.
- */
+/** Starts to listen, and returns the teardown that stops all clusters. */
 export async function setup(): Promise<() => Promise<void>> {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-lender-'));
   const path = join(folder, 'socket');

@@ -1,17 +1,19 @@
+// Takes a snapshot of a test cluster's objects in etcd, and restores it. That resets the cluster for the next test file
+// much faster than a restart.
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** What a cluster has in etcd, by key. Values are in base64, as etcd's gateway writes them. */
+/** A cluster's objects by their etcd key. Values are in base64, as etcd's HTTP gateway returns them. */
 export type StoredObjects = ReadonlyMap<string, string>;
 
-/** Controllers answer a change within this time. If nothing has changed after it, they have come to rest. */
+/** Controllers react to a change within this time. If nothing has changed after it, the cluster has settled. */
 const REST_MS = 300;
 const MOST_ROUNDS = 30;
 
-/** The control plane's own heartbeats, and the accounts with which its controllers speak. */
+/** Keys that are left alone: the control plane's own leases, and the ServiceAccounts of its controllers. */
 const ofControlPlane =
   /^\/registry\/(masterleases|peerserverleases|leases\/(kube-system\/apiserver-|kube-node-lease\/)|serviceaccounts\/kube-system\/)/;
 
-/** Reads all objects, once the controllers make no more. */
+/** Reads all objects, once the controllers have stopped changing them. */
 export async function objectsAtRest(storeUrl: string): Promise<StoredObjects> {
   let before = await read(storeUrl);
   for (let round = 0; round < MOST_ROUNDS; round += 1) {
@@ -24,8 +26,8 @@ export async function objectsAtRest(storeUrl: string): Promise<StoredObjects> {
 }
 
 /**
- * Makes these the only objects again. It writes straight into etcd, so no finalizer and no admission policy holds it up.
- * The API server and the controllers watch etcd, and follow.
+ * Deletes and rewrites objects until the cluster equals the snapshot. It writes directly to etcd, so finalizers and
+ * admission policies cannot block it. The API server and the controllers see the changes through their watches.
  */
 export async function restoreObjects(storeUrl: string, wanted: StoredObjects): Promise<void> {
   for (let round = 0; round < MOST_ROUNDS; round += 1) {
@@ -38,10 +40,11 @@ export async function restoreObjects(storeUrl: string, wanted: StoredObjects): P
       .map(([key, value]) => ({ request_put: { key: btoa(key), value } }));
     const changes = [...deletions, ...writes];
     if (changes.length === 0) return;
-    // Each gets a revision of its own. A watch that breaks goes on after the last revision that it saw, and would miss
-    // the rest of a transaction: a controller would then make pods for a ReplicaSet that is gone, without end.
+    // One transaction for each change, so that each has its own revision. A broken watch resumes after the last
+    // revision that it saw, and would miss the rest of a transaction. A controller would then create pods for a deleted
+    // ReplicaSet forever.
     for (const change of changes) await call(storeUrl, 'txn', { success: [change] });
-    // A controller that has not heard of it yet may make a pod again.
+    // A controller that has not seen the changes yet may recreate a pod, so check again.
     await sleep(REST_MS);
   }
   throw new Error('the controllers keep changing objects');

@@ -1,3 +1,5 @@
+// Benchmark row `ahead`: measures whether `startAhead` hides the startup time of a slow pod. A chain's last step needs
+// a GPU pod, and the row reports how long that step waits for the pod, and how long the pod idles before the step.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { poolLabel } from '#core/resources/worker-labels.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
@@ -13,7 +15,6 @@ import { patienceMs, repeats, waitMs } from '../size.ts';
 const startMsOf = (options: BenchOptions): number => waitMs(options, 60_000);
 const stepsMsOf = (options: BenchOptions): number => waitMs(options, 90_000);
 
-/** A pipeline whose last step needs a pod that is slow to start, in a pool with `startAhead`. */
 export const aheadRow: Row = {
   id: 'ahead',
   isHeavy: true,
@@ -54,7 +55,10 @@ async function createPools(namespace: TestNamespace): Promise<void> {
   await namespace.create('WorkerPool', 'gpu', { queues: ['gpu'], autoscaling });
 }
 
-/** Returns the seconds for which the GPU step waited, and for which its pod idled. The pool is at zero afterwards. */
+/**
+ * Runs the chain once. Returns the seconds for which the GPU step waited, and for which its pod idled. The pool is back
+ * at zero afterwards.
+ */
 async function runOnce(namespace: TestNamespace, name: string, pods: SlowPods, options: BenchOptions) {
   const step = { task: 'pause', args: [stepsMsOf(options) / 2], immutable: true };
   const status = await namespace.run(name, { chain: [step, step, { task: 'begun' }] }, patienceMs(options));
@@ -67,7 +71,7 @@ async function runOnce(namespace: TestNamespace, name: string, pods: SlowPods, o
 
 type PodList = { readonly items: readonly { readonly metadata: { readonly name: string; readonly uid: string } }[] };
 
-/** Starts a real worker for each simulated pod of a pool, as late as a slow pod would. */
+/** Starts a real worker for each simulated pod of a pool, after the delay that a slow pod would have. */
 class SlowPods {
   /** When the latest worker was started. */
   readyAtMs = 0;
@@ -77,7 +81,7 @@ class SlowPods {
 
   constructor(place: WorkerPlace, options: BenchOptions) {
     this.#running = this.#run(place, options);
-    // `stop` throws the error.
+    // `stop` rethrows the error.
     this.#running.catch(() => undefined);
   }
 

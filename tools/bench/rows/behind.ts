@@ -1,3 +1,5 @@
+// Benchmark row `behind`: checks for head-of-line blocking. It measures the latency of one sent chain while more than a
+// thousand earlier chains wait for another queue, whose pool has no pods.
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import type { Bench } from '../bench.ts';
 import { deleteCanvasWorkflows, withCanvasQueue } from '../canvas-queue.ts';
@@ -7,16 +9,16 @@ import type { Figure, Row, Values } from '../row.ts';
 import { counted, sized, waitMs } from '../size.ts';
 import { steady } from '../steady.ts';
 
-/** More than the default of `maxRunning`, with and without `workflowAfter`. */
+/** More than the default of `maxRunning`, with or without `workflowAfter`. */
 const usual = 1200;
-/** As in bench_app.py. */
+/** The same name as in bench_app.py. */
 const withoutWorkers = 'bench-no-workers';
 
 const STEADY_MS = 500;
 
 type Took = { readonly ms: number };
 
-/** Chains for a pool at zero must not hold up those for another. Runs stay behind in Redis, so this row comes late. */
+/** The waiting runs stay in Redis, so this row comes late. */
 export const behindRow: Row = {
   id: 'behind',
   figures: (options) => {

@@ -1,3 +1,5 @@
+// Benchmark rows `redis` and `rabbitmq`: run the same chain, chord and plain tasks on one broker, with Arpeggio and
+// with native Celery.
 import type { BenchOptions } from '../bench-options.ts';
 import { chainLength, chordOf, sharedMembers } from '../canvases.ts';
 import { drained } from '../drained.ts';
@@ -12,7 +14,7 @@ const chains = 30;
 /** When the first task of a chain began and the last one ended, by the clock that all processes share. */
 type Span = readonly [began: number, ended: number];
 
-/** The same canvases on one broker: that of Arpeggio, and that of native Celery. */
+/** Builds the row for one broker. The RabbitMQ row also has the figures of `rabbitmq-pool.ts`. */
 export function brokerRow(broker: BrokerName): Row {
   const hasPool = broker === 'RabbitMQ';
   return {

@@ -1,3 +1,5 @@
+// Benchmark row `celery-pool`: measures the overhead of running a Celery worker in a pool. The same unmodified worker
+// runs chains, chords and plain tasks twice: in a pool, where the operator drives the canvases, and as native Celery.
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { chainLength, sharedMembers } from '../canvases.ts';
@@ -13,7 +15,6 @@ const warmUps = 10;
 
 const noop = { task: 'noop', immutable: true, queue: poolQueue };
 
-/** The same unmodified Celery worker twice: once in a pool, where the operator drives it, and once by itself. */
 export const celeryPoolRow: Row = {
   id: 'celery-pool',
   figures: (options) => [

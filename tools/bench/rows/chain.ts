@@ -1,3 +1,5 @@
+// Benchmark row `chain`: the end-to-end latency of a chain of ten no-op tasks, as seen from Redis (compared with
+// Celery) and from the Kubernetes API. Also measures a group of 100 followed by a reduce.
 import { chainLength, chainOf, groupOf } from '../canvases.ts';
 import { benchQueue, type Bench } from '../bench.ts';
 import { celeryQueue } from '../celery-peer.ts';
@@ -10,7 +12,6 @@ const times = 20;
 const members = 100;
 const warmUps = 10;
 
-/** A chain of ten no-ops, seen from Redis and from the Kubernetes API. */
 export const chainRow: Row = {
   id: 'chain',
   figures: (options) => [

@@ -1,3 +1,5 @@
+// Benchmark row `dashboard`: the load time, memory and CPU use of the dashboard's server with 10,000 Workflows and ten
+// open pages.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ApiCluster } from '../../cluster/api-level.ts';
 import { type KubeApi, until } from '../../cluster/kube-api.ts';
@@ -20,7 +22,7 @@ const FOR_MS = 10_000;
 const changesPerSecond = 100;
 const place = 'shop';
 
-/** The dashboard's server beside an API server of its own, without an operator: nobody else changes the objects. */
+/** Uses a separate API server without an operator, so that nothing else changes the objects. */
 export const dashboardRow: Row = {
   id: 'dashboard',
   isHeavy: true,
@@ -76,7 +78,7 @@ async function measure(cluster: ApiCluster, { pid, url }: DashboardProcess, opti
     for (let seen = 0; seen < workflows;) seen += (await changes.next()).value?.rows.length ?? workflows;
     return changes;
   };
-  // The first page also pays for the questions to Kubernetes about its user.
+  // The first page is not timed, because it also waits for Kubernetes to authenticate and authorize its user.
   const opened = [await openPage()];
   const startedMs = performance.now();
   opened.push(await openPage());
@@ -104,7 +106,7 @@ async function measure(cluster: ApiCluster, { pid, url }: DashboardProcess, opti
   return { open, rss, idle, busy };
 }
 
-/** The token of somebody who may view the namespace. */
+/** Creates a ServiceAccount that may view the namespace, and returns its token. */
 async function viewerToken(cluster: ApiCluster): Promise<string> {
   const rbac = 'rbac.authorization.k8s.io';
   const name = 'viewer';
@@ -118,11 +120,11 @@ async function viewerToken(cluster: ApiCluster): Promise<string> {
   return tokenIn(await cluster.asServiceAccount(place, name));
 }
 
-/** Changes so many Workflows in each second, evenly and each of them once. */
+/** Changes `changes` Workflows, each once, evenly spaced at `changesPerSecond`. */
 async function changeWorkflows(api: KubeApi, changes: number): Promise<void> {
   const writes = Array.from({ length: changes }, async (_, n) => {
     await sleep((n * 1000) / changesPerSecond);
-    // Three turns later every sample has another state. With the same state its row might not change.
+    // Advancing by three steps gives every sample a different state. With the same state its row might not change.
     await changeSampleWorkflow(api, place, n, 3);
   });
   await Promise.all(writes);

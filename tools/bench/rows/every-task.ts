@@ -1,3 +1,5 @@
+// Benchmark row `every-task`: the cost of recording every task attempt. It writes and aggregates a million attempt
+// events, and measures the CPU time, the memory in Redis, and the time to query them.
 import { bucketsSince } from '#core/attempts/show/show-summary.ts';
 import { attemptRings, searchRing } from '#io/attempts/find-attempts.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
@@ -7,7 +9,7 @@ import type { Row } from '../row.ts';
 import { counted, sized } from '../size.ts';
 
 const COUNT = 1_000_000;
-/** No connection has this prefix, so the benchmark's operator leaves these keys alone. */
+/** No connection has this prefix, so the benchmark's operator ignores these keys. */
 const PREFIX = 'every-task:';
 
 export const everyTaskRow: Row = {
@@ -58,7 +60,7 @@ export const everyTaskRow: Row = {
   },
 };
 
-/** How long it takes from now until all are done. */
+/** The time from now until all these promises have resolved. */
 async function msOf(work: readonly Promise<unknown>[]): Promise<number> {
   const begunAtMs = performance.now();
   await Promise.all(work);

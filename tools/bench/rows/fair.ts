@@ -1,3 +1,5 @@
+// Benchmark row `fair`: measures fairness between Workflows, as the latency of a short chain while a map of 50,000
+// tasks competes for the same queue and worker.
 import { chainOf, mapCap, mapOf } from '../canvases.ts';
 import { percentile } from '../percentile.ts';
 import type { Row } from '../row.ts';
@@ -6,7 +8,6 @@ import { capped, counted, noteWithCap, patienceMs, repeats } from '../size.ts';
 const wide = 50_000;
 const times = 10;
 
-/** A small workflow beside a large one that wants the same queue and worker. */
 export const fairRow: Row = {
   id: 'fair',
   figures: (options) => [

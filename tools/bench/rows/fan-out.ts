@@ -1,3 +1,5 @@
+// Benchmark row `fan-out`: the time that wide groups, chords and maps take, from the start of submitting until the
+// client sees them finished. Compared with Celery's canvases and BullMQ's flows.
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import type { BullMqPeer } from '../bullmq-peer.ts';
@@ -7,7 +9,10 @@ import type { CeleryPeer } from '../celery-peer.ts';
 import type { Figure, Row, Values } from '../row.ts';
 import { capped, counted, noteWithCap, patienceMs } from '../size.ts';
 
-/** What a client submits. `map` is a chord whose header is written once. `sent` comes from `arpeggio/client`, and is no Workflow. */
+/**
+ * The ways to submit a fan-out. `map` is a chord whose header is written once. `sent` is a chord that `arpeggio/client`
+ * sends, which has no Workflow.
+ */
 const kinds = {
   group: { spec: groupOf, cap: writtenOutCap, after: '' },
   chord: { spec: chordOf, cap: writtenOutCap, after: '' },
@@ -27,7 +32,6 @@ const shapes: readonly Shape[] = [
   { kind: 'map', usual: 10_000, ratioTarget: { times: 4, of: ['BullMQ'] } },
 ];
 
-/** Wide groups and chords, from the moment a client starts to submit until it knows that they are finished. */
 export const fanOutRow: Row = {
   id: 'fan-out',
   figures: (options) => fanOutsOf(options, true).map((fanOut) => figureOf(fanOut, options)),
@@ -57,7 +61,7 @@ export const fanOutRow: Row = {
   },
 };
 
-/** `ofCelery` is the number of members that Celery runs in its place. */
+/** `ofCelery` is the number of members that Celery runs instead. Its time is extrapolated from that. */
 type FanOut = Shape & { readonly key: string; readonly members: number; readonly ofCelery: number };
 
 function fanOutsOf(options: BenchOptions, isWhole: boolean): FanOut[] {
@@ -97,7 +101,7 @@ async function ourTimes(
   return values;
 }
 
-/** Neither peer has a map, so one measurement of a peer stands beside the map and the chords of that size. */
+/** Neither peer has maps, so one measurement of a peer is compared with both the map and the chords of that size. */
 async function celeryTimes(peer: CeleryPeer, isWhole: boolean): Promise<Values> {
   const [values, seconds]: [Record<string, number>, Record<string, number>] = [{}, {}];
   for (const { key, kind, members, ofCelery } of fanOutsOf(peer.options, isWhole)) {

@@ -1,3 +1,5 @@
+// Benchmark row `flood`: measures isolation between namespaces, as the worst latency of a chain while another namespace
+// creates, changes and deletes thousands of objects of each kind.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { apiVersionOf, collectionPath, objectPath, resources, type Resource } from '#io/kube/resource.ts';
 import type { Bench } from '../bench.ts';
@@ -11,20 +13,23 @@ import { waitMs } from '../size.ts';
 
 const namespace = 'flood';
 const BETWEEN_MS = 250;
-/** Enough to keep an API server on two cores busy. More requests would only measure the length of its own queue. */
+/** Enough to keep an API server on two cores busy. More would only measure the API server's own queueing. */
 const AT_ONCE = 4;
-/** The operator may still work on a flood after the API server has accepted all of it. */
+/**
+ * Keep measuring for this long after the API server has accepted a flood, because the operator may still be processing
+ * it.
+ */
 const AFTERWARDS_MS = 3_000;
 
 interface Flood {
   readonly resource: Resource;
-  /** How many objects there are for each TaskQueue of `--flood`. */
+  /** The number of objects for each TaskQueue of `--flood`. */
   readonly share: number;
   readonly make: (name: string, redisUrl: string) => object;
   readonly change: object;
 }
 
-/** In the order of their creation. They are deleted in reverse, so the Workflows wait beside all the others. */
+/** In order of creation. They are deleted in reverse, so the Workflows exist during all the other floods. */
 const floods: readonly Flood[] = [
   {
     resource: resources.workflows,
@@ -58,7 +63,6 @@ const floods: readonly Flood[] = [
   },
 ];
 
-/** A chain in one namespace, while another namespace makes, changes and deletes many objects of each kind. */
 export const floodRow: Row = {
   id: 'flood',
   isHeavy: true,
@@ -111,7 +115,7 @@ async function send(bench: Bench, flood: Flood, method: 'POST' | 'PATCH' | 'DELE
   await sleep(waitMs(bench.options, AFTERWARDS_MS));
 }
 
-/** Runs one chain after the other until the flood is over. */
+/** Runs chains one after the other until the flood is over. Returns the seconds of the slowest. */
 async function slowestChain({ feed }: Bench, name: string, flood: Promise<void>): Promise<number> {
   const isOver = flood.then(() => true);
   // A failure of the flood is thrown below, after the current chain.

@@ -1,3 +1,5 @@
+// Benchmark row `growth`: checks that time and memory grow no faster than the work, by comparing the cost per task of a
+// map with that of a map ten times as large.
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { mapCap } from '../canvases.ts';
@@ -8,7 +10,7 @@ import { capped, counted, noteWithCap } from '../size.ts';
 
 const usual = 100_000;
 
-/** What is compared for each task. A value below `least` is noise, and cannot be a divisor. */
+/** The costs per task that are compared. A value below `least` is noise, and is raised to `least` before dividing. */
 const costs = [
   { key: 'time', what: 'time', unit: 'µs', least: 1 },
   { key: 'operatorCpu', what: "operator's processor time", unit: 'µs', least: 1 },
@@ -16,7 +18,6 @@ const costs = [
   { key: 'redisMemory', what: "Redis' additional memory", unit: 'B', least: 10 },
 ] as const;
 
-/** Whether time and memory grow faster than the work: a map beside one of ten times its size. */
 export const growthRow: Row = {
   id: 'growth',
   figures: (options) => {
@@ -52,7 +53,7 @@ function sizesOf(options: BenchOptions): { readonly small: number; readonly larg
 
 async function measure(bench: Bench, name: string): Promise<Values> {
   const { small, large } = sizesOf(bench.options);
-  // A process keeps the memory that it has needed once. So only a new operator shows what a map needs.
+  // A process keeps memory that it once needed, so only a fresh operator shows what a map needs.
   await bench.operators.end('SIGTERM');
   await bench.operators.begin();
   await bench.feed.run(`${name}-leads`, { task: 'noop' });

@@ -1,3 +1,5 @@
+// Benchmark row `idle`: the CPU use, memory and rate of Redis commands of an installation that has no work, first with
+// one worker and then with idle pools of each runtime.
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -10,14 +12,17 @@ import type { Figure, Row } from '../row.ts';
 import { sized, waitMs } from '../size.ts';
 
 const FOR_MS = 10_000;
-/** By then the operator, and V8's memory reducer after it, have collected the garbage of the start. */
+/**
+ * The wait before measuring. By then the operator, and then V8's memory reducer, have collected the garbage from
+ * startup.
+ */
 const START_MS = 30_000;
-/** The operator polls less five seconds after the last change. */
+/** The wait after starting the pools. The operator slows its polling five seconds after the last change. */
 const POOLS_START_MS = 10_000;
 
 const runtimes: readonly Runtime[] = ['TypeScript', 'Celery'];
 
-/** The cost of an idle installation. It is measured before anything has run. */
+/** Must be measured before anything has run. */
 export const idleRow: Row = {
   id: 'idle',
   figures: (options) => [

@@ -1,3 +1,5 @@
+// Benchmark row `keys`: the cost of keyed queues. It measures throughput with `perKey` and with `unique`
+// (deduplication) against a plain queue and BullMQ, and how long a quiet tenant waits behind a noisy one.
 import type { BenchOptions } from '../bench-options.ts';
 import { benchQueue, type Bench } from '../bench.ts';
 import type { TenantCalls } from '../bullmq-peer.ts';
@@ -26,7 +28,6 @@ function casesOf(options: BenchOptions) {
 const ran = (calls: TenantCalls, { ranMs }: Times): number => (calls.tasks / ranMs) * 1000;
 const sentAndRan = (calls: TenantCalls, { sentMs, ranMs }: Times): number => (calls.tasks / (sentMs + ranMs)) * 1000;
 
-/** What `perKey` and `unique` cost, and what a loud tenant costs a quiet one. */
 export const keysRow: Row = {
   id: 'keys',
   figures: (options) => [...speedFigures(options), ...backlogFigures(options)],
@@ -138,7 +139,7 @@ async function ourSpeeds(bench: Bench): Promise<Values> {
   };
 }
 
-/** `redisUs` is Redis' processor time for one task. */
+/** Times a drain under these rules. `redisUs` is the CPU time of Redis for one task, in microseconds. */
 async function timedWith(bench: Bench, rules: Rules, { tasks: count, tenants }: TenantCalls, task = 'noop') {
   const usedSeconds = async (): Promise<number> =>
     [...(await bench.redis.info('cpu')).matchAll(/^used_cpu_(?:sys|user):(\S+)/gm)].reduce(

@@ -1,3 +1,5 @@
+// Benchmark row `leader`: the failover time of the operator. The leader is killed or stopped between two steps of a
+// run, and the row measures how long it takes until the standby publishes the next step.
 import type { Bench } from '../bench.ts';
 import { Claimer } from '../claimer.ts';
 import type { Row } from '../row.ts';
@@ -5,7 +7,6 @@ import { patienceMs, repeats } from '../size.ts';
 
 const times = 3;
 
-/** A run whose operator dies between two steps. */
 export const leaderRow: Row = {
   id: 'leader',
   figures: (options) => [

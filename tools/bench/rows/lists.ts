@@ -1,3 +1,6 @@
+// Benchmark row `lists`: checks that streaming keeps memory bounded. A map produces up to 2 GB of large values, and one
+// task with `stream` reduces them. The peak memory of the workers and the operator must not depend on the number of
+// values.
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { peakWhile } from '../peak.ts';
@@ -6,7 +9,7 @@ import type { Figure, Row, Values } from '../row.ts';
 import { counted, patienceMs, sized } from '../size.ts';
 import { runtimes, withValueStore, type StorePlace } from '../with-value-store.ts';
 
-/** 512 MiB. */
+/** The memory target for a worker: 512 MiB, in MB. */
 const podMb = 536;
 const sizes = { small: 200e6, large: 2e9 } as const;
 const kinds = [
@@ -16,7 +19,6 @@ const kinds = [
 
 type Kind = (typeof kinds)[number];
 
-/** A map makes parts, and one task with `stream` reduces them. Memory must not depend on their number. */
 export const listsRow: Row = {
   id: 'lists',
   isHeavy: true,
@@ -36,7 +38,7 @@ export const listsRow: Row = {
   ours: (bench) => withValueStore(bench, (place) => measure(bench, place)),
 };
 
-/** A process keeps the memory that it has needed once. So the operator is new, and the small lists come first. */
+/** A process keeps memory that it once needed, so this restarts the operator and runs the small lists first. */
 async function measure(bench: Bench, { feed, workerPids }: StorePlace): Promise<Values> {
   const { options, operators } = bench;
   await operators.end('SIGTERM');

@@ -1,3 +1,5 @@
+// Benchmark row `live`: the operator's memory and restart time with 10,000 live Workflows, which all wait for a queue
+// without workers.
 import { until } from '../../cluster/kube-api.ts';
 import { dueIn } from '../due-in.ts';
 import { each } from '../each.ts';
@@ -10,7 +12,7 @@ const usual = 10_000;
 const cap = { most: 20_000, why: 'with the 1 GiB of the chart, the operator begins few more runs' };
 const LOOK_MS = 1000;
 
-/** Workflows that all wait for a queue without workers. They stay behind, so this row must be measured last. */
+/** The Workflows are left behind, so this row must be measured last. */
 export const liveRow: Row = {
   id: 'live',
   isHeavy: true,

@@ -1,3 +1,5 @@
+// Benchmark row `many-pools`: 200 pools at zero all get work at the same moment. Measures the time until the operator
+// has scaled every Deployment, and the number of API writes that takes.
 import type { Redis } from 'ioredis';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { until } from '../../cluster/kube-api.ts';
@@ -11,7 +13,6 @@ import { counted, patienceMs, sized } from '../size.ts';
 const usual = 200;
 const replicas = 50;
 
-/** All queues get work in one moment, as after a night without it. */
 export const manyPoolsRow: Row = {
   id: 'many-pools',
   figures: (options) => [
@@ -62,7 +63,7 @@ async function measure(bench: Bench, redis: Redis, names: readonly string[]): Pr
   return { all: (atMs - started) / 1_000, writes };
 }
 
-/** Writes of the operator. Kubernetes itself writes only the status of Deployments. */
+/** The operator's writes to pools and Deployments. Kubernetes itself writes only the status of Deployments. */
 function ownWrites({ api }: Bench): Promise<number> {
   return apiWrites(api, /resource="workerpools"/, /resource="deployments",.*subresource=""/);
 }
@@ -73,7 +74,7 @@ async function countDecided({ api }: Bench, wanted: number): Promise<number> {
   return items.filter(({ status }) => status?.lastDecision?.replicas === wanted).length;
 }
 
-/** Resolves when the last Deployment was written. */
+/** Resolves to the time at which the last Deployment was scaled. */
 async function whenScaled({ client, options }: Bench, signal: AbortSignal): Promise<number> {
   const [pools, withinMs] = [sized(options, usual), patienceMs(options)];
   const query = { watch: true, timeoutSeconds: 600 };

@@ -1,3 +1,5 @@
+// Benchmark row `many`: the time to create and finish 1,000 and 5,000 one-task Workflows, compared with as many Celery
+// tasks, and the operator's memory afterwards.
 import type { Bench } from '../bench.ts';
 import { each } from '../each.ts';
 import { residentMb } from '../process-usage.ts';
@@ -7,7 +9,6 @@ import { counted, patienceMs, sized } from '../size.ts';
 const few = 1000;
 const many = 5000;
 
-/** Many small Workflows at once, and the operator's memory after all of them. */
 export const manyRow: Row = {
   id: 'many',
   figures: (options) => {
@@ -38,7 +39,8 @@ export const manyRow: Row = {
   },
   ours: async (bench, { inTurns, isWhole }) => {
     const first = await ended(bench, 'few', sized(bench.options, isWhole ? few : few / 5));
-    // A second round would find the API server full of the first one's objects, and deleting them takes as long again.
+    // Only one round. A second would find the API server full of the first one's objects, and deleting them takes as
+    // long again.
     const second = await inTurns(async () => valuesOf(await ended(bench, 'many', sized(bench.options, many))), 1);
     const rss = residentMb(bench.operatorPid);
     return { post1000: first.postMs / 1000, ended1000: first.endedMs / 1000, ...second, rss };

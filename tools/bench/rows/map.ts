@@ -1,3 +1,5 @@
+// Benchmark row `map`: runs the largest map that a Workflow may have, and measures its duration and what it costs the
+// operator, the API server and Redis.
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { mapCap, mapOf } from '../canvases.ts';
 import { mapCost } from '../map-cost.ts';
@@ -6,7 +8,6 @@ import { capped, counted, noteWithCap, repeats } from '../size.ts';
 
 const usual = 100_000;
 
-/** The largest map that a Workflow may have, and what it costs operator, API server and Redis. */
 export const mapRow: Row = {
   id: 'map',
   figures: (options) => [

@@ -1,3 +1,4 @@
+// Benchmark row `queues`: the CPU time that the operator needs to watch 1,000 idle queues and their pools.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { until } from '../../cluster/kube-api.ts';
@@ -10,10 +11,12 @@ import { counted, patienceMs, sized, waitMs } from '../size.ts';
 const usual = 1_000;
 const queuesOfPool = 50;
 const FOR_MS = 20_000;
-/** In its first minute an operator learns how many tasks come and go, and writes that into each status. */
+/**
+ * The wait before measuring. In its first minute the operator measures each queue's task rates, and writes them to its
+ * status.
+ */
 const SETTLE_MS = 65_000;
 
-/** What it costs to watch many queues in which nothing happens. */
 export const queuesRow: Row = {
   id: 'queues',
   figures: (options) => [

@@ -1,5 +1,6 @@
-// The second half of the row `rabbitmq`: a pool beside native Celery with the same settings. It is no row of its own,
-// because that would start another RabbitMQ.
+// The second half of the benchmark row `rabbitmq`: compares the step latency of sent chains, and the CPU time of a
+// Celery pool's worker, with native Celery that has the same settings. It is not a separate row, because that would
+// start another RabbitMQ.
 import type { BenchOptions } from '../bench-options.ts';
 import { benchQueue } from '../bench.ts';
 import { withCanvasQueue } from '../canvas-queue.ts';

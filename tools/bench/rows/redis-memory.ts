@@ -1,5 +1,6 @@
-// Measures what tasks and sent canvases leave in Redis. Each key counts with the share of a day for which it is kept, so a
-// figure times the daily volume is the memory of a steady load. Families of a fixed size are left out.
+// Benchmark row `redis-memory`: measures what tasks and sent canvases leave in Redis. Each key is weighted by the
+// fraction of a day for which it is retained, so a figure times the daily volume is the memory of a steady load. Key
+// families of a fixed size are excluded.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { collectionPath, resources } from '#io/kube/resource.ts';
@@ -15,7 +16,7 @@ import { sized, waitMs } from '../size.ts';
 const canvasQueue = 'remembered';
 const unservedQueue = 'bench-unserved';
 const [members, resultBytes] = [100, 1_000];
-/** The operator has freed a run within this time. */
+/** The operator frees a run within this time. */
 const collectedMs = 60_000;
 const atMostAQuarterMore = { times: 0.8, of: ['Celery'] } as const;
 
@@ -68,7 +69,7 @@ async function ours({ api, namespace, options, redis, redisUrl }: Bench): Promis
     [...chain.keys, ...map.keys].filter((key) => key.startsWith('arp:r:') && key.endsWith(part));
   await untilGone(redis, ofRuns(':o'), options);
   const kept = await perUnit(redis, { keptChain: chain, keptMap: map }, bytesOf);
-  // In a day of load, all but the newest Workflows are beyond `maxFinished`.
+  // Over a day of load, all but the newest Workflows exceed `maxFinished` and are deleted.
   const path = `${collectionPath(resources.taskQueues, namespace.name)}/${canvasQueue}`;
   await api.call('PATCH', path, { spec: { canvases: { maxFinished: 0 } } }, 'application/merge-patch+json');
   await untilGone(redis, ofRuns(':h'), options);
@@ -86,7 +87,7 @@ async function sendAll(redis: Redis, drive: Drive, options: BenchOptions) {
     return { count, keys: new Set((await redis.keys('*')).filter((key) => !before.has(key))) };
   };
   return {
-    // More than 100 at once would not all get their Workflows.
+    // With more than 100 at once, not all of them would get a Workflow.
     chain: await add('uploads', 100, 3),
     map: await add('maps', 5, sized(options, members), resultBytes),
     waiting: await add('unserved', 200),
@@ -95,7 +96,7 @@ async function sendAll(redis: Redis, drive: Drive, options: BenchOptions) {
   };
 }
 
-/** What is left after the wait counts in the figures, so it is no error. */
+/** Does not fail on a timeout: keys that remain are counted in the figures. */
 async function untilGone(redis: Redis, keys: readonly string[], options: BenchOptions): Promise<void> {
   const endMs = performance.now() + waitMs(options, collectedMs);
   while (keys.length > 0 && performance.now() < endMs && (await redis.exists(...keys)) > 0) await sleep(250);

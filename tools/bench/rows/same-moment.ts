@@ -1,3 +1,5 @@
+// Benchmark row `same-moment`: the tasks of 1,000 Workflows end at the same moment. Measures how long the operator
+// needs to write the final status of all of them.
 import { Claimer } from '../claimer.ts';
 import { each } from '../each.ts';
 import type { Row } from '../row.ts';
@@ -5,7 +7,6 @@ import { counted, patienceMs, sized } from '../size.ts';
 
 const workflows = 1000;
 
-/** Many Workflows that end at the same moment. The operator has to write a status for each. */
 export const sameMomentRow: Row = {
   id: 'same-moment',
   figures: (options) => [

@@ -1,3 +1,5 @@
+// Benchmark row `scale-in`: a pool's queue runs empty while a fifth of its pods still run long tasks. Measures how soon
+// the idle pods are removed, and counts the busy pods that were removed by mistake.
 import type { Redis } from 'ioredis';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { until } from '../../cluster/kube-api.ts';
@@ -10,7 +12,6 @@ import { counted, patienceMs, sized } from '../size.ts';
 
 const name = 'shrinking';
 
-/** The work ends for most pods of a pool, and some go on with long tasks. */
 export const scaleInRow: Row = {
   id: 'scale-in',
   figures: (options) => [
@@ -69,7 +70,7 @@ type PodList = {
   }[];
 };
 
-/** The UIDs of the pods that run and were not asked to go. */
+/** The UIDs of the pods that are running and not terminating. */
 async function readyPods({ api }: Bench): Promise<readonly string[]> {
   const { items } = (await api.expect('GET', collectionPath(resources.pods, 'scale-in'))) as PodList;
   return items.flatMap(({ metadata: { uid, deletionTimestamp }, status }) =>
@@ -77,7 +78,7 @@ async function readyPods({ api }: Bench): Promise<readonly string[]> {
   );
 }
 
-/** Puts a message into the hands of the worker of a pod, as claiming does. */
+/** Records a message as in flight for a pod's worker, as a claim does, so that the pod counts as busy. */
 async function hold(redis: Redis, podUid: string): Promise<void> {
   const tag = `arp:${podUid}.1:${name}:1`;
   const properties = { delivery_tag: tag, delivery_info: { exchange: '', routing_key: name }, priority: 0 };

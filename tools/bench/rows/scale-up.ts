@@ -1,3 +1,5 @@
+// Benchmark row `scale-up`: the autoscaler's reaction time. It pushes a burst of messages into a queue whose pool is at
+// zero, and measures the time until the Deployment's replicas are written.
 import type { KubeClient } from '#io/kube/client.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { until } from '../../cluster/kube-api.ts';
@@ -9,7 +11,6 @@ import { patienceMs, repeats, sized } from '../size.ts';
 const pods = 50;
 const times = 5;
 
-/** A burst of messages into an empty queue whose pool has no pods. */
 export const scaleUpRow: Row = {
   id: 'scale-up',
   figures: (options) => [

@@ -1,3 +1,5 @@
+// Benchmark row `schedules`: 10,000 CronWorkflows are due at the same moment. Measures the time until all their runs
+// have succeeded, and the latency of chains in the same namespace and queue meanwhile.
 import { apiVersion } from '#core/resources/api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { listObjects } from '#io/kube/list.ts';
@@ -13,12 +15,13 @@ import { progress } from '../progress.ts';
 import type { Row } from '../row.ts';
 import { patienceMs } from '../size.ts';
 
-/** The schedules must exist before they are due. To create one and write its status takes less than this. */
+/**
+ * An upper estimate of the time to create one CronWorkflow and write its status. All must exist before they are due.
+ */
 const CREATION_MS = 30;
 const MARGIN_MS = 15_000;
 const BETWEEN_MS = 250;
 
-/** Many schedules that are due at one moment, and chains in the same namespace and queue meanwhile. */
 export const schedulesRow: Row = {
   id: 'schedules',
   isHeavy: true,
@@ -61,7 +64,7 @@ export const schedulesRow: Row = {
   },
 };
 
-/** Returns the moment at which they are due. */
+/** Creates the CronWorkflows, and returns the time at which they are due. */
 async function createSchedules({ client, options, namespace }: Bench): Promise<number> {
   const { dueMs, when } = momentAfter(Date.now() + MARGIN_MS + options.schedules * CREATION_MS, options);
   const spec = { ...when, workflow: { task: 'noop' } };
@@ -75,7 +78,10 @@ async function createSchedules({ client, options, namespace }: Bench): Promise<n
   return dueMs;
 }
 
-/** A cron line names whole minutes. Below size 1 an interval names the second, which saves the wait. */
+/**
+ * The first schedulable time from `ms` on, and the spec fields for it. Cron has only whole minutes, so below size 1 an
+ * interval with an offset in seconds saves the wait.
+ */
 function momentAfter(ms: number, { size }: BenchOptions): { readonly dueMs: number; readonly when: object } {
   const stepMs = size < 1 ? 1_000 : 60_000;
   const dueMs = Math.ceil(ms / stepMs) * stepMs;
@@ -84,7 +90,10 @@ function momentAfter(ms: number, { size }: BenchOptions): { readonly dueMs: numb
   return { dueMs, when: { cron: [`${due.getUTCMinutes()} ${due.getUTCHours()} * * *`] } };
 }
 
-/** Tells how many schedules show a success. The server ends a watch that is read too slowly, so it is opened again. */
+/**
+ * Reports how many CronWorkflows show a success. Reopens the watch, because the API server ends one that is read too
+ * slowly.
+ */
 async function watchSuccesses({ client, namespace }: Bench, signal: AbortSignal, tell: (count: number) => void) {
   const names = new Set<string>();
   const request = { path: collectionPath(resources.cronWorkflows, namespace.name), query: { watch: true }, signal };

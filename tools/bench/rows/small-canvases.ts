@@ -1,3 +1,6 @@
+// Benchmark row `small-canvases`: a Python client sends 3,000 chains of three tasks to a Celery pool, like a web app
+// that starts a chain for each upload. Compared with native Celery, whose client differs only in not calling
+// `arpeggio_celery.install`.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { apiWrites } from '../api-writes.ts';
 import type { BenchOptions } from '../bench-options.ts';
@@ -13,16 +16,15 @@ import { counted, repeats, waitMs } from '../size.ts';
 const length = 3;
 const canvasQueue = 'workflows';
 const warmUps = 200;
-/** A round takes a minute on each side. */
+/** Only one round, because it takes a minute on each side. */
 const rounds = 1;
-/** The operator writes an Event shortly after the change that the Event reports. */
+/** The wait before counting API writes. The operator writes an Event shortly after the change that it reports. */
 const settleMs = 1_500;
 
 interface Took {
   readonly ms: number;
 }
 
-/** A site that starts a chain for each upload. The client differs from native Celery's by `arpeggio_celery.install`. */
 export const smallCanvasesRow: Row = {
   id: 'small-canvases',
   figures: (options) => [

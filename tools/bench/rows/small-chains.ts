@@ -1,3 +1,6 @@
+// Benchmark row `small-chains`: a TypeScript client sends 5,000 chains of three tasks, like a web app that starts a
+// chain for each upload. They run as CanvasRuns, without Workflows. Measures time and CPU use against BullMQ's flows,
+// also while a tenth of the chains fail.
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { deleteCanvasWorkflows, withChainClient } from '../canvas-queue.ts';
@@ -11,7 +14,6 @@ const chains = 5000;
 const warmUps = 1000;
 const STEADY_MS = 1000;
 
-/** A site in TypeScript that starts a chain for each upload. The runs have no Workflow objects. */
 export const smallChainsRow: Row = {
   id: 'small-chains',
   figures: (options) => [
@@ -65,7 +67,7 @@ export const smallChainsRow: Row = {
   },
 };
 
-/** Failures come last, so that what they leave behind does not slow the other rounds. */
+/** The rounds with failures come last, so that what they leave behind does not slow the others. */
 async function inRounds(
   options: BenchOptions,
   turns: Turns,
@@ -85,7 +87,7 @@ async function measure(bench: Bench, client: ChainClient, sent: Chains): Promise
   const { options, operatorPid, workerPid } = bench;
   const before = { operator: cpuSeconds(operatorPid), worker: cpuSeconds(workerPid) };
   const all = await sentAndRead(client, sent, options);
-  // What the operator does after the last result, such as making Workflows, belongs to the cost.
+  // Work that the operator does after the last result, such as creating Workflows, counts toward its cost.
   await steady(bench, waitMs(options, STEADY_MS));
   return {
     all,

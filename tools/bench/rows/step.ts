@@ -1,3 +1,5 @@
+// Benchmark row `step`: the latency from the end of one step of a chain to the start of the next. It is measured both
+// by the tasks themselves and by a bare consumer of the queue.
 import { percentile } from '../percentile.ts';
 import type { Bench } from '../bench.ts';
 import type { Row, Values } from '../row.ts';
@@ -10,10 +12,6 @@ const length = 10;
 const probeChains = 10;
 const probeLength = 100;
 
-/**
- * The time from the end of a step to the beginning of the next: as the tasks measure it, and as a bare consumer of the
- * queue sees it.
- */
 export const stepRow: Row = {
   id: 'step',
   figures: () => [
@@ -53,8 +51,8 @@ function gapsOf(stamps: readonly (readonly [began: number, ended: number])[]): n
 }
 
 /**
- * Here the benchmark takes the worker's place: one connection pops messages, another stores results, and nothing else
- * costs time.
+ * The benchmark acts as the worker: one connection pops messages and another stores results, so no worker overhead is
+ * included.
  */
 async function claimable(bench: Bench): Promise<Values> {
   const probe = await openProbe(bench);

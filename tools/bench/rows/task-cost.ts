@@ -1,3 +1,5 @@
+// Benchmark row `task-cost`: the CPU overhead per task of Arpeggio's launcher, and of recording attempt events. It
+// measures CPU time, which changes little when the machine is busy.
 import { join } from 'node:path';
 import { packLauncher, type Launcher } from '#operator/desired/runtimes/launcher.ts';
 import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
@@ -20,7 +22,6 @@ const none = { all: [], main: [] };
 const time = (key: string, what: string): Figure => ({ key, what, unit: 'µs', better: 'Lower' });
 const share = (key: string, what: string): Figure => ({ key, what, unit: '%', better: 'Lower', target: 5 });
 
-/** What the launcher and the record of attempts cost. Processor time changes little when the machine is busy. */
 export const taskCostRow: Row = {
   id: 'task-cost',
   isHeavy: true,
@@ -95,7 +96,10 @@ async function totalsOf(contenders: readonly Contender[], redisUrl: string, opti
   return costs.map(({ worker, main, redis }) => ({ main, all: worker.map((each, at) => each + (redis[at] ?? 0)) }));
 }
 
-/** The product has no such switch, so the two methods that write notes are made to return at once. */
+/**
+ * Builds a launcher that records no attempt events. The product has no switch for that, so its two recording methods
+ * are patched to return immediately.
+ */
 function launcherWithoutRecord(): Launcher {
   const [sources, path] = [pythonSources(), 'arpeggio_launcher/attempts/observer.py'];
   let text = sources[path] ?? '';

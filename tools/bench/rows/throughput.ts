@@ -1,3 +1,5 @@
+// Benchmark row `throughput`: tasks per second through one worker (inline, in threads, and as a map through the
+// operator), and the rate of publishing messages. Compared with Celery, asynq and BullMQ.
 import { randomUUID } from 'node:crypto';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { isBaseline } from '../baseline.ts';
@@ -16,7 +18,6 @@ const calls = 100;
 const A_CALL = 500;
 const fastest = ['asynq', 'BullMQ'] as const;
 
-/** Tasks and messages per second. */
 export const throughputRow: Row = {
   id: 'throughput',
   figures: (options) => [
@@ -85,7 +86,7 @@ export const throughputRow: Row = {
   },
 };
 
-/** A peer's plain tasks are compared with all three ways of ours. */
+/** A peer's rate of plain tasks is compared with all three of Arpeggio's rates. */
 function besideAll(rate: number): Values {
   return { worker: rate, threads: rate, operator: rate };
 }

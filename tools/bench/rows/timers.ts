@@ -1,3 +1,5 @@
+// Benchmark row `timers`: 100,000 tasks wait for a countdown of an hour. Measures the operator's CPU use and memory
+// meanwhile, and how late other tasks start after their eta. Compared with Celery.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
@@ -10,7 +12,7 @@ import type { Row, Values } from '../row.ts';
 import { capped, counted, noteWithCap, patienceMs, repeats, waitMs } from '../size.ts';
 
 const usual = 100_000;
-/** Fewer than ours, because Celery publishes them one by one, which would take minutes. */
+/** Fewer than Arpeggio's, because Celery publishes them one by one, which would take minutes. */
 const theirUsual = 10_000;
 const usualFiring = 500;
 const BETWEEN_MS = 10;
@@ -27,7 +29,6 @@ function amountsOf(options: BenchOptions) {
   };
 }
 
-/** Many tasks that are due in an hour, and some that become due while the others wait. */
 export const timersRow: Row = {
   id: 'timers',
   figures: (options) => {
@@ -71,12 +72,12 @@ export const timersRow: Row = {
     const emptyMb = residentMb(operatorPid);
     await feed.create('timers', { map: { task: 'noop', range: pending, countdown: '1h' } });
     await untilProgress(bench, 'timers', `0/${pending}`);
-    // Wait until the operator has written into the status when the first task is due.
+    // Wait until the operator has written the first task's due time to the status.
     await sleep(quietMs);
     const before = cpuSeconds(operatorPid);
     await sleep(quietMs);
     const cpu = ((cpuSeconds(operatorPid) - before) / (quietMs / 1000)) * 100;
-    // Measure memory only now: Node returns unused memory after some idle seconds.
+    // Measure memory only now, because Node releases unused memory after some idle seconds.
     const memory = residentMb(operatorPid) - emptyMb;
     const { late99 } = await lateness(bench);
     await bench.api.expect('DELETE', pathOf(bench, 'timers'));

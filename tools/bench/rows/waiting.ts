@@ -1,3 +1,6 @@
+// Benchmark rows `waiting` and `waiting-engine`: the cost of 100,000 sent canvases that only wait, either as
+// worker-driven runs for a pool at zero, or in the engine for a queue without a pool. Measures intake time, memory, CPU
+// use, and the latency of other chains meanwhile.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { collectionPath, resources } from '#io/kube/resource.ts';
@@ -21,13 +24,10 @@ const canvasQueue = 'waiting';
 const withoutWorkers = 'waiting-nobody';
 const A_CALL = 1000;
 const STEADY_MS = 1000;
-/** Node returns unused memory after some idle seconds. */
+/** Node releases unused memory after some idle seconds. */
 const QUIET_MS = 10_000;
 
-/**
- * Small runs that only wait: for a pool at zero, or in the engine for a queue without a pool. The row empties Redis before
- * and after, so only rows with a new operator may follow it.
- */
+/** The row flushes Redis before and after, so only rows that work with a fresh operator may follow it. */
 export const waitingRow = (id: string, hasPool: boolean): Row => ({
   id,
   isHeavy: true,
@@ -59,20 +59,23 @@ export const waitingRow = (id: string, hasPool: boolean): Row => ({
   },
 });
 
-/** A new operator and an empty Redis: a process keeps the memory that it has needed once, and these runs never end. */
+/**
+ * Restarts the operator and flushes Redis, because a process keeps memory that it once needed, and these runs never
+ * end.
+ */
 async function afresh({ operators, redis }: Bench): Promise<void> {
   await operators.end('SIGTERM');
   await redis.flushall();
   await operators.begin();
 }
 
-/** Two messages of the Python package. */
+/** Two sample messages from the Python package: one that is due now, and one with a countdown of a day. */
 type Samples = { readonly now: string; readonly tomorrow: string };
 
 async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Promise<Values> {
   const { operators, options, redisUrl } = bench;
   const samples = await driveClient<Samples>({ options, redisUrl, queue: withoutWorkers, canvasQueue }, 'samples', []);
-  // With the pool, the client would have sent the samples straight to their queue.
+  // Create the pool only now. With it, the client would have sent the samples directly to their queue.
   if (hasPool) await bench.namespace.create('WorkerPool', withoutWorkers, { queues: [withoutWorkers], replicas: 0 });
   const quickSeconds = (): Promise<number> => sentAndRead(client, { count: 1 }, options);
   const untilDue = (tasks: number): Promise<void> =>
@@ -124,7 +127,7 @@ async function atRest(bench: Bench): Promise<{ readonly cpu: number; readonly rs
   return { cpu, rss: residentMb(operatorPid), redis: await usedMb(redis) };
 }
 
-/** A copy of a message. Ids that were equal in it are equal again. */
+/** Copies a message with new UUIDs. Ids that were equal in the original are equal in the copy. */
 function withNewIds(message: string): string {
   const ids = new Map<string, string>();
   const renewed = (text: string): string =>

@@ -1,3 +1,5 @@
+// Benchmark row `writes`: the number of writes to the Kubernetes API server that one Workflow causes, including Events
+// and excluding the user's own POST.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { apiWrites } from '../api-writes.ts';
 import { chainLength, chainOf, chordOf, writtenOutCap } from '../canvases.ts';
@@ -6,10 +8,9 @@ import { capped, counted, patienceMs, repeats, waitMs } from '../size.ts';
 
 const usualTimes = 10;
 const members = 1000;
-/** The last write is the annotation that a Workflow has run, five seconds after its end. */
+/** The wait before counting. A Workflow's last write is the annotation that it has run, five seconds after its end. */
 const SETTLE_MS = 8000;
 
-/** What one Workflow costs the API server: all writes about it, including Events, without the user's own POST. */
 export const writesRow: Row = {
   id: 'writes',
   figures: (options) => [
@@ -46,7 +47,7 @@ export const writesRow: Row = {
       await sleep(waitMs(options, SETTLE_MS));
       return ((await count()) - before) / times - 1;
     };
-    // Workflows of earlier rows may still get theirs.
+    // Workflows of earlier rows may still be getting their last write.
     await sleep(waitMs(options, SETTLE_MS));
     return {
       chain: await write('writes-chain', chainOf(length)),

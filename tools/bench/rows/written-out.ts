@@ -1,3 +1,5 @@
+// Benchmark row `written-out`: the CPU time of the API server, operator, worker and Redis for a chord whose members are
+// listed one by one in the spec. With 10,000 members the Workflow has 300 KB, which the API server must read and write.
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import type { KubeApi } from '../../cluster/kube-api.ts';
 import { startApiServerProfile } from '../api-server-profile.ts';
@@ -8,9 +10,9 @@ import { cpuSeconds } from '../process-usage.ts';
 import type { Figure, Row, Values } from '../row.ts';
 import { capped, counted, noteWithCap, repeats } from '../size.ts';
 
-/** Members of a chord, and how many such chords run one after the other. */
+/** The number of members of a chord, and how many such chords run one after the other. */
 interface Size {
-  /** The members at size 1, which the keys of the figures name. */
+  /** The number of members at size 1, which appears in the keys of the figures. */
   readonly usual: number;
   readonly members: number;
   readonly times: number;
@@ -27,10 +29,6 @@ function sizesOf(options: BenchOptions): readonly Size[] {
 
 const PROFILED_SECONDS = 15;
 
-/**
- * The processor time of each process for a chord whose members are written one by one. With 10,000 members the Workflow
- * has 300 KB, which the API server reads and writes.
- */
 export const writtenOutRow: Row = {
   id: 'written-out',
   figures: (options) => sizesOf(options).flatMap((size) => figuresOf(size, options)),
@@ -49,7 +47,7 @@ export const writtenOutRow: Row = {
   },
 };
 
-/** Milliseconds of processor time for one chord, by process. */
+/** Milliseconds of CPU time for one chord, by process. */
 async function measure(bench: Bench, { usual, members, times }: Size): Promise<Values> {
   const { api, feed, namespace } = bench;
   const spec = chordOf(members);
@@ -94,7 +92,7 @@ function keyOf(whose: string, members: number): string {
   return `${whose}${members}`;
 }
 
-/** Seconds of processor time that each process has used so far. */
+/** Seconds of CPU time that each process has used so far. */
 async function usedBy({ api, operatorPid, workerPid, redis }: Bench): Promise<Values> {
   const cpu = await redis.info('cpu');
   const redisSeconds = [...cpu.matchAll(/^used_cpu_(?:sys|user):([\d.]+)/gm)].reduce(
@@ -109,7 +107,7 @@ async function usedBy({ api, operatorPid, workerPid, redis }: Bench): Promise<Va
   };
 }
 
-/** Seconds of processor time from the API server's own metrics. */
+/** Seconds of CPU time, from the API server's own metrics. */
 async function apiServerSeconds(api: KubeApi): Promise<number> {
   const { body } = await api.call('GET', '/metrics');
   return Number(/^process_cpu_seconds_total (\S+)/m.exec(String(body))?.[1]);

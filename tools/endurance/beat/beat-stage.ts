@@ -1,3 +1,5 @@
+// Sets up the endurance test of Celery beat: installs Arpeggio in the local cluster with a pool that runs the beat of
+// `shop.py`, and has the operations with which the test disrupts it.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
@@ -18,14 +20,14 @@ const POOL = 'shop';
 const POOL_PATH = `/apis/${apiVersion}/namespaces/${NAMESPACE}/workerpools/${POOL}`;
 const PODS_PATH = `/api/v1/namespaces/${NAMESPACE}/pods`;
 
-/** The chart gives the connection of each namespace its name as the prefix of its keys. */
+/** The beat's Redis keys. The chart gives each namespace's connection the namespace's name as its key prefix. */
 export const keys = {
   lease: `${NAMESPACE}:arp:beat:shop:lease`,
   cursors: `${NAMESPACE}:arp:beat:shop:cursors`,
   queue: `${NAMESPACE}:sent`,
 };
 
-/** A pool for GPUs that has no work, with the beat of `shop.py`, on the real cluster. */
+/** A GPU pool that has no work, and so no workers, with the beat of `shop.py`. */
 export class BeatStage {
   readonly redis: Redis;
   readonly #api: KubeApi;
@@ -47,7 +49,7 @@ export class BeatStage {
     return this.#patch(POOL_PATH, { spec: { env: variablesOf(number) } });
   }
 
-  /** As `kubectl rollout restart` does it. */
+  /** Restarts the beat's Deployment as `kubectl rollout restart` does. */
   restart(): Promise<void> {
     const metadata = { annotations: { 'kubectl.kubernetes.io/restartedAt': new Date().toISOString() } };
     const path = `/apis/apps/v1/namespaces/${NAMESPACE}/deployments/${POOL}-beat`;
@@ -85,7 +87,7 @@ export async function openBeatStage(): Promise<BeatStage> {
     kubectl.run(['get', object, '-n', OPERATOR_NAMESPACE, '-o', `jsonpath={${path}}`]);
   const host = await field('pod/arpeggio-redis-0', '.status.podIP');
   const password = atob(await field('secret/arpeggio-redis', '.data.password'));
-  // It never connects again: the next cluster has the same addresses.
+  // Never reconnect, because a later cluster would have the same addresses.
   const redis = new Redis({ host, password, retryStrategy: () => null });
   await redis.del(Object.values(keys));
   const data = { 'shop.py': readFileSync(join(import.meta.dirname, 'shop.py'), 'utf8') };

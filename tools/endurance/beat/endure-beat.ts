@@ -1,3 +1,5 @@
+// The endurance test of Celery beat. It repeatedly kills, deletes and rolls out the beat's pod in a real cluster, and
+// then checks that every due periodic task was sent exactly once.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beatEntriesOf, beatStatusOf } from '#core/resources/beat-status.ts';
 import { isLivePod, podFactsOf } from '#operator/observed/pod-facts.ts';
@@ -18,7 +20,7 @@ interface Sender {
 
 type Blow = (stage: BeatStage, pod: string, number: number) => Promise<void>;
 
-/** A kill comes only to a new pod, which Kubernetes starts again without a pause. */
+/** Each kill hits a new pod, which Kubernetes restarts without a back-off. */
 const blows: readonly (readonly [what: string, Blow])[] = [
   ['a release is rolled out', (stage, _pod, number) => stage.release(number)],
   ['the process is killed', (_stage, pod) => Promise.resolve(pod).then(kill)],
@@ -32,8 +34,8 @@ function kill(pod: string): void {
 }
 
 /**
- * Kills and replaces the beat of a pool at zero so many times, and says whether each due entry was sent once. Ctrl-C
- * judges what has happened until then.
+ * Runs `count` disruptions, and returns whether each due entry was sent once. Ctrl-C checks what has happened until
+ * then.
  */
 export async function endureBeat(count: number): Promise<boolean> {
   const stage = await openBeatStage();
@@ -77,7 +79,7 @@ async function judge({ redis }: BeatStage, span: { readonly from: number; readon
   return faults.length === 0;
 }
 
-/** Waits until a container after `before` has the lease and has sent a task. Pods that are ending may still be there. */
+/** Waits until a container newer than `before` has the lease and has sent a task. Terminating pods may still exist. */
 async function nextSender(stage: BeatStage, before?: Sender): Promise<Sender> {
   let sender: Sender = { name: '', restarts: 0 };
   await until('another container has the lease', WITHIN_MS, async () => {

@@ -1,6 +1,8 @@
+// The oracle of the beat endurance test. From the times at which a periodic entry's tasks were sent, it finds runs that
+// were missed, sent twice, or miscounted in the pool's status.
 import type { BeatEntry } from '#core/resources/beat-status.ts';
 
-/** A crontab is due whenever the seconds since 1970, less `phase`, are a multiple of `seconds`. */
+/** A crontab is due whenever the Unix time in seconds, minus `phase`, is a multiple of `seconds`. */
 export interface EntryRule {
   readonly seconds: number;
   /** Absent for an interval, which counts from its last run. */
@@ -21,9 +23,9 @@ export const entries: Readonly<Record<string, EntryRule>> = {
   'fifth-minutes': { seconds: 300, phase: 0 },
 };
 
-/** A task is stamped a moment after the scheduler has read its clock. */
+/** A task gets its timestamp a moment after the scheduler has read its clock. */
 const STAMP_SECONDS = 0.5;
-/** For so long no pod may send: the lease of a killed pod, and the start of the next. */
+/** The longest time for which no pod may send: a killed pod's lease must expire, and the next pod must start. */
 const LONGEST_GAP_SECONDS = 50;
 
 export interface EntrySeen {
@@ -35,7 +37,7 @@ export interface EntrySeen {
   readonly shown: Pick<BeatEntry, 'sent' | 'missed'> | undefined;
 }
 
-/** What is wrong with the tasks of one entry. Due times are computed here, without Celery. */
+/** Returns the problems with the tasks of one entry. It computes the due times itself, without Celery. */
 export function judgeEntry(rule: EntryRule, seen: EntrySeen): readonly string[] {
   const { times, shown } = seen;
   const counted = shown?.sent === times.length ? [] : [`${times.length} were sent, and ${shown?.sent} are shown`];
@@ -55,7 +57,7 @@ function ofCrontab({ seconds, phase = 0 }: EntryRule, { times, from, until, show
   ];
 }
 
-/** Due times within one gap become one run, and the others must be shown as missed. */
+/** Several due times within one gap become one run, and the status must show the others as missed. */
 function ofInterval({ seconds }: EntryRule, { times, from, until, shown }: EntrySeen): readonly string[] {
   const gaps = gapsOf(times);
   const missedWith = (slack: number): number =>

@@ -1,27 +1,31 @@
+// The servers of the Celery endurance test: Redis, or RabbitMQ with a Redis for the results. The test kills and
+// restarts them while tasks run.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startRabbit } from '../../../test/support/rabbitmq.ts';
 import { startRedis, type RunningRedis } from '../../../test/support/redis.ts';
 import { openTcpSwitch } from '../../../test/support/tcp-switch.ts';
 import type { Span } from './judge-calls.ts';
 
-/** A broker and a store of results. Both keep their data when they are killed. */
+/** A broker and a result backend. Both keep their data when they are killed. */
 export interface EnduredBroker {
   /** The keys of the connection Secret. `broker` and `results` are also the URLs of Celery clients. */
   readonly secret: { readonly broker: string; readonly results: string };
   /** Whether an operator that is killed may leave a message that the next one sends again. */
   readonly isSentTwice: boolean;
-  /** Kills the server and starts it again after so long. Resolves when it answers, with the time in which it did not. */
+  /**
+   * Kills the server and restarts it after `forMs`. Resolves when it is ready again, with the time span of the outage.
+   */
   interrupt(server: ServerName, forMs: number): Promise<Span>;
   /** Breaks all connections to the broker at once. Absent where no test needs it. */
   cut?(): void;
   stop(): Promise<void>;
 }
 
-/** What is killed in the middle. With Redis as broker, both are the same server. */
+/** The servers that can be killed during the run. With Redis as the broker, both are the same server. */
 export const servers = ['broker', 'results'] as const;
 export type ServerName = (typeof servers)[number];
 
-/** By the word for `--broker`. */
+/** Keyed by the value of `--broker`. */
 export const brokers = { redis: startRedisBroker, rabbitmq: startRabbitBroker } as const;
 export type BrokerName = keyof typeof brokers;
 

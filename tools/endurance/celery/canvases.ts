@@ -1,16 +1,18 @@
+// Generates the random workload of the Celery endurance test: tasks, chains, groups and chords, sent by a Celery client
+// or as Workflows. Also computes each canvas's dependencies and expected result.
 import type { Chance } from '../../simulation/kernel/chance.ts';
 
 export interface Step {
   readonly task: 'work' | 'gather' | 'insist' | 'delegate';
-  /** Names this call in the journal. */
+  /** Identifies this call in the journal, the log of all task executions. */
   readonly key: string;
   readonly queue: string;
   /** How long it takes, in milliseconds. */
   readonly hold: number;
   readonly countdownMs?: number;
-  /** Of `insist`: the countdown of each retry. */
+  /** For `insist`, a task that retries itself: the countdown of each retry. */
   readonly retryAfterMs?: readonly number[];
-  /** Of `delegate`. */
+  /** For `delegate`, a task that replaces itself. */
   readonly replacement?: Replacement;
 }
 
@@ -26,7 +28,7 @@ export interface Canvas {
   readonly sender: 'Client' | 'Workflow';
   readonly kind: 'task' | 'chain' | 'group' | 'chord';
   readonly steps: readonly Step[];
-  /** When it is sent, counted from the beginning. */
+  /** When it is sent, in milliseconds from the start of the test. */
   readonly afterMs: number;
 }
 
@@ -38,7 +40,7 @@ export interface LoadOptions {
   readonly sender?: 'Client' | undefined;
 }
 
-/** Canvases with so many tasks in all, sent evenly over the time. */
+/** Generates canvases with `tasks` tasks in total, spread evenly over `lengthMs`. */
 export function canvasesOf({ tasks, lengthMs, queues, sender: only }: LoadOptions, chance: Chance): readonly Canvas[] {
   const canvases: Canvas[] = [];
   const sent = { Client: 0, Workflow: 0 };
@@ -56,21 +58,21 @@ export function canvasesOf({ tasks, lengthMs, queues, sender: only }: LoadOption
 type Shape = Pick<Canvas, 'name' | 'kind' | 'steps'>;
 
 function canvasOf(name: string, most: number, queues: readonly string[], chance: Chance): Shape {
-  // Celery makes a chain of a chord with a header of one task.
+  // At least three steps, because Celery turns a chord whose header has one task into a chain.
   const kind = most < 3 ? 'task' : chance.pick(['task', 'task', 'chain', 'group', 'chord'] as const);
   const size = kind === 'task' ? 1 : Math.min(most, chance.between(3, kind === 'chain' ? 6 : 20));
-  // Every other canvas has all its steps in one queue.
+  // Half of the canvases have all their steps in one queue.
   const only = chance.happens(0.5) ? [chance.pick(queues)] : queues;
   const steps = Array.from({ length: size }, (_, index): Step => {
     const task = kind === 'chord' && index === size - 1 ? 'gather' : 'work';
-    // One in fifty is long enough to be hit by a death for sure, sooner or later.
+    // One task in fifty runs long enough that some of them are certain to be hit by a worker's death.
     const hold = chance.happens(0.02) ? 2_000 : chance.between(0, 60);
     return { task, key: `${name}.${String(index)}`, queue: chance.pick(only), hold };
   });
   return { name, kind, steps };
 }
 
-/** The steps whose end a step waits for. */
+/** The steps that must end before this step starts. */
 export function neededBy({ kind, steps }: Pick<Canvas, 'kind' | 'steps'>, step: Step): readonly Step[] {
   const index = steps.indexOf(step);
   if (kind === 'chain') return steps.slice(Math.max(0, index - 1), index);

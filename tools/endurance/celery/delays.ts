@@ -1,13 +1,18 @@
+// Adds delayed tasks to the workload of the Celery endurance test: countdowns, retries and `self.replace`. Some are
+// long enough that their pool scales to zero while they wait.
 import type { Chance } from '../../simulation/kernel/chance.ts';
 import type { Canvas, Replacement, Step } from './canvases.ts';
 
-/** The queues of the pools that go to zero, by the name of the pool. */
+/** The queues of the pools that scale to zero, keyed by the pool's name. */
 export const seldomQueues = { 'seldom-celery': 'seldom-python', 'seldom-node': 'seldom-node' } as const;
 
-/** Longer than a pool needs to start a pod, end the other tasks of a wave, and go to zero. */
+/** Longer than a pool needs to start a pod, finish the other tasks of a wave, and scale to zero. */
 export const LONG_COUNTDOWN_MS = 45_000;
 const WAVE_EVERY_MS = 90_000;
-/** No task of a replacement is longer: after three deaths in a row it would rightly fail as poison. */
+/**
+ * The maximum duration of a task in a replacement. A longer one could see three worker deaths in a row, and would then
+ * rightly fail as a poison message.
+ */
 const SLOW_MS = 2_000;
 
 /** The same canvases, in which some steps have a countdown, retry by themselves or replace themselves. */
@@ -40,8 +45,9 @@ function replaced(step: Step, kind: Replacement['kind'], queueOf: () => string):
 }
 
 /**
- * Canvases for the pools that go to zero. They come in waves. Each wave has every kind of delay from both senders, and its
- * long countdowns end when the pools have no pod. The last wave comes after the faults, since an outage keeps the pods up.
+ * Canvases for the pools that scale to zero, sent in waves. Each wave has every kind of delay from both senders, and
+ * its long countdowns end when the pools have no pod. The last wave comes after the faults, since an outage keeps the
+ * pods up.
  */
 export function wavesOf(lengthMs: number): readonly Canvas[] {
   const gaps = Math.max(1, Math.floor(lengthMs / WAVE_EVERY_MS));

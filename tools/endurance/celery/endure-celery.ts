@@ -1,3 +1,6 @@
+// The Celery endurance test (`npm run endure -- --celery`). It sends tasks from a Celery client and from Workflows to
+// Celery and TypeScript pools, while it kills workers, pods, the operator and the broker. Then it checks that no task
+// was lost, started early, or ran twice without a cause.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -18,17 +21,17 @@ import { returnsFromZero } from './returns-from-zero.ts';
 
 export interface EnduranceOptions extends PlaceOptions {
   readonly tasks: number;
-  /** Over how long the tasks are sent, and faults happen. */
+  /** The period over which tasks are sent and faults are injected. */
   readonly lengthMs: number;
-  /** The time between two faults, on average. */
+  /** The average time between two faults. */
   readonly faultEveryMs: number;
   /** Default: all. */
   readonly faults?: FaultKinds;
-  /** How often a server is killed and starts again with its data. */
+  /** How many times a server is killed and restarted with its data. */
   readonly interruptions: number;
-  /** Default: the broker. */
+  /** The server that is killed. Default: the broker. */
   readonly interrupted?: ServerName;
-  /** Default: half of the tasks belong to Workflows, which send lost ones again. */
+  /** Default: half of the tasks belong to Workflows, which resend lost tasks. */
   readonly sender?: 'Client';
   readonly seed: number;
   readonly tell: (text: string) => void;
@@ -37,23 +40,23 @@ export interface EnduranceOptions extends PlaceOptions {
 export interface Endured extends JudgedCalls {
   readonly deaths: number;
   readonly workflows: number;
-  /** Every call that the load needed. */
+  /** Every call that the workload required. */
   readonly parts: readonly Part[];
-  /** How often each autoscaled pool went to zero and came back. */
+  /** How many times each autoscaled pool scaled to zero and back up. */
   readonly returns: ReadonlyMap<string, number>;
 }
 
 const LOOK_EVERY_MS = 1_000;
 const OUTAGE_MS = 2_000;
-/** After an operator has started again, it judges only after ten minutes that a message is gone. */
+/** Long, because a restarted operator concludes only after ten minutes that a message is lost. */
 const END_WITHIN_MS = 900_000;
-/** When no task has begun or ended for so long beyond the longest countdown, and no Workflow is open, nothing more will come. */
+/**
+ * The test is over when no Workflow is running, and no task has begun or ended for this long beyond the longest
+ * countdown.
+ */
 const QUIET_MS = 20_000;
 
-/**
- * Sends tasks from a Celery client and from Workflows to Celery and TypeScript pools, while workers, pods, the operator
- * and the broker are killed. Then judges what became of every task.
- */
+/** Runs the test, and returns its counts and the violations that it found (`faults`). */
 export async function endureCelery(options: EnduranceOptions): Promise<Endured> {
   const chance = new Chance(options.seed, 'endurance');
   const canvases = loadOf(options, chance);
@@ -102,7 +105,7 @@ export async function endureCelery(options: EnduranceOptions): Promise<Endured> 
   }
 }
 
-/** In the order in which they are sent. */
+/** All canvases, in the order in which they are sent. */
 function loadOf({ tasks, lengthMs, sender, isPlain }: EnduranceOptions, chance: Chance): readonly Canvas[] {
   const plain = canvasesOf({ tasks, lengthMs, sender, queues: ['python', 'node'] }, chance.split('load'));
   if (isPlain === true) return plain;
@@ -114,13 +117,13 @@ async function untilWorking({ runner }: Place, { prefork, threads, node }: PoolS
   while (runner.pods.length < prefork + threads + node) await sleep(100);
 }
 
-/** A line is `NAME FROM TO TRIES`. */
+/** Parses a line of the client's output: `NAME FROM TO TRIES`. */
 function noteSent(line: string, sent: Map<string, Span>): void {
   const [name = '', from, to] = line.split(' ');
   sent.set(name, { fromMs: Number(from), toMs: Number(to) });
 }
 
-/** Returns when each was created. */
+/** Creates each Workflow at its scheduled time. Returns the time span in which each was created. */
 async function createAll(
   { cluster, namespace }: Place,
   workflows: readonly Canvas[],
@@ -132,14 +135,17 @@ async function createAll(
     await sleep(Math.max(0, began + workflow.afterMs - performance.now()));
     const object = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata: { name: workflow.name } };
     const fromMs = Date.now();
-    // The API server may have made it although its answer came too late.
+    // Accept 409, because an earlier try may have created it although the response came too late.
     await untilAnswered(() => cluster.api.expect('POST', path, { ...object, spec: specOf(workflow) }, [409]));
     created.set(workflow.name, { fromMs, toMs: Date.now() });
   }
   return created;
 }
 
-/** Returns when a server was away, or all connections to the broker broke. */
+/**
+ * Injects random faults for the length of the test. Returns the time spans in which a server was down, or all
+ * connections to the broker were cut.
+ */
 async function disturb(place: Place, options: EnduranceOptions, chance: Chance): Promise<readonly Span[]> {
   const { lengthMs, faultEveryMs, interruptions, interrupted = 'broker', faults = 'All', tell } = options;
   const tellNone = (error: unknown): void => tell(`no fault: ${String(error)}`);
@@ -181,7 +187,7 @@ async function untilQuiet(
   }
 }
 
-/** On a busy machine the API server may take longer than its clients wait. */
+/** On a busy machine the API server may respond later than the client's timeout. */
 async function untilAnswered<T>(ask: () => Promise<T>, tries = 10): Promise<T> {
   try {
     return await ask();

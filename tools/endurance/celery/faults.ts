@@ -1,3 +1,5 @@
+// The faults of the Celery endurance test: kills a container, makes a pod vanish, deletes a pod, kills the operator, or
+// cuts the connections to the broker.
 import { MAX_DEATHS } from '#core/celery/redelivery.ts';
 import type { Chance } from '../../simulation/kernel/chance.ts';
 import { readCalls } from './journal.ts';
@@ -6,8 +8,8 @@ import type { Place } from './place.ts';
 type Kind = 'kill' | 'vanish' | 'delete' | 'operator' | 'cut';
 
 /**
- * How likely each fault is. After `delete` and `operator` it may take ten minutes until a lost message is found. A cut
- * happens only where connections can be cut.
+ * The relative frequency of each fault. After `delete` and `operator` it may take ten minutes until a lost message is
+ * detected. `cut` happens only with a broker that supports it.
  */
 const weights = {
   All: { kill: 12, vanish: 3, delete: 2, operator: 1, cut: 4 },
@@ -23,13 +25,13 @@ const acts: Readonly<Record<Kind, (place: Place, uid: string) => void | Promise<
   cut: ({ broker }) => broker.cut?.(),
 };
 
-/** The pods that have begun a task since their last start. A short run has no time for the deaths of others. */
+/** The pods that have begun a task since their last start. A short run has no time to waste on killing the others. */
 function workingOf(place: Place): readonly string[] {
   const text = place.journal();
   return place.runner.pods.filter((uid) => text.includes(` ${place.runner.startOf(uid)} `));
 }
 
-/** Whether a task would rightly fail as poison if it were cut off once more. */
+/** Whether a task would rightly fail as a poison message if its worker died once more. */
 function hasTaskOnLastTry(place: Place): boolean {
   return [...readCalls(place.journal()).values()].some(
     (calls) =>
@@ -39,8 +41,7 @@ function hasTaskOnLastTry(place: Place): boolean {
 }
 
 /**
- * One fault at random: a container is killed, a pod vanishes or is asked to go, the operator is killed, or all connections
- * to the broker break. Returns which.
+ * Injects one random fault, and returns its kind. Returns undefined if there is no pod, or a task is on its last try.
  */
 export async function causeFault(place: Place, kinds: FaultKinds, chance: Chance): Promise<Kind | undefined> {
   const uids = kinds === 'All' ? place.runner.pods : workingOf(place);

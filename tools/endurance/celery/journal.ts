@@ -1,6 +1,9 @@
-/** One call of a task. */
+// Parses the journal of the Celery endurance test: a file to which every task appends a line when it begins and when it
+// ends.
+
+/** One execution of a task. */
 export interface Call {
-  /** The start of the container in which it ran: `<pod UID>.<n>`. */
+  /** Identifies the container start in which it ran: `<pod UID>.<n>`. */
   readonly start: string;
   readonly beganMs: number;
   /** Absent while it has not ended. */

@@ -1,8 +1,10 @@
+// The oracle of the Celery endurance test. It checks the journal of task executions against the workload: no task is
+// lost, none begins early, and every repeated execution is explained by a worker's death or an outage.
 import type { Canvas } from './canvases.ts';
 import type { Call } from './journal.ts';
 import { partsOf, type Part } from './parts.ts';
 
-/** From when until when something happened, in milliseconds since 1970. */
+/** A period, in milliseconds since 1970. */
 export interface Span {
   readonly fromMs: number;
   readonly toMs: number;
@@ -11,37 +13,36 @@ export interface Span {
 export interface SeenCalls {
   readonly canvases: readonly Canvas[];
   readonly calls: ReadonlyMap<string, readonly Call[]>;
-  /** When a start of a container was killed. */
+  /** The time at which each container start was killed. */
   readonly deaths: ReadonlyMap<string, number>;
-  /** When the broker or the results did not answer, or connections broke. */
+  /** The periods in which the broker or the result backend was down, or connections were cut. */
   readonly outages: readonly Span[];
   /** When a Celery client sent a canvas, or a Workflow was created. */
   readonly sent: ReadonlyMap<string, Span>;
   /**
-   * When an operator was killed that sends messages and then notes that it did, as it does on RabbitMQ. The next one sends
-   * such a message again. Celery's workers then run it twice.
+   * The times at which an operator was killed, on a broker such as RabbitMQ where it sends a message before it records
+   * that. The next operator may send such a message again, and Celery's workers then run it twice.
    */
   readonly operatorDeaths: readonly number[];
 }
 
 export interface JudgedCalls {
   readonly ended: number;
-  /** Calls beyond the first that a death or an outage explains. */
+  /** The number of repeated executions that a death or an outage explains. */
   readonly explained: number;
-  /** Tasks of Celery clients that were never sent, since a task before them was lost. */
+  /** The number of tasks of Celery clients that were never sent, because an earlier task was lost. */
   readonly unsent: number;
   readonly faults: readonly string[];
 }
 
-/** A worker acknowledges a task, and sends the next one, a moment after its end. On a busy machine that takes seconds. */
+/**
+ * A worker acknowledges a task, and sends the next one, shortly after its end. On a busy machine that takes seconds.
+ */
 const settledWithinMs = 5_000;
 
 type Fate = 'Ended' | 'Unsent' | 'Lost';
 
-/**
- * No task is lost, none begins early, and whatever was called twice was so because of a death or an outage.
- * Each retry and each task of a replacement is judged as a task of its own.
- */
+/** Each retry and each task of a replacement is checked as a separate task. */
 export function judgeCalls(seen: SeenCalls): JudgedCalls {
   const parts = seen.canvases.flatMap(partsOf);
   const callsOf = ({ key }: Part): readonly Call[] => seen.calls.get(key) ?? [];
@@ -65,7 +66,7 @@ export function judgeCalls(seen: SeenCalls): JudgedCalls {
   };
 }
 
-/** The earliest moment at which it may begin. Infinity if a part that it needs never ended. */
+/** The earliest time at which a call may begin. Infinity if one of its prerequisites never ended. */
 function dueMs({ canvas, needs, countdownMs }: Part, { calls, sent }: SeenCalls): number {
   const ends = needs.map((key) => Math.min(...(calls.get(key) ?? []).map(({ endedMs = Infinity }) => endedMs)));
   return Math.max(sent.get(canvas.name)?.fromMs ?? 0, ...ends) + countdownMs;
@@ -77,7 +78,7 @@ function fateOf({ key, canvas, needs }: Part, { calls }: SeenCalls): Fate {
   return canvas.sender === 'Workflow' || needs.every(hasEnded) ? 'Lost' : 'Unsent';
 }
 
-/** Why a task was called again after this call. */
+/** Whether there is a legitimate reason why the task was executed again after this call. */
 function isExplained(call: Call, part: Part, seen: SeenCalls): boolean {
   const { start, endedMs = Infinity } = call;
   const diedMs = seen.deaths.get(start);
@@ -94,16 +95,19 @@ function wasSentByNextOperator({ beganMs }: Call, part: Part, { calls, operatorD
   return operatorDeaths.some((diedMs) => diedMs >= readyMs && diedMs <= beganMs + settledWithinMs);
 }
 
-/** A member of a chord has ended only once the chord knows. So a copy that comes after a broken connection runs as well. */
+/**
+ * A member of a chord counts as ended only once the chord's counter has recorded it. So a duplicate that arrives after
+ * a broken connection runs too.
+ */
 function wasCutOffFromChord({ beganMs, endedMs = Infinity }: Call, part: Part, { outages }: SeenCalls): boolean {
   if (!part.isInChord) return false;
   return outages.some(({ fromMs, toMs }) => fromMs <= endedMs + settledWithinMs && toMs >= beganMs - settledWithinMs);
 }
 
-/** When the message of a task that ended then is gone at the latest. */
+/** The latest time by which the message of a task that ended at `endedMs` has been acknowledged. */
 function settledMs(endedMs: number, outages: readonly Span[]): number {
   const during = outages.find(({ fromMs, toMs }) => endedMs + settledWithinMs >= fromMs && endedMs <= toMs);
-  // Celery tries again ever more seldom.
+  // Celery retries with a growing back-off, so allow longer after an outage.
   return during === undefined ? endedMs + settledWithinMs : during.toMs + 4 * settledWithinMs;
 }
 

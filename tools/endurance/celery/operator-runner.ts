@@ -1,20 +1,21 @@
+// Runs the operator as a local process for the Celery endurance test, and restarts it whenever it exits, as its
+// Deployment would.
 import { startBoundProcess, type BoundProcess } from '../../../test/support/bound-process.ts';
 import type { InstalledChart } from '../../../test/support/chart.ts';
 import { outsideEnvironment } from '../../../test/support/operator.ts';
 import { REPOSITORY } from '../../cluster/folders.ts';
 import { keepOutput } from './process-output.ts';
 
-/** An operator from the sources. As its Deployment would, this starts another one whenever it ends. */
 export class OperatorRunner {
   readonly #chart: InstalledChart;
   readonly #logs: string | undefined;
-  /** When it was killed. */
+  /** The times at which it was killed. */
   readonly deaths: number[] = [];
   #starts = 0;
   #isOver = false;
   #operator: BoundProcess;
 
-  /** `logs` is a folder for its whole output; undefined: it is not kept. */
+  /** `logs` is a folder for its complete output. If undefined, the output is discarded. */
   constructor(chart: InstalledChart, logs: string | undefined) {
     this.#chart = chart;
     this.#logs = logs;

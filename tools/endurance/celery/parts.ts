@@ -1,18 +1,22 @@
+// Expands a canvas of the Celery endurance test into the task calls that must happen, each with its prerequisites and
+// its delay. The oracle compares them with the journal.
 import { neededBy, type Canvas, type Step } from './canvases.ts';
 
-/** One call that a canvas needs: a step, one of its retries, or a task of its replacement. */
+/** One call that a canvas requires: a step, one of its retries, or a task of its replacement. */
 export interface Part {
   /** Its key in the journal. */
   readonly key: string;
   readonly queue: string;
   readonly canvas: Canvas;
-  /** A retry and a replacement are sent by a worker, also in a Workflow. */
+  /** A retry and a replacement are sent by a worker, even in a Workflow. */
   readonly origin: 'Step' | 'Retry' | 'Replacement';
-  /** The keys of the parts whose end it waits for. */
+  /** The keys of the calls that must end first. */
   readonly needs: readonly string[];
   /** How long it waits after that. */
   readonly countdownMs: number;
-  /** Whether it belongs to a chord that workers count. Celery makes one of a group that replaces a task. */
+  /**
+   * Whether it belongs to a chord that the workers count. Celery turns a group that replaces a task into such a chord.
+   */
   readonly isInChord: boolean;
 }
 
@@ -26,12 +30,12 @@ export function partsOf(canvas: Canvas): readonly Part[] {
   });
 }
 
-/** As in `tasks/tasks.py` and `tasks/tasks.ts`. */
+/** Must match the keys in `tasks/tasks.py` and `tasks/tasks.ts`. */
 function keyOfRetry(key: string, retries: number): string {
   return retries === 0 ? key : `${key}~${String(retries)}`;
 }
 
-/** The parts with whose end the step ends. */
+/** The keys of the calls whose end completes the step. */
 function lastKeysOf({ key, retryAfterMs = [], replacement }: Step): readonly string[] {
   if (replacement === undefined) return [keyOfRetry(key, retryAfterMs.length)];
   return replacement.steps.slice(replacement.kind === 'chain' ? -1 : 0).map((step) => step.key);

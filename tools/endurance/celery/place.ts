@@ -1,3 +1,5 @@
+// Starts everything that the Celery endurance test runs on: a Kubernetes API server with simulated nodes, a broker, the
+// operator, and pools whose pods run as local processes.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,14 +17,14 @@ import { PodRunner } from './pod-runner.ts';
 const NAMESPACE = 'endurance';
 const tasksFolder = join(REPOSITORY, 'tools/endurance/celery/tasks');
 
-/** Pods of each pool. */
+/** The number of pods of each pool. */
 export interface PoolSizes {
   readonly prefork: number;
   readonly threads: number;
   readonly node: number;
 }
 
-/** Everything that takes part: a simulated cluster, a broker, an operator, and worker pods as processes. */
+/** The running components. */
 export interface Place {
   readonly cluster: ApiCluster;
   readonly namespace: TestNamespace;
@@ -31,7 +33,7 @@ export interface Place {
   readonly operator: OperatorRunner;
   /** What the tasks have written so far. */
   journal(): string;
-  /** Starts a Celery client that reads canvases from this file. */
+  /** Starts a Celery client that sends these canvases, given as one line of JSON each. */
   startClient(canvasesText: string): BoundProcess;
   stop(): Promise<void>;
 }
@@ -39,9 +41,9 @@ export interface Place {
 export interface PlaceOptions {
   readonly broker: BrokerName;
   readonly pods: PoolSizes;
-  /** Leaves out countdowns, retries, replacements, and the pools that go to zero. */
+  /** Omits countdowns, retries, replacements, and the pools that scale to zero. */
   readonly isPlain?: boolean;
-  /** A folder for all that was seen, and for the output of every process. `openPlace` expects it to exist. */
+  /** A folder for all observations, and for the output of every process. It must exist before `openPlace` is called. */
   readonly evidence?: string | undefined;
   /** The program of the TypeScript pool. Default: Arpeggio's worker from the sources. */
   readonly worker?: string | undefined;

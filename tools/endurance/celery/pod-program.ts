@@ -1,8 +1,10 @@
+// Derives the command line and the environment of a worker from its pod's spec, as a kubelet would, so that the
+// endurance test can run the pod as a local process.
 import { join } from 'node:path';
 import { connectionFolder } from '#operator/desired/connection-volume.ts';
 import { REPOSITORY } from '../../cluster/folders.ts';
 
-/** Of a pod, what a kubelet needs to run it. */
+/** The fields of a pod that are needed to run it. */
 export interface WorkerPod {
   readonly metadata: {
     readonly name: string;
@@ -41,7 +43,7 @@ export interface PodProgram {
 export interface PodSurroundings {
   /** The keys of the connection Secret. */
   readonly secret: Readonly<Record<string, string>>;
-  /** The folder that stands for the mounted Secret. */
+  /** The folder that takes the place of the mounted Secret. */
   readonly connectionFolder: string;
   /** The program of TypeScript pools. Default: Arpeggio's worker from the sources. */
   readonly worker?: string | undefined;
@@ -49,7 +51,10 @@ export interface PodSurroundings {
 
 const ownWorker = join(REPOSITORY, 'worker-image/main.ts');
 
-/** The program and the variables of a worker pod, as a kubelet would find them in the pod. */
+/**
+ * Resolves the pod's command and its environment variables, including references to the Secret and to the pod's own
+ * fields.
+ */
 export function podProgram(pod: WorkerPod, surroundings: PodSurroundings): PodProgram {
   const [{ command = [], args = [], env }] = pod.spec.containers;
   // Kubernetes reads `$$` as `$`.
@@ -57,7 +62,7 @@ export function podProgram(pod: WorkerPod, surroundings: PodSurroundings): PodPr
   const variables = env.map((variable) => [variable.name, valueOf(variable, pod, surroundings)]);
   const { worker = ownWorker } = surroundings;
   return {
-    // As in the image of Arpeggio's worker, which gives no command.
+    // A pod of Arpeggio's worker has no command, so use the one from its image.
     argv: [program, ...(words.length === 0 ? ['--enable-source-maps', worker] : words)],
     env: Object.fromEntries(variables) as Record<string, string>,
   };

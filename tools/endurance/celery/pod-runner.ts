@@ -1,3 +1,5 @@
+// A minimal kubelet for the Celery endurance test. It runs the pods of a simulated cluster as local processes, restarts
+// them when they die, honours grace periods, and records every death.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -8,7 +10,7 @@ import { podProgram, type PodSurroundings, type WorkerPod } from './pod-program.
 
 const LOOK_EVERY_MS = 200;
 const RESTART_AFTER_MS = 1_000;
-/** Holds a deleted pod until its process has ended, as a kubelet does. */
+/** Keeps a deleted pod in the API until its process has exited, as a kubelet does. */
 const finalizer = 'test.arpeggio.dev/process';
 
 interface RunningPod {
@@ -25,16 +27,15 @@ export interface PodRunnerOptions extends PodSurroundings {
   readonly namespace: string;
   /** The folder in which every program starts. */
   readonly workdir: string;
-  /** Where the whole output of each pod is written; default: nowhere. */
+  /** A folder for the complete output of each pod. Default: it is discarded. */
   readonly logs?: string | undefined;
-  /** Variables of the images. */
+  /** The environment variables of the images. */
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** One start of a container: `<pod UID>.<n>`, and when it was killed or ended by itself. */
+/** The time at which each container start (`<pod UID>.<n>`) was killed or crashed. */
 export type Deaths = ReadonlyMap<string, number>;
 
-/** Runs the pods of a simulated cluster as processes of this machine, with restarts and grace periods. */
 export class PodRunner {
   readonly #options: PodRunnerOptions;
   readonly #path: string;
@@ -62,12 +63,12 @@ export class PodRunner {
     return [...this.#pods].flatMap(([uid, { isGoing }]) => (isGoing ? [] : [uid]));
   }
 
-  /** How many pods of the pool have a process, also those that are ending. */
+  /** How many pods of the pool have a process, including those that are terminating. */
   countOf(pool: string): number {
     return [...this.#pods.values()].filter((pod) => pod.pool === pool).length;
   }
 
-  /** The name of the latest start of the pod's container. */
+  /** The id of the latest start of the pod's container: `<pod UID>.<n>`. */
   startOf(uid: string): string {
     return `${uid}.${String(this.#pods.get(uid)?.starts ?? 0)}`;
   }
@@ -78,7 +79,7 @@ export class PodRunner {
     if (pod !== undefined) killGroup(pod.process);
   }
 
-  /** Deletes the pod. Its worker may finish its tasks, unless it `vanishes` with its node. */
+  /** Deletes the pod. Its worker may finish its tasks, unless it `vanishes`, as with the loss of its node. */
   async delete(uid: string, { vanishes = false } = {}): Promise<void> {
     const pod = this.#pods.get(uid);
     if (pod === undefined) return;
@@ -176,6 +177,6 @@ function killGroup({ pid, child }: BoundProcess): void {
   try {
     process.kill(-pid, 'SIGKILL');
   } catch {
-    child.kill('SIGKILL'); // It has no group, or has ended.
+    child.kill('SIGKILL'); // It has no process group, or has already exited.
   }
 }

@@ -1,3 +1,5 @@
+// Samples the sizes of the autoscaled pools during the Celery endurance test, which checks that they scale to zero and
+// back.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Place } from './place.ts';
 import type { PoolSize } from './returns-from-zero.ts';
@@ -9,7 +11,7 @@ interface Deployment {
   readonly spec: { readonly replicas: number };
 }
 
-/** The sizes that these pools had until the signal, by the name of the pool. */
+/** Samples these pools until `signal` aborts. Returns the samples by the pool's name. */
 export async function watchPoolSizes(
   { cluster, namespace, runner }: Place,
   pools: readonly string[],
@@ -18,7 +20,7 @@ export async function watchPoolSizes(
   const sizes = new Map(pools.map((pool): [string, PoolSize[]] => [pool, []]));
   const path = `/apis/apps/v1/namespaces/${namespace.name}/deployments`;
   while (pools.length > 0 && !signal.aborted) {
-    // A look that fails can only hide a return from zero.
+    // Ignore errors: a missed sample can only hide a return from zero.
     const listed = await cluster.api.expect('GET', path).catch(() => ({ items: [] }));
     for (const { metadata, spec } of (listed as { readonly items: readonly Deployment[] }).items) {
       const pool = metadata.labels['arpeggio.dev/pool'] ?? '';

@@ -2,7 +2,10 @@ import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import type { BoundProcess } from '../../../test/support/bound-process.ts';
 
-/** Writes the whole output of a process into a file of this folder, if there is one. */
+/**
+ * Saves the stdout and stderr of a process of the endurance test as `<name>.log` in `folder`. Does nothing without a
+ * folder.
+ */
 export function keepOutput({ child }: BoundProcess, folder: string | undefined, name: string): void {
   if (folder === undefined) return;
   const file = createWriteStream(join(folder, `${name}.log`));

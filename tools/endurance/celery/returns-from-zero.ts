@@ -1,8 +1,11 @@
+// Counts how often a pool scaled to zero and back up, from the samples that the Celery endurance test takes of its
+// size.
+
 /** A pool at one moment. */
 export interface PoolSize {
-  /** The replicas of its Deployment. A pod that vanishes leaves this number as it is. */
+  /** The replicas of its Deployment. A pod that vanishes does not change this number. */
   readonly wanted: number;
-  /** Its processes, with those of pods that are ending. */
+  /** The number of its processes, including those of terminating pods. */
   readonly running: number;
 }
 

@@ -1,4 +1,5 @@
-// Runs a light, steady load with short retention on the benchmark's stage, and checks that Redis' memory stops growing.
+// The memory endurance test (`npm run endure -- --memory`). It runs a light, steady load with short retention on the
+// benchmark's setup, and checks that the memory of Redis stops growing.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText } from '#core/base/error-text.ts';
 import { bytesOf, readInventory, type StoredKey } from '../../../test/support/redis-inventory.ts';
@@ -12,7 +13,7 @@ import { installPrerequisites } from '../../test-run/prerequisites.ts';
 import { judgeGrowth, minMinutes, type Sample } from './judge-growth.ts';
 
 const canvasQueue = 'workflows';
-/** Slow and failed runs get Workflows. The others stay in Redis. */
+/** Slow and failed runs are promoted to Workflows. The others stay CanvasRuns. */
 const canvases = { workflowAfter: '8s', ttlAfterFinished: '30s' };
 const resultExpiresSeconds = 60;
 const chartValues = ['records.maxAge=2m'];
@@ -62,7 +63,8 @@ async function load(bench: Bench, minutes: number): Promise<boolean> {
   const beganAtMs = performance.now();
   console.log(line('minute', 'keys', 'used_memory', 'capped', 'uncapped'));
   for (let minute = 0; minute < minutes; minute += 1) {
-    // Each client starts on time, also while the last still waits, so the load is the same on a busy machine.
+    // Each client starts on time, even while the previous one is still waiting, so that the load is the same on a busy
+    // machine.
     clients.push(driveClient<Calls>(client, 'steady', [60]).catch(failedClient));
     for (let nth = 1; nth <= samplesPerMinute; nth += 1) {
       await sleep(Math.max(0, beganAtMs + (minute + nth / samplesPerMinute) * 60_000 - performance.now()));
@@ -92,7 +94,7 @@ function failedClient(error: unknown): Calls {
 }
 
 async function readMemory({ redis }: Bench, minute: number): Promise<Reading> {
-  // Before the inventory, whose commands fill a buffer in Redis.
+  // Read this before the inventory, whose commands fill a buffer in Redis.
   const usedBytes = Number(/^used_memory:(\d+)/m.exec(await redis.info('memory'))?.[1]);
   return { minute, usedBytes, keys: await readInventory(redis, [poolQueueInRedis, canvasQueue]) };
 }

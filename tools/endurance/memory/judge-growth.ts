@@ -1,12 +1,13 @@
-// Decides from samples of Redis' keys whether its memory has stopped growing.
+// The leak detector of the memory endurance test. It decides from periodic samples of the sizes of Redis keys whether
+// memory has stopped growing.
 
 export interface Sample {
   readonly minute: number;
-  /** The bytes of each family, by its first key. */
+  /** The bytes of each key family, named by its first key. */
   readonly bytes: ReadonlyMap<string, number>;
 }
 
-/** Tombstones and the names of ended runs last for ten minutes, so memory rightly grows until then. */
+/** Tombstones and the names of ended runs are retained for ten minutes, so memory is expected to grow until then. */
 const warmUpMinutes = 12;
 export const minMinutes = 20;
 /** Samples vary with the runs that await the garbage collector. An hour still shows a leak of 30 bytes for each canvas. */

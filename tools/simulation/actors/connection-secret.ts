@@ -1,14 +1,18 @@
+// Creates, updates and deletes the connection Secret of a simulated cluster. The Secret tells the operator which Redis
+// is the broker and which has the results.
 import { connectionSecretType } from '#core/connection/connection.ts';
 import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
 import type { FakeApiServer } from '../servers/fake-api-server.ts';
 
-/** The Secret of the team's connection. */
+/** The namespace and name of the connection Secret. */
 export const secretName = { namespace: 'team', name: 'arpeggio' } as const;
 
-/** Hosts that it names. */
+/** The Redis hosts to which the Secret may point. */
 export const secretHosts: readonly string[] = ['redis', 'broker'];
 
-/** Creates the Secret, and its namespace. */
+/**
+ * Creates the Secret and its namespace. With `isElsewhere`, the broker and the results are in different Redis servers.
+ */
 export function createSecret(api: FakeApiServer, isElsewhere: boolean): void {
   const metadata = { name: secretName.namespace };
   api.handle({ method: 'POST', path: collectionPath(resources.namespaces), body: JSON.stringify({ metadata }) });
@@ -19,7 +23,7 @@ export function createSecret(api: FakeApiServer, isElsewhere: boolean): void {
   api.handle({ method: 'POST', path: collectionPath(resources.secrets, secretName.namespace), body });
 }
 
-/** Someone writes it anew, though it says the same. */
+/** Changes a label, so that the Secret gets a new resource version with the same data. */
 export function touchSecret(api: FakeApiServer, nowMs: number): void {
   const body = JSON.stringify({ metadata: { labels: { touched: `at-${Math.floor(nowMs)}` } } });
   const path = objectPath(resources.secrets, secretName);

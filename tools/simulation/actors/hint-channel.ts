@@ -1,3 +1,5 @@
+// Simulates the Redis pub/sub channel that notifies operators of new task results. The simulation calls such a
+// notification a hint, because the operator must also work correctly without it.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { ResultSubscription, ResultListener } from '#io/results/result-store.ts';
 import type { Actor } from '../kernel/actor.ts';
@@ -9,7 +11,7 @@ import type { Subscription } from '../servers/redis-ports.ts';
 interface Subscriber {
   readonly client: Actor;
   readonly listener: ResultListener;
-  /** Also under ids that a Celery client gave. */
+  /** Whether it also receives results that are stored under client ids, and not only under encoded ids. */
   readonly hearsAll: boolean;
   incarnation: number;
   isConnected: boolean;
@@ -17,7 +19,10 @@ interface Subscriber {
 
 const reconnectMs = 300;
 
-/** Redis' pub/sub: whoever is connected hears, perhaps late, twice or not at all; nobody is told what was missed. */
+/**
+ * Delivers notifications to connected subscribers. They may be late, repeated or lost, and missed ones are not
+ * replayed.
+ */
 export class HintChannel {
   readonly #timeline: Timeline;
   readonly #faults: Faults;
@@ -40,7 +45,7 @@ export class HintChannel {
     return { subscribe: (listener, { ids = [] } = {}) => this.#subscribe(client, listener, ids.includes('*')) };
   }
 
-  /** Every subscriber's connection breaks; each comes back when Redis is there. */
+  /** Breaks the connection of every subscriber. Each reconnects once Redis is up. */
   cut(): void {
     for (const subscriber of this.#subscribers) this.#reconnect(subscriber);
   }

@@ -1,3 +1,5 @@
+// Decides whether a simulated worker runs a message that it has claimed. A message may have to wait for its eta, or be
+// passed on because only other workers know its task.
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { QueryTaskLocation } from '#io/brokers/task-locations.ts';
@@ -7,12 +9,12 @@ import { takeUp, type TakenUp } from './worker-judgement.ts';
 
 export interface IntakeOptions {
   readonly isCelery: boolean;
-  /** It does not know the tasks that came with a later image. */
+  /** Whether the worker has the old image, which lacks the tasks that a rollout adds. */
   readonly isOld: boolean;
   readonly ask: QueryTaskLocation;
   readonly passOn: (delivery: Delivery, text: string) => Promise<void>;
   readonly rest: (ms: number) => Promise<void>;
-  /** Returns a function that cancels it. */
+  /** Starts a timer, and returns a function that cancels it. */
   readonly timer: (ms: number, run: () => void) => () => void;
   readonly nowMs: () => number;
   readonly isDraining: () => boolean;
@@ -20,11 +22,10 @@ export interface IntakeOptions {
 
 const silentLog = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
-/** How a worker finds out which messages are its own: it may have taken a task that only others know. */
 export class Intake {
   readonly #options: IntakeOptions;
   readonly #unknown: UnknownTasks;
-  /** By id: how to wake the messages that wait for their eta. */
+  /** The functions that wake messages which wait for their eta, by task id. */
   readonly #early = new Map<string, () => void>();
 
   constructor(options: IntakeOptions) {
@@ -33,7 +34,10 @@ export class Intake {
     this.#unknown = new UnknownTasks({ ask, nowMs, log: silentLog });
   }
 
-  /** As in Celery, such a message stays with its worker and takes no slot. Returns false if it is due. */
+  /**
+   * Holds a message until its eta. As in Celery, it stays with its worker and uses no slot. Returns false if it is
+   * already due.
+   */
   holdsUntilEta({ id, eta }: TaskMessage, begin: () => void): boolean {
     const earlyMs = eta === null ? 0 : Date.parse(eta) - this.#options.nowMs();
     if (earlyMs <= 0) return false;
@@ -51,7 +55,10 @@ export class Intake {
     for (const id of ids) this.#early.get(id)?.();
   }
 
-  /** Undefined when it is for others: it has been passed on, or goes back when this worker leaves. */
+  /**
+   * Returns undefined if the message is for other workers: it has been passed on, or is requeued when this worker
+   * stops.
+   */
   async takeUp(delivery: Delivery): Promise<TakenUp | undefined> {
     const { isCelery, isOld, nowMs, isDraining, passOn, rest } = this.#options;
     const knows = (task: string): boolean => !isOld || !isNewTask(task);

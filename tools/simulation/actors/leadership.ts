@@ -1,35 +1,39 @@
+// Defines how simulated operators become leaders, crash and pause (`LeaderElection`), and has the implementation that
+// most worlds use: the simulation appoints the leader itself, without a Lease object.
 import { Actor } from '../kernel/actor.ts';
 import type { Chance } from '../kernel/chance.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { SimulatedOperator } from './simulated-operator.ts';
 
-/** How long a leader that says nothing is believed to live. */
+/** How long after a leader becomes unresponsive a standby takes over. */
 const leaseMs = 4_000;
 
-/** How operators come to lead, and what befalls them. */
+/** Chooses the leader among the simulated operators, and injects the faults that affect leaders. */
 export interface Leading {
   begin(): void;
-  /** A process of an operator has started. */
+  /** Called when an operator process has started. */
   joined(operator: SimulatedOperator): void;
-  /** A term has begun, or has gained namespaces. */
+  /** Called when a term has begun, or has gained namespaces. */
   began(operator: SimulatedOperator): void;
-  /** A term is about to end. */
+  /** Called when a term is about to end. */
   ended?(operator: SimulatedOperator): void;
-  /** The process is gone; its pod starts another one. */
+  /** Kills the process. Its pod starts a new one after `restartMs`. */
   crash(operator: SimulatedOperator, restartMs: number): void;
-  /** Stops stepping while time goes on; wakes up with what it believed. */
+  /** Freezes the process while time passes. It resumes with stale state. */
   pause(operator: SimulatedOperator, ms: number): void;
-  /** Another one begins to lead while the leader is well, and for a time both believe that they do. */
+  /**
+   * Makes another operator the leader while the current one is healthy, so that for a time both believe that they lead.
+   */
   second(ms: number): void;
-  /** After a calm, so long until nobody leads any more who must not. */
+  /** How long after `stopFaults` a former leader may still believe that it leads. */
   readonly settlesInMs: number;
-  /** Everybody is awake from now on, and in the end one leads. */
+  /** Resumes all operators. Eventually one of them leads. */
   calm(): void;
 }
 
 /**
- * The Lease as it works out: who begins to lead when, and who learns when that it no longer does. Two lead at once for
- * longer than the product's own Lease would ever let them.
+ * Models the effects of a Lease: when an operator begins to lead, and when it finds out that it no longer does. Two
+ * operators may lead at once for longer than the real Lease would allow.
  */
 export class Leadership implements Leading {
   readonly settlesInMs = 0;
@@ -48,11 +52,11 @@ export class Leadership implements Leading {
   }
 
   joined(): void {
-    // Told when it leads.
+    // Nothing to do: `#appoint` starts the terms.
   }
 
   began(): void {
-    // As it was told.
+    // Nothing to do: this class started the term.
   }
 
   crash(operator: SimulatedOperator, restartMs: number): void {
@@ -103,7 +107,7 @@ export class Leadership implements Leading {
       const [next] = this.#standbys();
       if (next === undefined) return;
       this.#give(next);
-      // Once awake it notices at its next renewal.
+      // After it resumes, the old leader notices at its next renewal.
       if (!from.actor.isDead) this.#learn(from, this.#chance.between(0, 3_000));
     });
   }
@@ -113,7 +117,10 @@ export class Leadership implements Leading {
     operator?.lead();
   }
 
-  /** Its own next look at the Lease: an event of its own, so a paused one learns after it woke up. */
+  /**
+   * Schedules the operator's next check of the Lease. The event belongs to the operator, so a paused one checks only
+   * after it resumes.
+   */
   #learn(operator: SimulatedOperator, ms: number): void {
     this.#world.timeline.in(ms, operator.actor, 'looks at the lease', () => {
       if (this.#leader !== operator) operator.resign();

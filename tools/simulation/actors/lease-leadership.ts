@@ -1,3 +1,5 @@
+// Lets simulated operators elect their leader with the product's own Lease code, and checks that two of them lead at
+// once only until the old leader has had time to notice (invariant P9).
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { leaseTimes } from '#operator/control/leader-election.ts';
 import { Actor } from '../kernel/actor.ts';
@@ -8,15 +10,16 @@ import type { SimulatedOperator } from './simulated-operator.ts';
 
 export const leaseName = { namespace: 'team', name: 'arpeggio-operator' } as const;
 
-/** A holder that cannot renew, or whose Lease was taken away, leads on beside its successor for so long at most. */
+/**
+ * The maximum time for which a holder that cannot renew, or whose Lease was deleted, may lead alongside its successor.
+ */
 const mayBeTwoMs = leaseTimes.renewWithinMs + 500;
 
-/** Operators lead by the product's own Lease and gate; two at once only until the first had time to notice. */
 export class LeaseLeadership implements Leading {
   readonly #world: Surroundings;
   readonly #actor = new Actor('fate');
   #processes = 0;
-  /** Since when an operator that leads has been awake. */
+  /** For each operator, when it last began to lead or resumed from a pause. */
   readonly #awakeSinceMs = new Map<SimulatedOperator, number>();
 
   constructor(world: Surroundings) {
@@ -24,7 +27,7 @@ export class LeaseLeadership implements Leading {
   }
 
   begin(): void {
-    // They contend by themselves.
+    // Nothing to do: the operators compete for the Lease themselves.
   }
 
   joined(operator: SimulatedOperator): void {
@@ -54,7 +57,7 @@ export class LeaseLeadership implements Leading {
     this.#world.timeline.in(ms, this.#actor, `${operator.actor.name} wakes up`, () => this.#wake(operator));
   }
 
-  /** Someone deletes the Lease: whoever asks first has it, while its holder has not noticed. */
+  /** Deletes the Lease. The first operator that asks gets it, before the previous holder has noticed. */
   second(): void {
     this.#world.api.handle({ method: 'DELETE', path: objectPath(resources.leases, leaseName) });
   }
@@ -70,7 +73,7 @@ export class LeaseLeadership implements Leading {
     this.#noticeFrom(operator);
   }
 
-  /** From now on it has time to notice whether another one leads. */
+  /** Starts the time in which the operator must notice another leader, and checks P9 when it is over. */
   #noticeFrom(operator: SimulatedOperator): void {
     const { timeline } = this.#world;
     this.#awakeSinceMs.set(operator, timeline.nowMs);

@@ -2,7 +2,10 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { ObjectStore, type Change } from '#io/kube/object-store.ts';
 import { keyOf } from '#io/kube/object.ts';
 
-/** A copy of objects that seldom change, as a reflector keeps it; the world tells it of changes, late. */
+/**
+ * Replaces a reflector (a watch cache) for Kubernetes objects that rarely change. It watches no API server: the
+ * simulation puts changes into it directly, after a delay.
+ */
 export class ObjectCopy<T extends KubeObject> {
   readonly #store: ObjectStore<T>;
   readonly #listeners = new Set<(change: Change<T>) => void>();

@@ -15,7 +15,10 @@ import type { FakeRedis } from '../servers/fake-redis.ts';
 import type { StoreWitness } from '../servers/redis-ports.ts';
 import type { HintChannel } from './hint-channel.ts';
 
-/** What an operator process finds around it. */
+/**
+ * What the simulated world provides to an operator process: virtual time, fault injection, the fake servers, and hooks
+ * for the checkers and for planted bugs.
+ */
 export interface OperatorSurroundings {
   readonly timeline: Timeline;
   readonly faults: Faults;
@@ -33,24 +36,24 @@ export interface OperatorSurroundings {
   readonly store: StoreWitness;
   readonly log: Log;
   readonly noted: (note: KubeEventInput) => void;
-  /** Told when a term begins or gains namespaces, and before it ends. */
+  /** Called when a term begins or gains namespaces. The next hook is called before it ends. */
   readonly began: () => void;
   readonly ended: () => void;
-  /** The Lease that the gate gets; planted bugs stand between. */
+  /** Wraps the Lease that leader election uses, so that a planted bug can intercept it. */
   readonly lease: (lease: Lease) => Lease;
-  /** Places for tasks of a queue at live workers; undefined while that is not known. */
+  /** The number of slots that live workers have for a queue. Undefined while it is unknown. */
   readonly capacityOf: (queue: string) => number | undefined;
-  /** Asks workers to stop what they run. */
+  /** Asks the workers to stop these tasks. */
   readonly revoke: (ids: ReadonlySet<string>) => void;
-  /** Workers are asked what they hold. */
+  /** Asks the workers which of these tasks they hold. */
   readonly ask: (ids: ReadonlySet<string>) => TaskHolders;
-  /** Told what the engine is asked for; answers what it makes of that. */
+  /** Receives the settings that the engine is given for a run, and returns those that it actually gets. */
   readonly asked: (settings: RunSettings) => RunSettings;
-  /** The ports that the engine gets; planted bugs stand between. */
+  /** Wraps the engine's ports, so that a planted bug can intercept them. */
   readonly ports: (ports: RunPorts) => RunPorts;
-  /** The same for the client of the API server. */
+  /** Wraps the Kubernetes client in the same way. */
   readonly kube: (client: KubeClient) => KubeClient;
-  /** Present where the operator scales a pool: then it follows queues, pools, Deployments and pods at the API server. */
+  /** Set if the operator scales a pool. It then watches queues, pools, Deployments and pods at the API server. */
   readonly pool?: PoolPorts | undefined;
   /** The tasks of the canvases that Celery clients send. Undefined if they send none. */
   readonly sentTasks: readonly string[] | undefined;

@@ -1,3 +1,5 @@
+// Replaces `openConnection` for a simulated operator. It opens fake Redis clients for the broker and the results, which
+// disconnect when their simulated server goes down.
 import { fail, ok } from '#core/base/result.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import { redisTraits } from '#io/brokers/redis/redis-operator-broker.ts';
@@ -14,7 +16,7 @@ export interface RedisOpenerOptions {
   readonly home: FakeRedis;
   readonly broker: FakeRedis;
   readonly linkTo: (server: FakeRedis) => Link;
-  /** What the broker of a connection can do. */
+  /** Returns the broker methods that this world implements. */
   readonly brokerOver: () => SimulatedBroker;
 }
 
@@ -29,7 +31,6 @@ const everyRedis: Partial<OperatorBroker> = {
   close: () => Promise.resolve(),
 };
 
-/** Opens what a connection Secret names: clients of simulated Redis that break when it goes away. */
 export class RedisOpener {
   readonly #options: RedisOpenerOptions;
   readonly #clients = new Set<RedisClient>();
@@ -38,7 +39,7 @@ export class RedisOpener {
     this.#options = options;
   }
 
-  /** As `openConnection`; the databases are never anybody else's. */
+  /** Works like `openConnection`, except that it never finds a database in use by another owner. */
   readonly open: typeof openConnection = async (ref, { settings, version, cluster }) => {
     const { home, broker: server, brokerOver } = this.#options;
     try {
@@ -61,7 +62,7 @@ export class RedisOpener {
     }
   };
 
-  /** A Redis went away: whoever is connected to it learns so. */
+  /** Called when a Redis goes down. Closes the clients that were connected to it. */
   broke(): void {
     const { timeline, actor } = this.#options;
     timeline.in(1, actor, 'connection broke', () => {
@@ -83,7 +84,7 @@ export class RedisOpener {
   }
 }
 
-/** What the product's keeper sees of a client of Redis. It never comes back after a break. */
+/** The part of a Redis client that the operator's connection manager uses. It never reconnects. */
 class RedisClient {
   readonly runId: string;
   readonly options = { db: 0 };
@@ -106,13 +107,13 @@ class RedisClient {
     this.#onClose.push(listener);
   }
 
-  /** Of a key that is not there, and only if it is: nothing changes. */
+  /** Answers the write probe, which sets a missing key only if it exists, and so changes nothing. */
   async set(): Promise<void> {
     const runId = await this.#link.call('set', () => this.#server.runId);
     if (runId !== this.runId) throw new Error('the connection is broken');
   }
 
-  /** The keeper's only script: whether a full server has reserve left. */
+  /** Answers the connection manager's only script, which checks whether a full server has any reserve left. */
   eval(): Promise<number> {
     return this.#link.call('probe the reserve', () => 1).catch(() => 0);
   }

@@ -7,7 +7,10 @@ import type { Surroundings } from '../surroundings.ts';
 const everyMs = 5_000;
 const running: ReadonlySet<string | undefined> = new Set(['STARTED', 'PROGRESS']);
 
-/** What runs says every five seconds how far it is, as with `update_state`. */
+/**
+ * Makes every running task of a simulated world report its progress every five seconds, as Celery's `update_state`
+ * does. Each time, a checker verifies that earlier reports have reached the Workflow's status.
+ */
 export class ReportingTasks {
   readonly #world: Surroundings;
   readonly #judge: ReportJudge;
@@ -19,7 +22,7 @@ export class ReportingTasks {
     this.#judge = new ReportJudge(world);
   }
 
-  /** To the end of the world. */
+  /** Starts a timer that repeats until the world ends. */
   begin(): void {
     this.#world.timeline.timer(everyMs, this.#actor, 'tasks tell how far they are', () => {
       const { home } = this.#world;

@@ -1,3 +1,5 @@
+// Executes one task message in a simulated worker. It unwraps chunks and errback carriers, calls the simulated task
+// body, and returns the result to store.
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
@@ -9,7 +11,7 @@ import type { TaskMessage } from '#core/celery/task-message.ts';
 import { Violation } from '../oracle/violation.ts';
 import type { Chunk, Execution, Told } from '../oracle/workflow-case.ts';
 
-/** How a task's body ends, as the world decides it. */
+/** How the body of a task ends. The simulation decides that. */
 export interface BodyEnd {
   readonly end: 'Succeeds' | 'Fails' | 'Retries';
   readonly text: string;
@@ -17,13 +19,13 @@ export interface BodyEnd {
 
 export interface Called extends Omit<Execution, 'succeeded' | 'text'> {
   readonly run48: string;
-  /** Times that the task asked for it itself. */
+  /** How often the task has retried itself with `self.retry()`. */
   readonly retries: number;
-  /** It did not end within its time limit. */
+  /** Whether it exceeded its time limit. */
   readonly isTooLong: boolean;
-  /** How it ends without having run: it is given up, or was merged. */
+  /** The outcome of a task that ends without running, because the worker fails it or it is a merged duplicate. */
   readonly given?: BodyEnd;
-  /** The queue's message named it so: `<uid>/<step>/<member>`. */
+  /** The `arpeggio_key` header of the message: `<uid>/<step>/<member>`. */
   readonly key: string;
 }
 
@@ -32,7 +34,7 @@ export interface PlainCall extends Pick<Called, 'retries' | 'given'> {
   readonly id: string;
 }
 
-/** What a worker stores of a message in the end. */
+/** The result that a worker stores for a message. */
 export interface Performed {
   readonly id: string;
   readonly status: string;
@@ -41,15 +43,21 @@ export interface Performed {
 }
 
 export interface Running {
-  /** The body of a task runs; says how it ends. */
+  /** Runs the body of a task, and returns its outcome. */
   readonly execute: (called: Called) => BodyEnd;
-  /** What the result store has under an id. */
+  /** Reads the result that is stored under an id. */
   readonly storedText: (id: string) => string;
-  /** Whether a run of this message has failed: with two copies of it another one may have stored a success since. */
+  /**
+   * Whether any execution of this message has failed. If it was delivered twice, the other copy may have stored a
+   * success since.
+   */
   readonly hasFailed: (id: string) => boolean;
 }
 
-/** Calls the body that a message means. Throws the `Violation` that a message is which no worker should get. `isTooLong`: it was ended for its time limit. */
+/**
+ * Calls the task body for a message. Throws a `Violation` for a message that no worker should receive. `isTooLong` says
+ * that the task was stopped at its time limit.
+ */
 export function runMessage(message: TaskMessage, isTooLong: boolean, running: Running): Performed {
   if (message.task === carrierTask) return runCarrier(message, running);
   const { id, task, argsText, kwargsText } = message;
@@ -58,7 +66,7 @@ export function runMessage(message: TaskMessage, isTooLong: boolean, running: Ru
   return { id, status: statuses[end], text };
 }
 
-/** Of what no worker runs. */
+/** The result of a task that was revoked or has expired. */
 export function revoked(id: string, why: 'revoked' | 'expired'): Performed {
   const text = `{"exc_type": "TaskRevokedError", "exc_message": ["${why}"], "exc_module": "celery.exceptions"}`;
   return { id, status: 'REVOKED', text };
@@ -66,17 +74,20 @@ export function revoked(id: string, why: 'revoked' | 'expired'): Performed {
 
 export const statuses = { Succeeds: 'SUCCESS', Fails: 'FAILURE', Retries: 'RETRY' } as const;
 
-/** As an unmodified worker does: the errback gets the failed task's request; a ChordError says that it was called. */
+/**
+ * Runs a carrier as an unmodified Celery worker does. The errback gets the request of the failed task, and a ChordError
+ * shows that it was called.
+ */
 function runCarrier(message: TaskMessage, { execute, storedText, hasFailed }: Running): Performed {
   const carrier = decodeCarrier(message.argsText);
   if (!carrier.ok) throw new Violation('P5', `a carrier that no worker can read: ${carrier.error.message}`);
   const { failed, handlerId: id, errbacks } = carrier.value;
   const told: Told = { task: failed.task, args: elements(failed.argsText) ?? [], kwargs: failed.kwargsText };
-  // Two copies that ended apart are the broker's doing; what Celery makes of them then is not simulated.
+  // If two copies of a message had different outcomes, the broker caused that. What Celery does then is not simulated.
   if (statusOf(storedText(failed.id)) === 'SUCCESS' && !hasFailed(failed.id))
     throw new Violation('P5', `a carrier for ${failed.task} finds a SUCCESS: it would run again`);
   for (const { task, argsText, kwargsText } of errbacks) {
-    // It is called by another task, which cannot ask for it again.
+    // The errback runs inside another task, so it cannot retry itself.
     const called = calledOf(message, { id, task, argsText, kwargsText });
     execute({ ...called, told, retries: Infinity, isTooLong: false });
   }
@@ -100,7 +111,7 @@ function calledOf(message: TaskMessage, call: BodyCall & { readonly id: string }
   return { ...fields, key, task, args, kwargs: kwargsText, ...(chunk === undefined ? {} : { chunk }) };
 }
 
-/** What is called in the end: a chunk is a call of a task that every worker has, which calls the one that is meant. */
+/** Returns the call that the message stands for. A chunk calls a built-in Celery task, which calls the user's task. */
 function calledBy(task: string, argsText: JsonText, kwargsText: JsonText): BodyCall {
   if (task !== mapTask && task !== starmapTask) return { task, argsText, kwargsText };
   const decoded = decodeMapCall(kwargsText);

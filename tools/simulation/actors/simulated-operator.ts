@@ -1,3 +1,5 @@
+// One operator process in a simulated world. It runs the product's own reflectors, controllers and engine against the
+// fake servers, on virtual time.
 import type { Timers } from '#core/base/timers.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -27,10 +29,11 @@ const config = parseConfig({
   ARPEGGIO_MEMORY_BYTES: String(2 ** 30),
 });
 
-/** One operator process: the product's reflectors and terms, and its own view of who leads. */
 export class SimulatedOperator {
   readonly actor: Actor;
-  /** Its queues and pools, unless it scales a pool. */
+  /**
+   * The queues and pools that the world gives it directly. Undefined if it scales a pool, and so watches them itself.
+   */
   readonly told: ToldObjects | undefined;
   /** Undefined while it does not lead. */
   term: TermFacts | undefined;
@@ -44,9 +47,9 @@ export class SimulatedOperator {
   #working: Partition | undefined;
   #gate: Promise<void> | undefined;
   readonly #stopping = new AbortController();
-  /** Ends the term that it was told to begin. */
+  /** Ends the term that `lead` began. */
   #toldTerm: AbortController | undefined;
-  /** Nobody else can have the Lease, where its own gate tells. */
+  /** Whether no other operator can hold the Lease. Always true without real leader election. */
   #isCertain: () => boolean = () => true;
 
   constructor(name: string, around: OperatorSurroundings) {
@@ -90,7 +93,7 @@ export class SimulatedOperator {
     void workflows.run(signal);
   }
 
-  /** It leads in the namespace that has the runs. */
+  /** Whether it leads in the namespace that has the runs. */
   get isLeading(): boolean {
     return this.term?.share.has(this.#around.namespace) === true && !this.actor.isDead;
   }
@@ -103,17 +106,17 @@ export class SimulatedOperator {
     return this.#stopping.signal.aborted;
   }
 
-  /** Also while its term is ending. */
+  /** Whether it works in the namespace, which includes the time in which its term is ending. */
   worksIn(namespace: string): boolean {
     return this.#working?.has(namespace) === true && !this.actor.isDead;
   }
 
-  /** It drives the runs of a connection. */
+  /** Whether it drives the runs of a connection. */
   get hasHome(): boolean {
     return this.isLeading && (this.term?.connections.listReady().length ?? 0) > 0;
   }
 
-  /** Leads whenever the gate lets it. */
+  /** Takes part in leader election, and runs a term whenever it is elected. */
   contend(gate: Gate): void {
     const { log, lease: planted, began, ended } = this.#around;
     const { reflectors, synced } = this.#copies!;
@@ -136,20 +139,20 @@ export class SimulatedOperator {
     void synced.then(() => (this.#gate = gate(parts, this.#stopping.signal)));
   }
 
-  /** Ends its work and gives the Lease back. */
+  /** Ends its work and releases the Lease. */
   async stop(): Promise<void> {
     this.#stopping.abort(new Error('the operator is stopping'));
     await this.#gate;
   }
 
-  /** Begins a term, once the copies of the cluster are complete. */
+  /** Begins a term without an election, once the watch caches have synced. */
   lead(): void {
     if (this.#toldTerm !== undefined) return;
     const { signal } = (this.#toldTerm = new AbortController());
     void this.#copies?.synced.then(() => (signal.aborted ? undefined : this.#runTerm(signal, allNamespaces)));
   }
 
-  /** It has noticed that another one leads. */
+  /** Ends that term, because it has noticed that another operator leads. */
   resign(): void {
     this.#toldTerm?.abort(new Error('the term is over'));
     this.#toldTerm = undefined;

@@ -17,7 +17,10 @@ import {
 import type { OperatorSurroundings } from './operator-surroundings.ts';
 import { RedisOpener, type SimulatedBroker } from './redis-opener.ts';
 
-/** How the terms of one operator process reach the simulated Redis. */
+/**
+ * Builds the ports (IO interfaces) that a simulated operator passes to each term: run store, results, broker and
+ * engine. They reach the fake Redis over links that inject latency and faults.
+ */
 export class SimulatedPorts {
   readonly opener: RedisOpener;
   readonly #actor: Actor;
@@ -44,7 +47,7 @@ export class SimulatedPorts {
     };
   }
 
-  /** Where no pool is scaled, the queues of tasks are not read. */
+  /** In a world without a pool, the depths of task queues are not read. */
   #depths(): Pick<TermPorts, 'readDepths' | 'pollIntervalMs'> {
     const { pool, broker, sentTasks } = this.#around;
     const linkTo = (server: FakeRedis): Link => this.#linkTo(server, failures.broker);
@@ -85,7 +88,7 @@ export class SimulatedPorts {
         broker: linkedRunBroker(broker, this.#linkTo(broker, failures.broker), this.#around),
         clock: timeline.clockOf(this.#actor, clockOffsetMs),
         newTag: () => `tag-${chance.between(0, 1e15).toString(36)}`,
-        // Workers without pods report to nobody.
+        // Workers without pods do not report their slots, so the world supplies the capacity.
         capacityOf: pool === undefined ? this.#around.capacityOf : (queue) => options.capacityOf(connection, queue),
       }),
     );
@@ -98,7 +101,7 @@ export class SimulatedPorts {
   }
 }
 
-/** Passes all that is asked of the engine's runs through `asked`. */
+/** Passes the settings of every run through `intercept`, when it begins and when it is reconfigured. */
 function tellingSettings(engine: RunEngine, asked: OperatorSurroundings['asked']): RunEngine {
   const begin = engine.begin.bind(engine);
   engine.begin = async (order) => {

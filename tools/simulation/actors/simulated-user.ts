@@ -11,7 +11,10 @@ import { usualQueue } from '../queues.ts';
 import { namespace, type Surroundings } from '../surroundings.ts';
 import { withCache, withShiftedLists } from '../canvas/random-cache.ts';
 
-/** Whoever submits Workflows, deletes them, and creates others under the same name; and reads what their status says. */
+/**
+ * A simulated user. At random times it submits, cancels, suspends, retries, deletes and recreates Workflows, and it
+ * passes every status that it sees to the oracle.
+ */
 export class SimulatedUser {
   readonly actor = new Actor('user');
   readonly #world: Surroundings;
@@ -90,7 +93,7 @@ export class SimulatedUser {
     return this.#world.swarm.isCached === true && this.#chance.happens(0.15) ? { noCache: true } : {};
   }
 
-  /** Where a pool has several queues, Workflows take turns. */
+  /** If a pool has several queues, Workflows are assigned to them round-robin. */
   #queueOf(name: string): string {
     const queues = [...queuesOf(this.#world.swarm.pool ?? {}).keys()];
     return queues[Number(name.slice(1)) % queues.length] ?? usualQueue;
@@ -102,7 +105,7 @@ export class SimulatedUser {
     });
   }
 
-  /** A change of spec, some time from now. */
+  /** Patches the spec after a random delay. */
   #editLater(workflow: WorkflowCase, what: string, spec: object, then: () => void = () => undefined): void {
     const { timeline, swarm } = this.#world;
     const name = workflow.key.slice(namespace.length + 1);
@@ -121,14 +124,14 @@ export class SimulatedUser {
     const body = JSON.stringify({ spec });
     const path = objectPath(resources.workflows, { namespace, name });
     const answer = this.#world.api.handle({ method: 'PATCH', path, body, contentType: 'application/merge-patch+json' });
-    // What succeeded stays so, whatever is asked of it.
+    // A Workflow that has succeeded stays so, even if a retry is requested.
     if (!('retryFailed' in spec) || answer.status !== 200 || workflow.finished?.state === 'Succeeded') return;
-    // From here on only an end counts that was told of this spec.
+    // From now on, an end counts only if its status has observed this generation.
     workflow.retriedAtGeneration = (JSON.parse(answer.body) as Shown).metadata.generation;
     workflow.finished = undefined;
   }
 
-  /** It did not succeed: the user may want what failed to be tried again. */
+  /** Called when a Workflow has not succeeded. With some probability, the user sets `retryFailed`. */
   #maybeRetry(workflow: WorkflowCase): void {
     const { swarm } = this.#world;
     if (workflow.isDeleted || !this.#chance.happens(swarm.retries) || workflow.retryFailed >= 3) return;
@@ -136,7 +139,7 @@ export class SimulatedUser {
     const again = { retryFailed: workflow.retryFailed, cancel: null, deadline: null };
     this.#editLater(workflow, 'retries', again, () => {
       workflow.cancelAskedAtMs = Infinity;
-      // Asked for once more while it is tried again, or when that has gone well.
+      // Sometimes the user requests another retry, while the first one runs or after it has succeeded.
       if (!this.#chance.happens(0.3)) return;
       workflow.retryFailed += 1;
       this.#editLater(workflow, 'retries', { retryFailed: workflow.retryFailed });
@@ -186,7 +189,10 @@ export class SimulatedUser {
   }
 }
 
-/** The same end is shown again when a further round is cancelled before it has begun: then what was stored first counts. */
+/**
+ * Remembers the stored run at the time of its end. If a further round is cancelled before it begins, the status shows
+ * the same end again, and the first record remains valid.
+ */
 function noteEnd(workflow: WorkflowCase): void {
   const { stored, storedAtEnd } = workflow;
   const isEnd = stored !== undefined && stageOf(workflow, stored) === 'Ended';

@@ -1,3 +1,5 @@
+// One simulated worker process. It claims messages, runs their tasks, stores the results and acknowledges the messages.
+// Injected faults can kill it between any two of these steps, or make it hang or slow.
 import { defined } from '#core/base/defined.ts';
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -22,13 +24,17 @@ import { Intake } from './intake.ts';
 import type { WorkerSettings, WorkerSurroundings } from './worker-surroundings.ts';
 import { calledAgain, reportOf, type Report, type TakenUp } from './worker-judgement.ts';
 
-/** An idle worker is woken by a bell, and looks by itself so often: not everything rings. */
+/**
+ * How often an idle worker polls. The wake-up list usually wakes it earlier, but not every change pushes to that list.
+ */
 const idleMs = 2_000;
 const limitedMs = 200;
-/** A worker tries so long to report the end of a survivor. Then it stores the result anyway. */
+/**
+ * The delays between attempts to report the end of a primary call. After the last one, the worker stores the result
+ * anyway.
+ */
 const reportsAgainMs = [100, 500, 1_500, 0];
 
-/** One worker process: claims, runs, stores, acknowledges — and dies between any two of them. */
 export class SimulatedWorker {
   readonly actor: Actor;
   readonly settings: WorkerSettings;
@@ -39,18 +45,18 @@ export class SimulatedWorker {
   #startedMs = 0;
   #claimed = 0;
   #unheard: readonly Delivery[] = [];
-  /** The broker's, as this worker was last connected to it. */
+  /** The incarnation of the broker to which this worker was last connected. */
   #connectedTo = 0;
   readonly #revoked = new Set<string>();
-  /** What is taken and not acknowledged, by tag. */
+  /** The messages that are claimed and not yet acknowledged, by delivery tag. */
   readonly #inHand = new Map<string, Delivery>();
-  /** Tags of those whose task has ended, and whose acknowledgement is on its way. */
+  /** The tags of messages whose task has ended, and whose acknowledgement is under way. */
   readonly #ended = new Set<string>();
-  /** What runs and how to stop it, by tag: one message may be there twice. */
+  /** The running tasks and how to stop them. The key is the tag, because one message may be delivered twice. */
   readonly #running = new Map<string, { readonly id: string; readonly interrupt: () => void }>();
-  /** Tags of those whose task has still to run to its end. */
+  /** The tags of claimed messages whose task has not ended yet. */
   readonly workingTags = new Set<string>();
-  /** Tags of what it will never finish. */
+  /** The tags of tasks that hang and will never finish. */
   readonly #hung = new Set<string>();
   readonly #intake: Intake;
   readonly #steps: StepSettler;
@@ -96,7 +102,7 @@ export class SimulatedWorker {
     return this.#around.timeline.nowMs - this.#startedMs;
   }
 
-  /** Ids of the messages that it has taken and not acknowledged. */
+  /** The ids of the messages that it has claimed and not acknowledged. */
   get heldIds(): readonly string[] {
     return [...this.#inHand.values()].flatMap(({ text }) => messageId(text) ?? []);
   }
@@ -106,7 +112,7 @@ export class SimulatedWorker {
     return this.#textsOf((tag) => !this.#ended.has(tag));
   }
 
-  /** The messages of finished tasks that the broker still records for it. */
+  /** The messages of finished tasks that the broker still records as in flight. */
   get unacknowledgedTexts(): readonly string[] {
     return this.#textsOf((tag) => this.#ended.has(tag));
   }
@@ -115,17 +121,17 @@ export class SimulatedWorker {
     return [...this.#inHand.values()].filter(({ tag }) => isMeant(tag)).map(({ text }) => text);
   }
 
-  /** It was asked to stop. */
+  /** Whether it was asked to stop. */
   get isDraining(): boolean {
     return this.#isDraining;
   }
 
-  /** Tasks that it runs now. */
+  /** The number of tasks that it runs now. */
   get busy(): number {
     return Math.min(this.settings.slots, this.#inHand.size);
   }
 
-  /** It works on something that it will never finish. */
+  /** Whether it runs a task that will never finish. */
   get isHung(): boolean {
     return this.#hung.size > 0;
   }
@@ -136,8 +142,8 @@ export class SimulatedWorker {
   }
 
   /**
-   * As at SIGTERM: claims nothing more, finishes what it runs and ends. After so long it tells that it does not wait any
-   * more, hands back what is unfinished and ends.
+   * Stops as on SIGTERM: claims nothing more, finishes its running tasks and exits. If that takes longer than `ms`, it
+   * calls `onTimeout`, requeues the unfinished tasks and exits.
    */
   drain(ms: number, leaving: () => void): void {
     this.#isDraining = true;
@@ -150,7 +156,7 @@ export class SimulatedWorker {
     wake?.();
   }
 
-  /** Does not begin these, and ends the one that it runs, if the chance says that it can be stopped. */
+  /** Never starts these tasks. One that is already running is interrupted in 70% of the cases. */
   revoke(ids: ReadonlySet<string>): void {
     for (const id of ids) this.#revoked.add(id);
     this.#intake.wake(ids);
@@ -182,14 +188,14 @@ export class SimulatedWorker {
     await this.#leave();
   }
 
-  /** Where a queue has limits its next task may soon be taken, and nothing rings then. */
+  /** Shorter if a queue has limits: its next task may soon be allowed, and nothing wakes the worker then. */
   get #idleMs(): number {
     const { broker } = this.#around.broker.data;
     const isKept = broker.traffic.hasRules && this.settings.queues.some((queue) => broker.count(queue) > 0);
     return isKept ? limitedMs : idleMs;
   }
 
-  /** As many at once as there are slots; of what it has not begun when it is asked to stop it begins none. */
+  /** Runs as many tasks concurrently as there are slots. Once the worker drains, it starts no further ones. */
   async #workAll(deliveries: readonly Delivery[]): Promise<void> {
     const { slots } = this.settings;
     for (let at = 0; at < deliveries.length && !this.#isDraining; at += slots) {
@@ -197,7 +203,7 @@ export class SimulatedWorker {
     }
   }
 
-  /** What it has not begun goes back as it was; what it runs is cut off. */
+  /** Requeues the messages that it has not started unchanged, abandons the running tasks, and exits. */
   async #leave(): Promise<void> {
     const left = [...this.#inHand.values()].filter(({ tag }) => !this.#running.has(tag));
     const isClean = this.#running.size === 0;
@@ -212,7 +218,7 @@ export class SimulatedWorker {
 
   async #claim(): Promise<readonly Delivery[]> {
     try {
-      // What a claim took whose answer was lost is still in this worker's hands: it is taken up first.
+      // If the reply to a claim was lost, this worker still holds those messages, so the next claim returns them.
       const claimed = await this.#toBroker.call('claim', () =>
         this.#unheard.length > 0 ? this.#unheard : (this.#unheard = this.#taken()),
       );
@@ -228,7 +234,7 @@ export class SimulatedWorker {
     const { broker: redis, chance, looks } = this.#around;
     this.#handBackUnknown();
     if (canRest && redis.data.broker.cordonMsOf(podUid) > 0) return [];
-    // An idle look changes nothing and need not be remembered.
+    // A poll of empty queues changes nothing, so it stays out of the fake Redis's log of changes.
     if (this.settings.queues.every((queue) => redis.data.broker.count(queue) === 0)) return [];
     const queues = redis.data.broker.traffic.inOrder(this.settings.queues, () => chance.next());
     looks();
@@ -245,7 +251,10 @@ export class SimulatedWorker {
     return deliveries;
   }
 
-  /** A broker that forgot its last second may have forgotten that something was done or went back: nobody holds that. */
+  /**
+   * Requeues the messages that the broker lists for this worker, but that the worker does not hold. A broker that lost
+   * its last second may have forgotten an acknowledgement or a requeue.
+   */
   #handBackUnknown(): void {
     const { broker: redis } = this.#around;
     if (this.#connectedTo === redis.incarnation) return;
@@ -334,7 +343,9 @@ export class SimulatedWorker {
     });
   }
 
-  /** What became of the task; one that is revoked or has expired never runs, or ends without having done anything. */
+  /**
+   * Runs the task and returns its result. A task that is revoked or has expired never runs, or ends without any effect.
+   */
   async #performed(taken: TakenUp, tag: string): Promise<Performed> {
     const { id, expires, timelimit } = taken.message;
     if (taken.given !== undefined) return this.#run(taken, false);
@@ -351,17 +362,20 @@ export class SimulatedWorker {
     return withValues(this.#around, taken.message, (message) => this.#run({ ...taken, message }, isTooLong));
   }
 
-  /** When it ends, by itself or by its time limit; a greedy one takes its worker along before. */
+  /**
+   * When the task ends, by itself or at its time limit. A greedy task (one that runs out of memory) kills its worker
+   * earlier.
+   */
   #timeOf({ id, tag }: { readonly id: string; readonly tag: string }, limitMs: number) {
     if (this.#around.isGreedy(id)) return { isTooLong: false, endsAfterMs: this.settings.taskMs / 2 };
     const durationMs = this.#durationMs(tag);
-    // Not every pool can end what it runs.
+    // Not every kind of worker pool can stop a running task.
     const isTooLong = durationMs > limitMs && this.#around.chance.happens(0.8);
     if (isTooLong) this.#hung.delete(tag);
     return { isTooLong, endsAfterMs: isTooLong ? limitMs : durationMs };
   }
 
-  /** Time passes; true when it was asked to stop meanwhile. */
+  /** Waits for the duration of the task. Resolves to true if it was interrupted before that. */
   #isInterrupted({ id, tag }: { readonly id: string; readonly tag: string }, ms: number): Promise<boolean> {
     const { timeline } = this.#around;
     return new Promise((resolve) => {
@@ -416,7 +430,7 @@ export class SimulatedWorker {
     }
   }
 
-  /** A call that is no step of a run: a client's own, or an errback that a worker has sent. */
+  /** Runs a call that is not a step of a run: a client's plain call, or an errback that a worker has sent. */
   #runPlain({ id, task, argsText, retries }: TaskMessage, given: Pick<TakenUp, 'given'>): BodyEnd | undefined {
     const { keys, sent } = this.#around;
     return (
@@ -428,7 +442,7 @@ export class SimulatedWorker {
   async #store({ id, status, text, isReference }: Performed, stepId = id, tag?: string): Promise<void> {
     const dateDone = '2026-01-01T00:00:00+00:00';
     const traceback = status === 'FAILURE' ? 'tb\n' : null;
-    // Our workers store the result of a task with a given id under the engine's id too.
+    // If a task has a client id, Arpeggio's workers also store its result under the encoded id.
     const ids = this.settings.isCelery || stepId === id || decodeTaskId(id) !== undefined ? [id] : [id, stepId];
     const meta = { status, resultText: text as JsonText, traceback, dateDone, isReference };
     const writes = ids.map((each) => ({ id: each, text: encodeResultMeta({ id: each, ...meta }) }));
@@ -442,7 +456,7 @@ export class SimulatedWorker {
     );
   }
 
-  /** As workers do: whatever the broker says, again, until it is done. */
+  /** Retries the call after any error until it succeeds, as real workers do. */
   async #untilDone<T>(what: string, perform: () => T | Promise<T>, server?: FakeRedis): Promise<T> {
     const link = server === this.#around.results ? this.#toResults : this.#toBroker;
     for (;;) {
@@ -454,7 +468,7 @@ export class SimulatedWorker {
     }
   }
 
-  /** Something may have come into its queues. */
+  /** Wakes an idle worker, because a message may have arrived in its queues. */
   ring(): void {
     const wake = this.#wake;
     this.#wake = undefined;

@@ -1,3 +1,5 @@
+// In worlds without a pool, the simulation puts TaskQueues and WorkerPools directly into each operator's caches, and
+// not into the API server. That makes these worlds about three times cheaper to run.
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
@@ -12,7 +14,7 @@ import { ObjectCopy } from './object-copy.ts';
 const toldKinds = /\/(taskqueues|workerpools|deployments|pods|configmaps)(\/|$)/;
 const termIsOver = new KubeError('TimedOut', 'no answer came before the term was over');
 
-/** What one operator knows of queues and pools in a world whose workers need no pods. The world tells it. */
+/** One operator's caches of queues and pools, which the world fills. */
 export class ToldObjects {
   readonly copies = {
     taskQueues: new ObjectCopy<TaskQueue>(queueGroups),
@@ -23,7 +25,7 @@ export class ToldObjects {
     cronWorkflows: new ObjectCopy(() => []),
   };
 
-  /** The operator hears of a TaskQueue; and, unless unmodified Celery serves it, of a WorkerPool. */
+  /** Adds a TaskQueue, and also a WorkerPool unless unmodified Celery workers serve the queue. */
   tellQueue(name: string, isCelery: boolean, continuesCanvases: boolean): void {
     this.copies.taskQueues.put(objectOf(name, { connection: secretName.name }) as TaskQueue);
     const status = continuesCanvases && { status: { continuesCanvases, observedGeneration: 1 } };
@@ -39,8 +41,8 @@ export class ToldObjects {
 }
 
 /**
- * A client for one term that leaves calls about queues, pools and what belongs to them unanswered. Their controllers then
- * wait, which costs nothing. Worlds with a pool answer these calls, and cost three times as much.
+ * Wraps the client of one term, so that calls about queues, pools and their child objects get no response. Their
+ * controllers then wait, which costs no processor time.
  */
 export function silentOnToldKinds(client: KubeClient, term: AbortSignal): KubeClient {
   const silence = new Promise<never>((_, reject) => term.addEventListener('abort', () => reject(termIsOver)));

@@ -1,3 +1,5 @@
+// Handles large values in a simulated worker: it resolves arguments that are passed by reference, and puts large
+// results into the value store.
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { shouldUseValueStore, joinHeader, joinOf } from '#core/celery/join-header.ts';
@@ -10,7 +12,10 @@ import type { WorkerSurroundings } from './worker-surroundings.ts';
 
 type Around = Pick<WorkerSurroundings<unknown>, 'results' | 'values'>;
 
-/** Runs a task with the lists that its message names, and stores its result if the list that it joins is too long. */
+/**
+ * Runs a task with the lists to which its message refers. Puts its result into the value store if the list that it
+ * joins is too long.
+ */
 export function withValues(
   around: Around,
   message: TaskMessage,
@@ -24,7 +29,7 @@ export function withValues(
 
 class Gone extends Error {}
 
-/** Undefined if Redis has lost results of a list. */
+/** Returns the message with its references resolved, or undefined if Redis has lost results of a list. */
 async function given({ results, values }: Around, message: TaskMessage): Promise<TaskMessage | undefined> {
   const [mark = ''] = JSON.parse(message.headers.get(referenceArgumentsHeader) ?? '[]') as readonly string[];
   const kept = async (fields: readonly string[]): Promise<readonly JsonText[]> => {

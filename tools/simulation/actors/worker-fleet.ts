@@ -1,3 +1,5 @@
+// Manages all workers of a simulated world. It starts their processes, decides how the body of each task ends, and does
+// what the cluster would do when a worker dies.
 import { fail, ok } from '#core/base/result.ts';
 import type { WorkerEnd } from '#io/brokers/broker.ts';
 import type { TaskHolders } from '#io/brokers/task-holders.ts';
@@ -20,36 +22,38 @@ import type { KeySurroundings, SentSurroundings, WorkerSettings } from './worker
 
 type AttemptPlace = Pick<Execution, 'round' | 'step' | 'member' | 'attempt'>;
 
-/** Beyond the time to drain. */
+/** How long after its drain timeout a worker is killed. */
 const killedAfterMs = 500;
 
-/** Who looks after the pods that workers run in. */
+/** Manages the pods in which workers run. */
 export interface PodOwner {
-  /** The process has ended. */
+  /** Called when the worker process has exited. */
   ended(worker: SimulatedWorker): void;
-  /** The cluster takes the pod for gone, though its worker lives. */
+  /** Declares the pod dead, although its worker is alive. */
   lose(podUid: string): void;
-  /** Whether the pod was asked to go, or its object is gone. Absent: pods go only together with their workers. */
+  /**
+   * Whether the pod was asked to stop, or its object is deleted. If absent, pods disappear only together with their
+   * workers.
+   */
   isRemoved?(podUid: string): boolean;
 }
 
-/** Where a worker runs, and what it serves. */
+/** The pod of a worker, its queues and its capacity. */
 type WorkerPlace = Pick<WorkerSettings, 'podUid' | 'queues' | 'slots' | 'prefetch' | 'canRest' | 'isOld'>;
 
-/** All worker pods, the bodies of their tasks, and what the cluster does when one dies. */
 export class WorkerFleet {
   /** Set in a world whose canvases come from a Celery client. */
   sent: SentSurroundings | undefined;
-  /** Set in a world with rules by key. */
+  /** Set in a world with a keyed queue. */
   keys: KeySurroundings | undefined;
   readonly #world: Surroundings;
   readonly #chance: Chance;
   readonly #actor = new Actor('cluster');
   #workers: SimulatedWorker[] = [];
   readonly #deaths: DeathJudge;
-  /** Whether a task takes more memory than there is, by its place. */
+  /** Whether a task is greedy (runs its worker out of memory), by its position in the canvas. */
   readonly #greedy = new Map<string, boolean>();
-  /** Pods that are gone, and how, as the broker was told. */
+  /** The deleted pods and how each ended, as reported to the broker. */
   readonly #gone = new Map<string, WorkerEnd>();
   #pods = 0;
   #executions = 0;
@@ -61,7 +65,7 @@ export class WorkerFleet {
     this.#deaths = new DeathJudge(world);
   }
 
-  /** The tags of the tasks that living workers have, and have not run to their end. */
+  /** The tags of the unfinished tasks that live workers hold. */
   get workingTags(): ReadonlySet<string> {
     return new Set(this.#workers.flatMap(({ workingTags }) => [...workingTags]));
   }
@@ -77,7 +81,10 @@ export class WorkerFleet {
     for (let i = 0; i < (escalation?.workers ?? 0); i += 1) this.#startPod(retryQueue);
   }
 
-  /** A message has come into a queue; whoever has access to it may take it away or send it again. */
+  /**
+   * Called when a message enters a queue. Wakes the workers, and may inject a fault that deletes or duplicates the
+   * message.
+   */
   pushed(message: string, queue: string): void {
     const { faults, timeline, broker } = this.#world;
     for (const worker of this.#workers) worker.ring();
@@ -97,8 +104,8 @@ export class WorkerFleet {
   }
 
   /**
-   * The broker forgot who there is: each living worker sees to it that its number is not given out again, and the cluster
-   * says once more who is gone.
+   * Called after the broker has lost data. Each live worker makes sure that its incarnation number is not reused, and
+   * the cluster reports the deleted pods again.
    */
   remember(): void {
     const { broker } = this.#world;
@@ -110,19 +117,22 @@ export class WorkerFleet {
     for (const [podUid, end] of this.#gone) broker.change(({ broker: queues }) => void queues.retire(podUid, end));
   }
 
-  /** Whoever hangs is killed: from now on tasks end. */
+  /** Kills the workers that hang, so that all tasks end from now on. */
   calm(): void {
     for (const worker of [...this.#workers]) if (worker.isHung) worker.kill();
   }
 
-  /** Places for the tasks of a queue, as far as the operator knows. */
+  /** The number of slots for a queue, as far as the operator knows. */
   capacityOf(queue: string): number | undefined {
     if (!this.#world.swarm.knowsSlots) return undefined;
     const serving = this.#workers.filter(({ settings }) => settings.queues.includes(queue));
     return serving.reduce((sum, { settings }) => sum + settings.slots, 0);
   }
 
-  /** Asks one of them to go, as a drain or a rollout does; it is killed after its grace, and another pod takes its place. */
+  /**
+   * Asks one worker to stop, as a node drain or a rollout does. It is killed after its grace period, and another pod
+   * replaces it.
+   */
   drain(which: number, graceMs: number): void {
     const { timeline } = this.#world;
     const worker = this.#workers[which % Math.max(1, this.#workers.length)];
@@ -134,12 +144,12 @@ export class WorkerFleet {
     );
   }
 
-  /** Workers are asked to stop what they run, and to run none of it. */
+  /** Asks all workers to stop these tasks, and not to start them. */
   revoke(ids: ReadonlySet<string>): void {
     for (const worker of this.#workers) worker.revoke(ids);
   }
 
-  /** Each living worker answers what it holds, and how long it has lived. */
+  /** Simulates remote control: each live worker replies with the tasks that it holds, and its uptime. */
   ask(ids: ReadonlySet<string>): TaskHolders {
     const held = this.#workers.flatMap((worker) => worker.heldIds.map((id) => [id, worker.actor.name] as const));
     const uptimes = this.#workers.map((worker) => [worker.actor.name, worker.uptimeMs] as const);
@@ -158,7 +168,7 @@ export class WorkerFleet {
     );
   }
 
-  /** Starts a worker process in a pod; `owner` is told what becomes of it. */
+  /** Starts a worker process in a pod. `owner` is notified when it exits or is declared dead. */
   startWorker(place: WorkerPlace, owner: PodOwner): SimulatedWorker {
     const { timeline, faults, swarm, broker, home, values } = this.#world;
     const { podUid, queues } = place;
@@ -199,7 +209,7 @@ export class WorkerFleet {
 
   #replace({ settings: { podUid, queues }, isDraining }: SimulatedWorker): void {
     const [queue = usualQueue] = queues;
-    // The container starts again in its pod, or another pod takes its place and the cluster says that this one is gone.
+    // Either the container restarts in its pod, or another pod replaces it and the cluster reports this one as deleted.
     const isSame = this.#chance.happens(0.5) && !isDraining;
     if (!isSame) this.#restoreLater(podUid, 1_000, isDraining ? 'Stopped' : 'Died');
     this.#world.timeline.in(this.#chance.between(50, 3_000), this.#actor, 'a worker starts', () => {
@@ -220,7 +230,7 @@ export class WorkerFleet {
     });
   }
 
-  /** Decided once for each place in a canvas: it is as greedy in every attempt. */
+  /** Decided once for each position in a canvas, so that all attempts of a task behave the same. */
   #isGreedy(id: string): boolean {
     const { faults } = this.#world;
     if (faults.strengthOf('TaskGreedy') === 0) return false;
@@ -273,7 +283,7 @@ export class WorkerFleet {
     const failure = exceptionText('builtins', 'ValueError', `"${task.task}", ${nth}, NaN, 1.0`);
     if (fails(task, called)) return { end: 'Fails', text: failure };
     if (task.batched !== undefined) return { end: 'Succeeds', text: batchText(task, called, nth) };
-    // A task that is not the same twice: what counts is what was recorded.
+    // Each execution returns a different value, so that the checkers can verify that later steps get the recorded one.
     if (chunk === undefined) return { end: 'Succeeds', text: `[${result}, "${canary}-${nth}"]` };
     if (chunk.by === starmapTask && chunk.items.some((item) => elements(item) === undefined))
       return { end: 'Fails', text: failure };

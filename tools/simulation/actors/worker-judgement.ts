@@ -1,3 +1,5 @@
+// Applies the product's own worker rules (`triageMessage`, `settle`) in a simulated worker: whether a message is run,
+// failed, delayed or passed on, and what is reported or published after its task ends.
 import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { uniqueHeader } from '#core/celery/merged-call.ts';
@@ -12,32 +14,35 @@ import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { triageMessage, type TriageDecision, type TriageContext } from '#worker/runtime/triage-message.ts';
 import type { BodyEnd, Performed } from './run-message.ts';
 
-/** A message as a worker takes it up. */
+/** A message that a worker has accepted. */
 export interface TakenUp {
   readonly message: TaskMessage;
-  /** How it ends without being run: it was merged, too many workers died of it, or nobody knows its task. */
+  /**
+   * The outcome of a task that ends without running: it is a merged duplicate, it killed too many workers, or no worker
+   * knows it.
+   */
   readonly given?: BodyEnd;
-  /** It is given up since nobody knows its task. */
+  /** Whether it fails because no worker knows its task. */
   readonly isRefused?: boolean;
   readonly isMerged?: boolean;
 }
 
-/** What becomes of a message that a worker does not take up. */
+/** What a worker does with a message that it has claimed. */
 export type Judged =
   | TakenUp
-  /** Whether others know its task is being found out: ask again then. */
+  /** It is not yet known whether other workers have the task. Check again after this time. */
   | { readonly waitMs: number }
-  /** Others may know its task: it goes to the back of its queue, as this text. */
+  /** Other workers may know the task. This text goes to the back of its queue. */
   | { readonly passedOn: string };
 
 export interface WorkerMind extends Pick<TriageContext, 'placeOf'> {
-  /** It is an unmodified one, which counts no deaths and passes nothing on. */
+  /** Whether it is an unmodified Celery worker, which counts no deaths and passes no messages on. */
   readonly isCelery: boolean;
   readonly nowMs: number;
   readonly knows: (task: string) => boolean;
 }
 
-/** What becomes of a message by the judgement of our worker. */
+/** Decides what to do with a message, by the rules of Arpeggio's worker. */
 export function takeUp(delivery: Delivery, { isCelery, nowMs, knows, placeOf }: WorkerMind): Judged {
   if (isCelery) {
     const decoded = decodeTaskMessage(delivery.text);
@@ -68,13 +73,13 @@ function endOf({ message, outcome }: TriageDecision & { todo: 'End' }, nowMs: nu
   return { end: 'Fails', text: settle(message, outcome, contextAt(nowMs)).ended?.resultText ?? '' };
 }
 
-/** What a worker tells the lines before it stores a result. */
+/** What a worker reports to a keyed queue about a deduplicated call, before it stores the result. */
 export interface Report {
   readonly header: string;
   readonly outcome: string | undefined;
 }
 
-/** Undefined unless the task is a survivor that has ended for good. */
+/** Undefined unless the task is a primary call that has ended and will not be retried. */
 export function reportOf({ id, headers }: TaskMessage, { status, text }: Performed): Report | undefined {
   const header = decodeString(headers.get(uniqueHeader));
   if (header === undefined || status === 'RETRY') return undefined;
@@ -82,7 +87,7 @@ export function reportOf({ id, headers }: TaskMessage, { status, text }: Perform
   return { header, outcome: encodeMergedOutcome({ into: id, status, resultText: text as JsonText, traceback: null }) };
 }
 
-/** The message with which a task asks to be called again at once. */
+/** The message with which a task retries itself immediately. */
 export function calledAgain(message: TaskMessage, nowMs: number): readonly Publication[] {
   const outcome = { kind: 'Retried', afterSeconds: 0, maxRetries: null, isBare: false } as const;
   const { publish } = settle(message, { ...outcome, ...celeryError('Reject') }, contextAt(nowMs));

@@ -1,3 +1,5 @@
+// The settings of a simulated worker, and the context that it gets from its world: the fake servers, and the hooks
+// through which the checkers observe it.
 import type { ClaimVerdict } from '#core/sent-canvases/step-claim.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { Chance } from '../kernel/chance.ts';
@@ -13,37 +15,37 @@ import type { TakenUp } from './worker-judgement.ts';
 export interface WorkerSettings {
   readonly podUid: string;
   readonly queues: readonly string[];
-  /** Messages taken at once. */
+  /** Maximum number of messages in one claim. */
   readonly prefetch: number;
-  /** Tasks run at once. */
+  /** Maximum number of concurrent tasks. */
   readonly slots: number;
-  /** Takes nothing while its pod is to rest. Default true. */
+  /** Whether it claims nothing while its pod is cordoned. Default true. */
   readonly canRest?: boolean;
-  /** Until then it takes nothing; virtual time. */
+  /** The virtual time until which it claims nothing. */
   readonly pausedUntilMs: number;
   /** How long a task usually takes. */
   readonly taskMs: number;
-  /** Tells STARTED before it begins. */
+  /** Whether it stores the state STARTED before it runs a task. */
   readonly tellsStart: boolean;
-  /** An unmodified one. */
+  /** Whether it is an unmodified Celery worker. */
   readonly isCelery: boolean;
-  /** It does not know the tasks that came with a later image. Default false. */
+  /** Whether it has the old image, which lacks the tasks that a rollout adds. Default false. */
   readonly isOld?: boolean;
 }
 
-/** Sees what workers do with the messages of a queue that may have rules by key. */
+/** Observes what workers do with the messages of a queue that may be keyed. */
 export interface KeyWitness {
-  /** All that one call has taken, in its order. */
+  /** Called with all messages of one claim, in order. */
   claimed(deliveries: readonly Delivery[]): void;
-  /** A task has run. `outcome` is what its worker has for merged calls. */
+  /** Called when a task has run. `outcome` is what its worker reports for the duplicates of the call. */
   performed(tag: string, outcome: string | undefined): void;
-  /** Its result is stored now. */
+  /** Called when the result of a task is stored. */
   storing(tag: string): void;
 }
 
 export interface KeySurroundings {
   readonly witness: KeyWitness;
-  /** The body of a task that no run has sent. */
+  /** Runs the body of a task that belongs to no run. */
   readonly execute: (call: PlainCall) => BodyEnd;
 }
 
@@ -55,7 +57,7 @@ export interface SentSurroundings {
   claimed(verdict: ClaimVerdict): void;
 }
 
-/** `Worker`: the process as its owner is told of it. */
+/** `Worker` is the type of the worker process that the callbacks receive. */
 export interface WorkerSurroundings<Worker> {
   readonly timeline: Timeline;
   readonly faults: Faults;
@@ -65,25 +67,25 @@ export interface WorkerSurroundings<Worker> {
   readonly values: FakeValues;
   readonly latencyMs: number;
   readonly witness: LinkOptions['witness'];
-  /** The body of a task runs; says how it ends. */
+  /** Runs the body of a task, and returns its outcome. */
   readonly execute: (called: Called) => BodyEnd;
-  /** Undefined in a world without rules by key. */
+  /** Undefined in a world without a keyed queue. */
   readonly keys: KeySurroundings | undefined;
   /** Undefined in a world without a Celery client's canvases. */
   readonly sent: SentSurroundings | undefined;
   readonly hasFailed: (id: string) => boolean;
-  /** It takes more memory than its container has, whenever it runs. */
+  /** Whether the task runs its container out of memory every time. */
   readonly isGreedy: (id: string) => boolean;
-  /** It begins with a message, or gives it up without. */
+  /** Called when the worker starts a task, or ends it without running it. */
   readonly begins: (text: string, taken: TakenUp) => void;
-  /** It is about to take messages. */
+  /** Called before the worker claims messages. */
   readonly looks: () => void;
-  /** A message was taken from its queue. */
+  /** Called for each message that it has claimed. */
   readonly claimed: (delivery: Delivery) => void;
-  /** It got what no worker should get. */
+  /** Called when it receives a message that no worker should receive. */
   readonly broken: (violation: Violation) => void;
-  /** The process is dead; the pod may get another one. */
+  /** Called when the process has died. The pod may start another one. */
   readonly died: (worker: Worker) => void;
-  /** The cluster takes the pod for gone, though it works on. */
+  /** Called when the cluster declares the pod dead, although its worker keeps running. */
   readonly thoughtDead: (worker: Worker) => void;
 }

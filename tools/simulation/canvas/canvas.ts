@@ -1,4 +1,7 @@
-/** A canvas as the simulation thinks of it. Task names are unique within a Workflow, so a call is known by its task's name. */
+// The simulation's own model of a canvas: tasks, chains, groups, chords and maps, with the scripted outcome of each
+// task. Both the spec of a Workflow and its expected result are derived from it.
+
+/** Task names are unique within a Workflow, so the name identifies a call. */
 export interface Task extends Common {
   readonly kind: 'task';
   readonly task: string;
@@ -6,9 +9,9 @@ export interface Task extends Common {
   readonly kwargs: Argument;
   readonly immutable: boolean;
   readonly priority?: number;
-  /** What each attempt does; the last one stands for all that follow. */
+  /** The outcome of each attempt. The last one also applies to all further attempts. */
   readonly outcomes: readonly ('succeeds' | 'fails')[];
-  /** A text that stands in its result. */
+  /** A text that appears in its result. */
   readonly result: string;
   readonly countdownMs?: number;
   /** Virtual time. */
@@ -20,11 +23,11 @@ export interface Task extends Common {
   readonly retry?: Retry;
   /** The `ttl` of its `cache`. */
   readonly cacheMs?: number;
-  /** Times that its body raises Celery's Retry, in each attempt. */
+  /** How often its body raises Celery's Retry in each attempt. */
   readonly ownRetries?: number;
-  /** In a map it fails only for members whose number this divides. Default 1. */
+  /** In a map, it fails only for members whose index is a multiple of this. Default 1. */
   readonly failsEvery?: number;
-  /** Of the task of a map with `batch`: whether it returns one result for each item. */
+  /** For the task of a map with `batch`: whether it returns one result for each item, one too many, or no list. */
   readonly batched?: 'Whole' | 'TooLong' | 'NoList';
 }
 
@@ -45,7 +48,7 @@ export interface NamedResult {
   readonly after?: string;
 }
 
-/** A condition, and what it says as the reference sees it. */
+/** A condition: its expression, and a function with which the reference model evaluates it. */
 export interface When {
   readonly text: string;
   readonly holds: (stateOf: (name: string) => string) => boolean;
@@ -58,7 +61,7 @@ interface Common {
   readonly dependsOn?: readonly string[];
   /** `onFailure: Continue`. */
   readonly continues?: boolean;
-  /** Of a group, chord or map: a count, or a share in whole percent. */
+  /** For a group, chord or map: a count, or a whole percentage. */
   readonly maxFailures?: number | { readonly percent: number };
   readonly link: readonly Task[];
   readonly linkError: readonly Task[];
@@ -78,9 +81,9 @@ export interface Chord extends Common {
 export interface FoldedMap extends Common {
   readonly kind: 'map';
   readonly each: Element;
-  /** Items as texts; a bare count; or what comes in. */
+  /** A list of items as JSON texts, the length of a range, or `input` for the result of the previous step. */
   readonly over: readonly string[] | number | 'input';
-  /** `task` stands in the map itself, in place of `each`. */
+  /** Whether the spec has `task` directly in the map, instead of `each`. */
   readonly isBare?: boolean;
   /** Items in one message; with a bare task only. */
   readonly chunk?: number;
@@ -97,11 +100,11 @@ export interface Canvas {
   readonly root: Element;
   readonly finally: readonly Task[];
   readonly maxParallel?: number;
-  /** Of every task in it. */
+  /** The priority of every task in it. */
   readonly priority?: number;
 }
 
-/** The elements directly within one, in the order in which they are numbered. */
+/** The direct children of an element, in the order in which steps are numbered. */
 export function innerOf(element: Element): readonly Element[] {
   switch (element.kind) {
     case 'task':

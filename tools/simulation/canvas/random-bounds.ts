@@ -1,15 +1,17 @@
+// Adds random limits to generated canvases: `maxFailures` on groups, chords and maps, and `maxParallel` and `batch` on
+// maps.
 import type { Chance } from '../kernel/chance.ts';
 import type { Swarm } from '../swarm.ts';
 import type { Canvas, Element, FoldedMap } from './canvas.ts';
 
-/** The same world with canvases that have `maxFailures`, and maps with `maxParallel` and `batch`. */
+/** Changes the configuration of a world, so that its canvases get these limits. */
 export function withBoundedCanvases(drawn: Swarm): Swarm {
   const { size } = drawn;
   const more = { depth: Math.max(size.depth, 3), width: Math.max(size.width, 3), tasks: Math.max(size.tasks, 6) };
   return { ...drawn, isBounded: true, size: { ...size, ...more, maps: 4, failing: 0.4, graphs: true } };
 }
 
-/** Gives bounds to some elements of a canvas. */
+/** Adds limits to some elements of a canvas. */
 export function withBounds(chance: Chance, canvas: Canvas): Canvas {
   return { ...canvas, root: bounded(chance, canvas.root) };
 }
@@ -37,7 +39,7 @@ function maxFailures(chance: Chance): Pick<Element, 'maxFailures'> {
 
 function boundedMap(chance: Chance, map: FoldedMap): FoldedMap {
   const over = typeof map.over === 'number' ? map.over + chance.between(0, 4) : map.over;
-  // One by one, a wide map would take longer than a world lasts.
+  // With one item at a time, a wide map would take longer than a world lasts.
   const more = typeof over === 'number' ? Math.floor(over / 8) : 0;
   const limited = { ...map, over, ...(chance.happens(0.5) ? { maxParallel: chance.between(1, 3) + more } : {}) };
   return chance.happens(0.7) ? withBatch(chance, limited) : limited;

@@ -1,12 +1,14 @@
+// Generates the worlds that test the task cache. Their Workflows share one random canvas in which most tasks have
+// `cache`, so that equal calls occur.
 import type { Chance } from '../kernel/chance.ts';
 import type { Swarm } from '../swarm.ts';
 import type { Canvas, Element, FoldedMap } from './canvas.ts';
 import { withBoundedCanvases } from './random-bounds.ts';
 
-/** The same world with Workflows that share one canvas, whose tasks have `cache`. */
+/** Changes the configuration of a world, so that at least three Workflows share one canvas with cached tasks. */
 export function withCachedCanvases(drawn: Swarm): Swarm {
   const workflows = Math.max(drawn.workflows, 3);
-  // Those that drew one Workflow get `maxFailures` and `batch` too.
+  // Worlds that had drawn a single Workflow also get `maxFailures` and `batch`.
   const world = drawn.workflows === 1 ? withBoundedCanvases(drawn) : drawn;
   return {
     ...world,
@@ -36,7 +38,10 @@ function cached(chance: Chance, element: Element): Element {
   }
 }
 
-/** The canvas of the `nth` Workflow: each chunk or batch over a written list has further items, in front and in between. */
+/**
+ * The canvas of the `nth` Workflow. Maps with `chunk` or `batch` over a literal list get extra items in front and in
+ * between, so that their chunks differ from those of the other Workflows.
+ */
 export function withShiftedLists(canvas: Canvas, nth: number): Canvas {
   return { ...canvas, root: shifted(canvas.root, nth) };
 }

@@ -1,57 +1,67 @@
+// Generates a random canvas for a simulated Workflow: nested chains, groups, chords and maps, with handlers,
+// conditions, timers and scripted failures.
 import type { Chance } from '../kernel/chance.ts';
 import { retryQueue } from '../queues.ts';
 import type { Argument, Canvas, Element, FoldedMap, Retry, Task, When } from './canvas.ts';
 import { randomGraph } from './random-graph.ts';
 
-/** Texts that a careless copy would change. None holds a space, so that they stand alike in a spec and in a message. */
+/**
+ * JSON values that parsing and serializing again would change. None contains a space, so each has the same text in a
+ * spec and in a message.
+ */
 const values = ['1.0', '-0', '1e400', '12345678901234567890', '"ü\\u0000😀"', '{"b":[1.50],"a":null}', 'true', '[]'];
 
-/** What no log, event or status may ever hold, as long as nobody asked to see results. */
+/**
+ * A marker in arguments and results. It must never appear in a log, Event or status, unless showing results is enabled.
+ */
 export const canary = 'c4n4ry';
 
 export interface CanvasSize {
   readonly depth: number;
   readonly width: number;
-  /** Tasks in all, handlers and `finally` aside; a bound, not a promise. */
+  /** The approximate maximum number of tasks, without handlers and `finally`. */
   readonly tasks: number;
-  /** How likely a task fails at each attempt. */
+  /** The probability that an attempt fails. */
   readonly failing: number;
   readonly handlers: number;
-  /** How likely an element has a name, a condition, `onFailure: Continue`, a countdown, a retry. */
+  /**
+   * This and the next three: the probability that an element has a name, a condition, `onFailure: Continue`, and a
+   * countdown or retry.
+   */
   readonly named: number;
   readonly conditions: number;
   readonly continues: number;
   readonly timers: number;
-  /** How likely a retry names a queue of its own. */
+  /** The probability that a retry has `escalateTo`. */
   readonly escalated: number;
-  /** How likely a task may not wait, run or retry for ever: `expires`, `waitLimit`, `timeLimit`, Celery's own retry. */
+  /** The probability of each of `expires`, `waitLimit`, `timeLimit` and Celery's own retry. */
   readonly bounds: number;
   readonly maps: number;
-  /** Items of a map beside all else, wider than a window; 0 for none. */
+  /** The number of items of an extra map that exceeds the backpressure limit. 0 for none. */
   readonly wide: number;
-  /** Members of groups may have `dependsOn`, and maps may hold maps. Default no. */
+  /** Whether members of groups may have `dependsOn`, and maps may be nested. Default false. */
   readonly graphs?: boolean;
-  /** Of every task; absent: none is said. */
+  /** The priority of every task. If absent, none is set. */
   readonly priority?: number;
 }
 
-/** A canvas by chance alone. */
+/** Generates a canvas within the given size. */
 export function randomCanvas(chance: Chance, size: CanvasSize): Canvas {
   const draft = new Draft(chance, size);
   const root = draft.root();
   const last = Array.from({ length: chance.happens(size.handlers) ? chance.between(1, 2) : 0 }, () => draft.task([]));
-  // One by one, a wide map whose tasks fail at first would take longer than a world lasts.
+  // With one item at a time, a wide map whose tasks fail at first would take longer than a world lasts.
   const more = Math.floor(size.wide / 8);
   const maxParallel = chance.happens(0.15) ? { maxParallel: chance.between(1, 2) + more } : {};
   return { root, finally: last, ...maxParallel, ...priorityOf(size) };
 }
 
-/** Where an element stands: what may be named in it, and whether a map may stand in it. */
+/** The scope of an element: the names to which it may refer, and whether it may contain a map. */
 interface Place {
   readonly depth: number;
   readonly names: readonly string[];
   readonly inMap: boolean;
-  /** A result comes in, that a map may take its items from. */
+  /** Whether it receives a result from which a map may take its items. */
   readonly hasInput: boolean;
 }
 
@@ -135,7 +145,7 @@ class Draft {
     return escalated > 0 && this.#chance.happens(escalated) ? { escalateTo: retryQueue } : {};
   }
 
-  /** Where retries have a queue of their own all items of the wide map go there, at about the same time. */
+  /** If retries have their own queue, all items of the wide map fail once, and so go there at about the same time. */
   #failingAtFirst(): Partial<Task> {
     if (this.#size.escalated === 0) return {};
     const retry = { maxRetries: 1, backoffMs: this.#chance.pick([10, 400]), jitter: true, escalateTo: retryQueue };
@@ -280,7 +290,7 @@ function priorityOf({ priority }: CanvasSize): { readonly priority?: number } {
   return priority === undefined ? {} : { priority };
 }
 
-/** Names of these elements themselves: what stands within them may not have begun. */
+/** The names of these elements, without those of their children, which may never have begun. */
 function namesOf(elements: readonly Element[]): readonly string[] {
   return elements.flatMap(({ name }) => name ?? []);
 }

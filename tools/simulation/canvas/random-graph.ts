@@ -1,10 +1,11 @@
+// Generates the members of a group as a random acyclic graph of `dependsOn` edges.
 import type { Chance } from '../kernel/chance.ts';
 import type { Element } from './canvas.ts';
 
 /** Makes a member with a name. It may refer to `ended`, the members that it waits for, directly or through others. */
 type MakeMember = (ended: readonly string[]) => Element & { readonly name: string };
 
-/** Members of a group that wait for each other. They are written in another order than that in which they can run. */
+/** Generates members that wait for each other. Their order in the spec differs from the order in which they can run. */
 export function randomGraph(chance: Chance, count: number, make: MakeMember): readonly Element[] {
   const members: Element[] = [];
   const ancestors = new Map<string, readonly string[]>();

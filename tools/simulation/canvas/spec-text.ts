@@ -1,7 +1,9 @@
+// Serializes a simulated canvas as the spec of a Workflow. It builds the JSON text by hand, so that values such as
+// `1.0` keep their exact text.
 import { epochMs } from '../kernel/timeline.ts';
 import type { Argument, Canvas, Element, FoldedMap, Task } from './canvas.ts';
 
-/** The spec as an author would write it, as JSON text. `more` are further fields of the run. */
+/** The spec as an author would write it. `more` has further top-level fields. */
 export function specText({ root, finally: last, maxParallel }: Canvas, more: object = {}): string {
   const fields = [elementText(root).slice(1, -1)];
   if (last.length > 0) fields.push(`"finally":${listText(last)}`);

@@ -1,3 +1,4 @@
+// Hand-written canvases with maps, for the worlds and planted bugs that test `maxParallel` and the task cache.
 import type { Canvas, Element, FoldedMap, Task } from './canvas.ts';
 
 const alone = { link: [], linkError: [] } as const;
@@ -14,7 +15,10 @@ const canvas = (root: Element): Canvas => ({ root, finally: [] });
 /** A map that takes long, and whose results are all needed at its end. */
 export const limitedMap = canvas(chain(map({ over: 24, maxParallel: 2, each: task('score') }), task('sum')));
 
-/** Cached calls, one after the other. Six neighbours are equal, and an entry expires before the last of them. */
+/**
+ * Cached calls that run one after the other. Each six consecutive calls are equal, and their entry expires before the
+ * last of them.
+ */
 export const callsInTurn = canvas(
   map({
     over: Array.from({ length: 18 }, (_, at) => String(Math.floor(at / 6))),
@@ -28,7 +32,7 @@ export const equalCalls = canvas(
   map({ over: 6, each: chain(task('load'), task('embed', { cacheMs: 3_600_000, immutable: true })) }),
 );
 
-/** The same with other arguments for each call. */
+/** Like `equalCalls`, but each call has different arguments. */
 export const unequalCalls = canvas(map({ over: 6, each: chain(task('load'), task('embed', { cacheMs: 3_600_000 })) }));
 
 const batches = (over: readonly number[]): Element => ({
@@ -36,7 +40,7 @@ const batches = (over: readonly number[]): Element => ({
   each: task('embed', { cacheMs: 3_600_000, batched: 'Whole' }),
 });
 
-/** Cached batches, and then the same items with new ones among them, of which one is there twice. */
+/** Cached batches, followed by the same items mixed with new ones. One new item occurs twice. */
 export const shiftedBatches = canvas(
   chain(batches([1, 2, 3, 4, 5, 6]), batches([7, 1, 2, 8, 3, 4, 9, 5, 7, 6, 10]), task('sum')),
 );

@@ -1,3 +1,5 @@
+// Planted bugs in cost accounting, which the simulation must detect. Each one patches a method of the product while a
+// world runs.
 import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 import { CostAggregator } from '#operator/reporting/cost/cost-aggregator.ts';
 import { CostWriter } from '#operator/reporting/cost/cost-writer.ts';
@@ -10,7 +12,7 @@ function bug(what: string, kinds: readonly FaultKind[], spoil: () => () => void)
   return { what, within: 30, options: { costs: true, kinds, spoil } };
 }
 
-/** Bugs in the booking of costs. All but the last show only after a fault. */
+/** All but the last show only after a fault. */
 export const costBugs: Readonly<Record<string, PlantedBug>> = {
   bookedAgain: bug('a new operator books the last five seconds of each pod again', ['OperatorCrash'], bookedAgain),
   notesDropped: bug('the notes of a turn that failed are not read again', ['RequestLost'], notesDropped),

@@ -9,7 +9,10 @@ import { usualQueue } from '../queues.ts';
 import { namespace } from '../surroundings.ts';
 import { connectionName, type CostSurroundings } from './cost-surroundings.ts';
 
-/** Writes the objects that users, the engine and the cluster write in a real one. A pod has the name of its pool. */
+/**
+ * Creates and updates the Kubernetes objects of a world that tests cost accounting: the queue, pools, pods and
+ * Workflows. In a real cluster, users, the engine and Kubernetes write them. A pod has the name of its pool.
+ */
 export class CostObjects {
   readonly #around: CostSurroundings;
 
@@ -23,7 +26,7 @@ export class CostObjects {
     this.#create(resources.workerPools, { name: pool }, { queues: [usualQueue], concurrency: slots, ...accelerator });
   }
 
-  /** The pod is created first and gets its node then. Returns its UID. */
+  /** Creates the pod, and then assigns it to a node. Returns its UID. */
   startPod(name: string): string {
     const containers = [{ name: 'worker', image: 'worker:1' }];
     const uid = this.#create(resources.pods, { name, labels: selectorOfPool(name) }, { containers });

@@ -1,3 +1,5 @@
+// A simulated operator that runs only the product's cost accounting: it aggregates attempt events, charges pods and
+// runs, and writes `status.cost`.
 import type { Log } from '#core/base/log.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -18,23 +20,22 @@ import { connectionName, latencyMs, LinkFailure, linkToRedis, type CostSurroundi
 export interface CostOperatorOptions {
   readonly name: string;
   readonly leases: () => readonly WorkerLease[];
-  /** By pool: the run for which it holds its pod ahead, or an empty text. */
+  /** For each pool, the run for which its pod was started in advance (`startAhead`), or an empty string. */
   readonly holds: () => ReadonlyMap<string, string>;
   /** Called before and after each call to Redis. It may kill the operator. */
   readonly witness: () => void;
-  /** Told of an error that is no failed call. */
+  /** Called with any error that is not a failed call. */
   readonly failed: (error: unknown) => void;
 }
 
 const checkIntervalMs = 1_000;
 const ref = { namespace, name: connectionName };
 
-/** The part of an operator process that folds the record of attempts, books costs and writes them to statuses. */
 export class CostOperator {
   readonly actor: Actor;
-  /** Since when it follows the pods. */
+  /** When it began to watch the pods. */
   watchesSinceMs = Infinity;
-  /** When its latest look at the record began. */
+  /** When its latest poll of the attempt record began. */
   lookedAtMs = 0;
   readonly #around: CostSurroundings;
   readonly #options: CostOperatorOptions;
@@ -45,7 +46,7 @@ export class CostOperator {
     [this.#around, this.#options, this.actor] = [around, options, new Actor(options.name)];
     const { timeline, api } = around;
     const chance = around.chance.split(`watches of ${options.name}`);
-    // The API server has no faults here, so an operator sees at once that a pod comes or goes.
+    // The API server has no faults here, so the operator immediately sees that a pod is created or deleted.
     const faults = new Faults({ seed: 0, strengths: new Map(), nowMs: () => timeline.nowMs });
     const server = { actor: new Actor('api'), isUp: true, incarnation: 0 };
     const client = linkedKubeClient({

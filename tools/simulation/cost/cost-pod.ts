@@ -1,3 +1,5 @@
+// A worker pod in a world that tests cost accounting. It gets a node, runs tasks, drains and is deleted. It records
+// what really happened, so that the checker can compare that with the charged costs.
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Chance } from '../kernel/chance.ts';
@@ -12,7 +14,7 @@ export interface CostPodOptions {
   readonly liveRuns: () => readonly string[];
 }
 
-/** The only pod of its pool, so that the sums of the pool are its own. It gets a node, works, drains and goes. */
+/** Each pod is the only one of its pool, so the totals of the pool are those of the pod. */
 export class CostPod {
   readonly real: RealPod;
   readonly #around: CostSurroundings;
@@ -53,13 +55,13 @@ export class CostPod {
     return this.#worker === undefined ? [] : [this.#worker.lease];
   }
 
-  /** The run for which its pool holds it ahead now, or an empty text. */
+  /** The run for which its pool currently keeps it ready (`startAhead`), or an empty string. */
   get heldFor(): string {
     const isHeld = this.#isThere && (this.#worker?.lease.busy ?? 0) === 0;
     return isHeld && this.#options.liveRuns().includes(this.#heldFor) ? this.#heldFor : '';
   }
 
-  /** Called each second. */
+  /** Called every second. May kill the worker or make the pod vanish. */
   meetFate(): void {
     const { faults } = this.#around;
     if (this.#worker === undefined) return;

@@ -6,7 +6,10 @@ import type { Timeline } from '../kernel/timeline.ts';
 import type { FakeApiServer } from '../servers/fake-api-server.ts';
 import type { RecordRedis } from './record-redis.ts';
 
-/** What the pods and operators of a world with costs share. */
+/**
+ * What the simulated pods and operators share in a world that tests cost accounting: virtual time, fault injection,
+ * random numbers and the fake servers.
+ */
 export interface CostSurroundings {
   readonly timeline: Timeline;
   readonly faults: Faults;
@@ -18,7 +21,7 @@ export interface CostSurroundings {
 export const connectionName = 'arpeggio';
 export const latencyMs = 4;
 
-/** `witness` is called before and after each call. */
+/** Opens a connection to the fake Redis that is subject to faults. `witness` is called before and after each call. */
 export function linkToRedis(around: CostSurroundings, client: Actor, witness?: () => void): Link {
   const { timeline, faults, chance, redis } = around;
   const failure = (why: string): Error => new LinkFailure(why);

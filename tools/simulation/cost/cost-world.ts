@@ -1,3 +1,6 @@
+// A simulated world that tests cost accounting (invariant P38). It has no engine: pods run random tasks, and an
+// operator aggregates their attempt events under faults. At the end, the charged costs are compared with what really
+// ran.
 import { isoOf } from '#core/base/iso-date.ts';
 import { dayOf } from '#core/cost/cost-limits.ts';
 import { CostStore } from '#io/cost/cost-store.ts';
@@ -17,11 +20,11 @@ import type { CostSurroundings } from './cost-surroundings.ts';
 import { RecordRedis } from './record-redis.ts';
 
 export interface CostWorldOptions extends Pick<WorldOptions, 'seed' | 'only' | 'tell'> {
-  /** Only these kinds of faults are drawn. Default: each kind in half of the worlds. */
+  /** The kinds of faults to inject. By default, each kind occurs in half of the worlds. */
   readonly kinds?: readonly FaultKind[] | undefined;
 }
 
-/** How likely each fault is: at a call for the first five, and in a second for the others. */
+/** The probability of each fault: per call for the first five, and per second for the others. */
 const strengths: readonly (readonly [FaultKind, number])[] = [
   ['RequestLost', 0.03],
   ['AnswerLost', 0.03],
@@ -34,10 +37,12 @@ const strengths: readonly (readonly [FaultKind, number])[] = [
   ['PodVanishes', 0.005],
 ];
 const runs = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb'];
-/** An operator that comes back late has looked at all accounts so long after the last pod went. */
+/**
+ * How long the world runs after the last pod is deleted. By then, even an operator that restarts late has checked all
+ * accounts.
+ */
 const calmMs = 110_000;
 
-/** A world without an engine: pods run drawn tasks, and an operator books their notes. It knows what really ran. */
 export class CostWorld implements CostSurroundings {
   readonly timeline: Timeline;
   readonly faults: Faults;
@@ -49,7 +54,7 @@ export class CostWorld implements CostSurroundings {
   readonly #objects: CostObjects;
   readonly #pods: readonly CostPod[];
   readonly #kept = new CostStore({ client: this.redis.client(), prefix: '', namespaceUid: namespace });
-  /** The runs that have not ended, each with the time from which it begins no more tasks. */
+  /** The runs that have not ended, each with the time after which it starts no more tasks. */
   readonly #open = new Map<string, number>();
   readonly #errors: unknown[] = [];
   #operator: CostOperator;
@@ -76,7 +81,7 @@ export class CostWorld implements CostSurroundings {
     this.#operator = this.#newOperator();
   }
 
-  /** Throws the `Violation` if a promise is broken. */
+  /** Runs the world to its end. Throws a `Violation` if an invariant is broken. */
   async run(): Promise<void> {
     const { timeline } = this;
     this.#eachSecond();

@@ -1,3 +1,5 @@
+// A worker process in a world that tests cost accounting. It runs random tasks, and reports their attempt events with
+// the product's own `AttemptEventReporter`.
 import { encodeTaskId } from '#core/base/task-id.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { AttemptEventWriter, type AttemptEventWrite } from '#io/attempts/attempt-event-writer.ts';
@@ -22,7 +24,6 @@ export interface NotingWorkerOptions {
 
 const quiet = (): void => undefined;
 
-/** One worker process. It runs drawn tasks, and notes them with the product's own code. */
 export class NotingWorker {
   readonly #around: CostSurroundings;
   readonly #options: NotingWorkerOptions;
@@ -52,7 +53,7 @@ export class NotingWorker {
     return { podUid: this.#options.podUid, slots: this.#options.pod.slots, busy: running, done };
   }
 
-  /** Begins no more tasks, and calls when the process has ended. */
+  /** Starts no more tasks, and calls `drained` when the process has exited. */
   drain(drained: () => void): void {
     this.#drained = drained;
     this.#exitIfDrained();

@@ -1,3 +1,5 @@
+// An in-memory Redis with only the commands and scripts that write and aggregate attempt events.
+// `test/conformance/record-redis.test.ts` compares its replies with those of a real Redis.
 import type { Redis } from 'ioredis';
 import { writeAttemptEventsScript } from '#io/attempts/attempt-event-writer.ts';
 import { Actor } from '../kernel/actor.ts';
@@ -8,25 +10,22 @@ type Words = readonly string[];
 const seal = '[]';
 const commands = ['lindex', 'lrange', 'exists', 'hget', 'hmget', 'hkeys', 'smembers', 'zcard', 'zrange'] as const;
 
-/**
- * A Redis with the commands and scripts that the record of attempts and its fold use. Nothing expires or overflows in it,
- * and it has no rings. `test/conformance/record-redis.test.ts` compares its answers with those of a real one.
- */
+/** Nothing in it expires or overflows, and it has no ring buffers. */
 export class RecordRedis implements Server {
   readonly actor = new Actor('redis');
   readonly incarnation = 0;
   isUp = true;
   isFull = false;
-  /** Told of each field that a turn of the fold writes. */
+  /** Called for each field that a pass of the aggregator writes. */
   onField: (key: string, field: string) => void = () => undefined;
   readonly #lists = new Map<string, string[]>();
-  /** Sets and sorted sets are here too, with the scores as values. */
+  /** Hashes, and also sets and sorted sets, with the scores as values. */
   readonly #hashes = new Map<string, Map<string, string>>();
 
   readonly refusalOf = (what: string): string | undefined =>
     this.isFull && what === 'eval' ? 'OOM command not allowed' : undefined;
 
-  /** A client whose calls go over the link. Without one they are answered at once. */
+  /** Returns a client whose calls go over the link. Without a link, they are answered immediately. */
   client(link?: Pick<Link, 'call'>): Redis {
     const call = (command: string, given: readonly unknown[]): Promise<unknown> => {
       const perform = (): unknown => this.perform(command, given.map(String));
@@ -36,7 +35,8 @@ export class RecordRedis implements Server {
     return {
       ...Object.fromEntries(methods),
       call,
-      // Each call seems to be the first on its connection, so it has the source of its script.
+      // A new object each time makes every call look like the first on its connection, so the caller sends the script's
+      // source.
       get stream() {
         return {};
       },
@@ -67,7 +67,7 @@ export class RecordRedis implements Server {
 
   #eval(source: string, [count, ...words]: Words): unknown {
     const [keys, args] = [words.slice(0, Number(count)), words.slice(Number(count))];
-    // Nobody in a world looks at the charts.
+    // Trend data is ignored, because nothing in the simulation reads it.
     if (keys[0]?.startsWith('arp:trend:') === true) return 1;
     if (source !== writeAttemptEventsScript)
       return keys.length === 4 ? this.#take(keys, args) : this.#finish(keys, args);

@@ -1,18 +1,21 @@
-/** What an actor does when its turn comes. */
+// An actor is a process in the simulation, such as an operator, a worker or a server. Every scheduled event belongs to
+// one, so killing or pausing the actor drops or defers its events.
+
+/** What an actor does when one of its events fires. */
 export interface Deed {
-  /** `Io`: an exchange that is under way. `Timer`: someone waits for time to pass. */
+  /** `Io` is a request or reply in transit. `Timer` is a wait for time to pass. */
   readonly kind: 'Io' | 'Timer';
   readonly what: string;
   readonly run: () => void;
 }
 
 /**
- * A process of the simulated world. Dead, nothing of it happens any more: its answers, timers and hints are dropped.
- * Paused, they wait, and all come at once when it goes on, while the world has moved.
+ * Once an actor is dead, its replies, timers and notifications are dropped. While it is paused they are deferred, and
+ * all fire together when it resumes.
  */
 export class Actor {
   readonly name: string;
-  /** Calls that it has made, for those who crash it at one. */
+  /** The number of calls that it has made, for tests that crash it at a given call. */
   effects = 0;
   readonly deferred: Deed[] = [];
   #state: 'Alive' | 'Paused' | 'Dead' = 'Alive';
@@ -38,7 +41,7 @@ export class Actor {
     if (this.#state === 'Alive') this.#state = 'Paused';
   }
 
-  /** What waited meanwhile, for the timeline to take again. */
+  /** Returns the deferred actions, which the timeline schedules again. */
   resume(): readonly Deed[] {
     if (this.#state !== 'Paused') return [];
     this.#state = 'Alive';

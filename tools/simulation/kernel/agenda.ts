@@ -1,23 +1,25 @@
+// The priority queue of the discrete-event simulation. It holds all future events, and returns them in the order of
+// virtual time.
 import type { Actor, Deed } from './actor.ts';
 
-/** Something that will happen at a moment of virtual time. */
+/** An action that is scheduled for a point in virtual time. */
 export interface Happening extends Deed {
   readonly atMs: number;
-  /** Decides among those of one moment. */
+  /** A random number that orders events with the same time. */
   readonly tie: number;
   readonly seq: number;
-  /** Who does it: not while it is paused, never once it is dead. */
+  /** The owner. The event is deferred while it is paused, and dropped once it is dead. */
   readonly actor: Actor;
   isOff: boolean;
 }
 
-/** What is to come, and what of it comes next. */
+/** Holds the future events, and decides which one is next. */
 export interface Agenda {
   push(happening: Happening): void;
   pop(): Happening | undefined;
 }
 
-/** By time, then by chance: a binary heap. */
+/** A binary heap, ordered by time and then by the random tie-breaker. */
 export class TimedAgenda implements Agenda {
   readonly #heap: Happening[] = [];
 

@@ -1,4 +1,7 @@
-/** A stream of chance that its name and the seed decide wholly: a call more in one stream shifts no other. */
+/**
+ * A deterministic stream of random numbers, defined by a seed and a name. Each purpose has its own stream, so an extra
+ * draw from one does not change the others.
+ */
 export class Chance {
   readonly #seed: number;
   #state: number;
@@ -8,12 +11,12 @@ export class Chance {
     this.#state = hashOf(name, seed);
   }
 
-  /** A stream of its own, whatever was drawn from this one. */
+  /** Returns an independent stream, which does not depend on what was drawn from this one. */
   split(name: string): Chance {
     return new Chance(hashOf(name, this.#seed), name);
   }
 
-  /** In [0, 1). Mulberry32: fast, and good enough to choose with. */
+  /** Returns a number in [0, 1). The algorithm is Mulberry32, which is fast and good enough for simulations. */
   next(): number {
     this.#state = (this.#state + 0x6d2b79f5) | 0;
     let t = this.#state;
@@ -26,7 +29,7 @@ export class Chance {
     return this.next() < probability;
   }
 
-  /** A whole number, both bounds included. */
+  /** Returns an integer from `min` to `max`, inclusive. */
   between(least: number, most: number): number {
     return least + Math.floor(this.next() * (most - least + 1));
   }
@@ -37,7 +40,7 @@ export class Chance {
     return picked;
   }
 
-  /** One of the words, each as likely as its weight says. */
+  /** Returns one of the keys, with a probability that is proportional to its weight. */
   weighed<K extends string>(weights: Readonly<Record<K, number>>): K {
     const words = Object.entries<number>(weights) as [K, number][];
     let left = this.next() * words.reduce((sum, [, weight]) => sum + weight, 0);

@@ -1,6 +1,8 @@
+// Lists every kind of fault that the simulation can inject, and decides deterministically from the seed when each one
+// occurs.
 import { hashOf } from './chance.ts';
 
-/** What strikes at a moment of its own. */
+/** The faults that occur at a scheduled time, and not during a call. */
 export const disasterKinds = [
   'OperatorCrash',
   'OperatorPause',
@@ -26,7 +28,7 @@ export const disasterKinds = [
 
 export type DisasterKind = (typeof disasterKinds)[number];
 
-/** What can go wrong, by itself or at every occasion anew. */
+/** All kinds of faults: those that are decided anew at each occasion, such as a call, and the scheduled ones. */
 export const faultKinds = [
   'RequestLost',
   'AnswerLost',
@@ -69,13 +71,13 @@ export const faultKinds = [
 
 export type FaultKind = (typeof faultKinds)[number];
 
-/** One fault that struck: its key finds it again in another run of the seed. */
+/** A fault that was injected. Its key identifies it in another run of the same seed. */
 export interface Struck {
   readonly key: string;
   readonly atMs: number;
 }
 
-/** The time in which one fault acts. */
+/** The interval in which one fault is active. */
 export interface Spell {
   readonly key: string;
   readonly kind: string;
@@ -89,22 +91,22 @@ export function kindOf(key: string): string {
 
 export interface FaultsOptions {
   readonly seed: number;
-  /** How likely each kind is at each occasion; absent: never. */
+  /** The probability of each kind at each occasion. Kinds that are absent never occur. */
   readonly strengths: ReadonlyMap<FaultKind, number>;
-  /** Only these strike: a script that is being shrunk. */
+  /** If set, only the faults with these keys are injected. Used to shrink a failing seed. */
   readonly only?: ReadonlySet<string> | undefined;
-  /** Shifts the count of the occasions at operators, so that other calls of theirs are struck. Default 0. */
+  /** Offsets the count of occasions at operators, so that faults hit other calls of theirs. Default 0. */
   readonly variant?: number | undefined;
   readonly nowMs: () => number;
 }
 
 /**
- * Decides at each occasion whether a fault strikes: by the seed, the kind, the place, and how often it was asked there.
- * So a run in which some faults are left out asks the same questions and gets the same answers elsewhere.
+ * Decides at each occasion whether to inject a fault, from the seed, the kind, the target and the number of earlier
+ * occasions there. So leaving some faults out does not change the decisions elsewhere.
  */
 export class Faults {
   readonly struck: Struck[] = [];
-  /** One for each that struck. */
+  /** One window for each injected fault. */
   readonly spells: Spell[] = [];
   readonly #options: FaultsOptions;
   readonly #asked = new Map<string, number>();
@@ -115,7 +117,7 @@ export class Faults {
     this.#options = options;
   }
 
-  /** From now on nothing strikes any more. */
+  /** Injects no more faults from now on. */
   quieten(): void {
     this.#isQuiet = true;
   }
@@ -124,12 +126,12 @@ export class Faults {
     return this.#isQuiet;
   }
 
-  /** How likely a kind is in this world; 0 where the swarm left it out. */
+  /** The probability of a kind in this world, or 0 if its configuration leaves it out. */
   strengthOf(kind: FaultKind): number {
     return this.#options.strengths.get(kind) ?? 0;
   }
 
-  /** The key of the fault, if it strikes here and now. */
+  /** Returns the key of the fault if it is injected at this occasion. */
   strike(kind: FaultKind, place: string): string | undefined {
     const { strengths, seed, only, variant = 0 } = this.#options;
     const strength = this.#isQuiet ? undefined : strengths.get(kind);
@@ -144,7 +146,7 @@ export class Faults {
     return key;
   }
 
-  /** The fault with this key strikes now. It acts for a moment, unless `lasts` is told otherwise. */
+  /** Records that the fault with this key occurs now. It has no duration unless `lasts` sets one. */
   note(key: string): void {
     const atMs = this.#options.nowMs();
     const spell = { key, kind: kindOf(key), fromMs: atMs, untilMs: atMs };
@@ -153,19 +155,19 @@ export class Faults {
     this.#spellsByKey.set(key, spell);
   }
 
-  /** The fault with this key acts for so long from now on. Returns `ms`. */
+  /** Declares that the fault with this key is active for `ms` from now on. Returns `ms`. */
   lasts(key: string, ms: number): number {
     const spell = this.#spellsByKey.get(key);
     if (spell !== undefined) spell.untilMs = this.#options.nowMs() + ms;
     return ms;
   }
 
-  /** Draws for how long a fault acts, from now on. */
+  /** Draws how long a fault is active from now on. */
   duration(key: string, leastMs: number, mostMs: number): number {
     return this.lasts(key, this.size(key, leastMs, mostMs));
   }
 
-  /** A number that belongs to a fault that struck: how long, how much. Both bounds included. */
+  /** Draws a parameter of an injected fault, such as a duration or an amount, from `min` to `max` inclusive. */
   size(key: string, least: number, most: number): number {
     return least + Math.floor((hashOf(`${key}/size`, this.#options.seed) / 4_294_967_296) * (most - least + 1));
   }

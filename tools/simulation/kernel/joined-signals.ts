@@ -1,10 +1,11 @@
 import { getEventListeners } from 'node:events';
 
 /**
- * Notes the signals that `AbortSignal.any` makes. The returned function ends this, and removes their listeners.
+ * Prevents a memory leak between simulated worlds by tracking the signals that `AbortSignal.any` creates. The returned
+ * function stops the tracking and removes their listeners.
  *
- * Node keeps such a signal for as long as somebody listens to it. A world ends while its operators still listen, so
- * each world would stay in memory, and every full collection of garbage would walk through all of them.
+ * Node keeps such a signal for as long as it has a listener. A world ends while its operators still listen, so each
+ * world would stay in memory, and every full garbage collection would walk through all of them.
  */
 export function noteJoinedSignals(): () => void {
   const before = Object.getOwnPropertyDescriptor(AbortSignal, 'any')!;

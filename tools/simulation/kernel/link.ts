@@ -1,18 +1,20 @@
+// A simulated network connection from a client to a fake server. It adds latency on virtual time, and injects lost
+// requests, lost replies and slow replies.
 import type { Actor } from './actor.ts';
 import type { Chance } from './chance.ts';
 import type { Faults } from './faults.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Where calls are performed. */
+/** The server end of a link. */
 export interface Server {
   readonly actor: Actor;
-  /** False: every call fails, unperformed. */
+  /** While false, every call fails without being performed. */
   readonly isUp: boolean;
-  /** Connections that were open are cut. */
+  /** Increases when the server restarts, which breaks the open connections. */
   readonly incarnation: number;
-  /** It takes calls and answers none. */
+  /** Whether it accepts calls without ever replying. */
   readonly isHanging?: boolean;
-  /** Why it refuses a call, though it answers; undefined when it performs it. */
+  /** Returns the error with which it refuses a call, or undefined if it performs it. */
   readonly refusalOf?: (what: string) => string | undefined;
 }
 
@@ -22,11 +24,11 @@ export interface LinkOptions {
   readonly client: Actor;
   readonly server: Server;
   readonly chance: Chance;
-  /** Usual time to the server and back. */
+  /** The typical round-trip time. */
   readonly latencyMs: number;
-  /** What a caller gets that knows nothing of what became of its call. */
+  /** Creates the error for a caller that cannot know whether its call was performed. */
   readonly failure: (why: string) => Error;
-  /** Told of each call before it leaves and after it was performed; who is told may kill the client. */
+  /** Called before each call is sent and after it is performed. It may kill the client. */
   readonly witness?: ((when: 'Before' | 'After', client: Actor, what: string) => void) | undefined;
 }
 
@@ -37,14 +39,14 @@ interface Call {
   readonly reject: (error: unknown) => void;
 }
 
-/** A call that is not answered is given up. */
+/** How long a client waits for a server that hangs. */
 const patienceMs = 5_000;
 
 type Outcome = { readonly value: unknown } | { readonly error: unknown };
 
 /**
- * A connection to a server. Calls made at one moment travel together, as clients pipeline them; all are performed in the
- * order in which they were made, and answered in that order. Any may be lost on its way, or its answer.
+ * Calls that are made at the same virtual time travel together, as clients pipeline them. All calls are performed and
+ * answered in the order in which they were made. Any request or reply may be lost.
  */
 export class Link {
   readonly #options: LinkOptions;
@@ -130,7 +132,7 @@ export class Link {
 
 const unanswered: Outcome = { error: new Error('a server in memory did not answer at once') };
 
-/** Performs at once; servers in memory have their answer ready before the next happening. */
+/** Performs the call now. In-memory servers have their reply ready before the next event fires. */
 function performed(perform: () => unknown): () => Outcome {
   let outcome = unanswered;
   try {

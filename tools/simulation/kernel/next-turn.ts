@@ -1,16 +1,20 @@
-/** Taken before anything is trapped. */
+// Lets the simulation wait after each event until all promises that can settle have settled, at a low cost for each
+// event.
+
+/** Saved before `setTraps` replaces it. */
 const immediately = setImmediate;
 
 /**
- * Between two callbacks of `setImmediate`, Node lets every promise settle that can, and reports rejections that nobody
- * handles. It needs no pass of the event loop for that, with its system calls, if both were queued before.
+ * How many `setImmediate` callbacks are queued together. Between two of them, Node settles every promise that it can,
+ * and reports unhandled rejections. If both are already queued, that needs no pass of the event loop with its system
+ * calls.
  */
 const turnsAtOnce = 64;
 
 let waiting: (() => void)[] = [];
 let queued = 0;
 
-/** Resolves when all that follows at once from what was done so far has happened. */
+/** Resolves when all pending microtasks, and those that they queue, have run. */
 export function nextTurn(): Promise<void> {
   if (queued === 0) for (; queued < turnsAtOnce; queued += 1) immediately(turn);
   return new Promise((resolve) => waiting.push(resolve));

@@ -1,3 +1,5 @@
+// The virtual clock and event loop of one simulated world. It fires scheduled events in order, and hashes them so that
+// tests can verify that a seed always gives the same run.
 import type { Timers } from '#core/base/timers.ts';
 import type { Clock } from '#operator/engine/ports/run-ports.ts';
 import type { Actor } from './actor.ts';
@@ -8,11 +10,11 @@ import { nextTurn } from './next-turn.ts';
 /** When virtual time begins: 1 January 2026. */
 export const epochMs = Date.UTC(2026, 0, 1);
 
-/** Happenings of one moment beyond which it will not end. */
+/** More events than this at one virtual time count as a livelock. */
 const mostAtOnce = 2_000;
 const usualMostInAll = 30_000;
 
-/** The world stands still while someone in it is busy. */
+/** Thrown for a livelock: events keep firing, but the world makes no progress. */
 export class Spinning extends Error {
   override readonly name = 'Spinning';
 }
@@ -20,20 +22,20 @@ export class Spinning extends Error {
 export interface TimelineOptions {
   readonly chance: Chance;
   readonly agenda?: Agenda;
-  /** No world needs more happenings: something in it never rests. Default 30,000. */
+  /** Maximum number of events. A world that needs more has a process that never becomes idle. Default 30,000. */
   readonly mostInAll?: number;
-  /** Told each line of the trace; absent: only the hash of it is kept. */
+  /** Receives each line of the trace. If absent, only the hash is kept. */
   readonly tell?: ((atMs: number, who: string, what: string) => void) | undefined;
-  /** Called after each happening, when all that follows at once from it is done. Throws what ends the run. */
+  /** Called after each event and its microtasks. It may throw to end the run. */
   readonly afterEach?: () => void;
 }
 
-/** All time and all order of one simulated world. Nothing happens in it that did not stand in its agenda. */
+/** Owns all time and ordering in a world. Nothing happens unless it was scheduled here. */
 export class Timeline {
   nowMs = 0;
-  /** Happenings so far. */
+  /** The number of events so far. */
   count = 0;
-  /** Of every happening in its order: two runs with one hash were one run. */
+  /** A hash of all events in their order. Two runs with the same hash were identical. */
   hash = 0x811c9dc5;
   readonly #options: TimelineOptions;
   readonly #agenda: Agenda;
@@ -50,7 +52,7 @@ export class Timeline {
     return this.#options.tell !== undefined;
   }
 
-  /** Adds an exchange that is under way; the returned function takes it back. */
+  /** Schedules an IO event. The returned function cancels it. */
   at(atMs: number, actor: Actor, what: string, run: () => void): () => void {
     return this.#add({ atMs, actor, what, run, kind: 'Io' });
   }
@@ -59,7 +61,7 @@ export class Timeline {
     return this.at(this.nowMs + delayMs, actor, what, run);
   }
 
-  /** Adds what happens because someone waits for so much time to pass. */
+  /** Schedules a timer event after `delayMs`. The returned function cancels it. */
   timer(delayMs: number, actor: Actor, what: string, run: () => void): () => void {
     return this.#add({ atMs: this.nowMs + delayMs, actor, what, run, kind: 'Timer' });
   }
@@ -71,22 +73,22 @@ export class Timeline {
     return () => void (happening.isOff = true);
   }
 
-  /** A line for whoever reads the trace; it changes no hash. */
+  /** Adds a line to the trace, without changing the hash. */
   tell(who: string, what: () => string): void {
     this.#options.tell?.(this.nowMs, who, what());
   }
 
   resume(actor: Actor): void {
-    // In the order in which they would have come: no connection turns its lines about.
+    // Keep the original order, because a connection never reorders its replies.
     for (const [nth, deferred] of actor.resume().entries()) {
       const { what, kind } = deferred;
-      // One of them may take a later one back, as a timer is cleared.
+      // One deferred event may cancel a later one, as when a timer is cleared.
       const run = (): void => ((deferred as Happening).isOff ? undefined : deferred.run());
       this.#add({ atMs: this.nowMs + nth * 0.0001, actor, what, run, kind });
     }
   }
 
-  /** Until `isOver` says so, nothing is left, or so much time has passed. */
+  /** Fires events until `isOver` returns true, none is left, or the next one is after `untilMs`. */
   async run(isOver: () => boolean, untilMs: number): Promise<void> {
     while (!isOver()) {
       const next = this.#agenda.pop();
@@ -109,7 +111,7 @@ export class Timeline {
     }
   }
 
-  /** The clock of one actor, wrong by `offsetMs`. */
+  /** The clock of one actor, skewed by `offsetMs`. */
   clockOf(actor: Actor, offsetMs = 0): Clock {
     return {
       nowMs: () => Math.floor(epochMs + this.nowMs + offsetMs),
@@ -126,7 +128,7 @@ export class Timeline {
     };
   }
 
-  /** A process that never lets time pass would never end. */
+  /** Throws if the world has too many events, because a process that never lets time pass would run forever. */
   #watchSpinning({ actor, what }: Happening): void {
     if (this.nowMs !== this.#spinsAtMs) {
       this.#spinsAtMs = this.nowMs;

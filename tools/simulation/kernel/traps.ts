@@ -1,9 +1,10 @@
+// Keeps the simulation deterministic: while a world runs, any use of real clocks, timers or random numbers throws.
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
 import timersPromises from 'node:timers/promises';
 
-/** What must not be touched while a world runs: real time, real chance. */
+/** The sources of real time and randomness. */
 const forbidden: readonly (readonly [object: object, name: string])[] = [
   [globalThis, 'setTimeout'],
   [globalThis, 'setInterval'],
@@ -26,7 +27,7 @@ export class Trapped extends Error {}
 
 const RealDate = Date;
 
-/** A date of a given moment is arithmetic; the date of now is a look at the clock. */
+/** Allows a date for a given time, which is only arithmetic, but not `new Date()`, which reads the clock. */
 class TrappedDate extends RealDate {
   constructor(...given: ConstructorParameters<typeof RealDate> | []) {
     if (given.length === 0) throw new Trapped('new Date() was called inside a simulated world');
@@ -35,8 +36,8 @@ class TrappedDate extends RealDate {
 }
 
 /**
- * Makes every look at real time or chance throw until the returned function is called. Only for a thread that does
- * nothing else.
+ * Makes every use of real time or randomness throw until the returned function is called. Use it only in a thread that
+ * does nothing else.
  */
 export function setTraps(): () => void {
   const before = forbidden.map(([object, name]) => Object.getOwnPropertyDescriptor(object, name));

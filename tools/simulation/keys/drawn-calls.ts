@@ -1,12 +1,18 @@
-/** What a Celery client sends straight to a queue with rules by key. */
+/**
+ * Configures the plain calls that a simulated Celery client sends directly to a keyed queue (one with `perKey` or
+ * `unique`).
+ */
 export interface KeySwarm {
   readonly calls: number;
   readonly fromMs: number;
   /** Calls come in bursts within this time. */
   readonly withinMs: number;
-  /** The share of the calls whose task is `uniqueTask`. */
+  /** The fraction of the calls whose task is `uniqueTask`. */
   readonly unique: number;
-  /** The shares of the calls that fail, ask for a retry, expire, or are revoked or dropped. */
+  /**
+   * The fraction of the calls that fail. The same fraction applies to retrying, to expiring, and to being revoked or
+   * dropped.
+   */
   readonly troubled: number;
   readonly priorities: readonly number[];
 }

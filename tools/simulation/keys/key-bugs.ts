@@ -1,3 +1,5 @@
+// Planted bugs, which the simulation must detect, in keyed queues (`perKey`, `unique`) and in how pools scale for them.
+// Most patch a method of the in-memory implementation.
 import type { KeyRules } from '#core/traffic/key-rules.ts';
 import type { DepthReader } from '#operator/maintenance/depths/depth-reader.ts';
 import { MemoryCalls } from '../lines/memory-calls.ts';
@@ -16,7 +18,6 @@ const mutex = worlds({ perKey: { key, maxInFlight: 1 } }, { unique: 0 });
 const first = worlds({ perKey: { key }, unique: [{ task: uniqueTask, key: 'args[0]' }] }, { troubled: 0.15 });
 const last = worlds({ unique: [{ task: uniqueTask, key: 'args[0]', keep: 'Last' }] }, {});
 
-/** Bugs in the lines of a queue with `perKey` or `unique`, and in what pools make of them. */
 export const keyBugs: Readonly<Record<string, PlantedBug>> = {
   placesUncounted: bug('a key is never full', worlds({ perKey: { key, maxInFlight: 1 } }, {}, { minReplicas: 6 }), () =>
     replaced(MemoryTurns.prototype, 'freePlacesOf', () => () => Infinity),
@@ -75,7 +76,10 @@ function bug(what: string, options: SeedOptions, spoil: () => () => void): Plant
   return { what, within: 20, options: { ...options, spoil } };
 }
 
-/** Many calls, without Workflows or faults. `later`: the rules from the middle of the work on. */
+/**
+ * Worlds with many calls, and without Workflows or faults. `later` has the rules that apply from the middle of the work
+ * on.
+ */
 function worlds(
   rules: QueueLimits,
   change: Partial<KeySwarm>,

@@ -1,3 +1,5 @@
+// Draws the configuration of a simulated world with a keyed queue: random `perKey` and `unique` rules, when they
+// change, and the plain calls that a client sends.
 import type { KeyedSpec } from '#core/resources/key-rules-of.ts';
 import { Chance } from '../kernel/chance.ts';
 import type { PoolSwarm } from '../pools/pool-swarm.ts';
@@ -6,7 +8,10 @@ import type { Swarm } from '../swarm.ts';
 
 export const [plainTask, uniqueTask] = ['work', 'once'];
 
-/** The same world with a pool, whose one queue has rules by key that change and go, and with plain calls beside Workflows. */
+/**
+ * Gives the pool of a world a single keyed queue, whose rules change and are removed. It receives plain calls as well
+ * as the steps of Workflows.
+ */
 export function withKeys(drawn: Swarm, seed: number): Swarm {
   const chance = new Chance(seed, 'keys');
   const taskMs = chance.pick([20, 300, 300, 2_000]);
@@ -22,7 +27,7 @@ export function withKeys(drawn: Swarm, seed: number): Swarm {
   return { ...drawn, ...plain, keys, pool, size, taskMs, workflows: Math.min(drawn.workflows, chance.between(0, 2)) };
 }
 
-/** Each change of the queue's own limits may come with other rules, and the rules also change by themselves. */
+/** Each change of the queue's own limits may come with other key rules, and the rules also change on their own. */
 function drawChanges(chance: Chance, { limits = [{ atMs: 0, limits: {} }] }: PoolSwarm, withinMs: number) {
   const ofRules = Array.from({ length: chance.pick([0, 0, 1, 2]) }, () => chance.between(500, 1_000 + withinMs));
   const times = [...limits.map(({ atMs }) => atMs), ...ofRules].toSorted((one, other) => one - other);
@@ -40,7 +45,7 @@ function drawRules(chance: Chance): KeyedSpec {
     ...chance.pick([{}, { key }]),
     ...chance.pick([{}, {}, { debounce: '200ms' }, { debounce: '2s', maxDelay: '3s' }]),
   });
-  // Drawn canvases have the tasks t1, t2 and so on. With the key `task` all their calls are equal.
+  // Random canvases have the tasks t1, t2 and so on. With the key `task`, all calls of one task are equal.
   const ofSteps = ['t1', 't2', 't3'].filter(() => chance.happens(0.4)).map((task) => drawUnique(task, 'task'));
   const unique = [drawUnique(uniqueTask, 'args[0]'), ...ofSteps];
   return withOtherLimits(chance, chance.pick([{ perKey }, { unique }, { perKey, unique }, { perKey, unique }]));

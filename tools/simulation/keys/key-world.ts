@@ -6,10 +6,16 @@ import type { Surroundings } from '../surroundings.ts';
 import type { KeySwarm } from './drawn-calls.ts';
 import { PlainClient } from './plain-client.ts';
 
-/** A survivor that has vanished is waited for 5 s, and the operator tends every second. */
+/**
+ * How long the per-key queues may take to become empty. A vanished primary call is waited for 5 s, and the operator's
+ * maintenance runs every second.
+ */
 const tidyWithinMs = 10_000;
 
-/** What rules by key add to a world with a pool: a client of plain calls, and the judges. */
+/**
+ * The parts that a keyed queue (`perKey`, `unique`) adds to a simulated world with a pool: a client that sends plain
+ * calls, and the checkers of invariants P40 to P43.
+ */
 export class KeyWorld {
   readonly judge: KeyJudge;
   readonly #callers: CallerJudge;
@@ -38,7 +44,7 @@ export class KeyWorld {
     this.#client.begin();
   }
 
-  /** Call it after each happening. */
+  /** Call it after each event. */
   look(): void {
     this.judge.look();
     this.#callers.look(this.judge.lastClaimAtMs);

@@ -1,3 +1,5 @@
+// A simulated Celery client that sends single tasks, without a canvas, to a keyed queue. Some calls fail, retry,
+// expire, or are revoked or dropped. It also supplies the bodies of these tasks.
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { BodyEnd, PlainCall } from '../actors/run-message.ts';
@@ -13,10 +15,9 @@ import { plainTask, uniqueTask } from './key-swarm.ts';
 
 const troubles = ['Fails', 'Retries', 'Expires', 'Revoked', 'Dropped'] as const;
 
-/** One tenant is loud, and some calls have none. */
+/** The keys of the calls, with their weights. One tenant sends most calls, and some calls have no tenant. */
 const tenants = { '"loud"': 6, '"b"': 2, '"c"': 1, '7': 1, null: 1 };
 
-/** A Celery client that calls tasks without a canvas, and the bodies of these tasks. */
 export class PlainClient {
   readonly #actor = new Actor('client');
   readonly #world: Surroundings;
@@ -58,7 +59,7 @@ export class PlainClient {
     return { end: 'Succeeds', text: String(nth) };
   }
 
-  /** Tries again until the broker takes writes. */
+  /** Runs `act` after the delay, or as soon after it as the broker accepts writes. */
   #inTime(afterMs: number, what: string, act: () => void): void {
     const { timeline, broker } = this.#world;
     this.#left += 1;

@@ -1,26 +1,28 @@
+// The types and sorted-set helpers that the in-memory port of keyed queues shares. The port mirrors the Lua scripts in
+// `io/brokers/keyed-queues/`, so that the simulation needs no Redis.
 import type { KeyRules } from '#core/traffic/key-rules.ts';
 import type { ReadMessage } from './read-message.ts';
 
-/** A score is `rank * RANK` and a number that only grows. */
+/** A score is `rank * RANK` plus a sequence number, so that it sorts by priority and then by arrival. */
 export const RANK = 2 ** 44;
 
 export const rankOf = (score: number): number => Math.floor(score / RANK);
 
 /** A parked message. */
 export interface Entry extends ReadMessage {
-  /** Its id, unless another parked message has that too. */
+  /** The id of the entry: the task id, with a suffix if another parked message has the same one. */
   readonly mark: string;
   readonly text: string;
-  /** The list that it came from. */
+  /** The Redis list from which it was taken. */
   readonly list: string;
   readonly score: number;
 }
 
-/** What the lines need of their Redis. */
+/** What the per-key queues need from their Redis. */
 export interface LineSurroundings {
   readonly nowMs: () => number;
   readonly rules: () => KeyRules | undefined;
-  /** Whether a worker's book has this tag. */
+  /** Whether the in-flight record of a worker has this tag. */
   readonly isHeld: (tag: string) => boolean;
 }
 

@@ -7,12 +7,15 @@ import { claimMessages, type ClaimRequest } from '#io/brokers/memory/memory-clai
 import { MemoryLines } from './memory-lines.ts';
 import { noKey } from './read-message.ts';
 
-/** The product's broker in memory, with the lines that Redis has for queues with `perKey` or `unique`. */
+/**
+ * Extends the product's in-memory broker with keyed queues (`perKey`, `unique`), which the Redis broker implements in
+ * Lua. The simulation uses it as its broker.
+ */
 export class LinedBroker extends MemoryBroker {
-  /** By queue. */
+  /** The per-key queues of each keyed queue, by its name. */
   readonly lines = new Map<string, MemoryLines>();
   readonly #nowMs: () => number;
-  /** The limits of a queue do not count these. */
+  /** The tags of claimed duplicates. They do not count towards the limits of a queue. */
   readonly #mergedTags = new Set<string>();
 
   constructor(nowMs: () => number) {
@@ -40,7 +43,7 @@ export class LinedBroker extends MemoryBroker {
     return new Set([...(await super.withdraw(queue, ids)), ...parked]);
   }
 
-  /** The lines as a reading of the depths reports them. */
+  /** The state of the per-key queues, as a reading of the queue depths reports it. */
   depths(soonMs: number): ReadonlyMap<string, KeyQueuesDepth> {
     return new Map(
       [...this.lines].map(([queue, lines]) => {
@@ -52,7 +55,10 @@ export class LinedBroker extends MemoryBroker {
     );
   }
 
-  /** Undefined if the queue has no rules by key. Its parked messages are in its lists again then. */
+  /**
+   * Runs maintenance on a queue, and returns its per-key queues. Returns undefined if it has no key rules, in which
+   * case its parked messages are back in its lists.
+   */
   tend(queue: string, worker?: string): MemoryLines | undefined {
     const rules = () => this.traffic.rulesOf(queue)?.byKey;
     const [list, isHeld] = [(name: string) => this.list(name), (tag: string) => this.isHeld(tag)];
@@ -63,19 +69,19 @@ export class LinedBroker extends MemoryBroker {
     return this.lines.get(queue);
   }
 
-  /** As `end-unique.lua`. */
+  /** Mirrors `end-unique.lua`. */
   endSurvivor(header: string, id: string, outcome: string | undefined, isUnshared = false): void {
     const [name = '', queue = ''] = header.split(' ');
     this.lines.get(queue)?.calls.endSurvivor(name, id, outcome, isUnshared);
   }
 
-  /** As `claim.lua`. A worker whose queue has rules by key must have no other queue, and no tasks. */
+  /** Mirrors `claim.lua`. A worker with a keyed queue must have no other queue, and no running tasks. */
   claim(request: ClaimRequest): readonly Delivery[] {
     const [queue = ''] = request.queues;
     const rules = this.traffic.rulesOf(queue);
     if (rules?.byKey === undefined) return claimMessages(this, request);
     const lines = this.tend(queue, request.incarnation)!;
-    // The script does not look into lines in which nothing has a seat or an outcome.
+    // The script skips per-key queues that have no round-robin entry and no duplicate with an outcome.
     const isEmpty = lines.calls.ended.size === 0 && lines.turns.nextSeat() === undefined;
     return rules.isPaused === true || isEmpty ? [] : this.#claimFrom(lines, queue, request);
   }

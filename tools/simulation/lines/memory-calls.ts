@@ -1,3 +1,5 @@
+// An in-memory port of `unique.lua` for the simulation. It groups equal calls of a keyed queue: the primary call runs,
+// and its duplicates (`merged`) get its outcome. Change it together with the Lua, which explains the design.
 import type { UniqueRule } from '#core/traffic/key-rules.ts';
 import { dueIn, RANK, type Entry, type LineSurroundings } from './line-state.ts';
 import type { MemoryTurns, Place } from './memory-turns.ts';
@@ -28,14 +30,16 @@ interface Group {
   running?: Running | undefined;
 }
 
-/** `unique.lua`, which explains the names. */
 export class MemoryCalls {
   mergedEver = 0;
   readonly #around: LineSurroundings;
   readonly #turns: MemoryTurns;
   readonly #groups = new Map<string, Group>();
   readonly #timers = new Map<string, number>();
-  /** Merged messages and their outcomes, in the order in which workers get them. Empty: the message has it already. */
+  /**
+   * The duplicates whose outcome is known, in the order in which workers get them. An empty outcome means that the
+   * message already contains it.
+   */
   readonly ended = new Map<Entry, string>();
 
   constructor(around: LineSurroundings, turns: MemoryTurns) {
@@ -72,7 +76,7 @@ export class MemoryCalls {
     else this.#wait(group, entry, rule);
   }
 
-  /** Returns whether the message that a worker takes is a survivor. */
+  /** Records that a worker has claimed the message, and returns whether it is a primary call. */
   noteTaken(entry: Entry, tag: string): boolean {
     const group = this.#groupOf(entry);
     if (group?.waiting?.entry === entry) {
@@ -90,7 +94,7 @@ export class MemoryCalls {
     this.noteWhere(entry, { awayUntilMs: this.#around.nowMs() + awayMs });
   }
 
-  /** For a message that leaves without a worker. */
+  /** Removes a message that leaves the queue without being claimed. */
   leave(entry: Entry): void {
     this.ended.delete(entry);
     const group = this.#groupOf(entry);
@@ -116,7 +120,7 @@ export class MemoryCalls {
     }
   }
 
-  /** Without an outcome a merged message runs in its place. */
+  /** Ends a primary call. If there is no outcome, one of its duplicates runs instead. */
   endSurvivor(name: string, id: string, outcome: string | undefined, isUnshared = false): void {
     const group = this.#groups.get(name);
     if (group?.running?.id !== id) return;
@@ -133,7 +137,7 @@ export class MemoryCalls {
     this.#settle(group);
   }
 
-  /** A survivor has gone. Its merged messages get another one. */
+  /** Drops a primary call, and gives its duplicates a new one. */
   lose(group: Group, which: 'waiting' | 'running'): void {
     const { merged } = group[which]!;
     const sinceMs = this.#around.nowMs();
@@ -179,7 +183,7 @@ export class MemoryCalls {
     else this.#groups.set(name, group);
   }
 
-  /** Returns until when it still has to wait. */
+  /** Adds the call to its per-key queue if its debounce is over. Otherwise returns when that will be. */
   #lineUpIfDue(waiting: Waiting): number | undefined {
     if (waiting.isLined) return undefined;
     if (waiting.dueAtMs > this.#around.nowMs()) return waiting.dueAtMs;

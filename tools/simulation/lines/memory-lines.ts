@@ -1,3 +1,5 @@
+// An in-memory port of `open-key-queues.lua` for one keyed queue: it parks messages in per-key queues, and hands them
+// to workers. `test/conformance/key-lines-twin.test.ts` compares it with the Lua, so change both together.
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
 import type { KeyRules } from '#core/traffic/key-rules.ts';
@@ -11,25 +13,22 @@ const mergedFirstMs = 1_000;
 
 export interface LinesOptions extends LineSurroundings {
   readonly queue: string;
-  /** The next message to take is the last. */
+  /** Returns a Redis list by name. Its last element is the next message. */
   readonly list: (name: string) => string[];
 }
 
 /** A worker that asks for one message. */
 export interface Taker extends Pick<Place, 'worker' | 'tag'> {
-  /** Whether the limits of the whole queue let a task begin. */
+  /** Whether the limits of the whole queue allow another task to start. */
   readonly mayStart: boolean;
   readonly mayRun: (text: string) => boolean;
 }
 
-/**
- * `open-key-queues.lua` for one queue, without a schedule, portions, families or second spellings of keys.
- * `test/conformance/key-lines-twin.test.ts` compares the two.
- */
+/** Unlike the Lua, it has no schedule, batched parking, exclusion groups or alternative encodings of keys. */
 export class MemoryLines {
   readonly turns: MemoryTurns;
   readonly calls: MemoryCalls;
-  /** By mark. */
+  /** The parked messages by entry id (`mark`). */
   readonly entries = new Map<string, Entry>();
   readonly #options: LinesOptions;
   #sorting = '';
@@ -42,12 +41,15 @@ export class MemoryLines {
     this.calls = new MemoryCalls(options, this.turns);
   }
 
-  /** Whether it keeps no message, no place and no unique call. */
+  /** Whether it holds no message, no permit and no deduplicated call. */
   get isEmpty(): boolean {
     return this.entries.size === 0 && this.turns.isEmpty && this.calls.isEmpty;
   }
 
-  /** Sorts the lists, frees places and ends waits. Without rules by key it returns all messages to their lists. */
+  /**
+   * Parks the messages from the lists, releases permits and fires due timers. Without key rules, it returns all
+   * messages to their lists.
+   */
   tend(worker?: string): void {
     const { queue, list } = this.#options;
     const rules = this.#options.rules();
@@ -84,7 +86,7 @@ export class MemoryLines {
     }
   }
 
-  /** Call `finish` after the last. */
+  /** Takes the next message for a worker. Call `finish` after the last one of a claim. */
   take(taker: Taker): { readonly text: string; readonly isMerged: boolean } | undefined {
     const mergedMs = this.#options.nowMs() - this.#mergedSinceMs;
     const keysGoFirst = mergedMs > mergedFirstMs && mergedMs <= 2 * mergedFirstMs;
@@ -101,7 +103,7 @@ export class MemoryLines {
     return this.entries.has(id) ? [...namesakes, id] : namesakes;
   }
 
-  /** Returns how many messages had this id. */
+  /** Removes the parked messages with this id, and returns how many there were. */
   withdraw(id: string): number {
     const marks = this.marksOf(id);
     for (const mark of marks) this.#remove(this.entries.get(mark)!);

@@ -1,3 +1,5 @@
+// An in-memory port of `round-robin.lua` for the simulation. It serves the keys of a keyed queue round-robin, and
+// enforces the concurrency and rate limit of each key. Change it together with the Lua, which explains the design.
 import { burstOf } from '#core/traffic/traffic-rules.ts';
 import { dueIn, RANK, rankOf, type Entry, type LineSurroundings } from './line-state.ts';
 import { noKey } from './read-message.ts';
@@ -5,7 +7,7 @@ import { firstSeat, lower, type Seat, type Seats } from './seats.ts';
 
 const checkMs = 200;
 
-/** A message at a worker, with the score that it had in its line. */
+/** The permit of a message that a worker holds, with the score that the message had in its per-key queue. */
 export interface Place {
   readonly entry: Entry;
   readonly score: number;
@@ -16,7 +18,6 @@ export interface Place {
 
 const attemptOf = ({ id, retries }: Pick<Entry, 'id' | 'retries'>): string => `${id}.${retries}`;
 
-/** `round-robin.lua`, which explains the names. */
 export class MemoryTurns {
   readonly #around: LineSurroundings;
   readonly #lines = new Map<string, Map<Entry, number>>();
@@ -29,7 +30,7 @@ export class MemoryTurns {
   readonly #taken = new Map<string, Place>();
   readonly #checkedMs = new Map<string, number>();
   readonly #returners = new Set<string>();
-  /** By rank. */
+  /** The sequence number at which the current round ends, by priority rank. */
   readonly #roundEnds = new Map<number, number>();
   #passed: Seat[] = [];
   #passedWithoutKey = 0;
@@ -87,7 +88,7 @@ export class MemoryTurns {
     for (const seats of [this.#newcomers, this.#turns, this.#full, this.#later]) seats.delete(key);
   }
 
-  /** The former place of a message that comes back from a worker. */
+  /** Returns the former permit of a message that was requeued from a worker. */
   placeIfBack(message: Pick<Entry, 'id' | 'retries'>): Place | undefined {
     const place = this.#taken.get(attemptOf(message));
     if (place === undefined || this.#around.isHeld(place.tag)) return undefined;
@@ -102,7 +103,7 @@ export class MemoryTurns {
     if (this.#later.has(key)) this.#later.set(key, 0);
   }
 
-  /** Frees the places whose messages have left their books, and calls `left` for each. */
+  /** Releases the permits whose messages are no longer in flight, and calls `onReleased` for each. */
   freePlaces(asker: string | undefined, left: (place: Place) => void): void {
     if (asker !== undefined) this.#returners.add(asker);
     for (const worker of this.#returners) this.#checkPlaces(worker, left);
@@ -126,7 +127,10 @@ export class MemoryTurns {
     for (const key of dueIn(this.#startedMs, forgottenMs)) this.#startedMs.delete(key);
   }
 
-  /** Takes the first message of the next key out of its line, and gives it a place. Call `finish` after the last. */
+  /**
+   * Takes the first message of the next key out of its per-key queue, and gives it a permit. Call `finish` after the
+   * last one of a claim.
+   */
   takeTurn(taker: Pick<Place, 'worker' | 'tag'>, mayRun: (text: string) => boolean): Entry | undefined {
     for (let seat = this.nextSeat(); seat !== undefined; seat = this.nextSeat()) {
       seat.seats.delete(seat.key);

@@ -1,3 +1,5 @@
+// An in-memory port of `read-message.lua` for the simulation. It parses a Celery message to find its `perKey` key, and
+// the name by which `unique` recognizes equal calls.
 import { createHash } from 'node:crypto';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
@@ -9,14 +11,14 @@ import type { KeyPath, KeyRules, UniqueRule } from '#core/traffic/key-rules.ts';
 export const noKey = '';
 export const behindHeader = 'arpeggio_behind';
 
-/** What `read-message.lua` finds in a message that it can read. */
+/** What `read-message.lua` extracts from a valid message. */
 export interface ReadMessage {
   readonly id: string;
   readonly retries: number;
   readonly key: string;
-  /** The name that equal calls share. Absent if the message is equal to no other. */
+  /** The name that equal calls share, and their rule. Absent if the message is not deduplicated. */
   readonly call?: { readonly name: string; readonly rule: UniqueRule };
-  /** It has been at a worker, or repeats one that has. */
+  /** Whether a worker has had this message before, or it is a retry. */
   readonly isOld: boolean;
   readonly hasOutcome: boolean;
   readonly behind: string | undefined;
@@ -50,7 +52,10 @@ export function readMessage(text: string, rules: KeyRules): ReadMessage {
   return { ...read, call: { name: name.digest('hex'), rule } };
 }
 
-/** Whether a message keeps the score that it had before a worker took it, and whether it goes before all others. */
+/**
+ * Where a requeued message goes: whether it keeps the score that it had before a worker claimed it, and whether it goes
+ * before all others.
+ */
 export function wayBack(
   text: string,
   key: string,
@@ -81,7 +86,7 @@ function canonical(value: unknown): string {
   return `{${parts.toSorted().join(',')}}`;
 }
 
-/** Sets a header whose value is a text. */
+/** Sets a header with a string value in the JSON text of a message. */
 export function withHeader(text: string, name: string, value: string): string {
   const [header, old] = [`"${name}":${JSON.stringify(value)}`, new RegExp(String.raw`"${name}":\s*"[^"\\]*"`)];
   if (old.test(text)) return text.replace(old, () => header);

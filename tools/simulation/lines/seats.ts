@@ -1,3 +1,5 @@
+// The sorted sets in which the in-memory port of keyed queues keeps the round-robin order of its keys. The key with the
+// lowest score is served next.
 import { inOrder } from './line-state.ts';
 
 /** The scores of keys in one of the sorted sets of `round-robin.lua`. */

@@ -1,17 +1,24 @@
+// Tracks the aftermath of each injected fault: the time in which it is active, plus the time that the operator gets to
+// recover. Checkers grant an allowance for a fault only within that time.
 import type { Spell } from '../kernel/faults.ts';
 
 /**
- * How long a fault excuses the operator after it has stopped acting. The longest way back is a connection that is opened
- * again after up to 8 s, and then a sweep, which comes every 5 s and leaves out the last 2 s. A new leader is there
- * sooner: the old one gives up after 10 s, and its Lease lasts for 4 s.
+ * How long the operator may take to recover after a fault has ended. The slowest recovery is a reconnect after up to 8
+ * s, followed by a sweep, which runs every 5 s and skips the last 2 s. A failover is faster: the old leader steps down
+ * after 10 s, and its Lease lasts 4 s.
  *
- * The numbers are not imported from the product, so that a slower timer there does not make the judges milder.
+ * The numbers are not imported from the product, so that a slower timer there does not weaken the checkers.
  */
 export const recoveryMs = 15_000;
-/** While the API server is away, a controller doubles its wait for each object, up to a minute. */
+/**
+ * The same after an outage of the API server, during which a controller doubles its backoff for each object, up to a
+ * minute.
+ */
 export const apiRecoveryMs = 60_000;
 
-/** Faults that stop or slow an operator, or a server that it needs. Faults of workers and pods are no reason to be late. */
+/**
+ * Faults that stop or slow an operator, or a server that it needs. Faults of workers and pods do not excuse a delay.
+ */
 export const hindering =
   /^(Operator|TwoLeaders|Api|Watch|Secret|Redis|Broker|RunLost|ValuesLost|OutboxLost|RequestLost|AnswerLost|Slow)/;
 
@@ -20,33 +27,33 @@ export const losing = /^Redis(TailLost|Failover|Wiped)/;
 
 export const anyFault = /./;
 
-/** The times in which faults are an excuse: each while it acts, and until the operator must have recovered. All in virtual time. */
+/** Answers whether the aftermath of a fault covers a given time. All times are virtual. */
 export class Aftermath {
   readonly #spells: readonly Spell[];
   readonly #nowMs: () => number;
 
-  /** `spells` grows while the world runs, in the order in which they begin. */
+  /** `windows` is ordered by start time, and grows while the world runs. */
   constructor(spells: readonly Spell[], nowMs: () => number) {
     this.#spells = spells;
     this.#nowMs = nowMs;
   }
 
-  /** Whether a fault of these kinds is an excuse now. */
+  /** Whether the aftermath of a fault of these kinds covers the current time. */
   lasts(kinds: RegExp): boolean {
     return this.touches(kinds, this.#nowMs());
   }
 
-  /** Whether one is an excuse at some moment between the two. Default: until now. */
+  /** Whether it covers any time between `fromMs` and `toMs`, which defaults to now. */
   touches(kinds: RegExp, fromMs: number, toMs = this.#nowMs()): boolean {
     return this.#spells.findLast((spell) => isExcuse(spell, kinds, fromMs, toMs)) !== undefined;
   }
 
-  /** How many are. */
+  /** The number of faults whose aftermath overlaps the interval. */
   count(kinds: RegExp, fromMs: number, toMs: number): number {
     return this.#spells.filter((spell) => isExcuse(spell, kinds, fromMs, toMs)).length;
   }
 
-  /** The first moment from `fromMs` on at which none is an excuse, as far as is known now. */
+  /** The first time from `fromMs` on that no aftermath covers, as far as is known now. */
   overAtMs(kinds: RegExp, fromMs: number): number {
     return this.#spells.reduce(
       (overMs, spell) => (isExcuse(spell, kinds, overMs, overMs) ? excusesUntilMs(spell) : overMs),
@@ -54,7 +61,7 @@ export class Aftermath {
     );
   }
 
-  /** Of news that take `usualMs` without a fault, all up to this moment must have arrived by now. */
+  /** The time up to which all updates must have arrived by now, if they take `normalDelayMs` without a fault. */
   heardUpToMs(kinds: RegExp, usualMs: number): number {
     return this.#spells.reduceRight(
       (heardMs, spell) =>

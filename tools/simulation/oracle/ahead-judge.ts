@@ -4,20 +4,21 @@ import type { Surroundings } from '../surroundings.ts';
 import { anyFault } from './aftermath.ts';
 import type { Allowed } from './allowances.ts';
 
-/** A status is written once a second at most, and a pod goes after two readings and some calls. */
+/** A status is written at most once a second, and removing a pod takes two readings and some calls. */
 const statusLagMs = 1_500;
 const callsToRemove = 30;
 
 /**
- * Holds a pool with `startAhead` to P28: a guess has pods for that time at most, and the delays of the pool keep no pod
- * that got no work. It sees only the status, the Deployment and what was read of the queues.
+ * Checks invariant P28 for a pool with `startAhead`: a prediction has pods for at most that time, and the pool's
+ * scale-down delays keep no pod that got no work. It sees only the status, the Deployment and the queue depths that
+ * were read.
  */
 export class AheadJudge {
   readonly #world: Surroundings;
   readonly #swarm: PoolSwarm;
-  /** The numbers of pods that the status has shown for expected work, each with the time until which it did. */
+  /** The numbers of pods that the status has shown for expected work, each with the time until which it was shown. */
   #shown: readonly { readonly pods: number; readonly untilMs: number }[] = [];
-  /** For how long each guess has had pods, by id. */
+  /** How long each prediction has had pods, by id. */
   readonly #heldMs = new Map<string, number>();
   #holding: readonly string[] = [];
   #changedAtMs = 0;
@@ -29,17 +30,17 @@ export class AheadJudge {
     this.#swarm = swarm;
   }
 
-  /** The most pods that the status has shown for expected work since then. */
+  /** The maximum number of pods that the status has shown for expected work since `sinceMs`. */
   podsSince(sinceMs: number): number {
     return Math.max(0, ...this.#shown.filter(({ untilMs }) => untilMs >= sinceMs).map(({ pods }) => pods));
   }
 
-  /** An operator has read that the queues have tasks, or cannot tell. */
+  /** Called when an operator has read that the queues have tasks, or cannot tell. */
   sawDemand(): void {
     this.#demandAtMs = this.#world.timeline.nowMs;
   }
 
-  /** The status was written. */
+  /** Called when the pool's status is written. */
   shown({ pods, guesses }: AheadStatus = { pods: 0, guesses: [] }, allowed: Allowed<'P28'>): void {
     const { timeline, oracle } = this.#world;
     const { nowMs } = timeline;
@@ -54,7 +55,7 @@ export class AheadJudge {
         UnevenAfterFault: oracle.aftermath.touches(anyFault, nowMs - heldMs),
       });
     }
-    // What the status lists excuses pods, so a pool without `startAhead` may list nothing.
+    // Pods that the status lists are exempt from other checks, so a pool without `startAhead` must list none.
     if (startAheadMs === 0 && pods + guesses.length > 0)
       oracle.hold('P28', false, () => `the status lists ${pods} pods ahead, and the pool has no startAhead`);
     this.#holding = guesses.filter((guess) => guess.pods > 0).map(({ id }) => id);
@@ -64,7 +65,7 @@ export class AheadJudge {
     this.#shown = pods === 0 ? before : [...before, { pods, untilMs: Infinity }];
   }
 
-  /** The Deployment has lost its last pod. */
+  /** Called when the Deployment is scaled to zero. */
   emptied(allowed: Allowed<'P28'>): void {
     if (this.#guessedAtMs === -Infinity || this.#holding.length > 0) return;
     const { scaleDownDelayMs, idleTimeoutMs, pollIntervalMs } = this.#swarm;
@@ -76,7 +77,7 @@ export class AheadJudge {
     const { oracle, timeline } = this.#world;
     oracle.hold('P28', lateMs <= this.#lagMs + 2 * pollIntervalMs, why, {
       ...allowed,
-      // A new leader begins the delays of the pool anew.
+      // A new leader restarts the delays of the pool.
       UnevenAfterFault: oracle.aftermath.touches(anyFault, timeline.nowMs - delayMs),
     });
   }

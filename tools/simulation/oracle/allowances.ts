@@ -1,7 +1,9 @@
+// Lists the allowances: the named cases in which a checker of the simulation accepts a broken invariant, or skips a
+// check. Any other violation is a bug.
 import type { PromiseName } from './promises.ts';
 
 interface Allowance {
-  /** The promises that it may excuse. */
+  /** The invariants that it may excuse. */
   readonly promises: readonly PromiseName[];
   /**
    * In how many of the fixed worlds it is used, as `npm run simulate -- --from 1 --seeds 5000` prints it. A test fails
@@ -10,10 +12,7 @@ interface Allowance {
   readonly worlds: number;
 }
 
-/**
- * Every case in which a judge excuses a broken promise or does not look.
- * docs/contribute/allowances.md describes each, and a test compares this list with that page.
- */
+/** docs/contribute/allowances.md describes each allowance, and a test compares this list with that page. */
 export const allowances = {
   LostAttempt: { promises: ['P2'], worlds: 0 },
   SentAgainFromOutbox: { promises: ['P3', 'P35'], worlds: 21 },
@@ -88,7 +87,7 @@ export type AllowanceName = keyof typeof allowances;
 
 export const allowanceNames = Object.keys(allowances) as readonly AllowanceName[];
 
-/** Whether each allowance applies to one check of a promise. The first one that applies is counted. */
+/** Whether each allowance applies to one check of an invariant. The first one that applies is counted. */
 export type Allowed<P extends PromiseName> = {
   readonly [Name in AllowanceName as P extends (typeof allowances)[Name]['promises'][number] ? Name : never]?: boolean;
 };

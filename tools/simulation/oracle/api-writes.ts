@@ -1,20 +1,22 @@
+// Counts the statuses and Events that simulated operators write for each Workflow, so that a checker can limit the load
+// on the API server (invariant P11).
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
 
-/** What operators wrote about one Workflow. */
+/** The writes about one Workflow. */
 export interface WritesOf {
   /** When it was created, in virtual time. */
   readonly createdAtMs: number;
-  /** When its last status or event was written. */
+  /** When its last status or Event was written. */
   writtenAtMs: number;
   statuses: number;
   events: number;
-  /** Changes of its spec, the creation not counted. */
+  /** The number of changes of its spec after its creation. */
   wishes: number;
   /** How often its status began to name a pool that cannot run its pods. */
   stuckPools: number;
-  /** When its status last said that it has ended. */
+  /** When its status last changed to an ended state. */
   endedAtMs: number | undefined;
 }
 
@@ -26,7 +28,7 @@ export class ApiWrites {
     return this.#byUid.get(uid);
   }
 
-  /** Told of every change at the API server. */
+  /** Called for every change at the API server. */
   changed(object: StoredObject, before: StoredObject | undefined, nowMs: number): void {
     if (object.kind === 'Event') {
       const { uid = '' } = (object as unknown as { readonly regarding: { readonly uid?: string } }).regarding;

@@ -1,3 +1,5 @@
+// Checks invariant P20: a run ends in time even while its broker is reachable but accepts no messages. It periodically
+// looks for runs that outlive a cancel or deadline, and for tasks that exceed their `waitLimit`.
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { isInFlight, readSlot, tickMs, type Slot } from '#core/workflow/state/slots.ts';
 import type { Task } from '../canvas/canvas.ts';
@@ -8,18 +10,14 @@ import { stageOf } from './ended-run.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
 const checkIntervalMs = 5_000;
-/** A client gives a call up, the call is made again, and both perhaps twice. */
+/** How long the operator may take to react: a call times out and is repeated, and both may happen twice. */
 const heardMs = 25_000;
-/** What was asked to stop is let go. */
+/** How long the operator waits for a task that it has asked to stop. */
 const graceMs = 30_000;
 
-/** A connection whose broker cannot be reached is closed, and opened again so long after that at most. */
+/** A connection whose broker is unreachable is closed. It is reopened within this time after the broker is back. */
 const opensMs = 10_000;
 
-/**
- * P20: a run is over in time though its broker takes nothing, as long as that answers. Looks now and then at
- * what was to be over by then: what a cancel or a deadline ends, and what has waited for longer than it may.
- */
 export class BoundsJudge {
   readonly #world: Surroundings;
   readonly #actor = new Actor('judge');
@@ -29,7 +27,7 @@ export class BoundsJudge {
     this.#world = world;
   }
 
-  /** To the end of the world. */
+  /** Starts a timer that repeats until the world ends. */
   begin(): void {
     this.#world.timeline.timer(checkIntervalMs, this.#actor, 'judge looks', () => {
       this.#look();
@@ -45,7 +43,7 @@ export class BoundsJudge {
       if (isDeleted || finished !== undefined || stored === undefined) continue;
       const late = this.#lateIn(workflow);
       oracle.hold('P20', late === undefined, () => `${key}: ${late}`, {
-        // Who has a run tried again takes back what was to end it; it may be one that had ended before it began.
+        // A retry withdraws the cancel or the deadline. The run may also have ended before it began.
         NewRound: stored.head.round > 0 || retryFailed > 0,
         LateAfterFault: oracle.aftermath.lasts(/^(?!BrokerAway)/),
       });
@@ -71,7 +69,9 @@ export class BoundsJudge {
     return late;
   }
 
-  /** Only of what has reached no queue it is known that no worker has it. */
+  /**
+   * Considers only messages that never reached a queue, because only then is it certain that no worker has the task.
+   */
   #waitedTooLong({ sent, stored, plan }: WorkflowCase, at: number, task: Task, slot: Slot): boolean {
     if (task.waitLimitMs === undefined || slot.state !== 'Published') return false;
     if (at >= plan.steps.length || sent.some(({ step, attempt }) => step === at && attempt === slot.attempt))

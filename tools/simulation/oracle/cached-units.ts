@@ -1,10 +1,12 @@
+// Splits a task call into the units that the cache stores separately, so that the cache checker can compare chunks and
+// batches item by item.
 import { elements } from '#core/base/json-span.ts';
 import type { Task } from '../canvas/canvas.ts';
 import type { Execution } from './workflow-case.ts';
 
-/** What the cache keeps by itself: a call, or one item of a chunk or batch. */
+/** One cache entry: a whole call, or one item of a chunk or batch. */
 export interface Unit {
-  /** The same for equal ones. */
+  /** A key that is the same for equal calls. */
   readonly call: string;
   /** Undefined if it is not known. */
   readonly result: string | undefined;

@@ -3,19 +3,22 @@ import { messageId } from '#io/brokers/message-text.ts';
 import { usualQueue } from '../queues.ts';
 import type { Surroundings } from '../surroundings.ts';
 
-/** When nothing fails any more, some task begins at least so often. A lost node takes longest. */
+/** Once faults have stopped, some task must start at least this often. Recovering from a lost node takes longest. */
 const quietMs = 240_000;
 
 interface Caller {
   readonly mayBeRevoked: boolean;
-  /** A fault has taken its message out of Redis. */
+  /** Whether a fault has removed its message from Redis. */
   isLost: boolean;
 }
 
-/** P43: each caller of a plain task hears an outcome. */
+/**
+ * Checks invariant P43: every caller of a plain task in a keyed queue gets an outcome, and it is `REVOKED` only if the
+ * call was revoked or could expire.
+ */
 export class CallerJudge {
   readonly #world: Surroundings;
-  /** Those who have not heard one yet, by the id of their call. */
+  /** The callers that have no outcome yet, by the id of their call. */
   readonly #waiting = new Map<string, Caller>();
   readonly #told = new Map<string, Caller>();
   #losses = '';
@@ -36,7 +39,7 @@ export class CallerJudge {
     this.#troubledAtMs = this.#world.timeline.nowMs;
   }
 
-  /** The caller has removed its message itself. */
+  /** Called when the caller has removed its own message. */
   dropped(id: string): void {
     this.#waiting.delete(id);
   }

@@ -1,3 +1,6 @@
+// Checks invariants P34 to P37 for the canvases that a Celery client sends: none is lost or runs twice, tasks get the
+// right arguments and ids, and a Workflow is created only when needed. It relies on what the client, the workers and
+// the API server see.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { carrierTask, decodeCarrier } from '#core/celery/carrier.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
@@ -29,20 +32,22 @@ const retryText = '{"exc_type": "Retry", "exc_message": ["again"], "exc_module":
 
 /** Faults after which the operator must make a further attempt of a task. */
 const losingAttempts = /^(WorkerDies|WorkerHangs|WorkerThoughtDead|MessageVanishes|ResultVanishes|PodDrained)/;
-/** Faults that may hold up a sender or a worker between two of its calls. */
+/** Faults that may stall a sender or a worker between two of its calls. */
 const stalling = /^(Redis|RequestLost|AnswerLost|Slow|OperatorPause)/;
 const interrupting = new RegExp(`${stalling.source}|${losingAttempts.source}`);
 const losingKeys = /^(RunLost|ValuesLost|OutboxLost)/;
 
-/** After the last fault, a canvas that Redis may have lost is waited for so long. */
+/** How long after the last fault the checker waits for a canvas that Redis may have lost. */
 const patienceMs = 180_000;
-/** Nobody restores a lost record or a worker's errback, so such a canvas has only the rest of its tasks to run. */
+/**
+ * The same if a record or a worker's errback was lost. Nothing restores those, so the canvas only has to run its
+ * remaining tasks.
+ */
 const unrecordedPatienceMs = 30_000;
 
-/** A world goes on for so long after its last result, so that a second run or a late write is seen. */
+/** How long a world continues after its last result, so that a second run or a late write is detected. */
 const quietMs = 3_000;
 
-/** Holds canvases of a Celery client to P34 to P37. Its verdicts rest on what client, workers and API server see. */
 export class CanvasJudge implements SentSurroundings {
   readonly cases: readonly CanvasCase[];
   readonly #times: SentTimes;
@@ -85,7 +90,9 @@ export class CanvasJudge implements SentSurroundings {
       };
   }
 
-  /** Counts the states of records, and the faults that meet a live one. Call it after each happening. */
+  /**
+   * Adds to the coverage the states of records, and the faults that occur while one is live. Call it after each event.
+   */
   look(): void {
     const { home, faults } = this.#world;
     const { entries } = home.data.objectless.data.records;
@@ -110,7 +117,7 @@ export class CanvasJudge implements SentSurroundings {
     this.#count(verdict);
   }
 
-  /** Nothing more is to be waited for. */
+  /** Whether there is nothing left to wait for. */
   get isOver(): boolean {
     const { timeline } = this.#world;
     const isQuiet = timeline.nowMs - this.#heardAtMs >= quietMs;
@@ -125,7 +132,10 @@ export class CanvasJudge implements SentSurroundings {
     );
   }
 
-  /** Whether this run still waits for a cancel that was given up. P34 says whether that may be. */
+  /**
+   * Whether this run still waits for a cancel that the checker has stopped waiting for. P34 decides whether that is
+   * allowed.
+   */
   goesOn(runUid: string): boolean {
     const sent = this.cases.find(({ pushed }) => pushed.some((each) => each.runUid === runUid));
     return (
@@ -136,7 +146,7 @@ export class CanvasJudge implements SentSurroundings {
     );
   }
 
-  /** The body of a task runs. */
+  /** Runs the body of a task, and checks its arguments. */
   execute({ task: name, args, given, retries }: Parameters<SentSurroundings['execute']>[0]): BodyEnd {
     const sent = this.#caseOf(name);
     const task = sent.canvas.tasks.find((each) => each.task === name)!;
@@ -157,7 +167,7 @@ export class CanvasJudge implements SentSurroundings {
     return { end: 'Fails', text: `{"exc_type": "ValueError", "exc_message": ["${name}"], "exc_module": "builtins"}` };
   }
 
-  /** A message of a task reached its queue. */
+  /** Called when the message of a task reaches its queue. */
   pushed(text: string, by: Publisher): void {
     const message = decodeTaskMessage(text);
     if (!message.ok) throw new Violation('P35', `a message that no worker can read: ${text}`);
@@ -177,7 +187,7 @@ export class CanvasJudge implements SentSurroundings {
     sent.pushed.push(pushed);
   }
 
-  /** Throws the `Violation` that was found. */
+  /** Checks the final state of every canvas. Throws the first `Violation`. */
   judgeEnds(): void {
     for (const sent of this.cases) {
       const { findings } = this.#world.oracle;
@@ -210,7 +220,7 @@ export class CanvasJudge implements SentSurroundings {
     }
   }
 
-  /** A leader that stays writes back the live runs that Redis has lost. */
+  /** A leader that stays in office restores the live runs that Redis has lost. */
   #excusesOf({ mayBeLost, wasUnbegunAtLoss, hasLostRecord, lossesAtMs, fate }: CanvasCase) {
     const { aftermath } = this.#world.oracle;
     const unseating = this.#world.swarm.hasLease
@@ -245,7 +255,7 @@ export class CanvasJudge implements SentSurroundings {
     else if (original === undefined) this.#judgeFurtherAttempt(sent, before.at(-1)!, hasLost);
   }
 
-  /** For a message that its publisher has sent before. */
+  /** The allowances for a message that the same publisher has sent before. */
   #excusesOfCopy(sent: CanvasCase, { task, by }: Pushed) {
     const {
       oracle: { aftermath },
@@ -297,7 +307,7 @@ export class CanvasJudge implements SentSurroundings {
       : `should end as ${expectedEnd} ${value}, and its client has: ${text}`;
   }
 
-  /** Either would take a place of `maxRunning` for ever. */
+  /** Finds a leftover message or live run. Either would count against `maxRunning` forever. */
   #leftOf({ id, name }: CanvasCase): string | undefined {
     const { home, broker } = this.#world;
     if (broker.data.canvases.some((text) => text.includes(id)))
@@ -321,7 +331,7 @@ export class CanvasJudge implements SentSurroundings {
     return entries.has(name) || records.entries.has(name);
   }
 
-  /** A handler is called if its task has ended in its way, and only then. After a cancel any may be left out. */
+  /** A handler must be called if and only if its task had the matching outcome. After a cancel, any may be skipped. */
   #faultOfHandlers(sent: CanvasCase): string | undefined {
     if (sent.fate.isCancelled) return undefined;
     for (const { task, handler } of sent.canvas.tasks.filter((each) => each.handler !== undefined)) {
@@ -350,7 +360,9 @@ export class CanvasJudge implements SentSurroundings {
     return isDue && sent.shownAtMs === Infinity ? 'has no Workflow, though it failed or was asked for' : undefined;
   }
 
-  /** Its tasks together took less than `workflowAfter`, however long they waited in their queue. */
+  /**
+   * Whether it succeeded, and its tasks together took less than `workflowAfter`, not counting their time in the queue.
+   */
   #isQuickSuccess({ id, fate, heard, canvas, sentAtMs, pushed }: CanvasCase): boolean {
     const { swarm, oracle } = this.#world;
     const { workflowAfterMs = 0 } = this.#sent;
@@ -401,13 +413,15 @@ function etaOf({ eta }: TaskMessage): number {
   return eta === null ? 0 : Date.parse(eta) - epochMs;
 }
 
-/** An errback travels in a carrier. */
+/** The name of the task that a message calls. For a carrier, that is the errback in it. */
 function taskCalledBy({ task, argsText }: TaskMessage): string {
   const carrier = task === carrierTask ? decodeCarrier(argsText) : undefined;
   return (carrier?.ok === true ? carrier.value.errbacks[0]?.task : undefined) ?? task;
 }
 
-/** A success has exactly this value. An exception contains it. */
+/**
+ * Whether a stored result has this status and value. A success must equal the value, and an exception must contain it.
+ */
 function isEnd(text: string, status: string, value: string): boolean {
   const meta = decodeResultMeta(text);
   if (!meta.ok || meta.value.status !== status) return false;
@@ -415,7 +429,7 @@ function isEnd(text: string, status: string, value: string): boolean {
   return status === 'SUCCESS' ? result === value : result.includes(value);
 }
 
-/** No value of these canvases contains a space. */
+/** Removes spaces, which no value of these canvases contains. */
 function compact(text: string): string {
   return text.replaceAll(' ', '');
 }

@@ -1,10 +1,12 @@
+// Divides the items of a map into chunks or batches for the reference model. With `cache`, the operator may group the
+// items differently, and this checks that its grouping is valid.
 import { elements } from '#core/base/json-span.ts';
 import { same } from './violation.ts';
 
 /** Hits, misses, repeated items and those of older entries may each leave a short chunk. */
 const mostShort = 4;
 
-/** The chunks or batches of a map. The cache may sort the items into them as it likes, if each is in exactly one. */
+/** Any grouping is valid in which each item is in exactly one chunk, none is too long, and few are short. */
 export class Chunks {
   readonly items: readonly (readonly string[])[];
   readonly #sorted: readonly number[] | undefined;

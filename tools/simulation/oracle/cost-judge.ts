@@ -1,3 +1,5 @@
+// Checks invariant P38 at the end of a world with cost accounting: the time that was charged to pods and runs matches
+// what they really did, and no time is charged twice.
 import { costParts, emptyPoolUsage, type PoolUsage } from '#core/cost/charges.ts';
 import type { RunCost } from '#core/cost/run-cost.ts';
 import type { StatusCost } from '#core/resources/cost.ts';
@@ -6,7 +8,7 @@ import { gpuMsOf, slotMsOf, sumOf, type RealAttempt, type RealPod } from './real
 
 export interface BookedRun {
   readonly run: string;
-  /** In Redis, and in the status. */
+  /** Its cost in Redis. `shown` is its cost in the status. */
   readonly kept: RunCost | undefined;
   readonly shown: StatusCost | undefined;
 }
@@ -18,12 +20,12 @@ export interface JudgedCosts {
   readonly runs: readonly BookedRun[];
 }
 
-/** An operator hears of a pod a moment late. */
+/** The delay with which an operator learns of a change of a pod. */
 const lagMs = 30;
-/** Shares of GPUs are rounded in each turn. Slots are whole. */
+/** The tolerance for rounding: fractions of GPUs are rounded in each pass. Slots are whole numbers. */
 const roundingMs = 100;
 
-/** P38: holds what is booked at the end to what the pods and their tasks really did. */
+/** Throws a `Violation` if the costs are wrong. */
 export function judgeCosts(costs: JudgedCosts, findings: Findings): void {
   const { pods, pools, runs } = costs;
   for (const pod of pods) judgePod(pod, pools.get(pod.pool) ?? emptyPoolUsage(), findings);
@@ -47,10 +49,10 @@ export function judgeCosts(costs: JudgedCosts, findings: Findings): void {
   }
 }
 
-/** The five parts add up to the life of the pod, and nothing is unknown without a cause. */
+/** The five parts must add up to the lifetime of the pod, and no time may be `unknown` without a cause. */
 function judgePod(pod: RealPod, use: PoolUsage, findings: Findings): void {
   const lifeMs = pod.untilMs - pod.fromMs;
-  // Kubernetes tells a later operator the start of a pod in whole seconds.
+  // An operator that starts later gets the start time of a pod from Kubernetes, in whole seconds.
   const mostMs = lifeMs + lagMs + (sawStart(pod) ? 0 : 1_000);
   for (const kind of ['slots', 'gpus'] as const) {
     const bookedMs = sumOf(costParts, (part) => use[kind][part]);
@@ -67,7 +69,7 @@ function judgeRun(costs: JudgedCosts, { run, kept, shown }: BookedRun, findings:
   const { slotMs = 0, gpuMs = 0 } = kept?.total ?? {};
   const isOwn = (attempt: RealAttempt): boolean => attempt.run === run;
   judgeRunning(costs, { name: `run ${run}`, bookedMs: slotMs, isOwn }, findings);
-  // A task's share of the GPUs depends on its neighbours, so it is right only where all of them are known.
+  // A task's fraction of the GPUs depends on the other tasks in its pod, so it is exact only if all of them are known.
   const isKnown = (pod: RealPod): boolean =>
     hasAllNotes(pod) && unwatchedMsOf(pod) === 0 && unreportedMsOf(pod, () => true) === 0;
   const usedMs = sumOf(costs.pods, (pod) => gpuMsOf(pod, run));
@@ -88,7 +90,7 @@ interface Running {
   readonly isOwn: (attempt: RealAttempt) => boolean;
 }
 
-/** No more is booked than tasks ran. What is missing is in the unknown time of their pods. */
+/** No more time may be charged than the tasks ran. Any missing time must be in the `unknown` time of their pods. */
 function judgeRunning({ pods, pools }: JudgedCosts, { name, bookedMs, isOwn }: Running, findings: Findings): void {
   const ranMsIn = (pod: RealPod): number => slotMsOf(pod.attempts.filter(isOwn));
   const ranMs = sumOf(pods, ranMsIn);
@@ -110,7 +112,10 @@ function hasAllNotes({ hasLostNotes, openWrites }: RealPod): boolean {
   return !hasLostNotes && openWrites === 0;
 }
 
-/** The time of the tasks that Redis heard of only when their pod could have been booked as idle, or never. */
+/**
+ * The time of the tasks that were never reported to Redis, or so late that their pod could already have been charged as
+ * idle.
+ */
 function unreportedMsOf({ attempts, isHeld }: RealPod, isOwn: Running['isOwn']): number {
   return slotMsOf(attempts.filter((each) => isOwn(each) && each.reportedAtMs - each.fromMs > (isHeld ? 500 : 15_000)));
 }
@@ -119,7 +124,9 @@ function sawStart({ bookings: [first], fromMs }: RealPod): boolean {
   return first !== undefined && first.watchesSinceMs < fromMs;
 }
 
-/** The time before the first booking and after the last, unless the operator that saw the start or the end booked it. */
+/**
+ * The time before the first charge and after the last, unless the operator that saw the pod's start or end charged it.
+ */
 function unwatchedMsOf(pod: RealPod): number {
   const { bookings, fromMs, untilMs } = pod;
   const alive = bookings.filter(({ watchesSinceMs }) => watchesSinceMs < untilMs);

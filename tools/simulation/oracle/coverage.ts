@@ -1,6 +1,8 @@
+// Measures the coverage of the simulation: which events occurred in which states. A pair that never occurs in many
+// seeds is a part of the engine that was never tested.
 import { faultKinds } from '../kernel/faults.ts';
 
-/** Which events met which states: a pair that never occurs in many seeds is a part of the engine that nobody tried. */
+/** Counts the pairs of state and event in one world. */
 export class Coverage {
   readonly counts = new Map<string, number>();
 
@@ -10,13 +12,16 @@ export class Coverage {
   }
 }
 
-/** What becomes of an attempt whose worker or message is gone: another one, which may be sent in the same breath. */
+/**
+ * The event for an attempt whose worker or message is lost. It gets a further attempt, which may be sent in the same
+ * change.
+ */
 export const lostAttempt = 'a further attempt';
 
-/** A retry whose queue is another one than that of its task. */
+/** The state of a retry that goes to a different queue than its task. */
 export const escalated = 'Escalated';
 
-/** A canvas that has a record, and the faults that must meet one. */
+/** The state of a canvas that has a record, and the faults that must occur during one. */
 export const drivenRun = 'Worker-driven run';
 export const strikingDrivenRuns: readonly string[] = [
   ...[
@@ -31,12 +36,12 @@ export const strikingDrivenRuns: readonly string[] = [
   ...['WorkerDiesBeforeResult', 'WorkerDiesBeforeAck', 'RedisRestart', 'RedisFull', 'RedisWiped', 'RedisFailover'],
 ];
 
-/** A pod that ran tasks when it had to go, and what became of them. */
+/** The state of a pod that was running tasks when it had to stop, and the two events that may follow. */
 export const busyPod = 'Busy pod';
 export const finished = 'Finished its tasks';
 export const handedBack = 'Its tasks went back';
 
-/** How many busy pods had to go, and how many of them finished what they ran. */
+/** How many busy pods had to stop, and how many of them finished their tasks. */
 export function busyPodsGone(coverage: Readonly<Record<string, number>>): {
   readonly all: number;
   readonly done: number;
@@ -49,7 +54,7 @@ export function busyPodsGone(coverage: Readonly<Record<string, number>>): {
 
 const rareEnds = ['drained', 'preempted', 'on a spot node that was lost'] as const;
 
-/** What a task may become from each state, and what may befall a pod. */
+/** The events that must be covered for each state of a task, pod, pool or queue. */
 const expected: Readonly<Record<string, readonly string[]>> = {
   Waiting: ['Published', 'Scheduled', 'PassedOver', 'Failed'],
   Scheduled: ['Published', 'Failed', 'Continued'],
@@ -74,10 +79,10 @@ const expected: Readonly<Record<string, readonly string[]>> = {
   Retrying: ['Running', 'Succeeded', 'Failed', 'Continued', 'Cancelled'],
 };
 
-/** So many seeds meet everything that is expected; in fewer, `rarelyMet` may be missing. */
+/** A run with this many seeds covers all expected pairs. In a smaller one, `rarelyMet` may be missing. */
 export const SEEDS_THAT_MEET_ALL = 50_000;
 
-/** Each occurs in fewer than one of 500 seeds. */
+/** The pairs that occur in fewer than one of 500 seeds. */
 export const rarelyMet: ReadonlySet<string> = new Set([
   pairOf('Running', lostAttempt),
   pairOf('Retrying', 'Cancelled'),
@@ -89,7 +94,7 @@ export const rarelyMet: ReadonlySet<string> = new Set([
   ...rareEnds.flatMap((end) => [pairOf(`${busyPod} ${end}`, finished), pairOf(`${busyPod} ${end}`, handedBack)]),
 ]);
 
-/** Of many seeds: the faults that never struck, and what never became of a state. */
+/** Lists the faults and the expected pairs that never occurred in a run of many seeds. */
 export function neverMet(
   faults: Readonly<Record<string, number>>,
   coverage: Readonly<Record<string, number>>,

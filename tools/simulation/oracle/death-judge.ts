@@ -1,32 +1,37 @@
+// Checks invariants P23 and P24: a task fails as `PoisonMessage` only after enough workers have died while running it
+// alone. Deaths among other tasks and planned stops must not count.
 import { maxDeathsHeader } from '#core/celery/task-message.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { hindering } from './aftermath.ts';
 
-/** How a worker went, as the world knows and nobody else need. */
+/** Why a worker really exited. The simulation knows that, but the product may not. */
 export type TrueEnd = 'Died' | 'Asked';
 
 interface Past {
-  /** Deaths of workers that ran it and no other. */
+  /** The number of workers that died while running only this task. */
   alone: number;
-  /** Deaths of workers that ran others, too. */
+  /** The number that died while also running other tasks. */
   among: number;
-  /** Workers that were asked to go while they ran it. */
+  /** The number that were asked to stop while running it. */
   asked: number;
-  /** Workers that went after its end, before the broker had heard of that. */
+  /** The number that exited after the task had ended, but before its acknowledgement reached the broker. */
   unheard: number;
-  /** Of `alone`: deaths that nobody may have counted. */
+  /** How many of the deaths in `alone` may not have been counted. */
   uncounted: number;
-  /** The last of `alone`, until a worker has the task again. */
+  /** The latest death in `alone`, until a worker has the task again. */
   lastDeath?: { readonly atMs: number; readonly isPodRemoved: () => boolean } | undefined;
-  /** Times that the Redis of the queues had lost data when a worker first had the task. */
+  /** How often the broker had lost data when a worker first had the task. */
   readonly lossesBefore: number;
 }
 
-/** Faults that may come between a death and its count, or return its message as that of a pod that was asked to go. */
+/** Faults that may prevent a death from being counted, or requeue its message as if the pod had been asked to stop. */
 const uncounting = new RegExp(`${hindering.source}|^(WorkerThoughtDead|Message)`);
 
-/** So many workers may die of a task before it is given up. One that is then tried elsewhere may kill one only. */
+/**
+ * The number of workers that a task may kill before it fails as poison. One that is then retried elsewhere may kill
+ * only one.
+ */
 const mostDeaths = 3;
 
 function textOf({ alone, among, asked }: Past): string {
@@ -37,10 +42,6 @@ function mostDeathsOf(text: string): number {
   return text.includes(`"${maxDeathsHeader}"`) ? 1 : mostDeaths;
 }
 
-/**
- * Holds what is given up to P23 and P24: a task fails for good only by workers that died while they ran it and no other,
- * whatever else befell those that had it.
- */
 export class DeathJudge {
   readonly #world: Surroundings;
   readonly #pasts = new Map<string, Past>();
@@ -49,7 +50,7 @@ export class DeathJudge {
     this.#world = world;
   }
 
-  /** A worker is gone, with what it had in hand. */
+  /** Called when a worker has exited, with the messages of its unfinished tasks. */
   ended(texts: readonly string[], end: TrueEnd, isPodRemoved: () => boolean): void {
     for (const text of texts) {
       const past = this.#pastOf(text);
@@ -64,12 +65,12 @@ export class DeathJudge {
     }
   }
 
-  /** A worker is gone that had finished these, and nobody can know that. */
+  /** Called when a worker has exited that had finished these tasks without acknowledging them. */
   leftRecorded(texts: readonly string[]): void {
     for (const text of texts) this.#pastOf(text).unheard += 1;
   }
 
-  /** A worker begins with a task, or gives it up without: `isGivenUp`. */
+  /** Called when a worker starts a task, or fails it as poison without running it. */
   judge(text: string, isGivenUp: boolean): void {
     if (isGivenUp) this.#world.oracle.coverage.add('Task', 'Given up');
     this.#judgeGivenUp(text, isGivenUp);
@@ -83,7 +84,7 @@ export class DeathJudge {
     const most = mostDeathsOf(text);
     const allowed = {
       DeathBeforeAck: unheard > 0 && alone + unheard >= most,
-      // What Redis forgot may have been counted, and may be counted again.
+      // A death that Redis lost may have been counted, and may be counted again.
       CountsForgotten: oracle.brokerLosses > past.lossesBefore,
     };
     const why = (): string => `${messageId(text)} is given up, though only ${textOf(past)}`;
@@ -97,7 +98,7 @@ export class DeathJudge {
     const past = this.#pastOf(text);
     const { alone, lastDeath } = past;
     if (alone === 0) return;
-    // Of a pod that goes while its container waits, nobody may tell how that ended.
+    // If a pod is deleted while its container waits to restart, nobody may report how that container ended.
     if (lastDeath && (lastDeath.isPodRemoved() || oracle.aftermath.touches(uncounting, lastDeath.atMs)))
       past.uncounted += 1;
     past.lastDeath = undefined;
@@ -108,7 +109,7 @@ export class DeathJudge {
     });
   }
 
-  /** Of one retry of one attempt: each is counted by itself. */
+  /** Each retry of each attempt has its own history. */
   #pastOf(text: string): Past {
     const key = `${messageId(text)}/${/"retries":\s*(\d+)/.exec(text)?.[1]}`;
     const lossesBefore = this.#world.oracle.brokerLosses;

@@ -7,7 +7,10 @@ import type { WorkflowCase } from './workflow-case.ts';
 
 type JudgedWorld = Pick<Surroundings, 'oracle' | 'swarm' | 'faults' | 'home' | 'values'>;
 
-/** Compares the end that a Workflow's status shows with its run, by what went wrong in its world. */
+/**
+ * Checks an ended Workflow at the end of a simulated world. It finds the stored run, has it compared with the reference
+ * model, and verifies that the status shows the right state. It allows for the faults that the world had.
+ */
 export class EndJudge {
   readonly #world: JudgedWorld;
 
@@ -15,7 +18,7 @@ export class EndJudge {
     this.#world = world;
   }
 
-  /** Throws the `Violation` that was found. */
+  /** Throws the first `Violation`. */
   async judge(workflow: WorkflowCase): Promise<void> {
     const state = workflow.finished?.state ?? '';
     if (state === 'DataLost') this.#judgeDataLost(workflow);
@@ -35,7 +38,7 @@ export class EndJudge {
     this.#world.oracle.findings.hold('P4', state === expected, why, allowed);
   }
 
-  /** A checkpoint that fits must be in the status, so a status without one is no excuse by itself. */
+  /** A checkpoint that fits must be in the status, so a missing one does not in itself excuse `DataLost`. */
   #judgeDataLost({ key, losses, wasMissed }: WorkflowCase): void {
     const { oracle, swarm } = this.#world;
     const isGone = losses > 0 && wasMissed;
@@ -44,7 +47,7 @@ export class EndJudge {
     oracle.findings.hold('P1', false, why, { NoCheckpointLeft: isGone && swarm.hasNoCheckpoints === true });
   }
 
-  /** A Workflow without tasks ends at once, and has no run; nor has one that was stopped before a queue took its first task. */
+  /** A Workflow has no run if it has no tasks, or if it was stopped before a queue accepted its first task. */
   #judgeWithoutRun({ key, tasks, sent, cancelAskedAtMs, deadlineMs }: WorkflowCase, state: string): void {
     const { oracle, swarm } = this.#world;
     const isStopped =
@@ -56,8 +59,9 @@ export class EndJudge {
   }
 
   /**
-   * A leader saw the run end, and could not write its status for a while. Meanwhile Redis lost data, and a second leader
-   * ran tasks again, with another outcome. The first one may still tell what it saw.
+   * Whether the status may show an earlier end. A leader saw the run end, but could not write its status for a while.
+   * Meanwhile Redis lost data, and a second leader ran tasks again, with another outcome. The first leader may still
+   * write what it saw.
    */
   #wasSeenBeforeLoss(workflow: WorkflowCase, state: string): boolean {
     const stored = workflow.endedBeforeLoss;
@@ -94,20 +98,26 @@ export class EndJudge {
     return { run, stored: mayRemember ? { ...stored, kept: new Map([...workflow.keptEver, ...stored.kept]) } : stored };
   }
 
-  /** The run as Redis has it. If that is no longer the run whose end was shown, the run as it stood at that end. */
+  /**
+   * Returns the run in Redis. If that is no longer the run whose end the status showed, returns the run as it was at
+   * that end.
+   */
   #runToJudge(workflow: WorkflowCase, held: StoredRun | undefined): StoredRun | undefined {
     const { oracle } = this.#world;
     if (held !== undefined && isStillWhole(workflow, held)) return held;
     if (!oracle.findings.excuses('P4', { LostAfterEnd: workflow.losses > 0 })) return held;
     const stored = workflow.storedAtEnd ?? held;
     if (stored === undefined || stageOf(workflow, stored) === 'Ended') return stored;
-    // A second leader was still running it again after a loss: the end that was shown is the one before the loss.
+    // A second leader was still running it again after a data loss, so the status shows the end from before the loss.
     const { endedBeforeLoss } = workflow;
     const isEarlierEnd = endedBeforeLoss !== undefined && workflow.wasRestoredAmongLeaders;
     return oracle.findings.excuses('P4', { EitherEnd: isEarlierEnd }) ? endedBeforeLoss : stored;
   }
 
-  /** Begun by an operator that did not know yet of its end without a beginning: it sends nothing before status tells of the run. */
+  /**
+   * Whether the run was begun by an operator that did not know yet that the Workflow had already ended. Such an
+   * operator sends nothing until the status names the run.
+   */
   #isUnbegun(workflow: WorkflowCase, stored: StoredRun): boolean {
     if (!this.#world.swarm.queueComesLate || workflow.sent.length > 0) return false;
     // A run without tasks has ended as soon as it is begun.
@@ -115,12 +125,12 @@ export class EndJudge {
   }
 }
 
-/** Redis lost data only after the end was shown, and nothing of the run was written back or sent since. */
+/** Whether Redis lost data only after the status showed the end, and nothing of the run was restored or sent since. */
 function wasOverBeforeLoss({ finished, lossesWhenRestored, sent }: WorkflowCase): boolean {
   return finished?.losses === 0 && lossesWhenRestored === undefined && sent.every(({ losses }) => losses === 0);
 }
 
-/** It ended, and has not lost since what it kept. */
+/** Whether the run has ended, and has not lost any retained results since. */
 function isStillWhole(workflow: WorkflowCase, held: StoredRun): boolean {
   return stageOf(workflow, held) === 'Ended' && held.kept.size >= (workflow.storedAtEnd?.kept.size ?? 0);
 }

@@ -1,3 +1,5 @@
+// The input of the checkers that examine a run after it has ended: the stored run, and the faults and timing of its
+// simulated world.
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
@@ -11,26 +13,26 @@ import type { Aftermath } from './aftermath.ts';
 import type { Findings } from './findings.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
-/** What a run's world was like. */
+/** The properties of a world that decide which allowances apply. */
 export interface Circumstances {
   readonly aftermath: Aftermath;
-  /** Messages go through an outbox, so a failure may keep their sender from knowing that they arrived. */
+  /** Whether messages go through an outbox, where a failure may keep their sender from knowing that they arrived. */
   readonly hasOutbox: boolean;
-  /** Times that Redis lost data of the run before it was over. */
+  /** How often Redis lost data of the run before it ended. */
   readonly losses: number;
   readonly latencyMs: number;
-  /** When calls began whose answer took up to eight seconds; virtual time. */
+  /** The virtual start times of the slow calls, whose replies took up to eight seconds. */
   readonly slowCallsAtMs: readonly number[];
-  /** Calls without an answer, which hold up the next ones until they are given up. */
+  /** The calls without a reply. They delay later calls until they time out. */
   readonly lostCalls: readonly Spell[];
-  /** When the last TaskQueue was created; virtual time. */
+  /** The virtual time at which the last TaskQueue was created. */
   readonly queuesKnownAtMs: number;
   /** All Workflows of the world. */
   readonly cases: readonly WorkflowCase[];
   readonly findings: Findings;
 }
 
-/** A run that ended, as its store holds it. */
+/** An ended run, as the run store has it. */
 export interface EndedRun extends Circumstances {
   readonly workflow: WorkflowCase;
   readonly run: RunKey;
@@ -53,7 +55,7 @@ export function evaluationOf({ workflow, stored }: Pick<EndedRun, 'workflow' | '
   return evaluate(workflow.plan, state, { nowTicks: Number.MAX_SAFE_INTEGER, judge });
 }
 
-/** The slot of a member; undefined where its map has no members. */
+/** The state slot of a member. Undefined if its map has no members. */
 export function slotAt({ workflow, stored }: EndedRun, step: number, member: number): Slot | undefined {
   const at = memberSlotOf(workflow.plan, stored.maps, { step, member });
   return at === undefined ? undefined : readSlot(stored.slots, at);

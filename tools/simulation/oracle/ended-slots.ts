@@ -4,7 +4,10 @@ import { same, Violation } from './violation.ts';
 
 type Outcomes = Pick<StoredRun, 'slots' | 'kept'>;
 
-/** P2: what has ended stands, with the text that was kept. Throws the `Violation`. */
+/**
+ * Checks invariant P2 across one change of a stored run: once a task has ended, neither its state slot nor its retained
+ * result changes. Throws a `Violation` otherwise.
+ */
 export function judgeEndedSlots(before: Outcomes, after: Outcomes): void {
   for (let at = 0; at < before.slots.length / slotBytes; at += 1) {
     if (!hasEnded(slotStateAt(before.slots, at))) continue;

@@ -1,39 +1,48 @@
-/** How one task, or an element before it began, ended, as it was recorded; `text` is what was kept. */
+// The input and output types of the reference model. From the recorded outcome of each task, it predicts the calls,
+// states and result that a run must have had.
+
+/** The recorded end of a task, or of an element that ended before it began. `text` is the retained result. */
 export interface RecordedEnd {
   readonly state: 'Succeeded' | 'Failed' | 'Continued' | 'PassedOver' | 'Cancelled' | 'Lost' | 'Open';
   readonly text: string;
-  /** Of an open task: an attempt of it has failed or was lost. */
+  /** For an open task: whether one of its attempts has failed or was lost. */
   readonly wasTried?: boolean;
 }
 
-/** A member of a map with `maxParallel` begins when `ended` of the members before it have ended. Each is given by its calls. */
+/**
+ * What a member of a map with `maxParallel` waits for: `ended` of the earlier members must have ended. Each member is
+ * listed as its calls.
+ */
 export interface Turn {
   readonly earlier: readonly (readonly string[])[];
   readonly ended: number;
 }
 
-/** One call that may happen, once an attempt. */
+/** A call that may happen, once for each attempt. */
 export interface ExpectedCall {
   readonly task: string;
   readonly step: number;
   readonly member: number;
-  /** JSON texts of what the task gets; of an errback or `finally`: its own arguments, without what it is told. */
+  /**
+   * The arguments as JSON texts. For an errback or `finally`, only its own, without the failure or outcome that it
+   * receives.
+   */
   readonly args: readonly string[];
   readonly kwargs: string;
-  /** Of a chunk: its items, for each of which one worker calls the task in turn. */
+  /** For a chunk: its items. One worker calls the task for each of them in sequence. */
   readonly items?: readonly string[];
   /** Calls that must have ended before this one is sent. */
   readonly after: readonly string[];
-  /** One for each map around it that holds it back. */
+  /** One entry for each enclosing map whose `maxParallel` delays it. */
   readonly turns?: readonly Turn[] | undefined;
-  /** It may have become due by an element that gave up, and not by the end of a call. */
+  /** Whether it may have become due because an element aborted, and not because a call ended. */
   readonly mayFollowStop?: boolean | undefined;
-  /** Of an errback: what failed. */
+  /** For an errback: the element that failed. */
   readonly failed?: { readonly step: number; readonly member: number };
   readonly isFinally: boolean;
-  /** False where a cancel may have kept it from running, or the engine itself ended it. */
+  /** False if a cancel may have kept it from running, or the engine itself ended it. */
   readonly isCertain: boolean;
-  /** It cannot be called: it fails without. */
+  /** Whether it cannot be called, and fails without a call. */
   readonly isNever?: boolean;
 }
 
@@ -43,11 +52,14 @@ export interface Reference {
   /** By `step/member`. */
   readonly calls: ReadonlyMap<string, ExpectedCall>;
   readonly states: ReadonlyMap<string, ReferenceState>;
-  /** Items of each map that began, by `step/member`. */
+  /** The number of items of each map that began, by `step/member`. */
   readonly members: ReadonlyMap<string, number>;
   /** The root's value; undefined when it did not succeed. */
   readonly value: string | undefined;
-  /** Member tasks that failed, and maps that did before they had any, by `step/member`, in the order of their steps. */
+  /**
+   * The member tasks that failed, and the maps that failed before they had members, as `step/member` in the order of
+   * their steps.
+   */
   readonly failed: readonly string[];
 }
 
@@ -55,5 +67,5 @@ export function keyOf(step: number, member: number): string {
   return `${step}/${member}`;
 }
 
-/** What a record says of a member that it does not know. */
+/** The recorded end of a member that the record does not contain. */
 export const unknownEnd: RecordedEnd = { state: 'Open', text: '' };

@@ -1,15 +1,16 @@
+// The rules of `maxFailures` in the reference model: how many members may fail, and which states result.
 import type { Element } from '../canvas/canvas.ts';
 import type { ReferenceState } from './expectation.ts';
 
-/** What `maxFailures` makes of a member's failure. */
+/** Whether the failure of a member is within `maxFailures`. */
 export type Counted = 'Allowed' | 'TooMany';
 
-/** How many of so many members may fail. */
+/** How many of the element's members may fail. */
 export function mayFail({ maxFailures = Infinity }: Element, members: number): number {
   return typeof maxFailures === 'number' ? maxFailures : Math.floor((maxFailures.percent * members) / 100);
 }
 
-/** The state of a member that failed. Its own `onFailure: Continue` comes before `maxFailures`. */
+/** The state of a member that failed. Its own `onFailure: Continue` takes precedence over `maxFailures`. */
 export function failedState({ continues = false }: Element, counted: Counted | undefined): ReferenceState {
   return continues || counted === 'Allowed' ? 'Continued' : 'Failed';
 }

@@ -2,19 +2,22 @@ import type { AllowanceName, Allowed } from './allowances.ts';
 import type { PromiseName } from './promises.ts';
 import { Violation } from './violation.ts';
 
-/** Which promises the judges checked in one world, and which allowances they needed. Judges excuse nothing in another way. */
+/**
+ * The assertion API of the simulation's checkers. It records which invariants were checked in one world, and which
+ * allowances were used. A checker may excuse a violation only through this class.
+ */
 export class Findings {
-  /** Promises with at least one check that no allowance could have excused. */
+  /** The invariants with at least one check that no allowance could have excused. */
   readonly checked = new Set<PromiseName>();
   readonly uses = new Map<AllowanceName, number>();
 
-  /** Throws the `Violation` unless the promise is kept or an allowance applies. */
+  /** Throws a `Violation` unless the invariant holds or an allowance applies. */
   hold<P extends PromiseName>(promise: P, isKept: boolean, why: () => string, allowed: Allowed<P> = {}): void {
     if (firstOf(allowed) === undefined) this.checked.add(promise);
     if (!isKept && !this.excuses(promise, allowed)) throw new Violation(promise, why());
   }
 
-  /** The same for a judge that throws its own `Violation`. */
+  /** The same for a check that throws its own `Violation`. */
   holdTo<P extends PromiseName>(promise: P, judge: () => void, allowed: Allowed<P> = {}): void {
     if (firstOf(allowed) === undefined) this.checked.add(promise);
     try {
@@ -24,7 +27,10 @@ export class Findings {
     }
   }
 
-  /** Whether an allowance applies, which then counts as used. For a judge that cannot say what should have happened. */
+  /**
+   * Returns whether an allowance applies, and counts it as used. For a checker that cannot say what should have
+   * happened.
+   */
   excuses<P extends PromiseName>(_promise: P, allowed: Allowed<P>): boolean {
     const name = firstOf(allowed);
     if (name !== undefined) this.uses.set(name, (this.uses.get(name) ?? 0) + 1);

@@ -1,3 +1,5 @@
+// Finds the legitimate reasons for which the operator may have sent a task late, such as `maxParallel`, `suspend` or a
+// full queue. The timing checker uses them as allowances for invariant P32.
 import { memberSlotOf } from '#core/workflow/state/layout.ts';
 import type { Allowed } from './allowances.ts';
 import type { EndedRun } from './ended-run.ts';
@@ -5,17 +7,14 @@ import { usualWindow } from './window-size.ts';
 import { attemptKey, type Sent, type WorkflowCase } from './workflow-case.ts';
 import { cacheMsOf, mayWaitFor } from './judge-cache.ts';
 
-/** A status is written at most once in this time. */
+/** The minimum time between two writes of a status. */
 const statusPauseMs = 1_000;
 
-/**
- * What may have held back a message that was sent late. A reason counts only if it lasted until `withinMs` before the
- * message was sent.
- */
+/** A reason counts only if it lasted until `withinMs` before the message was sent. */
 export function reasonsToHoldBack(ended: EndedRun, sent: Sent, withinMs: number, dueMs: number): Allowed<'P32'> {
   const { workflow, cases, queuesKnownAtMs } = ended;
   const sinceMs = sent.atMs - withinMs;
-  // Places that were given out in the same moment count, although their messages arrive a little later.
+  // Permits that were granted at the same time count, although their messages arrive a little later.
   const underWay = (of: WorkflowCase): readonly Sent[] =>
     of.sent.filter((each) => each !== sent && each.atMs <= sent.atMs + withinMs && endMsOf(of, each) >= sinceMs);
   return {
@@ -33,7 +32,7 @@ function isOfCachedItems(workflow: WorkflowCase, { step }: Sent): boolean {
   return !workflow.noCache && cacheMsOf(workflow, step) !== undefined && 'chunk' in (steps[steps[step]!.map] ?? {});
 }
 
-/** When a message gave up its place. Infinity where the record does not tell. */
+/** When a message released its permit. Infinity if the record does not say. */
 function endMsOf(workflow: WorkflowCase, sent: Sent): number {
   const { plan, stored, again, endedAtMs, isDeleted, deletedAtMs } = workflow;
   const at = (stored && memberSlotOf(plan, stored.maps, sent)) ?? -1;

@@ -1,3 +1,5 @@
+// Checks invariant P4 for an ended run: every task, errback and `finally` handler got exactly the arguments that the
+// reference model predicts.
 import { elements, entries } from '#core/base/json-span.ts';
 import { parseJson } from '#core/base/json-text.ts';
 import { decodeFailure } from '#core/workflow/state/failure.ts';
@@ -10,12 +12,13 @@ import { standsFromBefore } from './stands-from-before.ts';
 import { same, Violation } from './violation.ts';
 import type { Execution } from './workflow-case.ts';
 
-/** Every body of the last round was called with exactly what was recorded. */
+/** Checks every execution of the last round against the recorded values. */
 export function judgeAllArguments(ended: EndedRun, reference: Reference): void {
   for (const each of ended.workflow.executions) {
     if (ended.findings.excuses('P4', { NewRound: each.round !== ended.stored.head.round })) continue;
     const call = reference.calls.get(keyOf(each.step, each.member));
-    // What was in flight when Redis lost its data is sent again, even if the steps before it then end otherwise.
+    // A task that was in flight when Redis lost its data is sent again, even if the steps before it then end
+    // differently.
     const stands = call === undefined && ended.losses > 0 ? standsFromBefore(ended, each.step, each.member) : {};
     const allowed = { ...earlierMemoryOf(each, ended), ...stands };
     ended.findings.holdTo('P4', () => judgeArguments(each, call, { ended, reference }), allowed);
@@ -82,11 +85,12 @@ function judgeErrback(
     else if (told !== undefined)
       same('P4', `what ${each.task} was told`, told, { task, args: wire(args), kwargs: wire([kwargs])[0] });
   };
-  // What came in may be lost, and is then left out; an attempt that was sent again may have failed in another way.
+  // The input of the failed task may be lost, and is then left out. An attempt that was sent again may have failed in
+  // another way.
   ended.findings.holdTo('P4', judge, { FailureForgotten: ended.losses > 0 });
 }
 
-/** The request of what failed, and how it failed, as a worker of ours gets them. */
+/** Checks the request and the exception of the failed task, as an errback gets them in Arpeggio's worker. */
 function judgeRequest({ task, args: [request = '', exc] }: Execution, failed: ExpectedCall, ended: EndedRun): void {
   const { step, member } = failed;
   const kept = ended.stored.kept.get(slotOf(ended.workflow.plan, ended.stored.maps, step, member));
@@ -103,7 +107,7 @@ function idOf(ended: EndedRun, step: number, member: number): string {
   return endedTaskId({ ...run, round, roundsAt }, { step, member }, slotAt(ended, step, member)!);
 }
 
-/** As the wire writes texts: in ASCII, as Python does. Numbers and spaces are left as they are. */
+/** Escapes non-ASCII characters, as Python does in a message. Numbers and spaces stay unchanged. */
 export function wire(texts: readonly string[]): readonly string[] {
   const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return texts.map((text) => text.replace(/[\u0080-\uffff]/g, escaped));

@@ -1,3 +1,5 @@
+// Checks the limits on the elements of a canvas: nothing is sent after `maxFailures` has aborted an element, a map
+// stays within its `maxParallel`, and a batch returns one result for each item.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import { mapInstancesOf, type MapInstance } from '#core/workflow/state/map-instance.ts';
@@ -16,7 +18,7 @@ interface JudgedChange {
   readonly after: StoredRun;
 }
 
-/** Nothing is sent within an element that gave up, not even by the change that records it. */
+/** P6: nothing is sent within an element that has aborted, not even by the change that records the abort. */
 export function judgeGivenUp({ workflow: { plan }, request, after }: JudgedChange, findings: Findings): void {
   if (plan.hasFailureLimits !== true) return;
   for (const { at, isCleanUp } of request.publishes) {
@@ -28,14 +30,14 @@ export function judgeGivenUp({ workflow: { plan }, request, after }: JudgedChang
   }
 }
 
-/** No more members of a map have a task in flight than its `maxParallel` allows. */
+/** P16: no more members of a map have a task in flight than its `maxParallel` allows. */
 export function judgeMapParallel({ workflow, after }: JudgedChange, findings: Findings): void {
   const { plan, elements, restored } = workflow;
   for (const [index, element] of elements.entries()) {
     if (element.kind !== 'map' || element.maxParallel === undefined) continue;
     for (const map of mapInstancesOf(plan, after.maps, index)) {
       const members = membersWith(isInFlight, map, { plan, run: after });
-      // Earlier members that run again take their places at once. A later one goes on only with what it had begun.
+      // Earlier members that run again take their permits immediately. A later one only continues what it had begun.
       const surplus = members.slice(element.maxParallel);
       const hadBegun = (run: StoredRun): boolean => {
         const begun = membersWith((state) => state === 'Scheduled' || isInFlight(state), map, { plan, run });
@@ -48,7 +50,7 @@ export function judgeMapParallel({ workflow, after }: JudgedChange, findings: Fi
   }
 }
 
-/** The members of a map that have a task in such a state, in their order. */
+/** The members of a map that have a task in a matching state, in order. */
 function membersWith(
   isWanted: (state: SlotState) => boolean,
   { step: index, first, stride, count }: MapInstance,
@@ -63,7 +65,7 @@ function membersWith(
   return [...members].sort((one, other) => one - other);
 }
 
-/** A batch without one result for each item has not succeeded. */
+/** P4: a batch without one result for each item must not succeed. */
 export function judgeBatches({ workflow, findings, losses }: EndedRun, { states }: Reference): void {
   for (const [key, state] of states) {
     const element = workflow.elements[Number.parseInt(key, 10)];

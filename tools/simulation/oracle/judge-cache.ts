@@ -1,3 +1,5 @@
+// Checks the task cache for an ended run. A hit must be the unexpired result of an equal call (invariant P4), and no
+// call may be sent while an equal one runs or is cached (P3).
 import { groupingOf } from '#core/workflow/state/item-groups.ts';
 import { memberSlotOf, slotOf } from '#core/workflow/state/layout.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
@@ -8,16 +10,19 @@ import { keyOf, type ExpectedCall, type Reference } from './expectation.ts';
 import { wire } from './judge-arguments.ts';
 import type { Execution, Sent, WorkflowCase } from './workflow-case.ts';
 
-/** An execution, and the Workflow that it was for. */
+/** An execution, and the Workflow to which it belongs. */
 interface Source {
   readonly of: WorkflowCase;
   readonly execution: Execution;
 }
 
-/** An entry is written a moment before its success is recorded, and read a moment before a hit is. */
+/**
+ * The tolerance for expiry. An entry is written shortly before its success is recorded, and read shortly before a hit
+ * is recorded.
+ */
 const slackMs = 500;
 
-/** The successes of a task in all Workflows: only they can be in the cache. */
+/** The successful executions of a task in all Workflows. Only their results can be in the cache. */
 function successesOf(cases: readonly WorkflowCase[], task: string): readonly Source[] {
   return cases.flatMap((of) =>
     of.executions.filter((each) => each.succeeded && each.task === task).map((execution) => ({ of, execution })),
@@ -29,19 +34,22 @@ export function cacheMsOf({ elements }: WorkflowCase, step: number): number | un
   return element?.kind === 'task' ? element.cacheMs : undefined;
 }
 
-/** Whether a task succeeded by the cache. After a failure its slot may not say so. */
+/** Whether a task got its result from the cache. After a fault, its state slot may not say so. */
 export function isHit(ended: EndedRun, { step, member }: Pick<Sent, 'step' | 'member'>): boolean {
   const slot = cacheMsOf(ended.workflow, step) === undefined ? undefined : slotAt(ended, step, member);
   if (slot?.state !== 'Succeeded') return false;
   const { workflow, stored } = ended;
-  // After a failure, the result that was stored for a hit may be heard although the task was sent after all.
+  // After a fault, the operator may receive the result that was stored for a hit, although the task was sent after all.
   const kept = stored.kept.get(slotOf(workflow.plan, stored.maps, step, member));
   const isOwn = (each: Execution): boolean =>
     each.succeeded && each.step === step && each.member === member && (kept ?? each.text) === each.text;
   return slot.cached === true || !workflow.executions.some(isOwn);
 }
 
-/** What a hit may have been. The list of a chunk or batch is put together anew, and `judgeHit` looks at each item. */
+/**
+ * The executions from which a hit may come. The list of a chunk or batch is reassembled, so `judgeHit` checks each
+ * item.
+ */
 export function bodiesOfHit(
   { workflow, cases, stored }: EndedRun,
   at: Pick<Sent, 'step' | 'member'>,
@@ -54,7 +62,7 @@ export function bodiesOfHit(
   return isList && typeof kept === 'string' ? bodies.map((each) => ({ ...each, text: kept })) : bodies;
 }
 
-/** The places of the items of each member, if the record has a map's items in groups. */
+/** The item indexes of each member, if the cache has regrouped the items of the map. */
 export function sortedChunks({ workflow: { plan }, stored: { maps } }: EndedRun, step: number, member: number) {
   const map = plan.steps[step];
   const grouping = map?.kind === 'Map' ? groupingOf(map, maps.get(slotOf(plan, maps, step, member))) : undefined;
@@ -72,10 +80,7 @@ function judgeMarked(ended: EndedRun, call: ExpectedCall): void {
   ended.findings.hold('P4', slotAt(ended, step, member)?.cached === true, why, allowed);
 }
 
-/**
- * A hit is the result of an equal call (P4). An equal call is not sent while one runs or is in the cache (P3). Chunks and
- * batches are judged item by item.
- */
+/** Checks all hits and misses of the run. Chunks and batches are checked item by item. */
 export function judgeCache(ended: EndedRun, { calls }: Reference): void {
   for (const call of calls.values()) {
     if (!isHit(ended, call)) continue;
@@ -114,7 +119,10 @@ function judgeUnit(ended: EndedRun, call: ExpectedCall, unit: Unit): void {
   });
 }
 
-/** A chunk or batch is not sent if all its items were computed, nor with one that was cached before its map began. */
+/**
+ * A chunk or batch must not be sent if all its items were already computed, nor contain an item that was cached before
+ * its map began.
+ */
 function judgeMiss(ended: EndedRun, sent: Sent, call: ExpectedCall | undefined): void {
   const { workflow, cases, findings } = ended;
   const ttlMs = cacheMsOf(workflow, sent.step);
@@ -130,7 +138,7 @@ function judgeMiss(ended: EndedRun, sent: Sent, call: ExpectedCall | undefined):
   const lasts = (other: Source): boolean => sent.atMs < (recordedAtMs(other) ?? -Infinity) + ttlMs - slackMs;
   const earlier = byUnit.flatMap((sources) => sources.find(lasts) ?? []);
   const beganMs = call === undefined || sent.round > 0 ? -Infinity : readyAtMs(ended, call);
-  // One entry that has gone since takes the others of its batch along.
+  // If one entry has expired since, the other items of its batch are sent with it.
   const wasCached = byUnit.flat().every(lasts) && earlier.some((other) => (recordedAtMs(other) ?? Infinity) < beganMs);
   const why = (): string =>
     `${own.task} (${keyOf(sent.step, sent.member)}) was sent after an equal call or item of ${earlier[0]?.of.key}`;
@@ -150,7 +158,10 @@ function readyAtMs({ workflow, stored }: EndedRun, { after }: ExpectedCall): num
 
 type Message = readonly [of: WorkflowCase, sent: Sent];
 
-/** Whether a cached call has to wait for another one. The arguments of a task that never ran are unknown, and may be equal. */
+/**
+ * Whether a cached call may have to wait for another one. The arguments of a task that never ran are unknown, and may
+ * be equal.
+ */
 export function mayWaitFor(waiting: Message, other: Message): boolean {
   const [workflow, { step }] = waiting;
   if (workflow.noCache || cacheMsOf(workflow, step) === undefined || other[1].step !== step) return false;
@@ -161,21 +172,24 @@ export function mayWaitFor(waiting: Message, other: Message): boolean {
   return one === undefined || another === undefined || one.some((call) => another.includes(call));
 }
 
-/** A fault is an excuse at some moment between the first message of a call, if it has one, and its recorded end. */
+/**
+ * Whether the aftermath of a fault overlaps the time from the first message of a call, if it has one, to its recorded
+ * end.
+ */
 function wasDisturbed({ workflow, stored, aftermath }: EndedRun, { step, member }: ExpectedCall): boolean {
   const endedAtMs = workflow.endedAtMs.get(slotOf(workflow.plan, stored.maps, step, member)) ?? Infinity;
   const sent = workflow.sent.find((each) => each.step === step && each.member === member);
   return aftermath.touches(hindering, Math.min(sent?.atMs ?? Infinity, endedAtMs), endedAtMs);
 }
 
-/** The entry of this success may have been written late or not at all, or Redis has lost data since. */
+/** Whether the entry of this success may have been written late or not at all, or Redis has lost data since. */
 function wasEntryDisturbed({ aftermath }: EndedRun, source: Source, untilMs = Infinity): boolean {
   const atMs = recordedAtMs(source);
   if (atMs === undefined) return false;
   return aftermath.touches(hindering, atMs, atMs) || source.of.lossesAtMs.some((each) => each > atMs && each < untilMs);
 }
 
-/** When this very success was recorded, if the record tells. */
+/** When the success of this execution was recorded, if that is known. */
 function recordedAtMs({ of, execution }: Source): number | undefined {
   const { plan, stored, endedAtMs } = of;
   if (stored === undefined || stored.head.round > 0) return undefined;

@@ -1,3 +1,5 @@
+// Compares the tasks that an ended run called with the reference model: the right tasks ran, each attempt had exactly
+// one message, and none was sent before its prerequisites had ended (invariants P3 and P5).
 import { slotOf } from '#core/workflow/state/layout.ts';
 import type { Element } from '../canvas/canvas.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
@@ -7,7 +9,7 @@ import { standsFromBefore } from './stands-from-before.ts';
 import { Violation } from './violation.ts';
 import { isHit } from './judge-cache.ts';
 
-/** Who is to be called was called, each attempt by exactly one message; nobody else was. */
+/** Checks that exactly the expected tasks were called, each attempt by one message. */
 export function judgeCalls(ended: EndedRun, reference: Reference): void {
   const { workflow, stored, findings } = ended;
   const executed = new Set(workflow.executions.map(({ step, member }) => keyOf(step, member)));
@@ -48,7 +50,7 @@ function judgeAllSent(ended: EndedRun, { calls }: Reference): void {
   const sent = new Set(workflow.sent.map(({ step, member, attempt }) => `${keyOf(step, member)}.${attempt}`));
   for (const [key, { isCertain, step, member }] of calls) {
     const attempt = slotAt(ended, step, member)!.attempt - Number(isHit(ended, { step, member }));
-    // An attempt may have waited too long before there was room to send it.
+    // An attempt may have exceeded its wait limit before there was capacity to send it.
     const allowed = { GivenUpUnsent: isBounded(workflow.elements[step]), SentAgainAfterLoss: losses > 0 };
     for (let i = 0; isCertain && i <= attempt; i += 1)
       findings.hold('P3', sent.has(`${key}.${i}`), () => `attempt ${key}.${i} was never sent`, allowed);
@@ -59,7 +61,7 @@ function isBounded(element: Element | undefined): boolean {
   return element?.kind === 'task' && (element.waitLimitMs !== undefined || element.expires !== undefined);
 }
 
-/** Nothing is sent before all that it needs has been recorded. */
+/** Checks that no task was sent before the ends of all its prerequisites were recorded. */
 export function judgeOrder({ workflow, stored, findings }: EndedRun, reference: Reference): void {
   for (const { step, member, change } of workflow.sent) {
     const call = reference.calls.get(keyOf(step, member));
@@ -68,7 +70,7 @@ export function judgeOrder({ workflow, stored, findings }: EndedRun, reference: 
       const endedAt = workflow.endedAt.get(slotOf(workflow.plan, stored.maps, other, of));
       const why = (): string => `${keyOf(step, member)} was sent before ${before} had ended`;
       findings.hold('P5', (endedAt ?? Infinity) <= change, why, {
-        // What a cancel ended before it began is recorded late, or never.
+        // The end of a task that was cancelled before it began is recorded late, or never.
         AfterCancel: !isCertain && stored.head.cancelled !== '',
         NewRound: stored.head.round > 0,
       });

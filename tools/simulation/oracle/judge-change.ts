@@ -1,3 +1,5 @@
+// Checks every change of a stored run against the settings of its Workflow: cancel, `maxParallel`, `maxFailures`,
+// `suspend` and `deadline`. It also checks that completed tasks are not sent again after a data loss.
 import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { isInFlight, slotStateAt, tickMs } from '#core/workflow/state/slots.ts';
@@ -7,7 +9,7 @@ import type { Findings } from './findings.ts';
 import { judgeGivenUp, judgeMapParallel } from './judge-bounds.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
-/** One change of a run, and what its world is like at that moment. */
+/** One change of a run, and the state of its world at that time. */
 export interface JudgedChange {
   readonly workflow: WorkflowCase;
   readonly request: AdvanceRequest;
@@ -16,11 +18,11 @@ export interface JudgedChange {
   readonly nowMs: number;
   readonly latencyMs: number;
   readonly aftermath: Aftermath;
-  /** Since when the engine that makes it has known that nothing is to be sent; undefined while that is not so. */
+  /** When the engine that makes the change learned that the run is suspended. Undefined if it is not. */
   readonly suspendedAtMs: number | undefined;
 }
 
-/** What a user asked of a run beside its canvas holds at every change of it. */
+/** Throws a `Violation` if the change breaks an invariant. */
 export function judgeChange(change: JudgedChange, findings: Findings): void {
   judgeCancelled(change, findings);
   judgeParallel(change, findings);
@@ -68,7 +70,10 @@ function judgeParallel({ workflow, after }: JudgedChange, findings: Findings): v
   );
 }
 
-/** A cancel overrides `suspend`. What was decided a moment before the engine heard of it is still on its way. */
+/**
+ * A cancel overrides `suspend`. A change that was decided just before the engine learned of the suspension may still
+ * arrive.
+ */
 function judgeSuspended({ request, before, suspendedAtMs, nowMs, latencyMs }: JudgedChange, findings: Findings): void {
   if (suspendedAtMs === undefined || before.head.cancelled !== '') return;
   const afterMs = nowMs - suspendedAtMs;
@@ -80,7 +85,7 @@ function judgeDeadline(
   { workflow, request, before, nowMs, latencyMs, aftermath }: JudgedChange,
   findings: Findings,
 ): void {
-  // The simulated user takes the deadline away when asking for another round.
+  // The simulated user removes the deadline when it requests another round.
   if (workflow.deadlineMs === undefined || findings.excuses('P15', { NewRound: before.head.round > 0 })) return;
   const lateMs = nowMs - (before.head.begunAtMs - epochMs + workflow.deadlineMs);
   if (request.cancel === 'DeadlineExceeded')

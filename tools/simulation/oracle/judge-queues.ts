@@ -3,13 +3,16 @@ import type { EndedRun } from './ended-run.ts';
 import { keyOf } from './expectation.ts';
 import type { Sent } from './workflow-case.ts';
 
-/** P21: after a failure an attempt goes to the queue that `escalateTo` names, and to its task's own without one. */
+/**
+ * Checks invariant P21 for an ended run: an attempt after a failure was sent to the queue that `escalateTo` names, and
+ * every other attempt to the queue of its task.
+ */
 export function judgeQueues(ended: EndedRun): void {
   for (const sent of ended.workflow.sent) {
     const queue = queueFor(ended, sent);
     const why = (): string =>
       `attempt ${sent.attempt} of ${keyOf(sent.step, sent.member)} was sent to queue ${sent.queue} and belongs in ${queue}`;
-    // What was forgotten may be made again under other numbers.
+    // After a data loss, attempts may be made again under different numbers.
     ended.findings.hold('P21', sent.queue === queue, why, { CountsForgotten: ended.losses > 0 });
   }
 }

@@ -1,3 +1,6 @@
+// Compares an ended run with the reference model. The outcome of each task is taken from the stored run, and must match
+// one of its executions. The model predicts everything else: which tasks were called, with which arguments, how often,
+// in which order, and the result.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
 import { mapInstanceAt } from '#core/workflow/state/map-instance.ts';
@@ -20,11 +23,7 @@ import { same, Violation } from './violation.ts';
 import type { Execution, WorkflowCase } from './workflow-case.ts';
 import { bodiesOfHit, isHit, judgeCache, sortedChunks } from './judge-cache.ts';
 
-/**
- * Holds a run that ended to what its canvas means. How each task ended is taken from what was recorded, and must be what
- * some execution did; everything else — who was called, with what, how often, after whom, and what came out — is the
- * reference's word against the engine's. Resolves to the word that its status must say.
- */
+/** Runs all checks of an ended run, and returns the state that its status must show. */
 export function judgeRun(ended: EndedRun): string {
   const { workflow, stored } = ended;
   const isCancelled = stored.head.cancelled !== '';
@@ -50,7 +49,9 @@ export function judgeRun(ended: EndedRun): string {
   return shownState(stored, reference.states.get(keyOf(0, 0)));
 }
 
-/** `Lost` where Redis forgot a result of a cancelled run: it is not made again, and the run has ended all the same. */
+/**
+ * Returns `Lost` if Redis has lost a result of a cancelled run. It is not computed again, and the run has still ended.
+ */
 function valueOfRun({ workflow, stored, losses, findings }: EndedRun): JsonText | 'Lost' {
   try {
     return valueOf(workflow.plan, stateOf(stored), { step: 0, member: 0 });
@@ -61,29 +62,29 @@ function valueOfRun({ workflow, stored, losses, findings }: EndedRun): JsonText 
   }
 }
 
-/** The word that status must say, by the state of the run's root. */
+/** The state that the status must show, given the state of the run's root. */
 export function shownState(stored: EndedRun['stored'], root: string | undefined): string {
   if (root === 'Succeeded') return 'Succeeded';
   if (stored.head.cancelled !== '') return stored.head.cancelled;
   return root === 'Cancelled' ? 'Cancelled' : 'Failed';
 }
 
-/** How a task fails whose message, worker or result is gone. */
+/** The exceptions of a task whose message, worker or result is lost. */
 const lostAs = ['WorkerLost', 'NoResult', 'ResultLost'];
 
-/** Faults after which a task may never answer, though it ran. */
+/** Faults after which the result of a task may never arrive, although it ran. */
 const losing =
   /^(WorkerDies|WorkerHangs|WorkerThoughtDead|MessageVanishes|ResultVanishes|Redis|RequestLost|AnswerLost|Slow)/;
 
-/** Where a member stands in the record, and what its body did. */
+/** What the stored run says about a member, and its actual executions. */
 interface Recorded {
   readonly name: string;
   readonly slot: Slot;
   readonly kept: JsonText | undefined;
   readonly bodies: readonly Execution[];
-  /** Failures that the engine may establish by itself. */
+  /** The failures that the engine may record by itself. */
   readonly engines: readonly string[] | 'Any';
-  /** Such a fault struck between the last message of the task and its end. */
+  /** Whether such a fault occurred between the last message of the task and its end. */
   readonly mayBeLost: () => boolean;
   readonly ended: EndedRun;
 }
@@ -112,7 +113,7 @@ function recordedEnd(
   });
 }
 
-/** A task with `cache` may have the result of any Workflow. `judge-cache.ts` looks closer. */
+/** A task with `cache` may have a result from any Workflow. `judge-cache.ts` checks that in detail. */
 function bodiesOf(
   ended: EndedRun,
   { step, member }: { readonly step: number; readonly member: number },
@@ -121,7 +122,7 @@ function bodiesOf(
   return ended.workflow.executions.filter((each) => each.step === step && each.member === member);
 }
 
-/** What the engine itself may say of a task, though nothing was lost. */
+/** The failures that the engine itself may record for a task, even if nothing was lost. */
 function enginesOf({ elements: all }: WorkflowCase, step: number, isNever: boolean): readonly string[] {
   const element = all[step];
   if (element?.kind !== 'task') return [];
@@ -145,7 +146,7 @@ function endOf(recorded: Recorded): RecordedEnd {
   return { state: 'Open', text: '', wasTried: slot.attempt > 0 };
 }
 
-/** Success is believed from any attempt. */
+/** A success is accepted from any attempt. */
 function successText({ name, slot, kept, bodies }: Recorded): string {
   const [first, ...others] = bodies.filter(({ succeeded }) => succeeded || slot.carried).map(({ text }) => text);
   if (first === undefined) throw new Violation('P2', `${name} is recorded as succeeded and never did`);

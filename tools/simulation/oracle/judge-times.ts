@@ -1,3 +1,5 @@
+// Checks the timing of an ended run. Nothing may be sent or expired before its time (invariant P15). Nothing may be
+// sent late, or stay in its queue after it has expired (P32).
 import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
 import { decodeFailure } from '#core/workflow/state/failure.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
@@ -12,27 +14,28 @@ import { keyOf, type ExpectedCall, type Reference } from './expectation.ts';
 import { reasonsToHoldBack } from './held-back.ts';
 import type { Sent } from './workflow-case.ts';
 
-/** What nobody may exceed, however slow the connections are, while nothing is broken. */
+/** The delay that is allowed without faults, on top of the latency of calls. */
 const mostLateMs = 100;
-/** Calls to and fro between a cause and what it leads to, at most: a run that begins is written in three places first. */
+/** Maximum number of round trips between a cause and its effect. A new run is first written to three stores. */
 const mostCalls = 20;
-/** As the schema says where a retry does not. */
+/** The schema's default for a retry that sets no maximum backoff. */
 const longestBackoffMs = 600_000;
-/** The slowest answer, with some calls after it. */
+/** The duration of the slowest reply, plus some calls after it. */
 const longestCallMs = 10_000;
 
-/** When an attempt is due: chance may spread it between the two. Virtual time. */
+/** The interval of virtual time in which an attempt is due. It has a length because of jitter. */
 interface Due {
   readonly fromMs: number;
   readonly toMs: number;
-  /** When a first attempt began to wait for its time. */
+  /** When the countdown of a first attempt began. */
   readonly setAtMs?: number;
 }
 
-/** Nothing is sent or given up before its time (P15). Nothing is sent late, or left for a worker after its time (P32). */
+/** Throws a `Violation` for the first time that is wrong. */
 export function judgeTimes(ended: EndedRun, reference: Reference): void {
   const { stored, losses, workflow, findings } = ended;
-  // Recovered runs and further rounds begin at moments of their own, from which the judge cannot compute what is due.
+  // Restored runs and further rounds begin at their own times, from which the checker cannot compute when tasks are
+  // due.
   if (findings.excuses('P15', { CountsForgotten: losses > 0, NewRound: stored.head.round > 0 })) return;
   for (const sent of workflow.sent) judgeSent(ended, reference, sent);
   for (const call of reference.calls.values()) judgeGivenUp(ended, reference, call);
@@ -51,14 +54,19 @@ function judgeSent(ended: EndedRun, reference: Reference, sent: Sent): void {
   });
 }
 
-/** A `countdown` begins when the operator gets to its task. If a fault delays that, it ends so much later. */
+/**
+ * A `countdown` begins when the operator reaches its task. If a fault delays that, it ends later by the same amount.
+ */
 function setLateByMs(ended: EndedRun, { setAtMs }: Due): number {
   if (setAtMs === undefined) return 0;
   const latestMs = setAtMs + lateMs(ended);
   return ended.aftermath.overAtMs(hindering, latestMs) - latestMs;
 }
 
-/** Times are kept in ticks, and decided upon a moment before they are written, or seconds if a call between is slow. */
+/**
+ * Allows for two errors: times are stored in ticks, and are decided shortly before they are written, or seconds before
+ * if a call is slow.
+ */
 function holdToNotEarly(
   { findings, latencyMs, slowCallsAtMs, lostCalls }: EndedRun,
   { atMs, dueMs }: { readonly atMs: number; readonly dueMs: number },
@@ -73,7 +81,7 @@ function holdToNotEarly(
   findings.hold('P15', earlyMs <= 0, why, { EarlyAfterSlowCall: followsSlowCall });
 }
 
-/** An attempt that waited too long did wait so long. */
+/** Checks that an attempt which failed for `expires` or `waitLimit` really waited that long. */
 function judgeGivenUp(ended: EndedRun, reference: Reference, call: ExpectedCall): void {
   const { workflow, stored } = ended;
   const { step, member } = call;
@@ -96,14 +104,14 @@ function givenUpAs(kept: RetainedText | undefined): 'expires' | 'waitLimit' | un
   return exc.includes('"exc_type":"WaitLimitExceeded"') ? 'waitLimit' : undefined;
 }
 
-/** What has waited too long is taken back before a worker takes it. */
+/** Checks that a message which has waited too long is withdrawn before a worker claims it. */
 function judgeClaim(ended: EndedRun, reference: Reference, claim: Sent): void {
   const { expires, waitLimit } = limitOf(ended, reference, claim) ?? {};
   const sent = ended.workflow.sent.find(
     ({ step, member, attempt }) => step === claim.step && member === claim.member && attempt === claim.attempt,
   );
   for (const limit of [expires, waitLimit]) {
-    // What was sent after its time is for the worker to refuse.
+    // If the message was sent after its limit, the worker has to refuse it.
     if (limit === undefined || (sent?.atMs ?? 0) > limit.toMs) continue;
     const why = (): string =>
       `${nameOf(claim)} was left in its queue until ${textOf(claim.atMs)}, after ${textOf(limit.toMs)}`;
@@ -132,7 +140,7 @@ function limitOf(
   };
 }
 
-/** Undefined where the record does not tell: of a handler of what was cancelled, say. */
+/** When an attempt is due. Undefined if the record does not say, as for the handler of a cancelled element. */
 function dueOf(ended: EndedRun, reference: Reference, attempt: Attempt): Due | undefined {
   const task = taskOf(ended, attempt);
   const call = reference.calls.get(keyOf(attempt.step, attempt.member));
@@ -157,7 +165,7 @@ function firstDue(
     : { fromMs: dueMs, toMs: dueMs, ...(countdownMs > 0 ? { setAtMs: lastMs } : {}) };
 }
 
-/** When the last of these calls ended. Infinity if the record does not tell. */
+/** When the last of these calls ended. Infinity if the record does not say. */
 function lastEndMs({ workflow, stored }: EndedRun, reference: Reference, calls: readonly string[]): number {
   return calls.reduce((lastMs, key) => {
     const { step, member } = reference.calls.get(key)!;
@@ -165,7 +173,7 @@ function lastEndMs({ workflow, stored }: EndedRun, reference: Reference, calls: 
   }, stored.head.begunAtMs - epochMs);
 }
 
-/** A failure is followed by a wait that doubles, a loss by none. */
+/** After a failure, the backoff doubles each time. After a loss there is none. */
 function againDue(
   { workflow, stored }: EndedRun,
   { retry }: Task,
@@ -190,7 +198,7 @@ function nameOf({ step, member, attempt }: Attempt): string {
   return `attempt ${attempt} of ${keyOf(step, member)}`;
 }
 
-/** How long after its cause something may happen. */
+/** The maximum delay between a cause and its effect. */
 export function lateMs({ latencyMs }: Pick<EndedRun, 'latencyMs'>): number {
   return mostLateMs + mostCalls * latencyMs;
 }

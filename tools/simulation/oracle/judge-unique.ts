@@ -1,8 +1,9 @@
+// Checks deduplication (`unique`, invariant P42) whenever a simulated worker claims a message from a keyed queue.
 import type { KeyHistory, Take } from './key-history.ts';
 import type { Call } from './key-model.ts';
 import type { Oracle } from './oracle.ts';
 
-/** P42: no equal task runs beside one that a worker has just taken. */
+/** No equal task may be running when a worker claims this one. */
 export function judgeAlone(take: Take, history: KeyHistory, oracle: Oracle): void {
   const { model } = history;
   const likeness = model.likenessOf(take.call);
@@ -12,7 +13,7 @@ export function judgeAlone(take: Take, history: KeyHistory, oracle: Oracle): voi
   oracle.hold('P42', one === undefined, why, one && history.excusesOf(one));
 }
 
-/** P42: a merged call gets the outcome of an equal one, which is not older than its caller may expect. */
+/** A duplicate must get the outcome of an equal call, which is not older than its caller may expect. */
 export function judgeMerged({ call }: Take, history: KeyHistory, oracle: Oracle): void {
   const survivor = history.takes.find(({ outcome }) => outcome === call.outcome);
   oracle.hold('P42', survivor !== undefined, () => `${call.attempt} gets an outcome that no task had: ${call.outcome}`);
@@ -29,7 +30,7 @@ export function judgeMerged({ call }: Take, history: KeyHistory, oracle: Oracle)
   if (model.keepsLast(call)) hold(!isNewer(call, survivor.call, history), 'which was sent before it');
 }
 
-/** Whether a call that has never been at a worker is known to be newer than a survivor. */
+/** Whether a call that no worker has had yet is known to be newer than a primary call. */
 function isNewer(call: Call, survivor: Call, history: KeyHistory): boolean {
   const wasAtWorker = history.takesOf(call).some((each) => each.call.outcome === undefined);
   // Nobody knows which of two messages with different priorities was sent first.

@@ -1,8 +1,13 @@
+// Checks invariant P11: the operator writes few statuses and Events for a Workflow, and never one for each task. The
+// budget depends on the run's duration, the user's edits and the faults.
 import { limits } from '#core/base/limits.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { WritesOf } from './api-writes.ts';
 
-/** A run that nobody disturbs is written about so often at most: by how long it took, and by the hour after that. */
+/**
+ * Maximum number of writes for a short undisturbed run, by its duration. A longer run gets a fixed budget, plus one for
+ * each hour.
+ */
 const most = [
   { withinMs: 1_000, writes: 2 },
   { withinMs: 5_000, writes: 5 },
@@ -10,18 +15,21 @@ const most = [
 const mostOfLong = 25;
 const mostAnHour = 6;
 
-/** That a run failed is an event and a write more; that tasks were lost, another, and that a handler failed, a third. */
+/** One Event each for a failed run, for lost tasks and for a failed handler. Each is also an extra write. */
 const mostEvents = 3;
-/** Whoever asks for something is told that it was heard, that it was done, and how the round and its handlers then ended. */
+/**
+ * For each edit, the user sees that it was received, that it was carried out, and how the round and its handlers then
+ * ended.
+ */
 const perWish = { writes: 4, events: 3 };
-/** Who takes over, or got no answer, may say again what was said. */
+/** An operator that takes over, or got no response, may repeat a write. */
 const perDisturbance = { writes: 2, events: 1 };
 
-/** Faults after which an operator cannot know what it, or the one before it, has written. */
+/** Faults after which an operator cannot know what it, or its predecessor, has written. */
 const disturbing =
   /^(Operator|TwoLeaders|Api|Redis|RunLost|ValuesLost|OutboxLost|Broker|Secret|RequestLost|AnswerLost|Slow|Watch|SubscriberCut|ClockSkew|PoolHomeless)/;
 
-/** The API server is written to seldom, and people are told little: never one event for each task. */
+/** Throws a `Violation` if an ended Workflow exceeded its budget. */
 export function judgeWrites(key: string, writes: WritesOf, { swarm, oracle }: Surroundings): void {
   const { createdAtMs, endedAtMs, writtenAtMs, statuses, events, wishes, stuckPools } = writes;
   if (endedAtMs === undefined) return;
@@ -29,12 +37,12 @@ export function judgeWrites(key: string, writes: WritesOf, { swarm, oracle }: Su
   const dueEvents = mostEvents + wishes * perWish.events;
   const why = (): string => `${key}: ${events} events were written, and ${dueEvents} at most are worth telling`;
   oracle.findings.hold('P11', events <= dueEvents, why, {
-    // A pool whose pods die again and again is stuck anew each time. The bound on all writes, below, holds all the same.
+    // A pool whose pods keep dying becomes stuck anew each time. The limit on all writes, below, still applies.
     StuckAgain: events > dueEvents && events <= dueEvents + stuckPools,
     WritesAfterFault: events > dueEvents && events <= dueEvents + stuckPools + disturbances * perDisturbance.events,
   });
   const tookMs = endedAtMs - createdAtMs;
-  // What is asked for may be a further round, which is told of as the first was.
+  // An edit may start a further round, which gets as many writes as the first.
   const ofWish = Math.max(perWish.writes, usual(tookMs));
   const ofReports = swarm.reports === true ? Math.ceil(tookMs / (limits.reportSeconds * 1_000)) : 0;
   const due = usual(tookMs) + ofReports + mostEvents + wishes * ofWish;

@@ -1,40 +1,41 @@
+// Records which messages were sent to a keyed queue and which ones workers claimed. The checkers of `perKey` and
+// `unique` query this history.
 import type { Delivery } from '#io/brokers/broker.ts';
 import { usualQueue } from '../queues.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { losing } from './aftermath.ts';
 import { callIn, KeyModel, type Call } from './key-model.ts';
 
-/** Faults after which the operator returns the messages of a worker that still runs them. */
+/** Faults after which the operator requeues the messages of a worker that still runs them. */
 const doubting = /^(WorkerThoughtDead|PodVanishes|SpotNodeLost)/;
 
-/** One time that a worker had a message. */
+/** One claim of a message by a worker. */
 export interface Take {
   readonly call: Call;
   readonly tag: string;
   readonly atMs: number;
-  /** What its worker has for merged calls. */
+  /** The outcome that its worker reports for the duplicates of the call. */
   outcome?: string | undefined;
   storedAtMs?: number;
 }
 
-/** When the first and the last copy of a message were sent: their numbers among all messages, and the first's time. */
+/** The positions of the first and the last copy of a message among all sent messages, and the time of the first. */
 export interface Sending {
   readonly first: number;
   readonly last: number;
   readonly atMs: number;
 }
 
-/** What was sent to the queue and taken from it, for the judges of keys. */
 export class KeyHistory {
   /** The rules that workers read now. */
   model = new KeyModel({});
-  /** Since when they have had this `key` and `unique`. */
+  /** Since when the rules have had their current `key` and `unique`. */
   sortedSinceMs = 0;
   readonly takes: Take[] = [];
   readonly #world: Surroundings;
   readonly #workingTags: () => ReadonlySet<string>;
   readonly #calls = new Map<string, Call>();
-  /** The ids whose message was taken away from a worker that lived. */
+  /** The ids whose message was requeued while its worker was alive. */
   readonly #doubted = new Set<string>();
 
   constructor(world: Surroundings, workingTags: () => ReadonlySet<string>) {
@@ -45,13 +46,13 @@ export class KeyHistory {
     return this.#world.broker.data.broker.textsOf(usualQueue).map((text) => this.#callIn(text));
   }
 
-  /** The calls that the broker records as taken, without the merged ones. */
+  /** The calls that the broker records as in flight, without duplicates. */
   get booked(): readonly Call[] {
     const held = this.#world.broker.data.broker.heldWithTagPrefix('').map(({ text }) => this.#callIn(text));
     return held.filter(({ outcome }) => outcome === undefined);
   }
 
-  /** The tasks that living workers have and have not run to their end. */
+  /** The claims of live workers whose task has not ended yet. */
   get working(): readonly Take[] {
     const tags = this.#workingTags();
     return this.takes.filter(({ tag, call }) => tags.has(tag) && call.outcome === undefined);
@@ -79,7 +80,7 @@ export class KeyHistory {
     return published[first] && { first, last: published.findLastIndex(isMeant), atMs: published[first].atMs };
   }
 
-  /** Why the lines may not count a task that a worker has. */
+  /** The allowances under which the keyed queue may not count a task that a worker holds. */
   excusesOf({ call, atMs }: Take) {
     return {
       KeyRulesChanged: atMs <= this.sortedSinceMs,
@@ -88,7 +89,7 @@ export class KeyHistory {
     };
   }
 
-  /** Whether the Redis of the queues has lost data since then, or so shortly before that its workers had not noticed. */
+  /** Whether the broker has lost data since then, or so shortly before that its workers had not noticed yet. */
   hasLostSince(atMs: number): boolean {
     const { oracle } = this.#world;
     return oracle.brokerLosses > 0 && oracle.aftermath.touches(losing, atMs);

@@ -1,3 +1,5 @@
+// Observes every claim from a keyed queue. It checks the concurrency and rate limit of each key (invariant P40), and
+// passes the claim to the checkers of order (P41) and deduplication (P42).
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
@@ -12,15 +14,14 @@ import { KeyModel, type Call } from './key-model.ts';
 import { KeyTurnJudge } from './key-turn-judge.ts';
 import { knownWithinMs, soonMs, togetherMs, type LimitJudge } from './limit-judge.ts';
 
-/** Tasks of a key that began sooner than its rate has them begin, and when that was last counted. */
+/** By how many tasks a key is ahead of its rate, and when that was last computed. */
 interface Pace {
   readonly ahead: number;
   readonly atMs: number;
 }
 
-/** Holds the lines of the usual queue to P40, and passes what workers take to the judges of P41 and P42. */
 export class KeyJudge implements KeyWitness {
-  /** It knows which version of the TaskQueue workers read. */
+  /** The checker of the queue's limits, which knows the version of the TaskQueue that workers read. */
   limits: LimitJudge | undefined;
   readonly #world: Surroundings;
   readonly #history: KeyHistory;
@@ -41,8 +42,8 @@ export class KeyJudge implements KeyWitness {
   }
 
   /**
-   * Call it when a run has sent a message. Of the messages that wait: how many no run has sent, and how many were sent
-   * while the queue had rules by key.
+   * Call it when a run has sent a message. Counts the waiting messages that no run has sent (`plain`), and those that
+   * were sent while the queue had key rules (`parked`).
    */
   besideWindow(text: string): { readonly plain: number; readonly parked: number } {
     if (this.limits?.mayHaveKeys === true) this.#sentToLines.add(messageId(text) ?? '');
@@ -51,7 +52,7 @@ export class KeyJudge implements KeyWitness {
     return { plain, parked: ids.filter((id) => this.#sentToLines.has(id)).length };
   }
 
-  /** Notices other rules. Call it after each happening. */
+  /** Detects changed rules. Call it after each event. */
   look(): void {
     const { broker, timeline } = this.#world;
     const [stored, history] = [broker.data.broker.traffic.rulesOf(usualQueue), this.#history];
@@ -88,8 +89,8 @@ export class KeyJudge implements KeyWitness {
   }
 
   /**
-   * How many tasks the keys let be at workers soon, given the number that Workflows have not sent yet. No others need pods.
-   * Undefined unless the rules have been the same for a while.
+   * Returns a function that says how many tasks their keys allow to be in flight soon, given the number that Workflows
+   * have not sent yet. No other tasks need pods. Undefined if the rules have changed recently.
    */
   mostSoon(): ((held: number) => number) | undefined {
     const { model, waiting, booked } = this.#history;
@@ -142,7 +143,7 @@ export class KeyJudge implements KeyWitness {
     if (key === '' || everyMs === 0) return;
     const before = this.#paces.get(key) ?? { ahead: 0, atMs: timeline.nowMs };
     const ahead = Math.max(0, before.ahead - (timeline.nowMs - before.atMs) / everyMs) + 1;
-    // Times are whole milliseconds where they are kept.
+    // Times are stored as whole milliseconds.
     const earlyMs = (ahead - Math.max(1, Math.floor(togetherMs / everyMs))) * everyMs - 2;
     const allowed = {
       KeyRulesChanged: before.atMs <= this.#storedAtMs,

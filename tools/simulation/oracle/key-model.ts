@@ -1,3 +1,5 @@
+// An independent model of the rules `perKey` and `unique`, written from the manual. It says which key a call has, and
+// which calls are equal. It shares no code with the implementation that it checks.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { mergedHeader } from '#core/celery/merged-call.ts';
@@ -11,14 +13,14 @@ export interface Call {
   readonly id: string;
   /** The id and the number of retries. */
   readonly attempt: string;
-  /** It repeats an earlier call: a retry, or a further attempt of a Workflow. */
+  /** Whether it repeats an earlier call, as a retry or as a further attempt of a Workflow. */
   readonly isRepeat: boolean;
   readonly task: string;
   readonly args: readonly unknown[];
   readonly kwargs: Readonly<Record<string, unknown>>;
-  /** The lowest is the most urgent. */
+  /** Its priority rank. The lowest is the most urgent. */
   readonly urgency: number;
-  /** Only a merged one has it. */
+  /** Set only for a duplicate: the outcome of its primary call. */
   readonly outcome: string | undefined;
 }
 
@@ -35,20 +37,19 @@ export function callIn(text: string): Call {
   };
 }
 
-/** The paths that worlds draw. */
+/** The key paths that simulated worlds use. */
 const paths: Readonly<Record<string, (call: Call) => unknown>> = {
   'kwargs.tenant': ({ kwargs }) => kwargs['tenant'],
   'args[0]': ({ args }) => args[0],
   task: ({ task }) => task,
 };
 
-/** What `perKey` and `unique` of a TaskQueue say about calls, by the manual. It shares no code with the lines. */
 export class KeyModel {
   readonly hasRules: boolean;
   readonly maxInFlight: number;
-  /** Of a key's rate: the time between two tasks. */
+  /** The time between two tasks of a key under its rate limit. */
   readonly everyMs: number;
-  /** Equal for rules that differ only in their limits. */
+  /** A text that is equal for rules that differ only in their limits. */
   readonly sorting: string;
   readonly #spec: KeyedSpec;
 
@@ -60,13 +61,13 @@ export class KeyModel {
     this.sorting = JSON.stringify([perKey?.key, unique]);
   }
 
-  /** Empty for a call without one, which has no limits. */
+  /** Empty for a call without a key, to which no limits apply. */
   keyOf(call: Call): string {
     const value = paths[this.#spec.perKey?.key ?? '']?.(call) ?? undefined;
     return value === undefined ? '' : JSON.stringify(value);
   }
 
-  /** What equal calls have in common. Undefined for a call that is equal to no other. */
+  /** A text that equal calls share. Undefined for a call that is not deduplicated. */
   likenessOf(call: Call): string | undefined {
     const rule = this.#ruleOf(call);
     const value = rule?.key === undefined ? [call.args, call.kwargs] : paths[rule.key]!(call);

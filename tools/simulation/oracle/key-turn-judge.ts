@@ -1,22 +1,23 @@
+// Checks invariant P41 for a keyed queue: the tasks of one key start in the order in which they were sent, and keys are
+// served round-robin. Deduplicated calls are left out, because they may wait for other reasons.
 import type { Surroundings } from '../surroundings.ts';
 import type { KeyHistory, Take } from './key-history.ts';
 import type { Call } from './key-model.ts';
 
-/** The place of a task that has ended at another worker is free after so long. */
+/** How soon the permit of a task that has ended at another worker is released. */
 const freedWithinMs = 250;
-/** Another key may have its turn in the rest of this round, and in the next. */
+/** Another key may be served once in the rest of this round, and once in the next. */
 const mostTurns = 2;
 
-/** A key that may begin a task. */
+/** A key that may start a task. */
 interface Ready {
-  /** Of its next message. */
+  /** The attempt of its next message. */
   readonly attempt: string;
   readonly sinceMs: number;
-  /** The turns that others have had since, by key. */
+  /** How often each other key has been served since then. */
   readonly turns: Map<string, number>;
 }
 
-/** P41: within a key the order stays, and keys take turns. A unique call may wait for other reasons, so it is left out. */
 export class KeyTurnJudge {
   readonly #world: Surroundings;
   readonly #history: KeyHistory;
@@ -26,7 +27,7 @@ export class KeyTurnJudge {
     [this.#world, this.#history] = [world, history];
   }
 
-  /** `next`: what the worker has taken after it, in the same call. */
+  /** `next` has the later messages of the same claim. */
   took(take: Take, next: readonly Take[]): void {
     const { model } = this.#history;
     const waiting = [...this.#history.waiting, ...next.map(({ call }) => call)];
@@ -50,12 +51,12 @@ export class KeyTurnJudge {
       `${call.attempt} was taken before ${overtaken?.attempt}, which has its key and was sent first`;
     const mayPass = history.model.keyOf(call) === '' && this.#world.broker.data.broker.deaths.areOpen;
     const allowed = earlier && { ...history.excusesOf(earlier), SuspectsFirst: mayPass };
-    // What comes back from a worker goes before all that was sorted anew meanwhile.
+    // A requeued message goes before all that were parked again under new rules meanwhile.
     const isFromBefore = history.takesOf(call).some(({ atMs }) => atMs <= history.sortedSinceMs);
     this.#world.oracle.hold('P41', overtaken === undefined, why, isFromBefore ? { KeyRulesChanged: true } : allowed);
   }
 
-  /** A fault has sent it again, as the most urgent. */
+  /** Whether a fault has sent the message again, with the highest priority. */
   #isCopied(call: Call): boolean {
     const { first, last } = this.#history.sendingOf(call) ?? {};
     return first !== last;
@@ -75,7 +76,7 @@ export class KeyTurnJudge {
     const stays = line.find(({ attempt }) => attempt === known?.attempt);
     if (known === undefined || stays === undefined || known.sinceMs <= history.sortedSinceMs)
       return { attempt: line[0]!.attempt, sinceMs: timeline.nowMs, turns: new Map() };
-    // A more urgent task goes before all turns, and so does one that a worker has had before.
+    // A more urgent task bypasses the round-robin, and so does one that a worker has had before.
     const goesFirst =
       take.call.urgency < stays.urgency || history.takesOf(take.call).length > 1 || this.#isCopied(take.call);
     if (goesFirst || timeline.nowMs < known.sinceMs + freedWithinMs) return known;

@@ -1,10 +1,13 @@
-/** The fewest and the most slots that an operator may take to be there. */
+// Tracks how many worker slots an operator may believe a pool to have, given that its information can be stale. The
+// checker of the backpressure limit needs that range.
+
+/** The lowest and highest number of slots that an operator may assume. */
 export interface SlotRange {
   readonly least: number;
   readonly most: number;
 }
 
-/** A number as it changed over time. */
+/** The values of a number over time. */
 class Course {
   #values: { readonly atMs: number; readonly value: number }[] = [{ atMs: -Infinity, value: 0 }];
 
@@ -12,7 +15,7 @@ class Course {
     if (this.#values.at(-1)?.value !== value) this.#values.push({ atMs, value });
   }
 
-  /** All values that held at some moment from then on. */
+  /** All values that it has had at or after `atMs`. Older ones are discarded. */
   since(atMs: number): readonly number[] {
     const next = this.#values.findIndex((each) => each.atMs > atMs);
     this.#values = this.#values.slice(next === -1 ? -1 : next - 1);
@@ -21,27 +24,29 @@ class Course {
 }
 
 /**
- * What operators may know of the slots of a pool. Two sources tell them: what workers say of themselves, as depths are read,
- * and the ready replicas of the Deployment. The greater number counts.
+ * Operators have two sources: what the workers report when the depths are read, and the ready replicas of the
+ * Deployment. The greater number counts.
  */
 export class KnownSlots {
   readonly #told = new Course();
   readonly #ready = new Course();
 
-  /** Workers were read to have so many. */
+  /** Records the slots that the workers reported. */
   noteTold(atMs: number, slots: number): void {
     this.#told.note(atMs, slots);
   }
 
-  /** The Deployment says that so many are ready. */
+  /** Records the slots of the Deployment's ready replicas. */
   noteReady(atMs: number, slots: number): void {
     this.#ready.note(atMs, slots);
   }
 
-  /** For an operator that knows what was told since then, or at that moment; ask for times that only go forward. */
+  /**
+   * The range for an operator whose information dates from `atMs` or later. Successive calls must not go back in time.
+   */
   since(atMs: number): SlotRange {
     const ready = this.#ready.since(atMs);
-    // Workers whose pods are gone no longer count, however lately they were read.
+    // Workers whose pods are deleted no longer count, however recently they reported.
     return { least: Math.min(...ready), most: Math.max(...ready, ...this.#told.since(atMs)) };
   }
 }

@@ -1,3 +1,5 @@
+// Checks that workers obey the limits of a TaskQueue: `paused`, `maxInFlight` and `rateLimit` (invariant P27). It also
+// computes how many tasks may start soon, which limits the pods that a pool may request (P28).
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { QueueLimits } from '../pools/queue-limits.ts';
@@ -6,15 +8,15 @@ import { anyFault, losing } from './aftermath.ts';
 
 /** Workers know new limits within this time, unless something fails. */
 export const knownWithinMs = 2_000;
-/** Tasks that were not taken in time may begin together, as many as belong to this time. */
+/** After an idle time, the tasks that the rate allows within this time may start together. */
 export const togetherMs = 100;
-/** Pods are started for tasks that may begin so soon. */
+/** Pods are started for the tasks that may start within this time. */
 export const soonMs = 10_000;
 
 interface Limits {
   readonly paused: boolean;
   readonly maxInFlight: number;
-  /** Of the rate: the time between two tasks. */
+  /** The time between two tasks under the rate limit. */
   readonly everyMs: number;
 }
 
@@ -22,22 +24,21 @@ interface Change {
   readonly atMs: number;
   readonly spec: QueueLimits;
   readonly limits: Limits;
-  /** As workers read them. */
+  /** The encoded rules, as workers read them. */
   readonly text: string | undefined;
 }
 
 const unlimited: Limits = { paused: false, maxInFlight: Infinity, everyMs: 0 };
 const unitMs: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000 };
 
-/** Holds workers and operators to the limits of a TaskQueue (P27, P28). */
 export class LimitJudge {
   readonly #world: Surroundings;
   readonly #queue: string;
   #changes: Change[] = [{ atMs: -Infinity, spec: {}, limits: unlimited, text: undefined }];
-  /** Tasks that began sooner than the rate has them begin, and when that was last counted. */
+  /** By how many tasks the queue is ahead of its rate, and when that was last computed. */
   #ahead = 0;
   #countedAtMs = -Infinity;
-  /** The rules under which the last task was taken. */
+  /** The rules under which the last task was claimed. */
   #takenUnder: string | undefined;
   #losses = 0;
 
@@ -46,7 +47,7 @@ export class LimitJudge {
     this.#queue = queue;
   }
 
-  /** The TaskQueue was written. */
+  /** Called when the TaskQueue is written. */
   changed(spec: QueueLimits): void {
     const rules = trafficRulesOf(spec);
     const text = rules && encodeTrafficRules(rules);
@@ -54,14 +55,14 @@ export class LimitJudge {
     this.#changes.push({ atMs: this.#world.timeline.nowMs, spec, limits: limitsOf(spec), text });
   }
 
-  /** Workers have just taken a message of the queue. */
+  /** Called when a worker has claimed a message of the queue. */
   claimed(): void {
     const { broker, oracle } = this.#world;
-    // A rate counts from when it is stored, not from the edit: what is taken between the two belongs to the rate before.
+    // A rate applies from when it is stored, not from the edit. Claims between the two count towards the previous rate.
     const stored = this.#stored;
     if (stored !== this.#takenUnder) this.#ahead = 0;
     this.#takenUnder = stored;
-    // After a failure operators may hear of new limits late.
+    // After a fault, operators may learn of new limits late.
     const limits = this.#limitsSince(this.#world.timeline.nowMs - knownWithinMs, this.#isStored);
     const older = this.#limitsOfLate(this.#isStored);
     const atWorkers = broker.data.broker.countHeld(this.#queue);
@@ -79,7 +80,7 @@ export class LimitJudge {
     this.#judgeRate(leastEveryMs(limits), leastEveryMs(older));
   }
 
-  /** Of so many tasks, those that may be at workers soon: pods are asked for no others. */
+  /** How many of `all` tasks may be in flight soon. No pods may be requested for the others. */
   mostSoon({ all, inFlight }: { readonly all: number; readonly inFlight: number }): number {
     const soon = this.#limitsOfLate(false).map(({ paused, maxInFlight, everyMs }) => {
       if (paused) return inFlight;
@@ -89,7 +90,7 @@ export class LimitJudge {
     return Math.max(...soon);
   }
 
-  /** Workers read the limits that the TaskQueue has. */
+  /** Whether workers read the limits that the TaskQueue has now. */
   get isSettled(): boolean {
     return this.#isStored;
   }
@@ -99,7 +100,9 @@ export class LimitJudge {
     return this.#changes.findLast(({ text }) => text === this.#stored)?.spec;
   }
 
-  /** Redis has lost the rules, and clients have sent tasks before the operator could store them again. */
+  /**
+   * Whether Redis has lost the rules, so that clients may have sent tasks before the operator could store them again.
+   */
   get mayBeForgotten(): boolean {
     const { oracle, swarm } = this.#world;
     const hasLost = swarm.keys !== undefined && oracle.brokerLosses > 0 && !this.#isStored;
@@ -112,7 +115,7 @@ export class LimitJudge {
     return this.#changes.slice(then).some(({ text }) => text === this.#stored);
   }
 
-  /** Whether some operator may take the queue to have rules by key. */
+  /** Whether some operator may believe that the queue has key rules. */
   get mayHaveKeys(): boolean {
     const sinceMs = this.#world.oracle.aftermath.heardUpToMs(anyFault, knownWithinMs + soonMs);
     const then = this.#changes.findLastIndex((change) => change.atMs <= sinceMs);
@@ -127,7 +130,7 @@ export class LimitJudge {
     return this.#world.broker.data.broker.traffic.stored().get(this.#queue)?.text;
   }
 
-  /** Those that workers may take for the ones that hold. Once they can read the newest, they keep no others. */
+  /** The limits that workers may believe to be current. Once they can read the newest, they use no others. */
   #limitsOfLate(isStored: boolean): readonly Limits[] {
     return this.#limitsSince(this.#world.oracle.aftermath.heardUpToMs(anyFault, knownWithinMs), isStored);
   }
@@ -142,14 +145,14 @@ export class LimitJudge {
     const { timeline, oracle } = this.#world;
     oracle.findings.excuses('P27', { LateAfterFault: everyMs < newestMs });
     if (everyMs > 0 && oracle.findings.excuses('P27', { RulesForgotten: this.mayBeForgotten })) return;
-    // Redis may have forgotten when the next task may begin.
+    // Redis may have lost the time at which the next task may start.
     if (everyMs === 0 || oracle.findings.excuses('P27', { CountsForgotten: oracle.brokerLosses > this.#losses }))
       this.#ahead = 0;
     this.#losses = oracle.brokerLosses;
     if (everyMs === 0) return;
     this.#ahead = Math.max(0, this.#ahead - (timeline.nowMs - this.#countedAtMs) / everyMs) + 1;
     this.#countedAtMs = timeline.nowMs;
-    // Times are whole milliseconds where they are kept.
+    // Times are stored as whole milliseconds.
     const most = Math.max(1, Math.floor(togetherMs / everyMs)) + 2 / everyMs;
     const earlyMs = (this.#ahead - most) * everyMs;
     oracle.hold(

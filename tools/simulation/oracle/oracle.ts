@@ -1,3 +1,6 @@
+// The test oracle of a simulated world. It observes everything that the operators send, store, log or write, at the
+// point where it arrives, and checks the invariants immediately. It also records what `judge-run.ts` needs to check
+// each run after it has ended.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { decodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import { mergedHeader } from '#core/celery/merged-call.ts';
@@ -41,56 +44,58 @@ interface Runs {
 export interface OracleSurroundings {
   /** Virtual time. */
   readonly nowMs: () => number;
-  /** When faults act. The list grows while the world runs. */
+  /** The intervals in which faults are active. The list grows while the world runs. */
   readonly spells: readonly Spell[];
   /** Whether Redis has a result under this id now. */
   readonly hasResult: (id: string) => boolean;
-  /** Of every connection. */
+  /** The latency of every connection. */
   readonly latencyMs: number;
 }
 
-/** Messages that may wait beside the window. */
+/** The numbers of waiting messages that may exceed the backpressure limit. */
 interface Beside {
   /** Steps of worker-driven runs. */
   readonly driven: number;
-  /** Those that were sent while the queue had rules by key. */
+  /** Those that were sent while the queue had key rules. */
   readonly parked: number;
 }
 
-/** A queue may hold what its workers took in 100 ms; hearing that it is done takes a moment. */
+/**
+ * A queue may hold as many messages as its workers claimed in 100 ms. The rest is the time until the operator learns
+ * that they are done.
+ */
 const paceMs = 200;
 
-/** What a status may weigh at most. */
+/** Maximum size of a status. */
 const statusBytes = 64 * 1024;
 
-/**
- * Sees all that leaves the operators, where it arrives, and holds it to the promises at once. What can only be judged
- * when a run has ended is judged in `judge-run.ts`, from what is noted here.
- */
 export class Oracle implements StoreWitness {
   readonly coverage = new Coverage();
   readonly findings = new Findings();
   readonly aftermath: Aftermath;
   readonly writes = new ApiWrites();
   readonly cases: WorkflowCase[] = [];
-  /** The first promise that was broken. */
+  /** The first violation of an invariant. */
   violation: Violation | undefined;
-  /** Times that the Redis of the queues lost data. */
+  /** How often the broker has lost data. */
   brokerLosses = 0;
-  /** By task id: the losses of its run when its message was last put into an outbox. */
+  /** By task id: how often its run had lost data when its message was last put into an outbox. */
   readonly #lossesWhenMade = new Map<string, number>();
   readonly #byRun48 = new Map<string, WorkflowCase>();
   readonly #keys = new Map<string, RunKey>();
   readonly #fences = new Map<number, number>();
-  /** Who took the fence of a shard last. */
+  /** The operator that last took the fence of each shard. */
   readonly #takers = new Map<number, string>();
-  /** Who took which shard since Redis last forgot its fences, as `operator-a/7`. Undefined if it never did. */
+  /**
+   * Which operator took which shard since Redis last lost its fences, as `operator-a/7`. Undefined if it never lost
+   * them.
+   */
   #takenSinceLoss: Set<string> | undefined;
   readonly #sentIds = new Set<string>();
   readonly #claimedIds = new Set<string>();
-  /** By queue: when workers took messages. */
+  /** By queue: the times at which workers claimed messages. */
   readonly #takenAtMs = new Map<string, number[]>(everyQueue.map((queue) => [queue, []]));
-  /** By operator and run: since when it knows that nothing is to be sent. */
+  /** By operator and run: since when the operator knows that the run is suspended. */
   readonly #suspended = new Map<string, number>();
   readonly #turns = everyQueue.map((queue) => new TurnJudge(queue, this));
   readonly #results: ResultJudge;
@@ -107,7 +112,7 @@ export class Oracle implements StoreWitness {
     this.cases.push(workflow);
   }
 
-  /** The Redis of the runs lost data: of every run that has begun, and perhaps its fences. */
+  /** Called when the Redis of the runs has lost data. That may affect every run that has begun, and the fences. */
   homeLostData(): void {
     for (const uid of this.#keys.keys()) this.runLostData(uid);
     this.#fences.clear();
@@ -141,7 +146,7 @@ export class Oracle implements StoreWitness {
     const found = this.cases.find((each) => each.uid === uid);
     if (found === undefined) return;
     if (found.stored !== undefined && stageOf(found, found.stored) === 'Ended') found.endedBeforeLoss = found.stored;
-    // A second leader replaces what the first has written back, and with it all that was computed again since.
+    // A second leader replaces what the first has restored, and with it all that was computed again since.
     if (found.lossesWhenRestored === found.losses) found.sentBeforeReplaced = found.sent.length;
     found.lossesWhenRestored = found.losses;
     found.wasRestoredAmongLeaders ||= this.aftermath.lasts(/^TwoLeaders/);
@@ -181,18 +186,21 @@ export class Oracle implements StoreWitness {
     this.#results.stored(id, text, (run48) => this.caseOf(run48));
   }
 
-  /** An engine heard what a Workflow asks of its run. */
+  /** Called when an engine receives the settings of a Workflow. */
   observed(operator: string, { uid, suspended }: { readonly uid: string; readonly suspended: boolean }): void {
     const key = `${operator}/${uid}`;
     if (!suspended) this.#suspended.delete(key);
     else if (!this.#suspended.has(key)) this.#suspended.set(key, this.#surroundings.nowMs());
   }
 
-  /** Told when a worker is about to take messages, and of each that it took. */
+  /** Hooks that are called before a worker claims messages, and for each message that it has claimed. */
   onLook: () => void = () => undefined;
   onClaimed: (podUid: string, queue: string, isMerged: boolean) => void = () => undefined;
 
-  /** A worker took a message. When it did for the first time is noted, for a task may ask to be called again. */
+  /**
+   * Called when a worker has claimed a message. Only the first claim is recorded, because a task may retry itself under
+   * the same id.
+   */
   claimed({ text, queue, tag }: Delivery): void {
     this.onClaimed(parseTag(tag)?.podUid ?? '', queue, text.includes(`"${mergedHeader}"`));
     const id = messageId(text) ?? '';
@@ -210,7 +218,7 @@ export class Oracle implements StoreWitness {
     return { ...place, losses, change: this.#changes, atMs: nowMs(), isHindered: this.aftermath.lasts(hindering) };
   }
 
-  /** A message reached a queue; `byScript`: in the same breath in which it was recorded. */
+  /** Called when a message reaches a queue. `byScript` says that the script which recorded it also published it. */
   sent(text: string, queue: string, byScript: boolean): void {
     const id = messageId(text) ?? '';
     const fields = decodeTaskId(id);
@@ -229,7 +237,7 @@ export class Oracle implements StoreWitness {
     if (!byScript) this.#judgeGivenUp(workflow, fields);
   }
 
-  /** What was taken back, or never left, does not reach a queue afterwards. */
+  /** P6: a message that was withdrawn, or never sent, must not reach a queue after its task has ended. */
   #judgeGivenUp(workflow: WorkflowCase, { step, member, round }: TaskIdFields): void {
     const { stored, plan, endedAtMs } = workflow;
     if (stored === undefined || stored.head.round !== round) return;
@@ -240,7 +248,10 @@ export class Oracle implements StoreWitness {
     this.hold('P6', afterMs <= 2 * latencyMs, why, { WithdrawnTooLate: this.aftermath.lasts(/^(?!BrokerAway)/) });
   }
 
-  /** So many messages wait in a queue, operators may know of so many slots for it, and not of so many hand-backs. */
+  /**
+   * P18: checks the `count` of waiting messages against the backpressure limit. `slots` is what operators may know of,
+   * and `handedBack` counts the requeues that they may not know of.
+   */
   waiting(
     queue: string,
     count: number,
@@ -255,7 +266,7 @@ export class Oracle implements StoreWitness {
       HandedBack: count > most && count <= most + handedBack,
       DrivenBesideWindow: count > most && count <= most + driven,
       ParkedBesideWindow: count > most && count <= most + parked,
-      // What is deleted takes up no room any more, and is taken back a moment later.
+      // The messages of a deleted Workflow no longer count towards the limit, and are withdrawn a moment later.
       DeletedMessages: this.cases.some(({ deletedAtMs }) => deletedAtMs > sinceMs),
       UnevenAfterFault: this.aftermath.lasts(anyFault),
     });
@@ -269,13 +280,13 @@ export class Oracle implements StoreWitness {
     this.#hides(`an event ${note.reason}`, () => note.message);
   }
 
-  /** Something was written at the API server. */
+  /** Called for every write at the API server. */
   written(object: StoredObject, before: StoredObject | undefined, nowMs: number): void {
     this.writes.changed(object, before, nowMs);
     if (object.kind === 'Event') this.#hides('an event', () => stringifyJson(object));
   }
 
-  /** A status as it stands at the API server. */
+  /** Checks a status as the API server has it. */
   shown(workflow: WorkflowCase, status: { readonly [key: string]: unknown }, showsResults: boolean): void {
     const { result: _result, ...rest } = status;
     workflow.checkpoint = status['checkpoint'] as string | undefined;
@@ -286,12 +297,15 @@ export class Oracle implements StoreWitness {
     }
   }
 
-  /** `Findings.hold` for judges that must not throw into the product: the world ends after this happening. */
+  /**
+   * Like the assertion of `Findings`, for checkers that must not throw into the product. The world ends after the
+   * current event.
+   */
   hold<P extends PromiseName>(promise: P, isKept: boolean, why: () => string, allowed: Allowed<P> = {}): void {
     this.check(() => this.findings.hold(promise, isKept, why, allowed));
   }
 
-  /** The same for a judge that throws. */
+  /** The same for a check that throws. */
   check(judge: () => void): void {
     try {
       judge();
@@ -328,7 +342,7 @@ export class Oracle implements StoreWitness {
     const isCalm = !this.aftermath.lasts(anyFault);
     for (const turns of this.#turns) turns.took({ ...change, isCalm });
     if (!before.ledger.has(retryQueue) && after.ledger.has(retryQueue)) this.coverage.add(escalated, 'Held back');
-    // A new round begins with slots of its own.
+    // A new round begins with its own state slots.
     if (request.newRound === undefined) this.#judgeSlots({ workflow, number }, before, after);
   }
 
@@ -338,7 +352,8 @@ export class Oracle implements StoreWitness {
     if (given < fence) throw new Violation('P9', `fence ${given} decided after ${fence} was taken`);
     const taker = this.#takers.get(shard) ?? client;
     this.findings.hold('P9', client === taker, () => `${client} decided after ${taker} took over`, {
-      // A Redis that forgot its fences counts anew, and cannot tell a fence from before from one that it gave out since.
+      // A Redis that has lost its fences restarts its count, and cannot distinguish an old fence from one that it has
+      // issued since.
       FenceForgotten: this.#takenSinceLoss?.has(`${client}/${shard}`) === false,
     });
   }
@@ -356,7 +371,7 @@ export class Oracle implements StoreWitness {
         this.#noteAttempt(workflow, at, [readSlot(before.slots, at), readSlot(after.slots, at)]);
       if (was === is) continue;
       this.coverage.add(was, is);
-      // What Redis forgot and was recorded again had ended before.
+      // If Redis lost an end and it is recorded again, the time of the first one counts.
       if (!hasEnded(is) || workflow.endedAt.has(at)) continue;
       workflow.endedAt.set(at, number);
       workflow.endedAtMs.set(at, this.#surroundings.nowMs());

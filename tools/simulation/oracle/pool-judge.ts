@@ -1,3 +1,6 @@
+// Checks how simulated operators scale a WorkerPool (invariants P7, P8 and P14). A pod ends only when it is idle or its
+// drain timeout is over. The number of pods stays within its limits, does not flap, and settles. Nothing is shown or
+// decided without a recent reading of the queues.
 import type { WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import type { TaskQueueStatus } from '#core/resources/task-queue.ts';
 import { inFlightOf, type DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
@@ -30,13 +33,13 @@ interface Read {
   readonly queues: ReadonlyMap<string, QueueRead>;
   readonly slots: number;
   readonly busy: number;
-  /** A worker had asked who knows some task. The pool whose image may know it gets a pod to answer. */
+  /** Whether a worker had asked who knows some task. A pool whose image may know it gets a pod to answer. */
   readonly isAsked: boolean;
-  /** How many tasks their keys let be at workers soon. */
+  /** How many tasks their keys allow to be in flight soon. */
   readonly mostByKey: number;
 }
 
-/** An object of which the judge reads parts. */
+/** The parts of a Kubernetes object that the checker reads. */
 interface Seen {
   readonly kind?: string | undefined;
   readonly metadata: { readonly name: string; readonly generation?: number | undefined };
@@ -44,37 +47,38 @@ interface Seen {
   readonly status?: unknown;
 }
 
-/** A number that is shown, or pods that go, rest on something read at most so long ago: an answer takes 8 s, a wait 3 s. */
+/**
+ * Maximum age of the reading behind a number in a status, or behind a scaling decision. A reply may take 8 s, and a
+ * wait 3 s.
+ */
 const freshMs = 20_000;
-/** Pods outlast their work so long, whatever the spec says. */
+/** The minimum scale-down delay, whatever the spec says. */
 const leastDelayMs = 1_000;
-/** Ups and downs of the number of pods within this time, and how many of them at most: two that lead at once may differ. */
+/**
+ * The number of pods may reverse its direction at most `mostTurns` times within this time. Two simultaneous leaders may
+ * disagree.
+ */
 const windowMs = 1_000;
 const mostTurns = 8;
 /**
- * Faults that may come between the choice of an idle pod and its end. After a crash or a failed reading an operator knows
- * that it cannot see what pods do, and leaves them alone.
+ * Faults that may occur between the choice of an idle pod and its deletion. After a crash or a failed reading, an
+ * operator knows that it cannot see what pods do, and leaves them alone.
  */
 const stalling =
   /^(OperatorPause|TwoLeaders|Api|Watch|Secret|DeploymentRefused|RequestLost|AnswerLost|Slow|Redis(?!Restart|Outage))/;
-/** An operator tells pods to rest only while it can read what they do. */
+/** An operator cordons pods only while it can read what they do. */
 const delayingPause = new RegExp(`${hindering.source}|^(DepthsRefused|TakenUnknown)`);
-/** A paused pool takes no tasks after so long. */
+/** How soon a paused pool stops claiming tasks. */
 const pausedWithinMs = 1_000;
 
-/**
- * Holds what operators do with a pool to P7, P8 and P14: pods end only when they are idle or their time is over; their
- * number stays in its bounds, does not go up and down within the delay, and comes to rest; what is not known is neither
- * shown nor acted upon.
- */
 export class PoolJudge {
   readonly #world: Surroundings;
   readonly #swarm: PoolSwarm;
-  /** Of each of its queues. */
+  /** The checker of the limits of each of its queues. */
   readonly #limits: ReadonlyMap<string, LimitJudge>;
   readonly #ahead: AheadJudge;
   readonly #bounds: { readonly atMs: number; readonly bounds: Bounds }[] = [];
-  /** When it was paused, and when not any more. */
+  /** When the pool was paused, and when it was last resumed. */
   #pausedAtMs = Infinity;
   #resumedAtMs = -Infinity;
   #workedAtMs = -Infinity;
@@ -100,7 +104,7 @@ export class PoolJudge {
     return this.#changes;
   }
 
-  /** Depths were read wholly. */
+  /** Called after a complete reading of the queue depths. */
   read(by: Actor, reading: DepthReading, mostByKey = Infinity): void {
     const { leases } = reading;
     const atMs = this.#nowMs;
@@ -109,7 +113,7 @@ export class PoolJudge {
       const [waiting, held] = [reading.waiting.get(queue), reading.held.get(queue)];
       return [queue, { waiting, held, inFlight: inFlightOf(reading, queue) }] as const;
     });
-    // A late answer to an operator whose term is over shows a task that may have ended long ago, and nobody acts on it.
+    // A late reply to an operator whose term is over shows a task that may have ended long ago, and nobody acts on it.
     const isHeard = this.#world.operators.some(({ actor, isLeading }) => actor === by && isLeading);
     if (isHeard && queues.some(([, { inFlight = 1 }]) => inFlight > 0)) this.#workedAtMs = atMs;
     if (queues.some(([, queue]) => allOf(queue) > 0) || (reading.unknown ?? []).length > 0) this.#ahead.sawDemand();
@@ -123,7 +127,7 @@ export class PoolJudge {
     });
   }
 
-  /** An object changed at the API server. */
+  /** Called when an object changes at the API server. */
   changed(type: string, object: Seen): void {
     if (type === 'DELETED') return;
     if (object.kind === 'Deployment') this.#judgeReplicas(object.spec as { readonly replicas: number });
@@ -137,7 +141,7 @@ export class PoolJudge {
     this.#judgePool(object.status as WorkerPoolStatus | undefined);
   }
 
-  /** One of its workers has just taken a task. */
+  /** Called when one of the pool's workers has claimed a task. */
   claimed(): void {
     const pausedForMs = this.#nowMs - this.#pausedAtMs;
     if (pausedForMs >= 0) this.#judgePause(pausedForMs);
@@ -151,15 +155,18 @@ export class PoolJudge {
     });
   }
 
-  /** A worker that was asked to stop ends now, or is made to. */
+  /** Called when a worker that was asked to stop exits or is killed. */
   stops({ name, busy, afterMs }: { readonly name: string; readonly busy: number; readonly afterMs: number }): void {
     if (busy === 0) return;
-    // Sums of virtual time are off by a little.
+    // Sums of virtual time have rounding errors.
     const isKept = afterMs >= this.#swarm.drainMs - 1;
     this.#hold('P7', isKept, () => `${name} was killed with ${busy} tasks ${afterMs} ms after it was asked to stop`);
   }
 
-  /** A pod is asked to go since there are more than are wanted: then it has nothing to do, unless it was too many anyway. */
+  /**
+   * Called when a pod is asked to stop because the pool scales down. It must be idle, unless the user has lowered the
+   * limits.
+   */
   asksToGo({ name, busy }: { readonly name: string; readonly busy: number }): void {
     this.#hold('P7', busy === 0, () => `${name} was asked to go with ${busy} tasks, since fewer pods are wanted`, {
       PoolEdited: this.#hasNewBounds(),
@@ -168,12 +175,12 @@ export class PoolJudge {
     });
   }
 
-  /** When depths were last read wholly. */
+  /** When the depths were last read completely. */
   get lastReadAtMs(): number {
     return this.#reads.at(-1)?.atMs ?? -Infinity;
   }
 
-  /** The numbers that are shown; empty where there are none. */
+  /** The numbers that the statuses show, or an empty string if there are none. */
   get shown(): string {
     const slots = this.#status?.slots;
     const shown = [...this.#shownQueues].filter(([, numbers]) => JSON.stringify(numbers) !== '{}');
@@ -187,7 +194,7 @@ export class PoolJudge {
     });
   }
 
-  /** All is quiet: as many pods as are wanted without work, and the status of the newest spec says so. */
+  /** Whether the pool has settled: it has `minReplicas` ready pods, and the status of the newest spec says so. */
   isSettled(pods: readonly SimulatedPod[]): boolean {
     const { minReplicas } = this.#latestBounds;
     const pool = this.#status;
@@ -203,7 +210,7 @@ export class PoolJudge {
     );
   }
 
-  /** What is there, for who wonders why it does not settle. */
+  /** Describes the current state, for the message that the pool has not settled. */
   describe(pods: readonly SimulatedPod[]): string {
     const there = pods.filter(({ exists, hasEnded }) => exists && !hasEnded).length;
     const wanted = this.#latestBounds.minReplicas;
@@ -230,7 +237,7 @@ export class PoolJudge {
       this.#pausedAtMs = this.#nowMs;
       const isBusy = (this.#reads.at(-1)?.busy ?? 0) > 0;
       this.#world.oracle.coverage.add('Pool', isBusy ? 'Paused while busy' : 'Paused');
-      // Pods that keep the promise take nothing, so the check counts from the pause on.
+      // Pods that obey the pause claim nothing, so the invariant counts as checked at the pause itself.
       if ((this.#replicas ?? 0) > 0) this.#judgePause(0);
     }
     if (isPaused || !wasPaused) return;
@@ -238,7 +245,7 @@ export class PoolJudge {
     this.#resumedAtMs = this.#nowMs;
   }
 
-  /** Some operator may take it to be paused. */
+  /** Whether some operator may believe that the pool is paused. */
   get #mayBePaused(): boolean {
     return this.#pausedAtMs !== Infinity || this.#resumedAtMs > this.#heardUpToMs;
   }
@@ -269,7 +276,7 @@ export class PoolJudge {
   }
 
   #judgeKnowledge(was: number, is: number): void {
-    // Into its bounds a pool goes whatever its work.
+    // A pool is raised to `minReplicas` whatever its work.
     const isIntoBounds = was < this.#latestBounds.minReplicas && is === this.#latestBounds.minReplicas;
     if (isIntoBounds) return;
     const why = (): string =>
@@ -277,7 +284,10 @@ export class PoolJudge {
     this.#holdToRead(() => true, why, { PoolEdited: this.#isEdited });
   }
 
-  /** Waiting, held back or at workers: the most that operators may have read, if nothing is broken. */
+  /**
+   * The maximum number of tasks (waiting, held or in flight) that operators may have read recently, if nothing has
+   * failed.
+   */
   get mostTasksOfLate(): number {
     return Math.max(
       ...this.#readsOfLate.map(({ queues }) => [...queues.values()].reduce((sum, queue) => sum + allOf(queue), 0)),
@@ -288,7 +298,7 @@ export class PoolJudge {
     return this.#reads.filter(({ atMs }) => atMs >= this.#nowMs - 2 * this.#swarm.pollIntervalMs - 1_000);
   }
 
-  /** P28: pods come for tasks that may begin soon and for the guesses in the status, and for no others. */
+  /** P28: pods are added only for tasks that may start soon, and for the predictions in the status. */
   #judgeIncrease(was: number, is: number): void {
     const { concurrency, tasksPerSlot } = this.#swarm;
     const tasks = this.#readsOfLate.map(({ queues }) =>
@@ -314,14 +324,14 @@ export class PoolJudge {
     this.#turns = [...this.#turns.filter((atMs) => atMs > this.#nowMs - windowMs), this.#nowMs];
     const { length } = this.#turns;
     this.#hold('P8', length <= mostTurns, () => `the number of pods turned ${length} times within ${windowMs} ms`, {
-      // While operators may take different bounds for those that hold, each brings the pool into its own.
+      // While operators may disagree about the current limits, each scales the pool into its own.
       PoolEdited: this.#isEdited,
     });
   }
 
-  /** Within the bounds of the spec, or of one that an operator may still take for it. */
+  /** The number of pods must be within the limits of the spec, or of an earlier one that an operator may still use. */
   #judgeBounds(was: number, is: number): void {
-    // While its connection is being opened a pool is not raised, but it is never lowered below its least.
+    // While its connection is being opened, a pool is not scaled up. But it is never scaled down below its minimum.
     const isWithin = (least: number, most: number): boolean => is <= most && (is >= least || is >= was);
     const { minReplicas: least, maxReplicas: most } = this.#latestBounds;
     const leastOfLate = this.#mayBePaused ? 0 : Math.min(...this.#boundsOfLate.map(({ minReplicas }) => minReplicas));
@@ -330,12 +340,12 @@ export class PoolJudge {
     this.#hold('P8', isWithin(least, most), why, { PoolEdited: this.#isEdited && isWithin(leastOfLate, mostOfLate) });
   }
 
-  /** Some operator may take it to be paused, or go by other bounds than before. */
+  /** Whether the limits were edited recently, or some operator may believe that the pool is paused. */
   get #isEdited(): boolean {
     return this.#hasNewBounds() || this.#mayBePaused;
   }
 
-  /** Bounds hold until every operator may be expected to know the next. */
+  /** The limits that some operator may still use. They count until every operator must know their successors. */
   get #boundsOfLate(): readonly Bounds[] {
     const since = this.#heardUpToMs;
     return this.#bounds.filter((_, at) => (this.#bounds[at + 1]?.atMs ?? Infinity) > since).map(({ bounds }) => bounds);
@@ -345,18 +355,18 @@ export class PoolJudge {
     return this.#bounds.length > 1 && this.#bounds.at(-1)!.atMs > this.#heardUpToMs;
   }
 
-  /** Pods that were wanted are kept for the delay, whoever leads. */
+  /** Pods that were added are kept for `scaleDownDelay`, whichever operator leads. */
   #judgeDecrease(was: number, is: number): void {
     const allowed = { PoolEdited: this.#isEdited };
     const delayMs = Math.max(leastDelayMs, this.#swarm.scaleDownDelayMs);
     const afterMs = this.#nowMs - this.#raisedAtMs;
     const why = (): string =>
       `the number of pods went from ${was} to ${is} ${afterMs} ms after it was raised, and scaleDownDelay is ${delayMs} ms`;
-    // Clocks of virtual time are exact, sums of them are not.
+    // Virtual times are exact, but their sums have rounding errors.
     this.#hold('P8', afterMs >= delayMs - 1, why, allowed);
     if (is > 0) return;
     this.#ahead.emptied(this.#excusesOfGuesses);
-    // One pod stays for a while after the last task.
+    // The last pod stays for `idleTimeout` after the last task.
     const idleMs = this.#nowMs - this.#workedAtMs;
     const { idleTimeoutMs } = this.#swarm;
     const whyLast = (): string =>
@@ -390,13 +400,16 @@ export class PoolJudge {
     this.#holdToRead((read) => read.busy >= busy && read.slots >= busy + free, why);
   }
 
-  /** P14: a recent reading says so. */
+  /** P14: a recent reading must match. */
   #holdToRead(says: (read: Read) => boolean, why: () => string, allowed: Allowed<'P14'> = {}): void {
     const ageMs = this.#nowMs - (this.#reads.findLast(says)?.atMs ?? -Infinity);
     this.#hold('P14', ageMs <= freshMs, why, allowed);
   }
 
-  /** Operators have acted on all edits up to this moment. Pods go only after it was read that they take nothing more. */
+  /**
+   * The time up to which operators must have acted on all edits. Pods are removed only after a reading has shown that
+   * they claim nothing more.
+   */
   get #heardUpToMs(): number {
     return this.#world.oracle.aftermath.heardUpToMs(anyFault, 1_000 + 2 * this.#swarm.pollIntervalMs);
   }
@@ -406,7 +419,7 @@ export class PoolJudge {
   }
 }
 
-/** Its tasks, wherever they are. */
+/** All tasks of a queue: waiting, held and in flight. */
 function allOf({ waiting = 0, held = 0, inFlight = 0 }: QueueRead): number {
   return waiting + held + inFlight;
 }

@@ -3,14 +3,17 @@ import type { Surroundings } from '../surroundings.ts';
 import { anyFault } from './aftermath.ts';
 import type { PoolJudge } from './pool-judge.ts';
 
-/** P30: the pool that comes second gets pods only for what is too much for the first. */
+/**
+ * Checks invariant P30: if two pools serve one queue, the one with the lower `preference` gets pods only for the work
+ * that exceeds the capacity of the other.
+ */
 export class PreferenceJudge {
   readonly #world: Surroundings;
   readonly #swarm: PoolSwarm;
   readonly #judge: PoolJudge;
-  /** The name of the pool that comes second. */
+  /** The name of the less preferred pool. */
   readonly #second: string;
-  /** By the name of a pool. */
+  /** The replicas of each pool, by its name. */
   readonly #replicas = new Map<string, number>();
 
   constructor(world: Surroundings, { swarm, judge, second }: { swarm: PoolSwarm; judge: PoolJudge; second: string }) {
@@ -20,13 +23,12 @@ export class PreferenceJudge {
     this.#second = second;
   }
 
-  /** A Deployment was written. */
   changed(name: string, is: number): void {
     if (this.#second === '') return;
     const was = this.#replicas.get(name) ?? 0;
     this.#replicas.set(name, is);
     const { minReplicas, maxReplicas, concurrency, tasksPerSlot, edits, pause } = this.#swarm;
-    // Pods up to `minReplicas` come whatever the work is.
+    // Pods up to `minReplicas` are started whatever the work is.
     if (is <= Math.max(was, minReplicas)) return;
     const most = maxReplicas * concurrency * tasksPerSlot;
     const tasks = this.#judge.mostTasksOfLate;
@@ -34,7 +36,7 @@ export class PreferenceJudge {
     if (isSecond) this.#world.oracle.coverage.add('Pool', 'Leaves work to the next');
     const why = `though the pool that is preferred can do ${most} tasks, and there are ${tasks}`;
     this.#world.oracle.hold('P30', !isSecond || tasks > most, () => `${name} went from ${was} to ${is} pods, ${why}`, {
-      // Its author may have asked for pods, or for fewer of the first pool.
+      // The user may have asked for pods, or for fewer in the preferred pool.
       PoolEdited: edits > 0 || pause !== undefined,
       UnevenAfterFault: this.#world.oracle.aftermath.lasts(anyFault),
     });

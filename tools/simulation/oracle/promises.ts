@@ -1,7 +1,8 @@
 /**
- * The promises of docs/contribute/simulation.md, each with the least share of worlds, in percent, in which it must be checked. A check
- * counts only if no allowance could have excused it. So a judge that begins to look away falls below its share.
- * Each share lies somewhat below that of the fixed worlds, because worlds shift when the operator changes.
+ * The invariants of docs/contribute/simulation.md, each with the minimum percentage of worlds in which it must be
+ * checked. A check counts only if no allowance could have excused it, so a checker that becomes lenient falls below its
+ * minimum. Each minimum is somewhat below the value in the fixed worlds, because worlds shift when the operator
+ * changes.
  */
 export const leastChecked = {
   P1: 93,
@@ -53,8 +54,8 @@ export type PromiseName = keyof typeof leastChecked;
 
 export const promiseNames = Object.keys(leastChecked) as readonly PromiseName[];
 
-/** The promises about `perKey` and `unique`. */
+/** The invariants of `perKey` and `unique`. */
 export const keyPromises: ReadonlySet<PromiseName> = new Set(['P40', 'P41', 'P42', 'P43']);
 
-/** The promises about canvases that a Celery client sends. */
+/** The invariants of canvases that a Celery client sends. */
 export const canvasPromises: ReadonlySet<PromiseName> = new Set(['P34', 'P35', 'P36', 'P37']);

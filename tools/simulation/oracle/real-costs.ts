@@ -1,37 +1,44 @@
+// The ground truth of a world that tests cost accounting: what each simulated pod and task attempt really did. The cost
+// checker compares it with what the operator has charged.
 import type { PodSize } from '#core/cost/pod-account.ts';
 
-/** What a task really did. Times are virtual, and Infinity until they have come. */
+/** One attempt. Times are virtual, and Infinity until they have occurred. */
 export interface RealAttempt {
   /** Empty for a plain task. */
   readonly run: string;
   readonly fromMs: number;
   untilMs: number;
-  /** When Redis first took a batch that its worker wrote after its start. That batch has its note, or tells of a gap. */
+  /**
+   * When Redis first accepted a batch that its worker wrote after its start. That batch has its attempt event, or
+   * reports a gap.
+   */
   reportedAtMs: number;
 }
 
-/** What a pod really did. */
+/** One pod. */
 export interface RealPod extends PodSize {
-  /** When it got its node, and when it went. */
+  /** When it got its node, and when it was deleted. */
   fromMs: number;
   untilMs: number;
-  /** Whether its pool holds it ahead for a run while it is idle. */
+  /** Whether its pool keeps it ready for a run while it is idle (`startAhead`). */
   readonly isHeld: boolean;
   readonly attempts: RealAttempt[];
-  /** Whether a worker in it died, or heard that a write had failed. */
+  /** Whether a worker in it died, or learned that a write had failed. */
   hasLostNotes: boolean;
-  /** Writes of its workers that Redis has not performed. */
+  /** The number of writes of its workers that Redis has not performed. */
   openWrites: number;
-  /** Each write of its account: its time, since when that operator followed the pods, and when it began that look. */
+  /**
+   * Each write of its account: the time, since when that operator had watched the pods, and when it began that poll.
+   */
   readonly bookings: { readonly atMs: number; readonly watchesSinceMs: number; readonly lookedAtMs: number }[];
 }
 
-/** The milliseconds of slots that these attempts ran. */
+/** The slot milliseconds that these attempts used. */
 export function slotMsOf(attempts: readonly RealAttempt[]): number {
   return sumOf(attempts, ({ fromMs, untilMs }) => untilMs - fromMs);
 }
 
-/** The milliseconds of GPUs that one run used in a pod. Tasks that run together share them, up to `gpusPerTask` each. */
+/** The GPU milliseconds that one run used in a pod. Concurrent tasks share the GPUs, up to `gpusPerTask` each. */
 export function gpuMsOf({ attempts, gpus, gpusPerTask }: RealPod, run: string): number {
   const times = attempts.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]).sort((one, other) => one - other);
   return sumOf(times.slice(1), (untilMs, at) => {

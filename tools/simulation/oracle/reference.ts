@@ -1,3 +1,6 @@
+// The reference model of a canvas: a plain sequential interpreter that computes which tasks must be called, with which
+// arguments, and the final states and result. The simulation compares the engine with it, so it shares no code with the
+// engine.
 import { elements } from '#core/base/json-span.ts';
 import {
   everyElement,
@@ -21,48 +24,48 @@ import { failedState, hasFailed, mayFail, stoppedState, type Counted } from './f
 import { same } from './violation.ts';
 
 export interface ReferenceOptions {
-  /** `isNever`: it cannot be called, and fails for that. */
+  /** Returns the recorded end of a task. `isNever` says that it cannot be called, and fails for that reason. */
   readonly endOf: (step: number, member: number, isNever: boolean) => RecordedEnd;
   readonly isCancelled: boolean;
-  /** Whether the members of a map were found: a cancel may have come before. */
+  /** Whether the members of a map were determined. A cancel may have come first. */
   readonly hasMembers: (step: number, member: number) => boolean;
-  /** The places of the items of each chunk, if the record has them sorted by the cache. The reference checks them. */
+  /** The item indexes of each chunk, if the cache has regrouped the items. The model validates them. */
   readonly chunksOf?: (step: number, member: number) => readonly (readonly number[])[] | undefined;
-  /** Whether the record says that an element gave up. The reference checks that it had to. */
+  /** Whether the record says that an element aborted. The model checks that it had to. */
   readonly hasGivenUp?: (step: number, member: number) => boolean;
 }
 
 interface Where {
   readonly member: number;
-  /** The product of the lengths of the maps around it. Default 1. */
+  /** The product of the lengths of the enclosing maps. Default 1. */
   readonly stride?: number;
-  /** What comes in; undefined where nothing does. */
+  /** The element's input, or undefined if it has none. */
   readonly input: string | undefined;
-  /** What comes in is an item whose entries are the arguments. */
+  /** Whether the input is an item whose entries are the arguments. */
   readonly unpacks?: boolean;
-  /** What comes in is a chunk of items. */
+  /** Set if the input is a chunk of items. */
   readonly items?: readonly string[];
-  /** The element is a direct member of one with `maxFailures`. */
+  /** Set if the element is a direct member of one with `maxFailures`. */
   readonly counted?: Counted | undefined;
-  /** An element around it gave up. */
+  /** Whether an enclosing element has aborted. */
   readonly isStopped?: boolean;
   readonly turns?: readonly Turn[] | undefined;
-  /** Calls that have ended before; undefined when the element is never to run. */
+  /** The calls that have ended before. Undefined if the element must not run. */
   readonly after: readonly string[] | undefined;
 }
 
 interface Outcome {
   readonly state: ReferenceState;
-  /** What follows in a chain gets. */
+  /** The input of the next element in a chain. */
   readonly value: string;
-  /** What stands in a list for it. */
+  /** The text that represents it in a list of results. */
   readonly listed: string;
   readonly called: readonly string[];
 }
 
 /**
- * What a canvas means, said as directly as it can be: run it in the head, one element at a time. It shares no code with
- * the engine, and it plans nothing. How each task ended is taken from the record, for chance decided that.
+ * Interprets the canvas one element at a time, without a plan. The outcome of each task is taken from the record,
+ * because it was random.
  */
 export function referenceOf(canvas: Canvas, options: ReferenceOptions): Reference {
   return new Interpreter(canvas, options).run();
@@ -108,7 +111,10 @@ class Interpreter {
     return call !== undefined && !call.isFinally && call.failed === undefined && !this.#links.has(key);
   }
 
-  /** A map whose items cannot be told has no task that could have failed: it has failed itself. */
+  /**
+   * Whether this is a map whose items could not be determined. It has no task that could have failed, so it has failed
+   * itself.
+   */
   #hasNoItems(key: string): boolean {
     const step = stepIn(key);
     return [...this.#steps].some(([element, at]) => at === step && element.kind === 'map') && !this.#members.has(key);
@@ -166,7 +172,7 @@ class Interpreter {
     return { ...this.#folded(outcomes), ...(isStopped ? { state: 'Failed' } : {}) };
   }
 
-  /** After a cancel nobody asks a condition any more: whether it was asked before is in the record. */
+  /** After a cancel, conditions are no longer evaluated. The record says whether this one was evaluated before. */
   #holds(element: Element, { member, isStopped = false }: Where): boolean {
     const holds = element.when!.holds((name) => this.#namedState(name));
     if (holds || !(this.#options.isCancelled || isStopped)) return holds;
@@ -245,7 +251,7 @@ class Interpreter {
     return outcomes;
   }
 
-  /** Each chunk is a member, and its value a list; the map's is all of them as one. */
+  /** Each chunk is a member whose value is a list. The value of the map is their concatenation. */
   #chunked(
     map: FoldedMap,
     { where, chunks }: { where: Where; chunks: readonly (readonly string[])[] },
@@ -310,7 +316,7 @@ class Interpreter {
     return verdict === undefined ? so : { ...so, state: verdict };
   }
 
-  /** Nothing within runs, nor do its handlers. */
+  /** Skips an element. Nothing within it runs, nor do its handlers. */
   #skip(element: Element, where: Where): Outcome {
     if (element.kind !== 'map') {
       for (const inner of innerOf(element)) this.#element(inner, { ...where, after: undefined });
@@ -370,13 +376,16 @@ class Interpreter {
     return `${before}${outcome !== undefined && isDone(outcome.state) ? outcome.value : 'null'}${after}`;
   }
 
-  /** The first task, as written, that failed; else the first that was cancelled; else the element itself. */
+  /**
+   * The failure that an errback gets: the first failed task in the order of the spec, or else the first cancelled one,
+   * or else the element itself.
+   */
   #failedWithin(element: Element, member: number): NonNullable<ExpectedCall['failed']> {
     const itself = { step: this.#stepOf(element), member };
     return this.#firstIn(element, member, 'Failed') ?? this.#firstIn(element, member, 'Cancelled') ?? itself;
   }
 
-  /** In an element that is known to have failed or to be cancelled, itself or within. */
+  /** Finds the first task in the wanted state within an element that has failed or is cancelled. */
   #firstIn(element: Element, member: number, wanted: 'Failed' | 'Cancelled'): ExpectedCall['failed'] {
     const step = this.#stepOf(element);
     const state = this.#states.get(keyOf(step, member)) ?? 'Skipped';
@@ -390,19 +399,19 @@ class Interpreter {
     return undefined;
   }
 
-  /** The same of a member: one whose failure does not count is not why its element failed. */
+  /** The same for a member. One whose failure does not count is not the reason why its element failed. */
   #firstOf(element: Element, member: number, wanted: 'Failed' | 'Cancelled'): ExpectedCall['failed'] {
     const state = this.#states.get(keyOf(this.#stepOf(element), member)) ?? 'Skipped';
     if (state !== wanted && !(wanted === 'Cancelled' && state === 'Failed')) return undefined;
     return this.#firstIn(element, member, wanted);
   }
 
-  /** A map that failed before it began has nothing within. */
+  /** A map that failed before it began has no members. */
   #isExpanded(element: Element, member: number, state: ReferenceState): boolean {
     return element.kind !== 'map' || this.#members.has(keyOf(this.#stepOf(element), member)) || state === 'Cancelled';
   }
 
-  /** Elements directly within, a map's once for each item. */
+  /** The direct children of an element. The child of a map occurs once for each item. */
   #within(element: Element, member: number): readonly (readonly [Element, number])[] {
     if (element.kind !== 'map') return innerOf(element).map((inner) => [inner, member] as const);
     return (this.#members.get(keyOf(this.#stepOf(element), member)) ?? []).map((of) => [element.each, of] as const);
@@ -430,13 +439,13 @@ function itemsOf({ over }: FoldedMap, input: string | undefined): readonly strin
   return typeof over === 'number' ? Array.from({ length: over }, (_, item) => String(item)) : over;
 }
 
-/** What comes in, as arguments; undefined where it is to be unpacked and is no list. */
+/** The input as arguments. Undefined if it must be unpacked and is not a list. */
 function incomingArgs({ immutable }: Task, { input, unpacks }: Where): readonly string[] | undefined {
   if (input === undefined || immutable) return [];
   return unpacks === true ? elements(input) : [input];
 }
 
-/** Its errback is told of a call without arguments. */
+/** A task that cannot be called. Its errback gets a call without arguments. */
 const uncallable = { args: [], kwargs: '{}', isCertain: false, isNever: true } as const;
 
 const weights: Readonly<Record<ReferenceState, number>> = {
@@ -452,7 +461,7 @@ function isDone(state: ReferenceState): boolean {
   return state === 'Succeeded' || state === 'PassedOver' || state === 'Continued';
 }
 
-/** Its end is one that only its body can have made. */
+/** Whether only the body of the task can have caused this end. */
 function hasRun({ state, text }: RecordedEnd): boolean {
   const isEnd = state === 'Succeeded' || state === 'Failed' || state === 'Continued';
   return isEnd && !text.includes('"exc_module":"arpeggio"');

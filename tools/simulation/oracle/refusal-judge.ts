@@ -1,9 +1,10 @@
+// Checks invariant P26: during a rollout, an old worker must not fail a task as unknown if the new image has it.
 import type { Surroundings } from '../surroundings.ts';
 
-/** What keeps a worker from hearing where a task is known, or an operator from knowing it. */
+/** Faults that keep a worker from learning which workers know a task, or an operator from knowing it. */
 const hindering = /^(Operator|TwoLeaders|Api|Watch|Redis|Secret|Depths|Request|Answer|Slow|Clock)/;
 
-/** Holds workers to P26: a task that comes with a new image is not given up while workers that know it are there or coming. */
+/** Call it whenever a worker starts or refuses a task. */
 export function judgeRefusal({ oracle, swarm }: Surroundings, task: string, isRefused: boolean): void {
   if (isRefused) oracle.coverage.add('New task', 'Refused');
   else if (swarm.pool?.releasesAtMs === undefined) return;

@@ -4,20 +4,23 @@ import type { Surroundings } from '../surroundings.ts';
 import { hindering } from './aftermath.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
-/** From when it is due until it stands at the API server. */
+/** How long a status that is due may take to reach the API server. */
 const writtenMs = 2_000;
 
-/** P22: what running tasks report of themselves stands in status within 30 s. */
+/** Checks invariant P22: the progress that running tasks report appears in their Workflow's status within 30 s. */
 export class ReportJudge {
   readonly #world: Surroundings;
-  /** By the UID of a Workflow: when one of its tasks told something first since that many writes of its status. */
+  /**
+   * By the UID of a Workflow: the number of writes of its status, and when one of its tasks first reported progress
+   * after the last of them.
+   */
   readonly #unshown = new Map<string, { readonly writes: number; readonly sinceMs: number }>();
 
   constructor(world: Surroundings) {
     this.#world = world;
   }
 
-  /** Before the tasks under these ids tell something new. */
+  /** Call it before the tasks with these ids report new progress. */
   look(ids: readonly string[]): void {
     const { oracle, timeline } = this.#world;
     const reporting = new Set(ids.flatMap((id) => this.#workflowOf(id) ?? []));
@@ -38,7 +41,7 @@ export class ReportJudge {
     oracle.hold('P22', isKept, why, { LateAfterFault: oracle.aftermath.lasts(hindering) });
   }
 
-  /** Of handlers only their state is shown. */
+  /** Ignores handlers, because the status shows only their state. */
   #workflowOf(id: string): WorkflowCase | undefined {
     const fields = decodeTaskId(id);
     const workflow = fields && this.#world.oracle.caseOf(fields.run48);

@@ -1,3 +1,5 @@
+// Checks invariant P39: the operator records the result of a task promptly after a worker has stored it. P32 checks the
+// timing of the tasks that follow.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { isFinalResult } from '#core/celery/result-meta.ts';
 import { memberSlotOf } from '#core/workflow/state/layout.ts';
@@ -6,7 +8,7 @@ import type { Findings } from './findings.ts';
 import { lateMs } from './judge-times.ts';
 import { attemptKey, type WorkflowCase } from './workflow-case.ts';
 
-/** A result whose notice does not come in time is left to the sweep. */
+/** Faults that may delay a result. If its notification does not arrive in time, only the sweep finds it. */
 export const delaying = new RegExp(`${hindering.source}|^(HintLost|HintLate|SubscriberCut)`);
 
 interface ResultSurroundings {
@@ -18,17 +20,16 @@ interface ResultSurroundings {
   readonly findings: Findings;
 }
 
-/** P39: the operator records a result as soon as it is stored. What follows from the record is timed by P32. */
 export class ResultJudge {
   readonly #world: ResultSurroundings;
-  /** By the UID of a run and `attemptKey`. */
+  /** The stored results, by the UID of their run and `attemptKey`. */
   readonly #stored = new Map<string, { readonly id: string; readonly atMs: number }>();
 
   constructor(world: ResultSurroundings) {
     this.#world = world;
   }
 
-  /** Redis has stored this text under the id of a task. */
+  /** Called when Redis has stored this text under the id of a task. */
   stored(id: string, text: string, caseOf: (run48: string) => WorkflowCase | undefined): void {
     const fields = decodeTaskId(id);
     const workflow = fields && caseOf(fields.run48);
@@ -40,11 +41,11 @@ export class ResultJudge {
     });
   }
 
-  /** The operator has recorded that an attempt is over. Throws the `Violation`. */
+  /** Called when the operator has recorded the end of an attempt. Throws a `Violation` if that was late. */
   recorded({ uid, key }: WorkflowCase, attempt: string): void {
     const { nowMs, hasResult, aftermath, findings } = this.#world;
     const stored = this.#stored.get(`${uid}/${attempt}`);
-    // Of a result that is gone, the operator can only find out that it is missing.
+    // If the result is lost, the operator can only find out that it is missing.
     if (stored === undefined || !hasResult(stored.id)) return;
     const afterMs = nowMs() - stored.atMs;
     const why = (): string =>

@@ -1,8 +1,13 @@
+// Identifies the task executions whose message was created before Redis lost data of their run. Their arguments may
+// differ from the values that were computed again afterwards, which the checkers must allow.
 import type { Allowed } from './allowances.ts';
 import type { EndedRun } from './ended-run.ts';
 import type { Execution, Sent } from './workflow-case.ts';
 
-/** A message that was made before Redis lost data, or before a second leader replaced the run, may have values that were made again since. */
+/**
+ * The allowances for an execution whose message was created before Redis lost data, or before a second leader replaced
+ * the run.
+ */
 export function earlierMemoryOf(each: Execution, { workflow, losses }: EndedRun): Allowed<'P4'> {
   if (losses === 0) return {};
   const { sent, sentBeforeReplaced } = workflow;
@@ -22,8 +27,8 @@ function isSameAttempt(one: Sent, other: Execution): boolean {
 }
 
 /**
- * Whether Redis forgot an end, and the task ended otherwise when it ran again. What had followed on the forgotten end is
- * then no fault.
+ * Whether Redis lost the end of a task, and the task ended differently when it ran again. The steps that followed the
+ * lost end are then no violation.
  */
 export function hasTurned(ended: EndedRun): boolean {
   const { executions } = ended.workflow;

@@ -1,3 +1,5 @@
+// Checks that the tasks of a Celery client's canvases are sent neither early nor late (invariants P15, P32 and P39). It
+// compares the times at which tasks end with those at which the next messages reach their queue.
 import { isFinalResult } from '#core/celery/result-meta.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
 import type { CanvasCase, Pushed } from '../sent/canvas-case.ts';
@@ -9,11 +11,10 @@ import { usualWindow } from './window-size.ts';
 /** In a worker-driven run a worker sends the next step, so its faults delay that too. */
 const delayingWorkers = new RegExp(`${delaying.source}|^(WorkerDies|PodDrained)`);
 
-/** P15, P32 and P39 for canvases of a Celery client, from when tasks end and messages reach their queue. */
 export class SentTimes {
   readonly #world: Surroundings;
   readonly #cases: readonly CanvasCase[];
-  /** By the id of a message: when an end was first stored under it. */
+  /** By the id of a message: when a final result was first stored under it. */
   readonly #endedAtMs = new Map<string, number>();
 
   constructor(world: Surroundings, cases: readonly CanvasCase[]) {
@@ -39,7 +40,8 @@ export class SentTimes {
     oracle.hold('P15', earlyMs <= tickMs + swarm.latencyMs, () => `${name} was sent ${earlyMs} ms too early`, {
       EarlyAfterSlowCall: oracle.aftermath.touches(/^(Slow|AnswerLost|OperatorPause)/, sent.sentAtMs),
     });
-    // When a canvas leaves its queue depends on its bounds, and when it is retried on its user.
+    // First tasks and retries are not timed: the limits of its queue decide when a canvas starts, and the user decides
+    // when it is retried.
     if (needed.length === 0 || round > 0) return;
     const readyMs = Math.max(...needed.flat(), ...task.needs.flatMap((need) => this.#endsOf(sent, need)));
     const overMs = dueAtMs - readyMs - waitMs;

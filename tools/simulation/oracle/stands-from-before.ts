@@ -1,3 +1,5 @@
+// Explains why an element may have run although the final record of its run says that it should have been skipped: it
+// ran before a data loss or in an earlier round, and executions are never undone.
 import type { Plan } from '#core/canvas/plan.ts';
 import { mapInstanceAt } from '#core/workflow/state/map-instance.ts';
 import type { StepMember } from '#core/workflow/state/expanded-map.ts';
@@ -6,7 +8,7 @@ import type { Allowed } from './allowances.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
 import type { Sent } from './workflow-case.ts';
 
-/** Why an element may have run although the canvas, as its tasks are recorded now, would have skipped it. */
+/** Returns which of these allowances apply to one element. */
 export function standsFromBefore(
   ended: EndedRun,
   step: number,
@@ -19,7 +21,10 @@ export function standsFromBefore(
   };
 }
 
-/** In a cancelled run an empty element succeeds and its handlers run. When the run is retried, its condition is asked. */
+/**
+ * In a cancelled run, an empty element succeeds and its handlers run. When the run is retried, its condition is
+ * evaluated.
+ */
 function isHandlerOfEarlierRound(
   { workflow: { plan, sent }, stored }: EndedRun,
   step: number,
@@ -35,8 +40,8 @@ function isHandler(role: string): boolean {
 }
 
 /**
- * A handler that was sent before Redis forgot how its element had ended, and whose element then ran again, or was to and was
- * cancelled first: what it did is not undone, though its element may have ended otherwise since.
+ * Whether this handler was sent before Redis lost the end of its element, and the element then ran again, or was
+ * cancelled before it could. The handler is not undone, even if its element has ended differently since.
  */
 function isHandlerFromBefore(ended: EndedRun, step: number, member: number): boolean {
   const { workflow, losses } = ended;
@@ -52,7 +57,7 @@ function isHandlerFromBefore(ended: EndedRun, step: number, member: number): boo
   const isOfElement = (each: StepMember): boolean =>
     isWithin(plan, each.step, parent) && (map === -1 || outerOf(each) === member);
   const ofElement = sent.filter(isOfElement);
-  // It had run, and nothing of that is on record.
+  // The element had run, but the record has nothing of that.
   const isForgotten = executions.some(
     (each) => isOfElement(each) && isOpen(slotAt(ended, each.step, each.member)?.state),
   );
@@ -62,8 +67,8 @@ function isHandlerFromBefore(ended: EndedRun, step: number, member: number): boo
 }
 
 /**
- * An element behind a task that had succeeded, until Redis forgot it, and that failed when it ran again: what had begun
- * after the success is not undone.
+ * Whether the element follows a task whose success Redis lost, and which failed when it ran again. What had begun after
+ * the success is not undone.
  */
 function followsForgottenSuccess(ended: EndedRun, step: number): boolean {
   const { workflow, losses } = ended;
@@ -76,7 +81,7 @@ function followsForgottenSuccess(ended: EndedRun, step: number): boolean {
   );
 }
 
-/** Whether an element, or one around it, waits for a task by `dependsOn`. That task may be written later. */
+/** Whether an element, or an enclosing one, waits for a task by `dependsOn`. That task may come later in the spec. */
 function waitsFor(plan: Plan, step: number, task: number): boolean {
   const { parent, dependsOn = [] } = plan.steps[step]!;
   const isAwaited = dependsOn.some((each) => isWithin(plan, task, each) || waitsFor(plan, each, task));

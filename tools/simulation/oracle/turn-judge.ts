@@ -1,3 +1,6 @@
+// Checks invariant P19 for one queue: runs whose tasks are held by backpressure are served round-robin. Of two runs
+// with equal priority, neither gets far ahead. While a more urgent run has held tasks, the other sends only what it
+// already had permits for.
 import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
@@ -8,14 +11,14 @@ import type { Coverage } from './coverage.ts';
 import type { Findings } from './findings.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
-/** One change of a run of which some may be held back. */
+/** One change of a run, some of whose tasks may be held. */
 export interface TurnTaken {
   readonly workflow: WorkflowCase;
   readonly request: AdvanceRequest;
   readonly after: StoredRun;
   readonly nowMs: number;
   readonly latencyMs: number;
-  /** No fault is an excuse now. */
+  /** Whether the aftermath of all faults is over. */
   readonly isCalm: boolean;
 }
 
@@ -24,31 +27,33 @@ interface TurnInQueue extends TurnTaken {
   readonly findings: Findings;
 }
 
-/** A stretch of time in which something of both runs is held back. */
+/** An interval in which two runs both have held tasks. */
 interface Stretch {
   readonly sinceMs: number;
-  /** Messages that were sent in it, by the UID of their run. */
+  /** The number of messages that were sent in it, by the UID of their run. */
   readonly sent: Map<string, number>;
   /** When they were sent, by `UID slot`. */
   readonly sentAtMs: Map<string, number>;
-  /** How many of them expired at once, by the UID of their run. They took no worker and no place from the other run. */
+  /**
+   * How many of them expired immediately, by the UID of their run. They took no worker and no permit from the other
+   * run.
+   */
   readonly expired: Map<string, number>;
-  /** When the less urgent one sent something that it had no right to, should the other go on waiting. */
+  /** When the less urgent run sent a message that is a violation if the other keeps waiting. */
   outOfTurnAtMs?: number;
 }
 
-/** Of two runs that wait alike one is ahead of the other by so many messages at most: it may first get as many as the other has in flight. */
+/**
+ * Maximum lead, in messages, of one run over another with equal priority. It may first get as many as the other has in
+ * flight.
+ */
 const mostAhead = 72;
-/** Places that are kept for a run, until it comes for them. */
+/** How long permits are reserved for a run until it uses them. */
 const keptForMs = 250;
-/** From a look at what is due to the message in its queue, in calls. */
+/** Maximum number of calls between finding a task due and its message reaching the queue. */
 const mostCalls = 4;
 
-/**
- * P19, of one queue: runs that wait for it take turns. While something of two runs of one priority is held back neither gets
- * ahead of the other by more than a few messages, however long that lasts; and while something of a more urgent one is
- * held back, nothing of the other is sent but for places that were kept for it before. A task has the priority of its run.
- */
+/** A task has the priority of its run. */
 export class TurnJudge {
   readonly #queue: string;
   readonly #coverage: Coverage;
@@ -63,9 +68,9 @@ export class TurnJudge {
     this.#findings = findings;
   }
 
-  /** Throws the `Violation`. */
+  /** Throws a `Violation` if the change is unfair. */
   took(taken: TurnTaken): void {
-    // What a run gained after a fault is not held against it once the excuse has ended.
+    // A lead that a run gained after a fault does not count once the allowance has ended.
     if (taken.isCalm && !this.#wasCalm)
       for (const pair of this.#stretches.keys()) this.#beginStretch(pair, taken.nowMs);
     this.#wasCalm = taken.isCalm;
@@ -98,7 +103,7 @@ export class TurnJudge {
   }
 }
 
-/** Something of it waits for nothing but a place in the queue. */
+/** Whether the run has tasks that wait only for capacity in the queue. */
 function isHeld({ isDeleted }: WorkflowCase, { ledger, head }: StoredRun, queue: string): boolean {
   return !isDeleted && head.cancelled === '' && ledger.has(queue);
 }
@@ -119,7 +124,7 @@ function judgeTurn(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): v
   }
 }
 
-/** Notes the messages that this change records as expired at once. */
+/** Counts the messages that this change records as expired right after they were sent. */
 function noteExpired(
   { sentAtMs, expired }: Stretch,
   { workflow: { uid }, request, nowMs, latencyMs }: TurnTaken,
@@ -149,7 +154,10 @@ function judgeAlike(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): 
   });
 }
 
-/** There may have been room for all of the more urgent one and some of the other: then nothing of the first waits any more. */
+/**
+ * There may have been capacity for all tasks of the more urgent run and some of the other. Then the first has no held
+ * tasks any more.
+ */
 function judgeUrgent(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): void {
   const { workflow, nowMs, latencyMs, findings } = taken;
   const afterMs = nowMs - (stretch.outOfTurnAtMs ?? Infinity);

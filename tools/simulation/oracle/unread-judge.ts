@@ -1,20 +1,21 @@
+// Checks invariant P14 periodically: when the operator can no longer read the queue depths and slots, it must remove
+// those numbers from the statuses. It applies only while a single operator leads.
 import { Actor } from '../kernel/actor.ts';
 import type { Surroundings } from '../surroundings.ts';
 
 export interface UnreadOptions {
   readonly lastReadAtMs: () => number;
-  /** The numbers that stand in statuses now; empty where none is shown. */
+  /** The numbers that the statuses show now, or an empty string if there are none. */
   readonly shown: () => string;
 }
 
 const checkIntervalMs = 5_000;
-/** A poll, an answer that never comes, and a status that waits its turn. */
+/** Allows for a poll, a reply that never arrives, and a status write that waits for the rate limiter. */
 const unreadMs = 20_000;
 
-/** With these a status may be late for reasons of its own. */
+/** Faults that may delay the write of a status itself. */
 const delaying = /^(RequestLost|AnswerLost|Slow|Api(Conflict|Fails|Throttles|Outage)|Watch)/;
 
-/** P14 while nothing happens: numbers that nobody can read any more go from the statuses, where one operator leads in peace. */
 export class UnreadJudge {
   readonly #world: Surroundings;
   readonly #options: UnreadOptions;
@@ -27,7 +28,7 @@ export class UnreadJudge {
     this.#options = options;
   }
 
-  /** Has a look now and then, to the end of the world. */
+  /** Starts a timer that repeats until the world ends. */
   begin(): void {
     this.#world.timeline.timer(checkIntervalMs, this.#actor, 'judge looks', () => {
       this.#look();

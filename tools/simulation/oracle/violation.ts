@@ -1,6 +1,9 @@
 import type { PromiseName } from './promises.ts';
 
-/** A promise that was broken; the promises are numbered as docs/contribute/simulation.md lists them. */
+/**
+ * The error that a checker of the simulation throws for a broken invariant. docs/contribute/simulation.md lists the
+ * invariants by number.
+ */
 export class Violation extends Error {
   override readonly name = 'Violation';
 
@@ -9,7 +12,7 @@ export class Violation extends Error {
   }
 }
 
-/** Throws unless the two are one, compared as JSON. */
+/** Throws a `Violation` unless the two values are equal as JSON. */
 export function same(promise: PromiseName, what: string, is: unknown, expected: unknown): void {
   const [one, other] = [JSON.stringify(is), JSON.stringify(expected)];
   if (one !== other) throw new Violation(promise, `${what} is ${one} and should be ${other}`);

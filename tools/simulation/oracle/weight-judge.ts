@@ -1,29 +1,27 @@
+// Checks invariant P31 statistically: while several queues of a pool have work, workers serve each in proportion to its
+// `weight`. Only the first task that a worker claims in each poll counts.
 import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
 import type { Surroundings } from '../surroundings.ts';
 
-/** Tasks that began in a queue while others had work, too. */
+/** The tasks that started in a queue while other queues also had work. */
 interface Share {
   began: number;
   expected: number;
   variance: number;
 }
 
-/** Chance breaks the bound below in one of 60 million cases: e to the power of so much. */
+/** The limit below is exceeded by chance with a probability of e to the power of minus this: one in 60 million. */
 const certainty = 18;
 
-/**
- * Holds workers to P31: while several queues of a pool have work, each is served as often as its weight says. What counts
- * is the first task that a worker takes at each look.
- */
 export class WeightJudge {
   readonly #world: Surroundings;
   readonly #weights: ReadonlyMap<string, number>;
   readonly #shares: ReadonlyMap<string, Share>;
   readonly #areKnown: () => boolean;
-  /** Queues from which the worker that looks now may take its first task. */
+  /** The queues from which the worker that polls now may claim its first task. */
   #open: readonly string[] = [];
 
-  /** `areKnown`: workers read the weights that the queues have. */
+  /** `areKnown` says whether workers read the current weights of the queues. */
   constructor(world: Surroundings, weights: ReadonlyMap<string, number>, areKnown: () => boolean) {
     this.#world = world;
     this.#weights = weights;
@@ -31,7 +29,7 @@ export class WeightJudge {
     this.#shares = new Map([...weights.keys()].map((queue) => [queue, { began: 0, expected: 0, variance: 0 }]));
   }
 
-  /** A worker is about to take what it finds. */
+  /** Called before a worker claims messages. */
   looks(): void {
     this.#open = [];
     const { broker } = this.#world.broker.data;
@@ -41,12 +39,12 @@ export class WeightJudge {
       queues.filter((queue) => broker.front(queueKey(queue, step)) !== undefined),
     );
     const first = open.find(({ length }) => length > 0) ?? [];
-    // Who died of a task is found out first, wherever it is.
+    // Suspects run first, in whichever queue they are.
     const allowed = { SuspectsFirst: broker.deaths.areOpen, WeightsUnknown: !this.#areKnown() };
     if (first.length >= 2 && !this.#world.oracle.findings.excuses('P31', allowed)) this.#open = first;
   }
 
-  /** It took a message; of several this is told for each. */
+  /** Called for each message that the worker has claimed. */
   claimed(queue: string): void {
     const open = this.#open;
     this.#open = [];
@@ -66,7 +64,7 @@ export class WeightJudge {
     share.expected += chance;
     share.variance += chance * (1 - chance);
     const { began, expected, variance } = share;
-    // Freedman's inequality: it holds at every moment, however often one looks.
+    // Freedman's inequality holds at all times, however often it is checked.
     const most = certainty / 3 + Math.sqrt((certainty / 3) ** 2 + 2 * certainty * variance);
     const why = (): string =>
       `${began} tasks of queue ${queue} began where its weight lets ${expected.toFixed(0)} begin, beside other queues`;

@@ -1,31 +1,34 @@
+// The oracle's own formula for the backpressure limit: how many messages of Workflows may wait in a queue, given its
+// worker slots (invariant P18).
 import type { SlotRange } from './known-slots.ts';
 
-/** Messages that may wait where no worker is known. */
+/** The limit for a queue with no known workers. */
 const unservedWindow = 64;
 
 export interface WindowCircumstances {
   readonly slots: SlotRange;
-  /** Messages that workers took of late: a queue may hold as many. */
+  /** The number of messages that workers have claimed recently. A queue may hold as many. */
   readonly takenLately: number;
-  /** Messages that workers handed back since the oldest reading of the queue by which an operator may still go. */
+  /** The number of messages that workers have requeued since the oldest reading that an operator may still use. */
   readonly handedBack: number;
   readonly runs: number;
 }
 
-/** With so many messages waiting, a queue may take no more for a time. */
+/** The number of waiting messages at which a queue may accept no more for a time. */
 export function usualWindow(slots: number): number {
   return slots === 0 ? unservedWindow : 2 * slots + 16;
 }
 
-/** How many messages may wait in a queue, for an operator that knows of as many slots as that. */
+/** Maximum number of waiting messages, for an operator that assumes any number of slots in the range. */
 export function mostWaiting({ slots: { least, most }, takenLately, handedBack, runs }: WindowCircumstances): number {
   const mostWith = (slots: number): number => {
     const usual = usualWindow(slots);
-    // Runs that have little to do need not wait for room, for half of the slots.
+    // Runs with little to do may exceed the limit by half the number of slots.
     const ahead = slots === 0 ? 0 : Math.max(1, Math.floor(slots / 2));
-    // Free slots take as many at once; and runs that turn in the same moment may each take the place that one message left.
+    // Free slots claim that many at once. And runs whose passes coincide may each take the capacity that one message
+    // freed.
     return Math.max(usual, takenLately) + ahead + Math.max(slots, runs);
   };
-  // Where no worker is known more may wait than with a few.
+  // Check both ends of the range, because the limit without workers is higher than with a few.
   return Math.max(mostWith(least), mostWith(most)) + handedBack;
 }

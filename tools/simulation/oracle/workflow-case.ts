@@ -1,3 +1,5 @@
+// The oracle's record of one simulated Workflow: its canvas, what the user requested, and every message, execution and
+// data loss that was observed. The checkers read it.
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import type { Plan } from '#core/canvas/plan.ts';
@@ -10,20 +12,20 @@ import { everyElement, tasksOf, type Canvas, type Element, type Task } from '../
 import { usualQueue } from '../queues.ts';
 import { specText } from '../canvas/spec-text.ts';
 
-/** The failed task as a carrier names it to an unmodified worker. */
+/** The failed task, as a carrier describes it to an unmodified Celery worker. */
 export interface Told {
   readonly task: string;
   readonly args: readonly string[];
   readonly kwargs: string;
 }
 
-/** Items that one worker calls a task with, one after the other. */
+/** The items with which one worker calls a task, one after the other. */
 export interface Chunk {
   readonly by: string;
   readonly items: readonly string[];
 }
 
-/** One run of one task's body, as its author would see it; of a chunk, all runs of it. */
+/** One execution of a task's body, as its author would see it. For a chunk, all calls together. */
 export interface Execution {
   readonly task: string;
   readonly step: number;
@@ -33,7 +35,7 @@ export interface Execution {
   readonly args: readonly string[];
   readonly kwargs: string;
   readonly succeeded: boolean;
-  /** The result's text, or the exception's; of what asked to be called again, nothing. */
+  /** The text of the result or the exception. Empty if the task retried itself. */
   readonly text: string;
   readonly told?: Told;
   readonly chunk?: Chunk;
@@ -46,22 +48,22 @@ export interface Sent {
   readonly round: number;
   readonly attempt: number;
   readonly queue: string;
-  /** Which change of the run store sent it. */
+  /** The number of the change of the run store that sent it. */
   readonly change: number;
-  /** Times that Redis had lost data of its run by then. */
+  /** How often Redis had lost data of its run by then. */
   readonly losses: number;
-  /** The same when it was put into an outbox, if it was. It may wait there while Redis forgets. */
+  /** The same count when it was put into an outbox, if it was. Redis may lose data while it waits there. */
   readonly lossesWhenMade?: number | undefined;
   /** Virtual time. */
   readonly atMs: number;
-  /** An operator, or a server that it needs, had failed shortly before, or still did. */
+  /** Whether an operator, or a server that it needs, had a fault at that time or shortly before. */
   readonly isHindered: boolean;
 }
 
-/** An attempt that made a further one due. */
+/** The end of an attempt that made a further one due. */
 export interface Again {
   readonly atMs: number;
-  /** With its worker; else it failed. */
+  /** Whether it was lost with its worker. Otherwise it failed. */
   readonly isLost: boolean;
 }
 
@@ -69,7 +71,6 @@ export function attemptKey(round: number, slot: number, attempt: number): string
   return `${round}.${slot}.${attempt}`;
 }
 
-/** One Workflow that a user submitted, and all that was seen of it. */
 export class WorkflowCase {
   readonly canvas: Canvas;
   readonly spec: string;
@@ -78,57 +79,57 @@ export class WorkflowCase {
   readonly elements: readonly Element[];
   readonly executions: Execution[] = [];
   readonly sent: Sent[] = [];
-  /** Messages as workers took them. */
+  /** The messages that workers claimed. */
   readonly claims: Sent[] = [];
   /** By slot: the change that recorded its end. */
   readonly endedAt = new Map<number, number>();
   /** By slot: when that was, in virtual time. */
   readonly endedAtMs = new Map<number, number>();
-  /** By `attemptKey`: what made that attempt due. */
+  /** By `attemptKey`: why that attempt became due. */
   readonly again = new Map<string, Again>();
-  /** By slot: the text that was recorded last, wherever it is now. */
+  /** By slot: the last result that was recorded, even if Redis no longer has it. */
   readonly keptEver = new Map<number, JsonText>();
-  /** From its beginning. */
+  /** Measured from the beginning of the run. */
   deadlineMs: number | undefined;
   /** Until when it was suspended: Infinity while it is, and -Infinity if it never was. */
   resumedAtMs = -Infinity;
-  /** Where its tasks go. */
+  /** The queue of its tasks. */
   queue = usualQueue;
-  /** It takes nothing from the cache. */
+  /** Whether it takes nothing from the cache. */
   noCache = false;
   uid = '';
   key = '';
-  /** When the user took it away. */
+  /** When the user deleted it. */
   deletedAtMs = -Infinity;
-  /** When the user asked for it to be cancelled. */
+  /** When the user requested its cancel. */
   cancelAskedAtMs = Infinity;
-  /** The `retryFailed` that the user asks for. */
+  /** The `retryFailed` that the user has set. */
   retryFailed = 0;
-  /** The generation of the spec that asked for it. */
+  /** The generation of the spec that set it. */
   retriedAtGeneration = 0;
-  /** What its status last said; undefined while it goes on. */
+  /** The end that its status last showed. Undefined while it runs. */
   finished: { readonly state: string; readonly atMs: number; readonly losses: number } | undefined;
-  /** Its run as it was last changed. */
+  /** Its stored run after the latest change. */
   stored: StoredRun | undefined;
-  /** The same when its end was shown. */
+  /** Its stored run when the status showed its end. */
   storedAtEnd: StoredRun | undefined;
-  /** The same when it had ended and was written back after a loss of data. */
+  /** Its ended run as it was before it was restored after a data loss. */
   endedBeforeLoss: StoredRun | undefined;
-  /** When Redis lost data that may have been its run's. */
+  /** When Redis lost data that may have belonged to its run. */
   readonly lossesAtMs: number[] = [];
   /** The latest checkpoint in its status. */
   checkpoint: string | undefined;
   /** Slots of tasks that its status showed as succeeded when Redis lost data, and whose results nothing needs. */
   readonly doneBeforeLoss = new Set<number>();
-  /** An operator looked for its run and found nothing. */
+  /** Whether an operator has looked for its run and found nothing. */
   wasMissed = false;
-  /** `losses` when its run was last written back. */
+  /** `losses` when its run was last restored. */
   lossesWhenRestored: number | undefined;
-  /** Its run was written back while two operators may have led. */
+  /** Whether its run was restored while two operators may have led. */
   wasRestoredAmongLeaders = false;
-  /** How many of `sent` there were when its run was written back a second time after one loss. */
+  /** The length of `sent` when its run was restored a second time after one loss. */
   sentBeforeReplaced = 0;
-  /** Its run each time that it was written back. */
+  /** Its stored run after each restore. */
   readonly restored: StoredRun[] = [];
   /** When its run was first begun. */
   begunAtMs = Infinity;
@@ -141,7 +142,7 @@ export class WorkflowCase {
     this.elements = everyElement(canvas);
   }
 
-  /** What a change says of texts that are kept. */
+  /** Records the results that a change retains or discards. */
   noteKept({ records, publishes }: Pick<AdvanceRequest, 'records' | 'publishes'>): void {
     for (const { at } of [...records, ...publishes]) this.keptEver.delete(at);
     for (const { at, keep } of records) if (keep !== undefined) this.keptEver.set(at, keep);
@@ -161,7 +162,7 @@ export class WorkflowCase {
     }
   }
 
-  /** What made each attempt of a round due, from the second one up to `attempt`. */
+  /** Why each attempt of a round became due, from the second one up to `attempt`. */
   causesOf({ round, attempt }: Pick<Sent, 'round' | 'attempt'>, slot: number): readonly (Again | undefined)[] {
     return Array.from({ length: attempt }, (_, nth) => this.again.get(attemptKey(round, slot, nth + 1)));
   }
@@ -170,7 +171,7 @@ export class WorkflowCase {
     return this.deletedAtMs !== -Infinity;
   }
 
-  /** As the product plans it: only to find the slot of a step. */
+  /** The product's plan of the spec. Used only to find the state slot of a step. */
   get plan(): Plan {
     this.#plan ??= planOfSpec(this.spec);
     return this.#plan;

@@ -7,7 +7,10 @@ import { clientWith } from './pool-bugs.ts';
 
 const canvases = [oneTimer];
 
-/** Bugs in what a pod costs that was started ahead of its work. */
+/**
+ * Planted bugs, which the simulation must detect, that keep a pod for too long after `startAhead` has started it for
+ * expected work.
+ */
 export const aheadBugs: Readonly<Record<string, PlantedBug>> = {
   endlessGuess: {
     what: 'a pod waits for expected work as long as it takes, whatever startAhead says',

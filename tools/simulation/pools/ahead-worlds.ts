@@ -1,3 +1,5 @@
+// Canvases and pool settings for the simulated worlds that test `startAhead`. Their tasks have long countdowns, so that
+// a pool can start pods before the work is due.
 import type { Canvas, Task } from '../canvas/canvas.ts';
 import type { Swarm } from '../swarm.ts';
 
@@ -8,7 +10,7 @@ function after(task: string, countdownMs: number): Task {
   return { ...alone, ...call, kind: 'task', task, outcomes: ['succeeds'], result: '"model"', countdownMs };
 }
 
-/** Any pod before the time of its one task was started ahead. */
+/** A single delayed task. Any pod that exists before it is due was started ahead. */
 export const oneTimer: Canvas = { root: after('train', 20_000), finally: [] };
 
 const sideBySide = { ...alone, kind: 'group', members: [after('score', 8_000), after('plot', 8_000)] } as const;
@@ -19,7 +21,10 @@ export const severalTimers: Canvas = {
   finally: [],
 };
 
-/** The world with a pool that starts from zero, ahead of its work. Random canvases seldom leave a pool time for that. */
+/**
+ * Gives a world a pool with `startAhead` that scales from zero. Random canvases rarely leave a pool enough time for
+ * that.
+ */
 export function withStartAhead(drawn: Swarm, startAheadMs: number): Swarm {
   const changes = { minReplicas: 0, releasesAtMs: undefined, beside: undefined, startAheadMs };
   return { ...drawn, pool: drawn.pool && { ...drawn.pool, ...changes }, taskMs: 2_000 };

@@ -1,3 +1,6 @@
+// Simulates what Kubernetes does with the Deployment of a pool, as its controllers and kubelets would: pods start, roll
+// out, are asked to stop and are killed after their grace period. It also injects evictions, preemptions and lost
+// nodes.
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import { createHash } from 'node:crypto';
 import type { KubeRequest } from '#io/kube/client.ts';
@@ -29,20 +32,19 @@ export interface ClusterOptions {
   readonly swarm: PoolSwarm;
   readonly fleet: WorkerFleet;
   readonly judge: PoolJudge;
-  /** The pool whose Deployment it looks after. Default: the one that is judged. */
+  /** The pool whose Deployment it manages. Default: the pool under test. */
   readonly name?: string;
-  /** No node has room for its pods. */
+  /** Whether no node has capacity for its pods. */
   readonly isHomeless?: boolean;
 }
 
-/** Of a pool that names none. */
+/** The image of a pool that names none. */
 const firstImage = 'worker';
 const deletionCostAnnotation = 'controller.kubernetes.io/pod-deletion-cost';
-/** A lease outlives its worker by so much. */
+/** How long a lease outlives its worker. */
 const leaseMs = 10_000;
 const apiAgainMs = 500;
 
-/** What a cluster makes of the pool's Deployment: pods that start, are asked to stop, are killed in the end, and die by themselves. */
 export class SimulatedCluster {
   readonly #options: ClusterOptions;
   readonly #actor = new Actor('kubelet');
@@ -57,7 +59,7 @@ export class SimulatedCluster {
     this.#chance = options.world.chance.split('cluster');
   }
 
-  /** The Deployment or a pod changed: its controllers look, a little later. */
+  /** Schedules a reconcile after a short delay, because the Deployment or a pod has changed. */
   wake(afterMs = this.#chance.between(5, 100)): void {
     if (this.#isPlanned) return;
     this.#isPlanned = true;
@@ -89,7 +91,7 @@ export class SimulatedCluster {
     return pod !== undefined && (pod.askedAtMs !== undefined || pod.isTaken);
   }
 
-  /** What workers in these pods say of themselves. */
+  /** The leases that the workers in these pods hold. */
   leases(podUids: readonly string[]): readonly WorkerLease[] {
     const { concurrency: slots, canRest } = this.#options.swarm;
     return podUids.flatMap((podUid) => {
@@ -100,7 +102,7 @@ export class SimulatedCluster {
     });
   }
 
-  /** By `<pod UID>.<n>`. */
+  /** Whether the incarnation `<pod UID>.<n>` has a lease. */
   hasLease(incarnation: string): boolean {
     const dot = incarnation.lastIndexOf('.');
     return this.#leaseOf(incarnation.slice(0, dot))?.n === Number(incarnation.slice(dot + 1));
@@ -112,7 +114,7 @@ export class SimulatedCluster {
     return lease !== undefined && lease.untilMs > this.#options.world.timeline.nowMs ? lease : undefined;
   }
 
-  /** The node of a pod is taken for lost: its object goes, while its worker works on for a time. */
+  /** Declares the node of a pod lost. The pod's object is deleted, while its worker keeps running for a time. */
   lose(podUid: string): void {
     const pod = this.#pods.get(podUid);
     if (pod === undefined || !pod.exists) return;
@@ -122,7 +124,9 @@ export class SimulatedCluster {
     });
   }
 
-  /** The node of a pod is off. Its object stays as it was, until the node controller marks it and later removes it. */
+  /**
+   * Turns off the node of a pod. Its object stays unchanged until the node controller marks it, and later deletes it.
+   */
   loseNodeOf(
     pod: SimulatedPod,
     { noticedAfterMs, removedAfterMs }: { readonly noticedAfterMs: number; readonly removedAfterMs: number },
@@ -135,7 +139,7 @@ export class SimulatedCluster {
     this.#later(removedAfterMs, 'the pods of a lost node are removed', () => this.#remove(pod));
   }
 
-  /** A node is drained: one of its pods is asked to go, whatever it runs. */
+  /** Drains a node: one pod is asked to stop, whatever it runs. */
   drain(which: number): void {
     const active = this.pods.filter(({ isActive }) => isActive);
     const pod = active[which % Math.max(1, active.length)];
@@ -143,13 +147,13 @@ export class SimulatedCluster {
     this.wake();
   }
 
-  /** A pod's object was changed, perhaps by an operator that says which should go first. */
+  /** Called when a pod's object has changed. An operator may have set its deletion cost. */
   changed({ metadata }: KubeObject): void {
     const pod = this.#pods.get(metadata.uid ?? '');
     if (pod !== undefined) pod.deletionCost = Number(metadata.annotations?.[deletionCostAnnotation] ?? 0);
   }
 
-  /** A pod's object is gone: if somebody else deleted it, its worker is killed at once. */
+  /** Called when a pod's object is deleted. If somebody else deleted it, its worker is killed immediately. */
   deleted(podUid: string): void {
     const pod = this.#pods.get(podUid);
     if (pod === undefined || pod.isTaken) return;
@@ -160,7 +164,7 @@ export class SimulatedCluster {
     this.wake();
   }
 
-  /** A worker process has ended, by itself or because it was told to. */
+  /** Called when a worker process has exited, by itself or because it was asked to. */
   ended(worker: SimulatedWorker): void {
     const pod = this.#pods.get(worker.settings.podUid);
     if (pod?.worker !== worker) return;
@@ -178,7 +182,7 @@ export class SimulatedCluster {
   #restart(pod: SimulatedPod): void {
     pod.restarts += 1;
     this.#tell(pod);
-    // One that dies again and again has to wait: others may have its tasks meanwhile.
+    // A container that keeps dying backs off, so other workers may get its tasks meanwhile.
     const afterMs = this.#chance.between(50, 3_000) * (pod.restarts > 1 ? 10 : 1);
     this.#later(afterMs, 'a container starts again', () => this.#run(pod));
   }
@@ -240,7 +244,7 @@ export class SimulatedCluster {
     this.#planFate(pod);
   }
 
-  /** Pods die by themselves now and then. */
+  /** Schedules the faults that may end a new pod. */
   #planFate(pod: SimulatedPod): void {
     const { faults } = this.#options.world;
     const evicted = faults.strike('PodEvicted', pod.name);
@@ -262,7 +266,7 @@ export class SimulatedCluster {
     this.wake();
   }
 
-  /** Its pods are asked to stop, and have what is left of the notice, whatever their grace. */
+  /** Reclaims a spot node. Its pod is asked to stop, and has only the notice period, whatever its grace period is. */
   #takeSpotNode(pod: SimulatedPod, fault: string): void {
     if (!pod.isActive) return;
     this.#stop(pod, 'on a spot node that was lost');
@@ -272,7 +276,7 @@ export class SimulatedCluster {
     this.#later(noticeMs, 'the spot node is off', () => this.#kill(pod));
   }
 
-  /** The node needs its memory: the containers are killed, and the pod stays as one that failed. */
+  /** The node runs out of memory: the containers are killed, and the pod remains as a failed one. */
   #evict(pod: SimulatedPod): void {
     if (!pod.isActive) return;
     pod.hasEnded = true;
@@ -292,7 +296,7 @@ export class SimulatedCluster {
     this.#tell(pod);
   }
 
-  /** As a ReplicaSet lets a pod go and a kubelet ends it: asked first, killed after its grace. */
+  /** Stops a pod as a ReplicaSet and a kubelet do: it is asked first, and killed after its grace period. */
   #stop(pod: SimulatedPod, why: PodEnd): void {
     this.#note(pod, why);
     const { timeline, oracle } = this.#options.world;
@@ -315,7 +319,10 @@ export class SimulatedCluster {
     if ((pod.worker?.busy ?? 0) > 0) pod.wentBusy ??= why;
   }
 
-  /** What it did not finish is handed back, by itself or by an operator: else its run would never end. */
+  /**
+   * Adds to the coverage whether a busy pod finished its tasks. Unfinished ones are requeued by the worker or an
+   * operator, or else their run would never end.
+   */
   #count({ wentBusy }: SimulatedPod, { unfinishedTexts }: SimulatedWorker): void {
     if (wentBusy === undefined) return;
     this.#options.world.oracle.coverage.add(
@@ -338,7 +345,7 @@ export class SimulatedCluster {
     if (pod.exists) this.#take(pod, () => undefined);
   }
 
-  /** Takes the pod's object away. */
+  /** Deletes the pod's object. */
   #take(pod: SimulatedPod, then: () => void): void {
     pod.isTaken = true;
     this.#call(pod.deletion, () => {
@@ -352,14 +359,16 @@ export class SimulatedCluster {
     this.#options.world.timeline.in(ms, this.#actor, what, run);
   }
 
-  /** How the pod stands when the API server hears of it, which may be long after it changed. */
+  /** Writes the status that the pod has when the API server is reachable, which may be long after it changed. */
   #tell(pod: SimulatedPod): void {
     const { apiServer } = this.#options.world;
     if (apiServer.isUp) this.#call(pod.statusPatch, () => this.wake());
     else this.#later(apiAgainMs, 'calls the API server again', () => this.#tell(pod));
   }
 
-  /** As controllers and kubelets do: again, until the API server takes it or says that the object is gone. */
+  /**
+   * Retries until the API server accepts the request or says that the object is gone, as controllers and kubelets do.
+   */
   #call(request: KubeRequest, then: () => void = () => undefined): void {
     const { api, apiServer } = this.#options.world;
     if (!apiServer.isUp) {

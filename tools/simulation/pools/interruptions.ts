@@ -1,6 +1,9 @@
 import type { Swarm } from '../swarm.ts';
 
-/** Long tasks, in pods that have to go again and again: rollouts, drains, spot nodes, more urgent pods. */
+/**
+ * Configures a simulated world in which long tasks run in pods that are terminated again and again: by rollouts, node
+ * drains, reclaimed spot nodes and preemption.
+ */
 export function withInterruptions(drawn: Swarm): Swarm {
   const { strengths, pool, size } = drawn;
   strengths.clear();

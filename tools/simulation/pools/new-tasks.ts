@@ -1,4 +1,7 @@
-/** Whether the first image of a pool lacks this task, where later ones bring new tasks. */
+/**
+ * In a simulated rollout, whether only the new image of a pool has this task. That is true of tasks whose name ends in
+ * an odd number.
+ */
 export function isNewTask(name: string): boolean {
   return Number(/\d+$/.exec(name)?.[0] ?? 0) % 2 === 1;
 }

@@ -6,7 +6,10 @@ import { replaced } from '../replaced.ts';
 import { clientWith } from './pool-bugs.ts';
 import { withPoolBeside } from './pool-swarm.ts';
 
-/** Bugs in what becomes of the pods of a pool that is paused, and of the last pod of one that is idle. */
+/**
+ * Planted bugs, which the simulation must detect, in three settings of a pool: `paused`, `preference` and
+ * `idleTimeout`.
+ */
 export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
   pausedPoolWorks: {
     what: 'the pods of a paused pool are not told to take no more tasks',
@@ -80,7 +83,7 @@ function pausedWhileBusy(drawn: Swarm): Swarm {
   return { ...drawn, ...calm, pool, taskMs: 3_000, size: { ...drawn.size, wide: 20, timers: 0 } };
 }
 
-/** The preferred pool serves no fewer queues than the other and is not older, so nothing else speaks for it. */
+/** The preferred pool serves no fewer queues than the other and is not older, so only `preference` favours it. */
 function besideAPreferred(drawn: Swarm): Swarm {
   const changes = { minReplicas: 0, maxReplicas: 4, concurrency: 3, edits: 0, limits: undefined, pause: undefined };
   const pool = drawn.pool && withPoolBeside({ ...drawn.pool, ...changes, releasesAtMs: undefined }, 'After');

@@ -10,7 +10,7 @@ import type { Swarm } from '../swarm.ts';
 import { replaced } from '../replaced.ts';
 import { withRelease } from './pool-swarm.ts';
 
-/** Bugs that an operator which scales pools may have. */
+/** Planted bugs, which the simulation must detect, in how the operator scales worker pools. */
 export const poolBugs: Readonly<Record<string, PlantedBug>> = {
   busyKill: {
     what: 'scale-in picks pods itself, without a look at what they run, and deletes them at once',
@@ -69,12 +69,12 @@ export const poolBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-/** Pods of the old image take the tasks that come with the new one. */
+/** Pods of the old image claim the tasks that only the new one has. */
 function besideRelease(drawn: Swarm): Swarm {
   return { ...drawn, pool: drawn.pool && withRelease(drawn.pool), deadlines: 0, cancels: 0, deletes: 0 };
 }
 
-/** All work fits into the pool that is asked first. */
+/** All work fits into the pool that gets it first. */
 function besideHomeless(drawn: Swarm): Swarm {
   const pool = drawn.pool && {
     ...drawn.pool,
@@ -87,13 +87,13 @@ function besideHomeless(drawn: Swarm): Swarm {
   return { ...drawn, pool, deadlines: 0, cancels: 0, deletes: 0 };
 }
 
-/** More tasks than the pods can take, which are done long before a pod may go. */
+/** More tasks than the pods can take, which finish long before a pod may be removed. */
 function withBurst(drawn: Swarm): Swarm {
   const pool = drawn.pool && { ...drawn.pool, minReplicas: 0, maxReplicas: 2, scaleDownDelayMs: 30_000, edits: 0 };
   return { ...drawn, taskMs: 300, pool, size: { ...drawn.size, wide: 20 } };
 }
 
-/** Pods go soon, and tasks are long: some of them meet. */
+/** Pods are removed soon and tasks are long, so that some scale-downs hit busy pods. */
 function withLongTasks(drawn: Swarm): Swarm {
   const pool = drawn.pool && { ...drawn.pool, concurrency: 1, tasksPerSlot: 1, scaleDownDelayMs: 0, drainMs: 30_000 };
   return { ...drawn, taskMs: 5_000, pool };
@@ -105,15 +105,15 @@ function withMixedTasks(drawn: Swarm): Swarm {
   return { ...drawn, taskMs: 5_000, pool };
 }
 
-/** Faults last until something must be noticed. */
+/** Faults last long enough that the operator must notice them. */
 function withLongFaults(drawn: Swarm): Swarm {
   return { ...drawn, taskMs: 20_000, faultsEndMs: 60_000 };
 }
 
 interface Changes {
-  /** What becomes of a request before it leaves. */
+  /** Changes a request before it is sent. */
   readonly asked?: (request: KubeRequest) => KubeRequest | Promise<KubeRequest>;
-  /** What becomes of what the API server says. */
+  /** Changes a response or a watch event of the API server. */
   readonly told?: (text: string) => string;
 }
 

@@ -1,3 +1,4 @@
+// Builds the requests with which a simulated user creates and edits the TaskQueues and WorkerPools of a world.
 import { apiVersion } from '#core/resources/api-group.ts';
 import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
@@ -8,12 +9,12 @@ import type { QueueLimits } from './queue-limits.ts';
 import { queuesOf } from './queue-weights.ts';
 
 export const poolName = 'pool';
-/** Another pool of the same queue, which comes before it, and whose pods no node takes. */
+/** Another pool of the same queue. It gets the work first, but no node accepts its pods. */
 export const homelessName = 'homeless';
-/** One that works beside the pool. */
+/** Another pool of the same queue that does run pods. */
 export const besideName = 'beside';
 
-/** Where the API server keeps what belongs to the pool. */
+/** The API paths of the objects that belong to a pool. */
 export const places = {
   queues: collectionPath(resources.taskQueues),
   pools: collectionPath(resources.workerPools),
@@ -21,13 +22,13 @@ export const places = {
   pods: collectionPath(resources.pods),
 } as const;
 
-/** Creates a queue, as the API server would fill it in. */
+/** Creates a queue, with the defaults that the API server would fill in. */
 export function queueCreation(name: string, connection: string, limits: QueueLimits): KubeRequest {
   const metadata = { name, namespace };
   return creation('taskQueues', { apiVersion, kind: 'TaskQueue', metadata, spec: { connection, ...limits } });
 }
 
-/** Creates the pool, as the API server would fill it in. */
+/** Creates a pool, with the defaults that the API server would fill in. */
 export function poolCreation(pool: PoolSwarm, name = poolName, preference = 0): KubeRequest {
   const { concurrency, tasksPerSlot, minReplicas, maxReplicas, scaleDownDelayMs, drainMs, idleTimeoutMs } = pool;
   const idle = idleTimeoutMs === 0 ? {} : { idleTimeout: seconds(idleTimeoutMs) };
@@ -50,7 +51,7 @@ export function poolCreation(pool: PoolSwarm, name = poolName, preference = 0): 
   return creation('workerPools', { apiVersion, kind: 'WorkerPool', metadata: { name, namespace }, spec });
 }
 
-/** Replaces all limits of the usual queue, and leaves its weight as it is. */
+/** Replaces all limits of the default queue, and leaves its weight unchanged. */
 export function queueEdit(limits: QueueLimits): KubeRequest {
   const none = { maxInFlight: null, rateLimit: null };
   const perKey = limits.perKey === undefined ? null : { ...none, ...limits.perKey };
@@ -58,7 +59,7 @@ export function queueEdit(limits: QueueLimits): KubeRequest {
   return edit('taskQueues', usualQueue, spec);
 }
 
-/** What an author changes of the pool. */
+/** The fields of a pool that the user edits. */
 interface PoolChange {
   readonly autoscaling?: Pick<PoolSwarm, 'minReplicas' | 'maxReplicas'>;
   readonly image?: string | undefined;

@@ -1,8 +1,10 @@
+// Draws the random configuration of the WorkerPool in a simulated world: its size and delays, the user's edits, and the
+// faults that affect pods.
 import type { Chance } from '../kernel/chance.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import { drawLimits, type LimitChange } from './queue-limits.ts';
 
-/** What the pool of a world is like; times are in milliseconds. */
+/** Times are in milliseconds. */
 export interface PoolSwarm {
   /** Slots of one pod. */
   readonly concurrency: number;
@@ -11,35 +13,35 @@ export interface PoolSwarm {
   readonly maxReplicas: number;
   readonly scaleDownDelayMs: number;
   readonly drainMs: number;
-  /** From a pod's creation until its worker runs, usually. */
+  /** The typical time from the creation of a pod until its worker runs. */
   readonly startMs: number;
   readonly pollIntervalMs: number;
-  /** How long a task usually takes: long ones meet pods that go. */
+  /** The typical duration of a task. Long tasks are still running when pods are removed. */
   readonly taskMs: number;
-  /** How often its author changes the bounds. */
+  /** How often the user changes the replica limits. */
   readonly edits: number;
-  /** Workers of version 0.1.0 take messages though their pod is to rest. */
+  /** Whether its workers stop claiming when their pod is cordoned. Those of version 0.1.0 do not. */
   readonly canRest: boolean;
   /**
-   * When its author applies an image with new tasks; workflows that use them come at that time, too. Absent: all images know
+   * When the user applies an image with new tasks, and submits the Workflows that use them. If absent, all images have
    * all tasks.
    */
   readonly releasesAtMs?: number | undefined;
-  /** When its author pauses the pool and lets it go on; virtual time. Absent: never. */
+  /** The virtual times at which the user pauses and resumes the pool. If absent, it is never paused. */
   readonly pause?: { readonly fromMs: number; readonly toMs: number } | undefined;
-  /** How long one pod stays after the last task. 0: as long as the delay. */
+  /** How long one pod stays after the last task. With 0, only the scale-down delay applies. */
   readonly idleTimeoutMs: number;
-  /** Absent: it starts no pod before its work is due. */
+  /** If absent, it starts no pod before its work is due. */
   readonly startAheadMs?: number | undefined;
-  /** Another pool of the same queue, like this one: whether it gets its work before or after. Absent: there is none. */
+  /** If set, a second, equal pool serves the same queue, and gets its work before or after this one. */
   readonly beside?: 'Before' | 'After' | undefined;
-  /** Limits of its usual queue. Absent: it has none. */
+  /** The limits of its default queue over time, if it has any. */
   readonly limits?: readonly LimitChange[] | undefined;
-  /** The weights of its queues, the usual one first. Absent: it has no other. */
+  /** The weights of its queues, the default one first. If absent, it has only that one. */
   readonly weights?: readonly number[] | undefined;
 }
 
-/** What can go wrong with pods and depths alone, and how likely it is at most at each occasion. */
+/** The faults that affect only pods and depth readings, with the maximum probability of each per occasion. */
 export const poolOccasions: Readonly<Partial<Record<FaultKind, number>>> = {
   DepthsRefused: 1,
   TakenUnknown: 1,
@@ -51,13 +53,13 @@ export const poolOccasions: Readonly<Partial<Record<FaultKind, number>>> = {
   SpotNodeLost: 0.4,
 };
 
-/** Of the pools: those whose first image does not know every task. */
+/** The fraction of pools whose first image lacks some tasks. */
 const shareOfReleases = 0.15;
-/** Those that are paused for a time. */
+/** The fraction that is paused for a time. */
 const shareOfPauses = 0.15;
-/** Those beside which another pool works. */
+/** The fraction that shares its queue with a second pool. */
 const shareOfTwo = 0.15;
-/** Those whose queue has limits. */
+/** The fraction whose queue has limits. */
 const shareOfLimits = 0.3;
 
 export function drawPool(chance: Chance): PoolSwarm {
@@ -90,12 +92,14 @@ function drawPause(chance: Chance): PoolSwarm['pause'] {
   return { fromMs, toMs: fromMs + chance.between(100, 40_000) };
 }
 
-/** How long it is since the last task of one of them nobody sees from outside. */
+/**
+ * Adds a second pool. It disables `idleTimeout`, because the checker cannot see when each of the two last had a task.
+ */
 export function withPoolBeside(pool: PoolSwarm, beside: 'Before' | 'After'): PoolSwarm {
   return { ...pool, beside, idleTimeoutMs: 0 };
 }
 
-/** Pods of the first image are there when the next one comes. */
+/** Adds a rollout of new tasks, and makes sure that pods of the first image are running when it begins. */
 export function withRelease(pool: PoolSwarm): PoolSwarm {
   const minReplicas = Math.max(1, pool.minReplicas);
   const maxReplicas = Math.max(minReplicas, pool.maxReplicas);

@@ -1,3 +1,5 @@
+// The parts that a WorkerPool adds to a simulated world: its Kubernetes objects, the cluster that runs its pods, a user
+// who edits it, the readings of queue depths, and the checkers of scaling.
 import { SOON_MS } from '#core/scaling/starting-soon.ts';
 import type { InFlightCount } from '#io/brokers/broker-depths.ts';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
@@ -37,10 +39,13 @@ import type { PoolSwarm } from './pool-swarm.ts';
 import type { QueueLimits } from './queue-limits.ts';
 import { queuesOf } from './queue-weights.ts';
 
-/** Of the edits of a pool: those that bring a new image, too. */
+/** The fraction of a pool's edits that also change its image. */
 const shareOfRollouts = 0.4;
 
-/** An operator counts slots anew after 200 ms, and keeps the places that it found for 250 ms; and so many calls are under way. */
+/**
+ * How stale an operator's count of slots may be: it recounts after 200 ms, and reserves permits for 250 ms. The latency
+ * of `callsUnderWay` calls is added to that.
+ */
 const slotsKnownForMs = 450;
 const callsUnderWay = 10;
 
@@ -49,23 +54,22 @@ interface DeploymentObject extends KubeObject {
   readonly status?: { readonly readyReplicas?: number };
 }
 
-/** Wrong readers of depths, as planted bugs bring them. */
+/** Wraps the reader of queue depths, to plant a bug. */
 export type ReaderPlant = (read: DepthReader) => DepthReader;
 
 interface PoolParts {
   readonly fleet: WorkerFleet;
   readonly plant: ReaderPlant;
-  /** Undefined in a world without rules by key. */
+  /** Undefined in a world without a keyed queue. */
   readonly keys: KeyJudge | undefined;
 }
 
-/** What a pool adds to a world: its objects, the cluster that makes pods of them, its author, and who judges it. */
 export class PoolWorld implements PoolPorts {
   readonly judge: PoolJudge;
   readonly cluster: SimulatedCluster;
-  /** Looks after a second pool whose pods never run. */
+  /** Manages a second pool whose pods never run. */
   readonly #homeless: SimulatedCluster | undefined;
-  /** Looks after a second pool that works beside the first. */
+  /** Manages a second pool that serves the same queue. */
   readonly #beside: SimulatedCluster | undefined;
   readonly #preference: PreferenceJudge;
   readonly #world: Surroundings;
@@ -76,7 +80,7 @@ export class PoolWorld implements PoolPorts {
   readonly #plant: ReaderPlant;
   readonly #slots = new KnownSlots();
   readonly #ready = new Map<string, number>();
-  /** By queue. */
+  /** The checker of each queue's limits. */
   readonly #limits: ReadonlyMap<string, LimitJudge>;
   readonly #weights: ReadonlyMap<string, number>;
   readonly #keys: KeyJudge | undefined;
@@ -104,7 +108,7 @@ export class PoolWorld implements PoolPorts {
     this.#preference = new PreferenceJudge(world, { swarm, judge: this.judge, second: isAlone ? '' : second });
   }
 
-  /** Creates the objects, the queue perhaps late, and has a look at all that becomes of them. */
+  /** Creates the objects, and connects the checkers to all changes of them. */
   begin(connection: string): void {
     const { api, oracle } = this.#world;
     const { onChanged } = api;
@@ -140,7 +144,7 @@ export class PoolWorld implements PoolPorts {
     new UnreadJudge(this.#world, { lastReadAtMs: () => judge.lastReadAtMs, shown: () => judge.shown }).begin();
   }
 
-  /** Perhaps late; the limits of the usual one change later. */
+  /** Creates the queues, in some worlds late, and schedules the edits of the default queue's limits. */
   #createQueues(connection: string): void {
     const { swarm, timeline } = this.#world;
     const [first, ...changes] = this.#swarm.limits ?? [];
@@ -179,7 +183,9 @@ export class PoolWorld implements PoolPorts {
     this.#preference.changed(metadata.name, spec.replicas);
   }
 
-  /** The slots that an operator may take to be there, and the messages that came back to a queue without its knowing. */
+  /**
+   * The range of slots that an operator may assume, and the number of requeued messages that it may not know of yet.
+   */
   knowledgeOf(queue: string): { readonly slots: SlotRange; readonly handedBack: number } {
     const { timeline, swarm, broker } = this.#world;
     const ageMs = slotsKnownForMs + callsUnderWay * swarm.latencyMs;
@@ -194,12 +200,12 @@ export class PoolWorld implements PoolPorts {
     return isAuthorDone && !isLeft && this.#areLimitsKnown && this.judge.isSettled(this.cluster.pods);
   }
 
-  /** Workers read the limits and weights that the queues have. */
+  /** Whether workers read the current limits and weights of the queues. */
   get #areLimitsKnown(): boolean {
     return [...this.#limits.values()].every(({ isSettled }) => isSettled);
   }
 
-  /** What keeps it from being settled. */
+  /** The violation to report if the pool does not settle. */
   get unsettled(): Violation {
     if (!this.#areLimitsKnown) return new Violation('P27', 'workers never read the limits that a queue has');
     return new Violation('P8', `the pool does not come to rest: ${this.judge.describe(this.cluster.pods)}`);
@@ -315,7 +321,7 @@ export class PoolWorld implements PoolPorts {
     });
   }
 
-  /** Applied together with workflows, perhaps a little after them. */
+  /** Schedules the new image, which is applied together with the Workflows or a little after them. */
   #releaseAt(atMs: number): void {
     const lateMs = this.#images.split('release').pick([0, 0, 1_500]);
     this.#editsLeft += 1;

@@ -6,7 +6,10 @@ import type { Swarm } from '../swarm.ts';
 import { replaced } from '../replaced.ts';
 import type { QueueLimits } from './queue-limits.ts';
 
-/** Bugs in the limits of a TaskQueue, and in what pools make of them. */
+/**
+ * Planted bugs, which the simulation must detect, in the limits of a TaskQueue (`paused`, `maxInFlight`, `rateLimit`)
+ * and in how pools scale for them.
+ */
 export const queueBugs: Readonly<Record<string, PlantedBug>> = {
   pauseUnheard: {
     what: 'workers are not told that a queue is paused',
@@ -47,7 +50,7 @@ export const queueBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-/** Many tasks, pods for all of them, and a queue that is limited so for half a minute. */
+/** Many tasks, enough pods for all of them, and a queue that has these limits for half a minute. */
 function limitedBy(limits: QueueLimits, minReplicas = 4): (drawn: Swarm) => Swarm {
   return (drawn) => {
     const steps = [

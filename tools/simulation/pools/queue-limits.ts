@@ -1,15 +1,17 @@
+// Draws the random limits of a simulated TaskQueue (`paused`, `maxInFlight`, `rateLimit`), and the times at which the
+// user changes them.
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
 import type { Chance } from '../kernel/chance.ts';
 
 export type QueueLimits = Pick<TaskQueueSpec, 'paused' | 'maxInFlight' | 'rateLimit' | 'weight' | 'perKey' | 'unique'>;
 
-/** What the author of a TaskQueue writes into it, and when; virtual time. */
+/** The limits that the user writes into a TaskQueue, and the virtual time of that. */
 export interface LimitChange {
   readonly atMs: number;
   readonly limits: QueueLimits;
 }
 
-/** Limits from the creation of a queue on, which change up to two times. In the end the queue is not paused. */
+/** Draws the initial limits and up to two changes. The last one never pauses the queue. */
 export function drawLimits(chance: Chance): readonly LimitChange[] {
   const changes = chance.pick([0, 1, 1, 2]);
   const times = Array.from({ length: changes }, () => chance.between(100, chance.pick([2_000, 30_000])));

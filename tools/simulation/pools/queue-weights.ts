@@ -1,9 +1,10 @@
+// Configures the simulated worlds in which a pool serves several queues with random weights.
 import type { CanvasSize } from '../canvas/random-canvas.ts';
 import type { Chance } from '../kernel/chance.ts';
 import { furtherQueues, usualQueue } from '../queues.ts';
 import type { PoolSwarm } from './pool-swarm.ts';
 
-/** What is drawn before it is known whether a pool has several queues. */
+/** The part of a world's configuration that these functions read. */
 interface Drawn {
   readonly workflows: number;
   readonly taskMs: number;
@@ -11,9 +12,9 @@ interface Drawn {
   readonly pool?: PoolSwarm | undefined;
 }
 
-/** Of the worlds with a pool. */
+/** The fraction of the worlds with a pool that have several queues. */
 const share = 0.15;
-/** Of these, the ones whose queues all have work for a while. */
+/** The fraction of those in which all queues have work for a while. */
 const shareOfWide = 0.6;
 
 /** The queues of a pool and their weights. */
@@ -22,7 +23,7 @@ export function queuesOf({ weights = [1] }: Pick<PoolSwarm, 'weights'>): Readonl
   return new Map(weights.map((weight, at) => [names[at] ?? '', weight]));
 }
 
-/** In some worlds the pool has several queues, each with the tasks of other Workflows. */
+/** In some worlds, gives the pool several queues, each with the tasks of different Workflows. */
 export function withWeights<World extends Drawn>(chance: Chance, drawn: World): World {
   if (drawn.pool === undefined || !chance.happens(share)) return drawn;
   const weights = Array.from({ length: chance.between(2, 3) }, () => chance.pick([1, 1, 2, 5]));
@@ -32,7 +33,7 @@ export function withWeights<World extends Drawn>(chance: Chance, drawn: World): 
   return { ...weighted, taskMs: chance.pick([20, 300]), size: { ...drawn.size, wide: 40 + chance.between(0, 40) } };
 }
 
-/** The same world with queues of these weights. */
+/** Gives the pool of a world queues with these weights. */
 export function weighing<World extends Drawn>(drawn: World, weights: readonly number[]): World {
   const pool = drawn.pool && { ...drawn.pool, weights };
   return { ...drawn, pool, workflows: Math.max(drawn.workflows, weights.length) };

@@ -1,13 +1,14 @@
+// Simulates one step of a Kubernetes Deployment's rolling update: how many pods to create, and which to stop.
 import { inScaleDownOrder } from './scale-down-order.ts';
 import type { SimulatedPod } from './simulated-pod.ts';
 
-/** What is next on the way from the pods that there are to those that are wanted. */
+/** The next step from the existing pods towards the desired ones. */
 export interface PlannedPods {
   readonly coming: number;
   readonly leaving: readonly SimulatedPod[];
 }
 
-/** As a rolling update with a surge and an unavailability of a quarter goes on; without old pods it is plain scaling. */
+/** Plans a rolling update with `maxSurge` and `maxUnavailable` of 25%. Without old pods, that is plain scaling. */
 export function plannedPods(
   active: readonly SimulatedPod[],
   { hash, replicas, nowMs }: { readonly hash: string; readonly replicas: number; readonly nowMs: number },

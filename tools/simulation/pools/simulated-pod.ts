@@ -1,10 +1,12 @@
+// The state of one worker pod in the simulated cluster, and the requests with which its kubelet and the controllers
+// update its object at the API server.
 import { objectPath, resources } from '#io/kube/resource.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import type { SimulatedWorker } from '../actors/simulated-worker.ts';
 import { namespace } from '../surroundings.ts';
 import type { RankedPod } from './scale-down-order.ts';
 
-/** Of a pod template, what a kubelet and a ReplicaSet need. */
+/** The parts of a pod template that a kubelet and a ReplicaSet need. */
 export interface PodTemplate {
   readonly metadata: { readonly labels: object; readonly annotations?: object };
   readonly spec: {
@@ -16,7 +18,7 @@ export interface PodTemplate {
   };
 }
 
-/** Why a pod has to go. */
+/** Why a pod has to stop. */
 export type PodEnd =
   | 'scaled in'
   | 'replaced by a rollout'
@@ -26,30 +28,29 @@ export type PodEnd =
   | 'evicted'
   | 'on a node that vanished';
 
-/** A pod as its kubelet knows it. */
 export class SimulatedPod {
   readonly name: string;
   readonly uid: string;
   readonly template: PodTemplate;
-  /** Of the template, to tell old pods from new ones. */
+  /** The hash of the template, which distinguishes old pods from new ones. */
   readonly hash: string;
   readonly createdAtMs: number;
   worker: SimulatedWorker | undefined;
   readyAtMs: number | undefined;
   restarts = 0;
-  /** As its object says by `controller.kubernetes.io/pod-deletion-cost`. */
+  /** The annotation `controller.kubernetes.io/pod-deletion-cost` of its object. */
   deletionCost = 0;
-  /** Its object is there, perhaps on its way out. */
+  /** Whether its object exists. It may be terminating. */
   exists = true;
-  /** The cluster itself takes its object away. */
+  /** Whether the cluster itself deletes its object. */
   isTaken = false;
   /** When it was asked to stop. */
   askedAtMs: number | undefined;
-  /** Why it has to go, if it ran tasks then. */
+  /** Why it had to stop, if it was running tasks at that time. */
   wentBusy: PodEnd | undefined;
-  /** Its containers have ended for good. */
+  /** Whether its containers have ended permanently. */
   hasEnded = false;
-  /** What the worker last said of itself, for as long as its lease lasts after its death. */
+  /** The last lease of its worker, which remains for a while after the worker has died. */
   lease: { readonly busy: number; readonly n: number; readonly untilMs: number } | undefined;
 
   constructor(
@@ -64,7 +65,7 @@ export class SimulatedPod {
     this.createdAtMs = createdAtMs;
   }
 
-  /** Counts among the replicas. */
+  /** Whether it counts among the replicas. */
   get isActive(): boolean {
     return this.exists && !this.hasEnded && this.askedAtMs === undefined;
   }
@@ -77,7 +78,7 @@ export class SimulatedPod {
     return this.template.spec.terminationGracePeriodSeconds * 1_000;
   }
 
-  /** How long the worker itself goes on, once it is asked to stop. */
+  /** How long the worker keeps running after it is asked to stop. */
   get drainMs(): number {
     const [container] = this.template.spec.containers;
     return Number(container?.env.find(({ name }) => name === 'ARPEGGIO_DRAIN_SECONDS')?.value ?? 0) * 1_000;
@@ -104,7 +105,7 @@ export class SimulatedPod {
     };
   }
 
-  /** What its kubelet tells of it. */
+  /** The status that its kubelet reports. */
   get statusPatch(): KubeRequest {
     const isReady = this.readyAtMs !== undefined && !this.hasEnded;
     const terminated = { exitCode: 137, reason: 'OOMKilled' };
@@ -126,14 +127,14 @@ export class SimulatedPod {
     return this.#patch({ status }, 'status');
   }
 
-  /** The scheduler finds no node for it. */
+  /** The status when the scheduler finds no node for it. */
   homelessPatch(nowText: string): KubeRequest {
     const why = { reason: 'Unschedulable', message: '0/3 nodes are available', lastTransitionTime: nowText };
     const conditions = [{ type: 'PodScheduled', status: 'False', ...why }];
     return this.#patch({ status: { phase: 'Pending', conditions } }, 'status');
   }
 
-  /** What the node controller says while the kubelet is silent. */
+  /** The status that the node controller writes while the kubelet is unresponsive. */
   get lostNodePatch(): KubeRequest {
     const conditions = [
       { type: 'Ready', status: 'False' },

@@ -4,7 +4,7 @@ import type { Swarm } from '../swarm.ts';
 import { replaced } from '../replaced.ts';
 import { weighing } from './queue-weights.ts';
 
-/** Bugs in what workers make of the weights of their queues. */
+/** Planted bugs, which the simulation must detect, in how workers choose among their queues by `weight`. */
 export const weightBugs: Readonly<Record<string, PlantedBug>> = {
   firstQueueFirst: {
     what: 'workers search their queues in one order, so that the last one starves',
@@ -32,7 +32,7 @@ export const weightBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-/** All queues have work for long, and few pods do it. */
+/** All queues have work for a long time, and a single pod does it. */
 function withWork(weights: readonly number[]): (drawn: Swarm) => Swarm {
   return (drawn) => {
     const few = { concurrency: 1, minReplicas: 1, maxReplicas: 1, edits: 0, pause: undefined, limits: undefined };

@@ -1,11 +1,12 @@
-/**
- * The model by which schedules are judged. It shares no code with the product: it parses no cron line, and asks no
- * database of time zones. Like a cron daemon, it wakes regularly and looks at the clock.
- */
+// An independent model of cron schedules, against which the simulation checks CronWorkflows. Like a cron daemon, it
+// wakes regularly and reads the local clock. It shares no code with the product: it parses no cron expression, and uses
+// no time zone database.
+
+/** How often the model reads the clock. */
 
 const stepMs = 5 * 60_000;
 
-/** The offsets in 2026, in hours: the first, and each later one with the moment from which it holds. */
+/** The UTC offsets in 2026, in hours: the initial one, and each later one with the time from which it applies. */
 const zones = {
   UTC: [0],
   'Asia/Kathmandu': [5.75],
@@ -19,7 +20,7 @@ const zones = {
 
 export type ModelZone = keyof typeof zones;
 
-/** The moments at which the clocks of some zone change. */
+/** The times at which the clocks of some zone change. */
 export const clockChangesMs: readonly number[] = Object.values(zones).flatMap(([, ...changes]) =>
   changes.map(([at]) => Date.parse(at)),
 );
@@ -34,12 +35,12 @@ export interface ClockFace {
 
 export interface ModelRule {
   readonly zone: ModelZone;
-  /** Whether it makes up for skipped times, and passes over repeated ones. */
+  /** Whether it runs once across a clock change: it catches up on skipped times, and ignores repeated ones. */
   readonly isOnce: boolean;
   readonly matches: (face: ClockFace) => boolean;
 }
 
-/** The moments after the first at which a daemon would run the rule. Its times must be multiples of five minutes. */
+/** The times after `fromMs` at which a daemon would run the rule. Its times must be multiples of five minutes. */
 export function daemonTimes({ zone, isOnce, matches }: ModelRule, fromMs: number, untilMs: number): readonly number[] {
   const [first, ...rest] = zones[zone];
   const changes = rest.map(([at, hours]) => ({ atMs: Date.parse(at), hours }));

@@ -1,3 +1,5 @@
+// Checks one CronWorkflow after a simulated year: each scheduled time ran once and on time, unless the schedule's
+// policies allow otherwise, and its status counts the runs correctly.
 import { parseDurationMs } from '#core/base/duration.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { epochMs } from '../kernel/timeline.ts';
@@ -20,14 +22,14 @@ export interface YearRecord {
   readonly outages: readonly Span[];
 }
 
-/** Lost answers, lagging watches and the waits before another try take less than this. */
+/** Lost responses, lagging watches and retry delays take less than this. */
 const slackMs = 5 * 60_000;
-/** The clock of an operator is wrong by less than this. */
+/** The clock of an operator is skewed by less than this. */
 export const mostSkewMs = 2_000;
 
 const shown = (ms: number): string => new Date(ms).toISOString();
 
-/** What one schedule did against its rule, in sentences. */
+/** Returns one sentence for each way in which the schedule broke its rule. */
 export function judgeYear(each: YearCase, record: YearRecord): readonly string[] {
   const runs = record.runs.filter(({ isBackfill }) => !isBackfill);
   const times = each.times();
@@ -70,7 +72,7 @@ function isWithin(ms: number, days: YearCase['suspended']): boolean {
   return days !== undefined && ms > epochMs + days[0] * dayMs && ms < epochMs + days[1] * dayMs;
 }
 
-/** The moment at which an operator has surely seen what was due at `ms`. */
+/** The time by which an operator must have seen what was due at `ms`. */
 function seenAtMs(ms: number, outages: readonly Span[]): number {
   return outages.reduce(
     (at, { fromMs, untilMs }) => (fromMs <= at ? Math.max(at, untilMs + slackMs) : at),
@@ -95,7 +97,7 @@ function isLate({ timeMs, begunMs }: SeenRun, { spec }: YearCase, { runs, outage
   const dueMs = timeMs + (parseDurationMs(spec.jitter ?? '') ?? 0);
   const before = spec.overlap === 'Wait' ? runs.findLast((run) => run.timeMs < timeMs) : undefined;
   const seenMs = seenAtMs(Math.max(dueMs, before?.endedMs ?? 0), outages);
-  // To replace a run takes two steps.
+  // Replacing a run takes two steps.
   return begunMs > (spec.overlap === 'Replace' ? seenAtMs(seenMs, outages) : seenMs);
 }
 

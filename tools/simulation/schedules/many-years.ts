@@ -1,6 +1,9 @@
 import { runScheduleYear } from './schedule-year.ts';
 
-/** Runs a year of schedules for each seed, and prints a line for each. Returns whether all kept their rules. */
+/**
+ * Implements `npm run simulate -- --years`: simulates a year of CronWorkflows for each seed, and prints a line for
+ * each. Returns whether every schedule followed its rule.
+ */
 export async function runScheduleYears(from: number, count: number): Promise<boolean> {
   let kept = 0;
   for (let seed = from; seed < from + count; seed += 1) {

@@ -1,3 +1,5 @@
+// Simulates a whole year of CronWorkflows on virtual time. Two operators run the real controller at the same time, and
+// are killed and frozen. Afterwards, the runs of each schedule are checked against an independent model.
 import { apiVersion } from '#core/resources/api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { collectionPath, objectPath, resources, type Resource } from '#io/kube/resource.ts';
@@ -16,7 +18,10 @@ export interface YearResult {
   readonly violations: readonly string[];
   readonly runs: number;
   readonly skipped: number;
-  /** Workflows that a stalled operator created for a time that had its run. None of them may begin. */
+  /**
+   * The number of Workflows that a stalled operator created for a time that already had its run. None of them may
+   * begin.
+   */
   readonly doubles: number;
   readonly restarts: number;
   readonly freezes: number;
@@ -28,7 +33,7 @@ const strengths = new Map<FaultKind, number>(
   (['RequestLost', 'AnswerLost', 'Slow', 'ApiFails', 'ApiConflict', 'WatchLag'] as const).map((kind) => [kind, 0.01]),
 );
 
-/** Runs the year 2026 for schedules of every kind, with two operators that both act, and judges it. */
+/** Runs and checks the year 2026 for the given schedules. */
 export async function runScheduleYear(seed: number, cases = yearCases): Promise<YearResult> {
   const year = new ScheduleYear(seed, cases);
   await year.run();
@@ -78,7 +83,7 @@ class ScheduleYear {
         this.#later(day * dayMs, () => this.#patch(resources.cronWorkflows, name, { spec: { suspend: at === 0 } }));
     }
     this.#fate.begin();
-    // A little longer, for the runs of the year's last moment.
+    // A little longer, for the runs that are due at the very end of the year.
     await this.#timeline.run(() => false, yearEndMs - epochMs + 240_000);
   }
 
@@ -100,7 +105,10 @@ class ScheduleYear {
     };
   }
 
-  /** Plays the engine and the workers: a Workflow that has begun ends after a while, or soon after it is cancelled. */
+  /**
+   * Stands in for the engine and the workers: a Workflow that has begun ends after a while, or soon after it is
+   * cancelled.
+   */
   #see(workflow: StoredObject, before: StoredObject | undefined): void {
     const { metadata, spec, status } = workflow;
     const each = yearCases.find(({ name }) => metadata.name.startsWith(`${name}-2`))!;

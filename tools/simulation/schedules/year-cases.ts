@@ -1,3 +1,5 @@
+// The CronWorkflows that the simulated year tests, each with the times at which it must run. They cover time zones and
+// clock changes, missed times, overlap policies and backfills.
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import { daemonTimes, type ClockFace, type ModelZone } from './cron-daemon.ts';
@@ -6,16 +8,16 @@ export const hourMs = 3_600_000;
 export const dayMs = 24 * hourMs;
 export const yearEndMs = epochMs + 365 * dayMs;
 
-/** A schedule, and the times that its rule says. */
+/** A schedule, and its expected times. */
 export interface YearCase {
   readonly name: string;
   readonly spec: Omit<CronWorkflowSpec, 'workflow'>;
   readonly times: () => readonly number[];
-  /** How long a run takes at most. Default: a minute. */
+  /** The maximum duration of a run. Default: a minute. */
   readonly runsForMs?: number;
-  /** The Workflow is deleted when it ends. */
+  /** Whether each Workflow is deleted when it ends. */
   readonly isFleeting?: true;
-  /** A user suspends it for these days of the year. */
+  /** The first and last day of the year for which a user suspends it. */
   readonly suspended?: readonly [number, number];
   /** The times of its backfill. */
   readonly backfilled?: readonly number[];

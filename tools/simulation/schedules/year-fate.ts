@@ -1,3 +1,5 @@
+// Injects the faults of a simulated year of CronWorkflows. It kills and freezes the two operators: singly between any
+// two of their calls, and both together for up to four days.
 import { Actor } from '../kernel/actor.ts';
 import type { Chance } from '../kernel/chance.ts';
 import { epochMs, type Timeline } from '../kernel/timeline.ts';
@@ -9,9 +11,8 @@ export interface Span {
   untilMs: number;
 }
 
-/** Kills and freezes two operators: between any two of their calls, and both together for up to four days. */
 export class YearFate {
-  /** When no operator was awake. */
+  /** The intervals in which no operator was running. */
   readonly outages: Span[] = [];
   readonly struck = { restarts: 0, freezes: 0 };
   readonly #timeline: Timeline;
@@ -48,7 +49,7 @@ export class YearFate {
   #strike(actor: Actor, forMs: number): void {
     const timeline = this.#timeline;
     const nowMs = epochMs + timeline.nowMs;
-    // The year ends calmly, so that every run that is owed can happen.
+    // The year ends without faults, so that every pending run can happen.
     if (nowMs + forMs > yearEndMs - 8 * dayMs) return;
     this.#awake.delete(actor);
     if (this.#awake.size === 0) this.outages.push({ fromMs: nowMs, untilMs: Infinity });

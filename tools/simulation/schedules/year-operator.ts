@@ -1,3 +1,5 @@
+// An operator process for the simulated year of CronWorkflows. It runs the real CronWorkflow controller without a
+// Lease, so two of them may act at the same time.
 import type { Log } from '#core/base/log.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
@@ -17,14 +19,11 @@ import { linkedKubeClient, type LinkedKubeClientOptions } from '../servers/linke
 
 export interface YearOperatorOptions extends LinkedKubeClientOptions {
   readonly clockOffsetMs: number;
-  /** Told of an error that is no failed call. */
+  /** Called with any error that is not a failed call. */
   readonly failed: (error: unknown) => void;
 }
 
-/**
- * Starts a process with the real controller of schedules. It takes no Lease: it acts as if it led, also beside another.
- * In place of the Workflow controller it has one that only begins Workflows, by the same rule.
- */
+/** Starts the process. Instead of the Workflow controller, it has one that only begins Workflows, by the same rule. */
 export function startYearOperator(options: YearOperatorOptions): void {
   const { timeline, client: actor, chance, clockOffsetMs, failed } = options;
   const timers = timeline.timersOf(actor, chance);
@@ -75,7 +74,7 @@ function beginner(client: KubeClient, reflectors: ScheduleDeps['reflectors']): C
   };
 }
 
-/** A watch that lags, and never ends: bookmarks and timeouts would take most of the year's processor time. */
+/** A watch that lags and never ends. Bookmarks and timeouts would take most of the year's processor time. */
 async function* watch(request: KubeRequest, { api, timeline, client, faults, lagMs }: YearOperatorOptions) {
   const lines: string[] = [];
   let wake = (): void => undefined;

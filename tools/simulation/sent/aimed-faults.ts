@@ -1,9 +1,11 @@
+// Concentrates a few kinds of faults in the seconds in which a Celery client's canvases run. A worker-driven run is so
+// short that faults at random times would rarely hit one.
 import type { Chance } from '../kernel/chance.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import type { Swarm } from '../swarm.ts';
 import { neverMs, type SentSwarm } from './sent-swarm.ts';
 
-/** Of the worlds with canvases. A worker-driven run lives for a moment, so other faults seldom meet one. */
+/** The fraction of the worlds with sent canvases that get such faults. */
 export const shareAimed = 0.4;
 
 const strengths = {
@@ -22,7 +24,7 @@ export function drawAimed(chance: Chance): readonly AimedKind[] {
   return Array.from({ length: chance.between(1, 3) }, () => chance.pick(Object.keys(strengths) as AimedKind[]));
 }
 
-/** Only these faults, in the seconds in which the canvases run. */
+/** Replaces all faults of a world by these. */
 export function withAimedFaults(drawn: Swarm, kinds: readonly AimedKind[]): Swarm {
   return {
     ...drawn,
@@ -31,7 +33,7 @@ export function withAimedFaults(drawn: Swarm, kinds: readonly AimedKind[]): Swar
   };
 }
 
-/** Worlds in which workers drive four canvases, among these faults. */
+/** Options for worlds in which workers drive four canvases under these faults. */
 export function drivenWorlds(kinds: readonly AimedKind[], change: Partial<SentSwarm> = {}) {
   const driven = { canvases: 4, workflowAfterMs: neverMs, maxRunning: undefined, hasOldWorkers: false, ...change };
   return {

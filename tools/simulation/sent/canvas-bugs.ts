@@ -5,7 +5,10 @@ import type { PlantedBug } from '../planted-bug.ts';
 import { replaced } from '../replaced.ts';
 import { drivenWorlds } from './aimed-faults.ts';
 
-/** Bugs in how canvases of Celery clients are run. These parts have no ports: their own methods are replaced. */
+/**
+ * Planted bugs, which the simulation must detect, in how the operator runs the canvases of Celery clients. These parts
+ * have no port to wrap, so each bug patches their methods.
+ */
 export const canvasBugs: Readonly<Record<string, PlantedBug>> = {
   removedBeforeStored: {
     what: 'a canvas leaves its queue before Redis has confirmed its run',

@@ -1,7 +1,9 @@
+// The oracle's record of one canvas that the simulated Celery client sends: what is planned for it, and every message,
+// execution and result that was observed.
 import type { Publisher } from '../servers/fake-redis.ts';
 import type { SentCanvas } from './sent-canvas.ts';
 
-/** What the user does to a canvas, besides sending it. */
+/** What is planned for a canvas after it is sent: a failure, and the user's requests. */
 export interface CanvasFate {
   /** The task that fails until the user retries the run. */
   readonly failing: string | undefined;
@@ -13,9 +15,9 @@ export interface CanvasFate {
 /** A message of a task, as it reached its queue. */
 export interface Pushed {
   readonly task: string;
-  /** On the wire. */
+  /** The task id in the message. */
   readonly id: string;
-  /** The id that the engine knows it by. */
+  /** The encoded id, by which the engine knows the task. */
   readonly stepId: string;
   readonly runUid: string;
   readonly round: number;
@@ -26,41 +28,40 @@ export interface Pushed {
   readonly dueAtMs: number;
 }
 
-/** The body of a task has run to its end. */
+/** An execution of a task's body that ran to its end. */
 export interface Executed {
   readonly task: string;
   readonly hasSucceeded: boolean;
-  /** Redis had the result of an earlier execution. */
+  /** Whether Redis had the result of an earlier execution. */
   readonly wasStored: boolean;
   readonly atMs: number;
 }
 
-/** One canvas that the client sent, and all that was seen of it. */
 export class CanvasCase {
   readonly id: string;
   readonly canvas: SentCanvas;
   readonly fate: CanvasFate;
   readonly pushed: Pushed[] = [];
-  /** By the canvas's id and by given ids: the last text that Redis announced, as a waiting client hears it. */
+  /** The last result that Redis published, as a waiting client receives it, by the canvas's id and by client ids. */
   readonly heard = new Map<string, string>();
   readonly executed: Executed[] = [];
-  /** Requests of the user that were accepted. He makes each once. */
+  /** The user's requests that were accepted. Each is made once. */
   readonly asked = new Set<'Workflow' | 'Cancel' | 'Retry'>();
   /** Virtual time. */
   sentAtMs = Infinity;
   /** When its Workflow first had a status. */
   shownAtMs = Infinity;
-  /** When it was first seen to have ended as it should, by its client or in the status of its Workflow. */
+  /** When its client, or the status of its Workflow, first showed the expected end. */
   endedAtMs = Infinity;
-  /** When a Redis lost all or the last part of its data since it was sent. */
+  /** When a Redis lost some or all of its data since the canvas was sent. */
   readonly lossesAtMs: number[] = [];
-  /** Redis lost data before the first message of a task was sent. */
+  /** Whether Redis lost data before the first message of a task was sent. */
   wasUnbegunAtLoss = false;
-  /** Redis had its record, and has lost it. */
+  /** Whether Redis had its record, and has lost it. */
   hasLostRecord = false;
   /** The states in which its record was seen. */
   readonly recordStates = new Set<string>();
-  /** Writes at the API server: of its Workflow, and of events about it. */
+  /** The number of writes at the API server: of its Workflow, and of Events about it. */
   writes = 0;
 
   constructor(id: string, canvas: SentCanvas, fate: CanvasFate) {
@@ -73,7 +74,7 @@ export class CanvasCase {
     return `canvas-${this.id}`;
   }
 
-  /** Its name, and what the names of its tasks begin with. */
+  /** Its name, and the prefix of the names of its tasks. */
   get label(): string {
     return `${this.name} (${this.canvas.tasks[0]?.task.split('.')[0] ?? ''})`;
   }
@@ -96,13 +97,13 @@ export class CanvasCase {
     return failing === undefined || isRetried ? 'SUCCESS' : 'FAILURE';
   }
 
-  /** Redis lost data after its end, and the operator has told that end again from its status alone. */
+  /** Whether Redis lost data after its end, and the operator has reported that end again from its status alone. */
   get isToldWithoutResult(): boolean {
     const isFromStatus = /"exc_module": ?"arpeggio"/.test(this.heard.get(this.id) ?? '');
     return isFromStatus && this.lossesAtMs.some((atMs) => atMs >= this.endedAtMs);
   }
 
-  /** Redis lost data while only Redis knew of the canvas. */
+  /** Whether Redis lost data while the canvas was stored only there. */
   get mayBeLost(): boolean {
     return this.lossesAtMs.some((atMs) => atMs <= this.shownAtMs);
   }

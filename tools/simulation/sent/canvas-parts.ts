@@ -1,3 +1,5 @@
+// The ports that a simulated operator needs for the canvases of Celery clients: the canvas queue, the store of
+// CanvasRuns, and the queue's depth. Each call goes to the fake Redis over a link that injects faults.
 import type { CanvasBroker, WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import type { CanvasRunStore } from '#io/canvas-runs/canvas-run-store.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
@@ -8,7 +10,7 @@ import { canvasQueue } from '../queues.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 import type { RedisData } from '../servers/redis-data.ts';
 
-/** The queue for canvases over a connection. No client revokes, and workers declare their `tasks` without options. */
+/** The canvas queue. No client revokes anything, and workers declare their `tasks` without options. */
 export function linkedCanvases(redis: FakeRedis, link: Link, tasks: readonly string[]): CanvasBroker {
   const waiting = (text: string): WaitingMessage => {
     const remove = ({ canvases }: RedisData): void => {
@@ -32,7 +34,7 @@ export function linkedCanvases(redis: FakeRedis, link: Link, tasks: readonly str
 
 const changing = /^(write|trim|ask|remove|add|poll|freeze|defer|finish|request|set)/;
 
-/** The store of runs without an object and their records, over a connection. Every method of both goes through. */
+/** The store of CanvasRuns and of the records of worker-driven runs. It forwards every method of both. */
 export function linkedObjectless(redis: FakeRedis, link: Link): CanvasRunStore {
   const linked = (prototype: object, storeIn: (data: RedisData) => object): object => {
     const methods = Object.getOwnPropertyNames(prototype).filter((name) => name !== 'constructor');
@@ -49,7 +51,7 @@ export function linkedObjectless(redis: FakeRedis, link: Link): CanvasRunStore {
   return { ...linked(MemoryObjectlessStore.prototype, ({ objectless }) => objectless), records } as CanvasRunStore;
 }
 
-/** Reads the depth of the queue for canvases, and of no other. */
+/** Reads the depth of the canvas queue, and of no other. */
 export function canvasDepths(redis: FakeRedis, link: Link): Pick<TermPorts, 'readDepths' | 'pollIntervalMs'> {
   const read = () => ({ waiting: new Map([[canvasQueue, redis.data.canvases.length]]), held: new Map(), leases: [] });
   return { pollIntervalMs: 250, readDepths: () => link.call('read depths', read) };

@@ -1,3 +1,5 @@
+// A simulated Celery client that sends random canvases, through the operator or directly to the workers. It also acts
+// as a user who cancels, retries and promotes their runs, as the dashboard does.
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
@@ -21,10 +23,9 @@ const changes: Readonly<Record<CanvasRunRequest, object>> = {
   Retry: { retryFailed: 1 },
 };
 
-/** A request that finds no run is made again after this time. */
+/** How long to wait before repeating a request that found no run, or a send that failed. */
 const againMs = 700;
 
-/** A Celery client that sends canvases, and a user who cancels, retries and promotes their runs as the dashboard does. */
 export class CeleryClient {
   readonly judge: CanvasJudge;
   readonly #actor = new Actor('client');
@@ -88,7 +89,7 @@ export class CeleryClient {
   async #send(sent: CanvasCase): Promise<void> {
     const { timeline, swarm } = this.#world;
     const [{ id, canvas, fate }, chance] = [sent, this.#chance];
-    // Half of those with given ids come from arpeggio_celery.
+    // Half of the canvases with client ids come from arpeggio_celery.
     const asCelery = canvas.tasks[0]?.id !== undefined && (this.#sent.asCelery ?? chance.happens(0.5));
     const texts = {
       argsText: `[${canvas.text}]` as JsonText,
@@ -122,7 +123,10 @@ export class CeleryClient {
     });
   }
 
-  /** The run in Redis counts first, as for the dashboard. Only a run that the engine has ended as failed is retried. */
+  /**
+   * Like the dashboard, it tries the run in Redis before the Workflow. Only a run that the engine has ended as failed
+   * is retried.
+   */
   async #ask({ name }: CanvasCase, request: CanvasRunRequest): Promise<boolean> {
     const { home, api, apiServer } = this.#world;
     if (!home.isUp || home.refused !== undefined || !apiServer.isUp) return false;

@@ -1,4 +1,5 @@
-// A client that sends canvases straight to their workers, in the order of `sdk/broker/direct-sender.ts`.
+// Simulates a client that sends a canvas directly to the workers, bypassing the operator. It makes the same calls in
+// the same order as `sdk/broker/direct-sender.ts`.
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { DirectPlanner } from '#core/sent-canvases/direct-run.ts';
@@ -13,8 +14,8 @@ import type { Surroundings } from '../surroundings.ts';
 import { uuidBy } from './sent-canvas.ts';
 
 /**
- * Resolves to false if the canvas has to go to the operator. A publication that fails stands for a client that dies after
- * it has added the record.
+ * Resolves to false if the canvas has to go to the operator. A failed publish simulates a client that dies after it has
+ * added the record.
  */
 export async function sendDirectly(
   draft: TaskMessageDraft,

@@ -1,4 +1,5 @@
-// Runs one written canvas in a calm world, and has the engine take it over at a chosen moment, together with one fault.
+// Tests the takeover of worker-driven runs. It runs one hand-written canvas in a world without random faults, and
+// forces the engine to take it over at a chosen point, together with one fault.
 import type { Workflow } from '#core/resources/workflow.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { RunAudit } from '#operator/sent-canvases/run-audit.ts';
@@ -25,7 +26,7 @@ const crashes = {
   CrashAfterAdopt: 'write objectless',
 };
 
-/** With `NoOperator` nothing is taken over: the operator dies, and stays away for `OPERATOR_AWAY_MS`. */
+/** With `NoOperator`, nothing is taken over: the operator dies, and stays down for `OPERATOR_AWAY_MS`. */
 export type Fault =
   | 'None'
   | 'WorkersDie'
@@ -40,21 +41,21 @@ const STALL_MS = 10_000;
 
 export interface Forcing {
   readonly fault: Fault;
-  /** The index of one of `Course.points`. */
+  /** An index into the `points` of the result. */
   readonly at: number;
 }
 
 export interface Course {
   readonly violation: string | undefined;
-  /** How the run stood each time that anything about it had changed, for as long as its record was live. */
+  /** The progress of the run after each change, for as long as its record was live. */
   readonly points: readonly string[];
-  /** The state that readers are shown in the end, and the results that Redis keeps. */
+  /** The final state that readers see. `results` is the number of results in Redis. */
   readonly state: string | undefined;
   readonly results: number;
   readonly wasTakenOver: boolean;
-  /** The kinds of the faults that struck. */
+  /** The kinds of the faults that were injected. */
   readonly struck: readonly string[];
-  /** From when the canvas was sent until its client had its end. */
+  /** The time from sending the canvas until its client had its result. */
   readonly tookMs: number;
 }
 
@@ -108,7 +109,7 @@ function worldOf(
   };
 }
 
-/** Follows the one run of a world, and forces it at its point. */
+/** Follows the only run of a world, and forces the takeover at the chosen point. */
 class Watch {
   readonly points: string[] = [];
   world: World | undefined;
@@ -134,7 +135,7 @@ class Watch {
     );
   }
 
-  /** True once. */
+  /** Whether the operator must die after this call. Returns true only once. */
   diesAfter(call: string): boolean {
     if (call !== this.#fatalCall) return false;
     this.#fatalCall = undefined;

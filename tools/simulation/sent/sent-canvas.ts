@@ -1,23 +1,25 @@
+// Generates canvases in the JSON form in which a Celery client sends them, together with the arguments that each task
+// must get and the value that the canvas must return.
 import type { Chance } from '../kernel/chance.ts';
 import { canary } from '../canvas/random-canvas.ts';
 
-/** One call. Its task has a name of its own in the whole world, and returns that name with its arguments. */
+/** One call. Its task has a name that is unique in the world, and returns that name with its arguments. */
 export interface SentTask {
   readonly task: string;
-  /** The `task_id` that the client gave. */
+  /** The `task_id` that the client chose. */
   readonly id: string | undefined;
-  /** JSON texts of what it must be called with: the result before it, and its own argument. */
+  /** The arguments that it must get, as JSON texts: the previous result, and its own argument. */
   readonly args: readonly string[];
   readonly countdownSeconds: number | undefined;
   /** The tasks that must have ended before it is sent. */
   readonly needs: readonly string[];
-  /** So often it raises Celery's Retry. */
+  /** How often it raises Celery's Retry. */
   readonly retries: number;
-  /** Present for a handler of the task that it needs. An errback is immutable, so it gets no result. */
+  /** Set for a handler of the task in `needs`. An errback is immutable, so it gets no result. */
   readonly handler?: HandlerKind;
 }
 
-/** A canvas as a Celery client writes it, with what it must return. */
+/** A canvas as a Celery client serializes it, with its expected value. */
 export interface SentCanvas {
   readonly text: string;
   readonly value: string;
@@ -25,16 +27,16 @@ export interface SentCanvas {
 }
 
 export interface CanvasWishes {
-  /** Begins the name of each task. */
+  /** The prefix of each task's name. */
   readonly name: string;
   readonly givesIds: boolean;
-  /** It ends with a task that waits for days, so only a cancel ends it. */
+  /** Whether it ends with a task that waits for days, so that only a cancel ends it. */
   readonly isEndless: boolean;
-  /** It is a group or a chord of many tasks. */
+  /** Whether it is a group or a chord of many tasks. */
   readonly isWide: boolean;
-  /** How likely it is that a task raises Celery's Retry. */
+  /** The probability that a task raises Celery's Retry. */
   readonly retries: number;
-  /** How likely it is that a task has a callback, and that it has an errback. */
+  /** The probability that a task has a callback, and separately that it has an errback. */
   readonly handlers: number;
 }
 
@@ -45,7 +47,7 @@ export interface Part extends Pick<SentCanvas, 'text' | 'value'> {
 
 export type HandlerKind = 'link' | 'link_error';
 
-/** Texts that a careless copy would change. */
+/** JSON values that parsing and serializing again would change. */
 const values = ['1.0', '12345678901234567890', '{"b":1,"a":2}', `"${canary}-arg"`];
 
 export function valueOf({ task, args }: Pick<SentTask, 'task' | 'args'>): string {
@@ -58,7 +60,7 @@ export function uuidBy(chance: Chance): string {
   return `${hex(8)}-${hex(4)}-4${hex(3)}-8${hex(3)}-${hex(12)}`;
 }
 
-/** Chains, groups and chords in the shapes whose values Celery and Arpeggio agree on. */
+/** Generates chains, groups and chords, only in shapes for which Celery and Arpeggio give the same value. */
 export function drawSentCanvas(chance: Chance, wishes: CanvasWishes): SentCanvas {
   const draft = new Draft(chance, wishes);
   const { text, value } = draft.root();

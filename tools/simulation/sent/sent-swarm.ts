@@ -1,3 +1,5 @@
+// Draws the configuration of a simulated world in which a Celery client sends canvases, instead of a user submitting
+// Workflows.
 import { canvasDefaults } from '#core/resources/queue-canvases.ts';
 import { EngineCapacity } from '#operator/sent-canvases/engine-capacity.ts';
 import type { Chance } from '../kernel/chance.ts';
@@ -6,29 +8,28 @@ import { epochMs } from '../kernel/timeline.ts';
 import { replaced } from '../replaced.ts';
 import type { WrittenCanvas } from './written-canvases.ts';
 
-/** What a world is like in which a Celery client sends canvases. */
 export interface SentSwarm {
   readonly canvases: number;
-  /** `canvases.workflowAfter` of the TaskQueue. Undefined: each canvas gets its Workflow at once. */
+  /** `canvases.workflowAfter` of the TaskQueue. If undefined, each canvas gets its Workflow immediately. */
   readonly workflowAfterMs: number | undefined;
   readonly maxRunning: number | undefined;
-  /** Stands for the default bound on live Workflows, which is too high for a world. Absent: the product's. */
+  /** Replaces the product's default limit on live Workflows, which no world would reach. */
   readonly usualPlaces?: number;
   /** The engine has no capacity until this virtual time, so small canvases that need it wait in the backlog. */
   readonly engineFullUntilMs: number;
-  /** The pool does not say that its workers continue canvases, so the engine drives all. */
+  /** Whether the pool does not declare that its workers continue canvases. The engine then drives all of them. */
   readonly hasOldWorkers: boolean;
-  /** How likely it is that a task has a callback, and that it has an errback. */
+  /** The probability that a task has a callback, and separately that it has an errback. */
   readonly handlers: number;
-  /** The canvases come at once and have wide groups, so together they want more than the window allows. */
+  /** Whether the canvases are sent together and have wide groups, so that they exceed the backpressure limit. */
   readonly isBurst: boolean;
-  /** How likely it is that a task raises Celery's Retry. */
+  /** The probability that a task raises Celery's Retry. */
   readonly retries: number;
-  /** The client sends these, and draws none. */
+  /** If set, the client sends these instead of random canvases. */
   readonly written?: readonly WrittenCanvas[];
-  /** Whether canvases with given ids come from `arpeggio_celery`. Default: half of them do. */
+  /** Whether canvases with client ids come from `arpeggio_celery`. Default: half of them do. */
   readonly asCelery?: boolean;
-  /** How likely each of these is, for a canvas. */
+  /** This and the following fields are probabilities for each canvas. */
   readonly direct: number;
   readonly clientIds: number;
   readonly failures: number;
@@ -41,10 +42,10 @@ interface Drawn {
   readonly faultsEndMs: number;
 }
 
-/** So long that no task of a world takes it, whatever goes wrong. */
+/** A time that no task of a world takes, whatever goes wrong. */
 export const neverMs = 24 * 3_600_000;
 
-/** Lowers the product's bounds, which no world would reach. The function that it returns brings them back. */
+/** Lowers limits of the product that no world would reach. The function that it returns restores them. */
 export function withLowBounds(sent: SentSwarm | undefined): () => void {
   const { usualPlaces, engineFullUntilMs = 0 } = sent ?? {};
   const restorePlaces = replaced(canvasDefaults as { maxRunning: number }, 'maxRunning', (real) => usualPlaces ?? real);
@@ -62,7 +63,9 @@ export function withLowBounds(sent: SentSwarm | undefined): () => void {
   };
 }
 
-/** The same faults, workers and servers, with canvases of a Celery client in place of a user's Workflows. */
+/**
+ * Keeps the faults, workers and servers of a world, and replaces the user's Workflows by a Celery client's canvases.
+ */
 export function withSentCanvases<Swarm extends Drawn>(chance: Chance, drawn: Swarm): Swarm {
   const sent: SentSwarm = {
     canvases: chance.between(1, 4),
@@ -82,7 +85,7 @@ export function withSentCanvases<Swarm extends Drawn>(chance: Chance, drawn: Swa
     ...(chance.happens(0.1) && { isBurst: true, canvases: 4, maxRunning: undefined }),
     ...(chance.happens(0.12) && { usualPlaces: 1, canvases: 4, maxRunning: undefined, workflowAfterMs: undefined }),
   };
-  // A greedy task fails for good, and the other worlds judge a broker that is away for minutes.
+  // A greedy task fails permanently, and long outages of the broker are checked in other worlds.
   for (const kind of ['TaskGreedy', 'BrokerAway'] as const) drawn.strengths.delete(kind);
   const plain = { pool: undefined, escalation: undefined, crowd: undefined, reports: false, queueComesLate: false };
   return { ...drawn, ...plain, sent, workflows: 0, faultsEndMs: Math.min(drawn.faultsEndMs, 10_000) };

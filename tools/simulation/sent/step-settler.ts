@@ -1,5 +1,6 @@
-// What a simulated worker does for a step of a worker-driven run. The product decides and performs it. Each call to a server
-// is a separate one, as in a Celery pool, so the worker can die between any two.
+// What a simulated worker does when a step of a worker-driven run ends: it claims the step, publishes the next one,
+// stores the result and reports to a chord. The product's code decides and performs that. Each call to a server is
+// separate, as in a Celery pool, so the worker can die between any two.
 import { eventTtlMs, eventTimes, type AttemptEvent } from '#core/attempts/attempt-event.ts';
 import { entries } from '#core/base/json-span.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
@@ -28,7 +29,7 @@ const CLAIMED_CHORD_POLL_MS = 1_000;
 /** The parts of its worker that a settler uses. */
 export interface SettlingWorker {
   readonly actor: Actor;
-  /** Repeats the call until it has an answer. */
+  /** Repeats the call until it gets a reply. */
   readonly call: <T>(server: FakeRedis, what: string, perform: () => T | Promise<T>) => Promise<T>;
   /** Never resolves if the worker dies here. */
   readonly mayDie: () => Promise<void>;
@@ -46,7 +47,7 @@ export class StepSettler {
     [this.#worker, this.#around] = [worker, around];
   }
 
-  /** Tells the operator that a task runs for long. Call the returned function when it has ended. */
+  /** Reports to the operator that a long task is still running. Call the returned function when it has ended. */
   noteRunning(message: TaskMessage, queue: string): () => void {
     const { timeline, results: redis } = this.#around;
     const [{ actor }, { task, retries }, id] = [this.#worker, message, latestAttemptEventIdOf(stepIdOf(message)) ?? ''];
@@ -77,7 +78,7 @@ export class StepSettler {
     };
   }
 
-  /** Does all but acknowledge the message. */
+  /** Does everything except acknowledge the message. */
   async settle(delivery: Delivery, message: TaskMessage, performed: Performed): Promise<void> {
     const { timeline, chance } = this.#around;
     const [nowMs, origin] = [Math.floor(epochMs + timeline.nowMs), this.#worker.actor.name];

@@ -1,4 +1,5 @@
-// Bugs in the claims of worker-driven runs, and in their takeover by the engine.
+// Planted bugs, which the simulation must detect, in how workers claim the steps of worker-driven runs, and in how the
+// engine takes such a run over.
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { RunInspector } from '#operator/sent-canvases/run-inspector.ts';
 import { MemoryRecordStore } from '../stores/memory-record-store.ts';

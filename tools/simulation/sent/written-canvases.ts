@@ -1,3 +1,4 @@
+// Small hand-written Celery canvases, one of each shape, for the tests that force a takeover at every point of a run.
 import { addTask, chainOf, chordOf, groupOf, listOf } from './sent-canvas.ts';
 import type { HandlerKind, Part, SentCanvas, SentTask } from './sent-canvas.ts';
 
@@ -34,13 +35,13 @@ const shapes = {
 
 export interface Writing {
   readonly shape: keyof typeof shapes;
-  /** Each task but a handler has a `task_id`. Default no. */
+  /** Whether each task, except handlers, has a `task_id`. Default false. */
   readonly givesIds?: boolean;
-  /** The task `b` fails. Default no. */
+  /** Whether the task `b` fails. Default false. */
   readonly fails?: boolean;
 }
 
-/** A canvas of two or three tasks. What is special about it, is so about its task `b`. */
+/** Builds a canvas of two or three tasks. Its task `b` has the countdown, retry, handlers or failure. */
 export function writtenCanvas({ shape, givesIds = false, fails = false }: Writing): WrittenCanvas {
   const tasks: SentTask[] = [];
   const plain = { id: undefined, countdownSeconds: undefined, retries: 0 };

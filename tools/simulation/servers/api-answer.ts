@@ -1,11 +1,15 @@
-/** An answer as HTTP carries it. */
+// The responses of the simulation's fake Kubernetes API server, and its errors in the form of a `Status` object.
+
+/** An HTTP response. */
 export interface ApiAnswer {
   readonly status: number;
   readonly body: string;
   readonly retryAfter?: string;
 }
 
-/** The API server's word against a request: thrown where it is found, answered where it was asked. */
+/**
+ * A rejected request. It is thrown where the problem is found, and `FakeApiServer.handle` turns it into the response.
+ */
 export class ApiRefusal extends Error {
   override readonly name = 'ApiRefusal';
   readonly answer: ApiAnswer;
@@ -21,12 +25,12 @@ export function refusal(status: number, reason: string, message: string, retryAf
   return retryAfter === undefined ? { status, body } : { status, body, retryAfter };
 }
 
-/** The line of a watch that cannot be had, or no longer. */
+/** The watch event that reports an error, such as an expired resource version. */
 export function errorLine(status: number, reason: string, message: string): string {
   return JSON.stringify({ type: 'ERROR', object: statusOf(status, reason, message) });
 }
 
-/** What the server says without a reason of its own has none. */
+/** Like the real server, it omits an empty reason. */
 function statusOf(code: number, reason: string, message: string): object {
   const word = reason === '' ? {} : { reason };
   return { kind: 'Status', apiVersion: 'v1', status: 'Failure', code, ...word, message };

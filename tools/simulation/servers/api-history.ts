@@ -1,3 +1,5 @@
+// The event log of the fake Kubernetes API server. It delivers each write to the open watches, and replays earlier
+// writes to a watch that starts from a resource version.
 import { errorLine } from './api-answer.ts';
 import type { Place } from './api-place.ts';
 import { isSelected } from './label-selector.ts';
@@ -5,41 +7,43 @@ import type { StoredObject } from './object-rules.ts';
 
 export type ChangeType = 'ADDED' | 'MODIFIED' | 'DELETED';
 
-/** One write, as watches will be told of it. */
+/** One write, as watches receive it. */
 export interface Past {
   readonly version: number;
   readonly at: Place;
   readonly type: ChangeType;
   readonly object: StoredObject;
   readonly before: StoredObject | undefined;
-  /** Of the object, as it is told. */
+  /** The object as JSON. */
   readonly text: string;
 }
 
-/** What a watch asks for. */
+/** An open watch. */
 export interface Watching {
   readonly at: Place;
   readonly labelSelector: string;
-  /** Told of each line: events, or the end of history. */
+  /** Called with each line: an event, or the error that the version has expired. */
   readonly listener: (line: string) => void;
-  /** Told when the server cuts the connection. */
+  /** Called when the server breaks the connection. */
   readonly onKill: () => void;
 }
 
-/** All writes that are not forgotten, and those who watch for the next. */
 export class ApiHistory {
   readonly #watches = new Set<Watching>();
   #past: Past[] = [];
-  /** Versions before this one are no place to begin at. */
+  /** A watch cannot start before this version. */
   #forgotten = 0;
 
-  /** Tells all watches of a write. */
+  /** Records a write, and sends it to all watches. */
   tell(past: Past): void {
     this.#past.push(past);
     for (const watch of [...this.#watches]) send(watch, past);
   }
 
-  /** What happened after a version, then what happens; the function ends it. An expired version gives one line that says so. */
+  /**
+   * Replays the writes after a version, and then sends new ones. Returns a function that ends the watch. An expired
+   * version yields a single error line.
+   */
   watch(from: number, watch: Watching): () => void {
     if (from < this.#forgotten) {
       watch.listener(errorLine(410, 'Expired', `too old resource version: ${from} (${this.#forgotten})`));
@@ -50,24 +54,24 @@ export class ApiHistory {
     return () => void this.#watches.delete(watch);
   }
 
-  /** Every watch's connection breaks. */
+  /** Breaks the connection of every watch. */
   cut(): void {
     for (const watch of [...this.#watches]) watch.onKill();
   }
 
-  /** Open watches are told nothing any more. */
+  /** Stops sending to the open watches, without closing them. */
   mute(): void {
     this.#watches.clear();
   }
 
-  /** Forgets what happened up to a version. */
+  /** Compacts the history up to a version. */
   forget(version: number): void {
     this.#forgotten = version;
     this.#past = [];
   }
 }
 
-/** An object that begins to be selected is new to the watch, and one that ends to be is gone. */
+/** An object that starts to match the selector is `ADDED` for the watch, and one that stops matching is `DELETED`. */
 function send({ at, labelSelector, listener }: Watching, { type, object, before, text, at: where }: Past): void {
   if (!isWithin(where, at)) return;
   const was = type !== 'ADDED' && isSelected(before?.metadata.labels, labelSelector);

@@ -1,12 +1,13 @@
+// Parses the URL path of a request to the simulation's fake Kubernetes API server.
 import { ApiRefusal } from './api-answer.ts';
 
-/** What a path of the Kubernetes API means. */
+/** The parts of a path of the Kubernetes API. */
 export interface Place {
   /** Group, version and plural. */
   readonly collection: string;
-  /** Empty: all of them. */
+  /** Empty for all namespaces. */
   readonly namespace: string;
-  /** Empty: the whole collection. */
+  /** Empty for the whole collection. */
   readonly name: string;
   readonly subresource: string;
 }

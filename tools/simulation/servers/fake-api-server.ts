@@ -1,3 +1,6 @@
+// An in-memory Kubernetes API server for the simulation. It implements what the operator's client uses: resource
+// versions, conflicts, patches, server-side apply, paged lists, watches and compaction.
+// `test/conformance/kube-suite.ts` compares it with a real one.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { isSameJson } from '#core/base/same-json.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
@@ -16,27 +19,23 @@ interface DeleteOptions {
 export interface ApiServerOptions {
   readonly nowText: () => string;
   readonly newUid: (collection: string) => string;
-  /** What admission says against a change of an object: throws `ApiRefusal`. */
+  /** Validates a change of an object, as admission does. Throws `ApiRefusal`. */
   readonly admission?: (before: StoredObject, after: StoredObject, at: Place) => void;
 }
 
-/** What one request may weigh. */
+/** Maximum size of a request. */
 const mostBytes = 3 * 1024 * 1024;
-/** What etcd takes of one object. */
+/** Maximum size of an object in etcd. */
 const mostStoredBytes = 1.5 * 1024 * 1024;
 
-/**
- * What of the Kubernetes API our client speaks, in memory: versions, conflicts, watches from a version, a forgotten past.
- * `test/conformance/kube-suite.ts` holds it to the real one.
- */
 export class FakeApiServer {
-  /** Told of each change as it is made, with what stood there before. */
+  /** Called for each change, with the previous object. */
   onChanged: (type: ChangeType, object: StoredObject, before: StoredObject | undefined) => void = () => undefined;
   readonly #options: ApiServerOptions;
   readonly #history = new ApiHistory();
   /** By collection path without the namespace, then by `namespace/name`. */
   readonly #collections = new Map<string, Map<string, StoredObject>>();
-  /** Lists of which further pages may be asked for: all of a moment. */
+  /** The remaining items of paged lists, by continue token. Each is a snapshot from the time of its first page. */
   readonly #pages = new Map<string, { readonly version: number; readonly rest: readonly StoredObject[] }>();
   readonly #applies = new ServerSideApply();
   #version = 1;
@@ -87,8 +86,8 @@ export class FakeApiServer {
   }
 
   /**
-   * What happened after a version, then what happens; the function ends it. A version that is forgotten gives one line
-   * that says so.
+   * Replays the writes after a version, and then sends new ones. Returns a function that ends the watch. A compacted
+   * version yields a single error line.
    */
   watch(request: Pick<KubeRequest, 'path' | 'query'>, watching: Omit<Watching, 'at' | 'labelSelector'>): () => void {
     const { resourceVersion = '', labelSelector = '' } = request.query ?? {};
@@ -101,18 +100,18 @@ export class FakeApiServer {
     return JSON.stringify({ type: 'BOOKMARK', object: { kind: 'Workflow', metadata } });
   }
 
-  /** Forgets what happened so far: watches from before are told to list anew, and so are lists that were begun. */
+  /** Discards the history. A watch from an earlier version, or a paged list in progress, has to list again. */
   compact(): void {
     this.#history.forget(this.#version);
     this.#pages.clear();
   }
 
-  /** Tells open watches nothing any more, though they stay open: a network that died. */
+  /** Stops sending to the open watches while they stay open, like a dead network. */
   mute(): void {
     this.#history.mute();
   }
 
-  /** Cuts every watch. */
+  /** Breaks the connection of every watch. */
   cut(): void {
     this.#history.cut();
   }
@@ -135,7 +134,7 @@ export class FakeApiServer {
     return { version: this.#version, rest };
   }
 
-  /** Later pages are of the moment of the first. */
+  /** Later pages come from the snapshot of the first. */
   #further(version: number, rest: readonly StoredObject[]): { continue?: string } {
     if (rest.length === 0) return {};
     const token = `${version}-${rest.length}-${keyOf(rest[0]!)}`;
@@ -168,7 +167,7 @@ export class FakeApiServer {
 
   #apply(at: Place, stated: StoredObject): ApiAnswer {
     const known = this.#known(at);
-    // What is gone is made anew, whatever version was meant.
+    // A deleted object is created anew, whatever version the request names.
     const { resourceVersion: _meant, ...metadata } = stated.metadata;
     const answer =
       known === undefined
@@ -182,7 +181,7 @@ export class FakeApiServer {
   #replace(at: Place, wanted: StoredObject): ApiAnswer {
     const known = this.#known(at);
     const { resourceVersion = '', uid } = wanted.metadata;
-    // Whoever names a UID means that one object, also where there is none any more.
+    // A request with a UID means exactly that object, even if it no longer exists.
     if (uid !== undefined && uid !== known?.metadata.uid) throw new ApiRefusal(409, 'Conflict', 'Precondition failed');
     if (known === undefined) throw notFound(at);
     if (resourceVersion === '') throw new ApiRefusal(422, 'Invalid', 'metadata.resourceVersion: must be specified');
@@ -192,7 +191,7 @@ export class FakeApiServer {
   #change(at: Place, known: StoredObject, wanted: StoredObject): ApiAnswer {
     const next = changedObject(known, wanted, at);
     if (at.subresource === '') this.#options.admission?.(known, next, at);
-    // A change that changes nothing is no change: no new version, and no watch is told.
+    // A write that changes nothing creates no new version and no watch event.
     const isSame = isSameJson(next, known);
     return { status: 200, body: isSame ? stringifyJson(known) : this.#write(at, next, known) };
   }

@@ -1,7 +1,9 @@
-// Counts the members of native chords as the scripts of `io/results/redis/redis-chord-counter.ts` do.
+// An in-memory counter for Celery's native chords in the simulation. Like the scripts of
+// `io/results/redis/redis-chord-counter.ts`, it counts the members that have ended, and lets exactly one reporter send
+// the body.
 import type { ChordReport } from '#io/results/redis/redis-chord-counter.ts';
 
-/** If the reporter that claimed the body dies, a report after this time gets it. */
+/** If the reporter that claimed the body dies, another report can claim it after this time. */
 const CLAIM_MS = 21_000;
 
 interface Chord {

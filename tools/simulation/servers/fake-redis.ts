@@ -1,26 +1,28 @@
+// A simulated Redis server, built on the product's in-memory stores. It can go down, hang, refuse writes, and lose
+// data. It logs every write, so a data loss is simulated by replaying the log up to an earlier time.
 import { RecordRedis } from '../cost/record-redis.ts';
 import type { Server } from '../kernel/link.ts';
 import { Actor } from '../kernel/actor.ts';
 import { epochMs, type Timeline } from '../kernel/timeline.ts';
 import { emptyData, type RedisData } from './redis-data.ts';
 
-/** What is left of a Redis after it went away. */
+/** Which data a Redis still has after it was down. */
 export type Remains =
-  /** Everything: it was stopped and started. */
+  /** Everything: it was stopped and started cleanly. */
   | 'All'
-  /** What was on disk: the file is written through once a second. */
+  /** What was on disk. The append-only file is synced once a second. */
   | 'Synced'
-  /** What a replica had that lagged behind. */
+  /** What a lagging replica had. */
   | 'Replicated'
   | 'Nothing';
 
 /** Who puts a message into a queue. `Starter` is the operator as the sender of a worker-driven run. */
 export type Publisher = 'Engine' | 'Starter' | 'Client' | 'Worker';
 
-/** What it refuses while it answers: new work and optional records, all that needs memory, or all that writes. */
+/** What it refuses while it is up: new work and optional records, everything that needs memory, or all writes. */
 type Refused = 'NewWork' | 'Growth' | 'Writes';
 
-/** Calls that change nothing, or only tell others something. */
+/** Calls that change no data. */
 const reading: ReadonlySet<string> = new Set([
   ...['connect', 'ping', 'nowMs', 'read', 'registered', 'revisions', 'read results', 'glance at results'],
   ...['find messages', 'ask', 'revoke', 'read depths', 'read the ledger', 'look for a lease'],
@@ -42,7 +44,7 @@ const bounded: ReadonlySet<string> = new Set([
   ...['tend lines', 'end survivor', 'ask where known', 'answer', 'claim step', 'finish chord', 'remove canvas'],
   ...['trim', 'poll', 'finish', 'defer', 'ask', 'request', 'remove'].map((method) => `${method} objectless`),
 ]);
-/** Calls that a full Redis takes until its reserve is used up (`reserve.lua`). */
+/** Calls that a full Redis accepts until its reserve is used up (`reserve.lua`). */
 const withinReserve: ReadonlySet<string> = new Set([
   ...['begin', 'advance', 'restore', 'publish', 'publish again', 'store result', 'store results', 'probe the reserve'],
   ...['publish next', 'expect chord', 'report to chord', 'find in cache'],
@@ -54,20 +56,17 @@ interface Operation {
   readonly operate: (data: RedisData) => unknown;
 }
 
-/** How often what was written reaches the disk. */
+/** How often writes reach the disk. */
 const syncEveryMs = 1_000;
-/** A client that connects again sees whose server it is. */
+/** How soon after a start a client reconnects and sees the new server. */
 const noticeMs = 20;
 
-/**
- * A Redis: one thread, so every operation is whole, and a log of them from which any earlier state is made again. All
- * keys lose the same suffix of time, as they do in an append-only file.
- */
+/** Every operation is atomic. In a data loss all keys lose the same final interval, as with an append-only file. */
 export class FakeRedis implements Server {
   readonly actor: Actor;
-  /** What operators keep of attempts, costs and trends. It answers at once, and loses nothing. */
+  /** The data of attempts, costs and trends. This part replies immediately, and loses nothing. */
   readonly record = new RecordRedis();
-  /** Told of every message that reaches a queue, as long as it is no memory of an earlier life. */
+  /** Called for every message that reaches a queue, except during the replay of the log. */
   onPushed: (message: string, queue: string, by: Publisher) => void = () => undefined;
   onAnnounced: (id: string, text: string) => void = () => undefined;
   onLost: (remains: Remains) => void = () => undefined;
@@ -90,7 +89,7 @@ export class FakeRedis implements Server {
     this.#listen();
   }
 
-  /** As `INFO server` tells it: a new one at every start. */
+  /** The run id of `INFO server`, which changes at every start. */
   get runId(): string {
     return `${this.actor.name}-${this.incarnation}`;
   }
@@ -105,13 +104,13 @@ export class FakeRedis implements Server {
     return Math.floor(epochMs + (this.#replayedAtMs ?? this.#timeline.nowMs) + this.#offsetMs);
   }
 
-  /** Changes something; remembered, so that it can be lost. */
+  /** Performs a write, and logs it so that it can be replayed or lost. */
   change<T>(operate: (data: RedisData) => T): T {
     this.#log.push({ atMs: this.#timeline.nowMs, operate });
     return operate(this.#data);
   }
 
-  /** Calls a client back a little after each start; the returned function ends it. */
+  /** Calls a client back shortly after each start. The returned function ends that. */
   watch(client: Actor, onStarted: () => void): () => void {
     const watcher = { client, onStarted };
     this.#watchers.add(watcher);
@@ -125,13 +124,13 @@ export class FakeRedis implements Server {
     return isTaken ? undefined : "OOM command not allowed when used memory > 'maxmemory'.";
   }
 
-  /** Goes away at once; every connection breaks. What it will remember is decided when it comes back. */
+  /** Goes down immediately, and breaks every connection. `start` decides which data survives. */
   stop(): void {
     this.isUp = false;
     this.incarnation += 1;
   }
 
-  /** Comes back, with what is left. Returns whether anything was lost. */
+  /** Comes back up with the surviving data. Returns whether anything was lost. */
   start(remains: Remains, lagMs = 0): boolean {
     const sinceMs = this.#lostSince(remains, lagMs);
     const before = this.#log.length;
@@ -164,7 +163,7 @@ export class FakeRedis implements Server {
     this.#data = this.#empty();
     for (const { atMs, operate } of this.#log) {
       this.#replayedAtMs = atMs;
-      // Whatever it answered went to someone long ago.
+      // The reply was delivered when the operation first ran.
       void Promise.resolve(operate(this.#data)).catch(() => undefined);
     }
     this.#replayedAtMs = undefined;

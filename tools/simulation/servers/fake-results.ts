@@ -1,6 +1,9 @@
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 
-/** The result keys of one Redis, and what it announces. A key may be deleted, as an eviction or a user does. */
+/**
+ * The task results in a simulated Redis. It extends the product's in-memory store, so that checkers can read the raw
+ * texts and a fault can delete one.
+ */
 export class FakeResults extends MemoryResultStore {
   readonly texts: Map<string, string>;
 
@@ -9,7 +12,7 @@ export class FakeResults extends MemoryResultStore {
     this.texts = texts;
   }
 
-  /** As an eviction or a hand on the keyboard does. */
+  /** Deletes the newest result, as an eviction or a manual command would. */
   deleteLatest(): void {
     const id = [...this.texts.keys()].at(-1);
     if (id !== undefined) this.texts.delete(id);

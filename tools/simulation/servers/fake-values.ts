@@ -1,17 +1,19 @@
+// An in-memory store for large values, which simulated tasks pass by reference. It never fails.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { resolveReferences, type ListSources } from '#core/celery/list-parts.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { Violation } from '../oracle/violation.ts';
 
-/** The limits of a world with a value store. */
+/**
+ * The payload limits of a world with a value store. They are low, so that short lists are already passed by reference.
+ */
 export const shortLists: PayloadLimits = { resultBytes: 1_000, listBytes: 1_500, byReference: 'ForTasks' };
 
-/** A value store that never fails. */
 export class FakeValues {
   readonly #texts = new Map<string, JsonText>();
 
-  /** Returns the URL of the text. */
+  /** Stores the text, and returns its URL. */
   put(text: JsonText): string {
     const url = `memory://values/run/${this.#texts.size}`;
     this.#texts.set(url, text);
@@ -23,7 +25,7 @@ export class FakeValues {
     return text === undefined ? Promise.reject(new Violation('P4', `nobody stored ${url}`)) : Promise.resolve(text);
   };
 
-  /** The run as if every result had travelled through Redis. */
+  /** Returns the run with all references resolved, as if every result had been stored in Redis. */
   async filledIn(run: StoredRun): Promise<StoredRun> {
     if (this.#texts.size === 0) return run;
     const kept = new Map(run.kept);

@@ -1,6 +1,8 @@
+// Evaluates Kubernetes label selectors for the simulation's fake API server.
+
 type Labels = Readonly<Record<string, string>>;
 
-/** Whether the labels are those that the selector asks for: `a=b`, `a!=b`, `a` or `!a`, all of them. */
+/** Whether the labels match every term of the selector: `a=b`, `a!=b`, `a` or `!a`. */
 export function isSelected(labels: Labels | undefined, selector: string): boolean {
   return selector
     .split(',')

@@ -1,3 +1,5 @@
+// The Kubernetes client of a simulated operator. It has the interface of the product's client, but calls the fake API
+// server over simulated links, and injects errors, throttling and conflicts.
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { errorOfResponse, KubeError } from '#io/kube/kube-error.ts';
 import type { PoolName } from '#io/kube/connection-pools.ts';
@@ -9,14 +11,13 @@ import { WatchStream } from './watch-stream.ts';
 
 export interface LinkedKubeClientOptions extends Omit<LinkOptions, 'failure'> {
   readonly api: FakeApiServer;
-  /** Usual time from a change until a watch tells of it. */
+  /** The typical delay from a change until a watch reports it. */
   readonly lagMs: number;
 }
 
-/** As `Lanes` has it. */
+/** The same timeout as the product's client has for Lease calls. */
 const leaseTimeoutMs = 3_000;
 
-/** The product's client as its callers see it, over connections in virtual time. */
 export function linkedKubeClient(options: LinkedKubeClientOptions): KubeClient {
   return new LinkedKubeClient(options) as unknown as KubeClient;
 }
@@ -52,7 +53,7 @@ class LinkedKubeClient {
     yield* stream.lines();
   }
 
-  /** A renewal that is not answered soon is given up; other calls may take what they need here. */
+  /** Only calls about the Lease time out here. Other calls may take as long as they need. */
   async #within<T>(what: string, lane: PoolName, perform: () => T): Promise<T> {
     if (lane !== 'lease') return this.#link().call(what, perform);
     const { timeline, client } = this.#options;
@@ -67,7 +68,7 @@ class LinkedKubeClient {
     }
   }
 
-  /** Of its own for each call, as many connections are open: any call may overtake another. */
+  /** Each call has its own link, as the real client has many connections. So any call may overtake another. */
   #link(): Link {
     return new Link(this.#linkOptions);
   }
@@ -76,7 +77,7 @@ class LinkedKubeClient {
     return Promise.resolve();
   }
 
-  /** What comes in the way of a request: an answer that is none, or someone else's write. */
+  /** May answer the request with an error, or make a conflicting write first. */
   #disturb({ method, path, body, contentType = '' }: KubeRequest): ApiAnswer | undefined {
     const { api, faults, client, timeline } = this.#options;
     const site = client.name;
@@ -92,7 +93,7 @@ class LinkedKubeClient {
     return this.#refuseWrite(path, { body, contentType });
   }
 
-  /** What rules and quotas of the cluster say against a write. */
+  /** May reject a write, as a policy or quota of the cluster would. */
   #refuseWrite(path: string, { body = '', contentType }: { body?: string | undefined; contentType: string }) {
     const { faults, client } = this.#options;
     const strikes = (kind: FaultKind): boolean => faults.strike(kind, client.name) !== undefined;
@@ -102,7 +103,7 @@ class LinkedKubeClient {
   }
 }
 
-/** Whoever aborts waits no longer, and gets the reason. */
+/** Rejects with the signal's reason as soon as it aborts. */
 function unlessAborted<T>(call: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   if (signal === undefined) return call;
   return new Promise((resolve, reject) => {
@@ -113,7 +114,7 @@ function unlessAborted<T>(call: Promise<T>, signal: AbortSignal | undefined): Pr
   });
 }
 
-/** Someone else writes a label. */
+/** Changes a label, as another client would. */
 function touch(api: FakeApiServer, path: string, nowMs: number): void {
   const body = JSON.stringify({ metadata: { labels: { touched: `at-${Math.floor(nowMs)}` } } });
   const at = path.replace(/\/status$/, '');

@@ -1,3 +1,5 @@
+// The rules that the simulation's fake Kubernetes API server applies to objects: valid names, validation of Leases and
+// Events, the status subresource, immutable fields and `metadata.generation`.
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { ApiRefusal } from './api-answer.ts';
@@ -12,14 +14,14 @@ export type StoredObject = KubeObject & {
 const namePattern = /^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$/;
 const microTimePattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z$/;
 
-/** Plurals whose objects have no generation, for nothing in them is a wish that someone else fulfils. */
+/** The resources that have no generation, because they have no spec that a controller reconciles. */
 const withoutGeneration = new Set(['leases', 'events', 'secrets', 'configmaps', 'pods']);
 
 export function hasGeneration({ collection }: Place): boolean {
   return !withoutGeneration.has(collection.slice(collection.lastIndexOf('/') + 1));
 }
 
-/** The name of a new object: its own, or one that chance completes. Throws `ApiRefusal`. */
+/** The name of a new object: its own, or `generateName` with a random suffix. Throws `ApiRefusal`. */
 export function newNameOf(given: StoredObject, at: Place, suffix: () => string): string {
   const { name, namespace = at.namespace, resourceVersion } = given.metadata;
   const { generateName } = given.metadata as { readonly generateName?: string };
@@ -29,14 +31,14 @@ export function newNameOf(given: StoredObject, at: Place, suffix: () => string):
   if (resourceVersion !== undefined && resourceVersion !== '') {
     throw new ApiRefusal(500, '', 'resourceVersion should not be set on objects to be created');
   }
-  // What was parsed may lack what its type promises.
+  // A parsed object may lack fields that its type declares.
   const own = (name as string | undefined) ?? '';
   const whole = own === '' && generateName !== undefined ? `${generateName}${suffix()}` : own;
   if (!namePattern.test(whole)) throw new ApiRefusal(422, 'Invalid', `metadata.name: Invalid value: "${whole}"`);
   return whole;
 }
 
-/** Throws `ApiRefusal` where an object is not what its kind must be. */
+/** Throws `ApiRefusal` if the object is invalid for its kind. */
 export function checkObject(object: StoredObject, { collection }: Place): void {
   if (collection.endsWith('/leases')) checkLease(object);
   if (collection.endsWith('/events')) checkEvent(object);
@@ -74,8 +76,8 @@ function checkMicroTime(time: string | undefined, kind: string): void {
 }
 
 /**
- * What a change of an object makes of it. Through `status` only the status changes, else all but the status; what the
- * server owns stays, and a changed wish raises the generation. Throws `ApiRefusal`.
+ * Applies an update. Through the `status` subresource only the status changes, and otherwise everything but the status.
+ * Fields that the server owns stay, and a changed spec increments the generation. Throws `ApiRefusal`.
  */
 export function changedObject(known: StoredObject, wanted: StoredObject, at: Place): StoredObject {
   checkIdentity(known, wanted, at);

@@ -1,11 +1,12 @@
+// Implements JSON Patch (RFC 6902) and JSON Merge Patch (RFC 7386) for the simulation's fake Kubernetes API server.
 import { isSameJson } from '#core/base/same-json.ts';
 
-/** A patch that does not fit its object: nothing is changed. */
+/** A patch that does not apply to its object. Nothing is changed. */
 export class PatchRefused extends Error {
   override readonly name = 'PatchRefused';
 }
 
-/** One of RFC 6902's operations, of those that our client writes. */
+/** The operations of RFC 6902 that the operator's client sends. */
 export interface PatchOperation {
   readonly op: 'add' | 'replace' | 'remove' | 'test';
   readonly path: string;
@@ -14,7 +15,7 @@ export interface PatchOperation {
 
 type Json = Record<string, unknown>;
 
-/** The object after all operations; what they do not touch is shared with the one before. */
+/** Returns the object after all operations. Unchanged parts are shared with the original. */
 export function patched(object: object, operations: readonly PatchOperation[]): object {
   return operations.reduce<object>((so, operation) => {
     const keys = operation.path.split('/').slice(1);
@@ -28,7 +29,7 @@ function withChange(object: Json, [key = '', ...rest]: readonly string[], operat
     if (inner === null || typeof inner !== 'object') throw new PatchRefused(`${operation.path}: there is no ${key}`);
     return { ...object, [key]: withChange(inner as Json, rest, operation) };
   }
-  // The API server replaces what is not there, too, other than RFC 6902 has it.
+  // Unlike RFC 6902, the API server also replaces a member that does not exist.
   if (operation.op === 'add' || operation.op === 'replace') return { ...object, [key]: operation.value };
   if (!(key in object)) throw new PatchRefused(`${operation.path}: there is no ${key} to ${operation.op}`);
   if (operation.op === 'test') return tested(object, key, operation);
@@ -41,7 +42,7 @@ function tested(object: Json, key: string, { path, value }: PatchOperation): Jso
   throw new PatchRefused(`${path}: it is another value`);
 }
 
-/** RFC 7386: `null` removes, objects are merged, all else replaces. */
+/** Applies a merge patch: `null` removes, objects are merged, and anything else replaces. */
 export function mergePatched(object: unknown, patch: unknown): unknown {
   if (!isObject(patch)) return patch;
   const merged: Json = isObject(object) ? { ...object } : {};

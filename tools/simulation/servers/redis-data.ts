@@ -1,3 +1,4 @@
+// The contents of one simulated Redis: runs, queues, results, cache and history, each in an in-memory store.
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import type { Publication } from '#io/brokers/broker.ts';
@@ -11,7 +12,6 @@ import { FakeChords } from './fake-chords.ts';
 import { FakeResults } from './fake-results.ts';
 import { WatchedBroker } from './watched-broker.ts';
 
-/** All keys of one Redis: the product's own stores in memory. */
 export interface RedisData {
   readonly runs: MemoryRunStore;
   readonly broker: WatchedBroker;
@@ -21,13 +21,13 @@ export interface RedisData {
   readonly joins: MemoryJoinCounter;
   readonly inquiries: MemoryInquiries;
   readonly objectless: MemoryObjectlessStore;
-  /** The history, by the UIDs of the runs. */
+  /** The history of ended runs, by UID. */
   readonly pastRuns: Map<string, NewPastRun>;
-  /** The messages in the queue for canvases, the oldest first. */
+  /** The messages in the canvas queue, oldest first. */
   readonly canvases: string[];
 }
 
-/** `pushed` is told of every message that the deciding script puts into a queue, and of that queue's name. */
+/** `pushed` is called for every message that the run store puts into a queue, with the name of that queue. */
 export function emptyData(nowMs: () => number, pushed: (message: string, queue: string) => void): RedisData {
   const broker = new WatchedBroker(nowMs);
   const push = (destination: Destination, message: string): void => {

@@ -1,3 +1,5 @@
+// Implements the operator's ports (run store, results, cache, history and broker) on the fake Redis. Each call goes
+// over a link that injects latency and faults, and the oracle observes every change of a run.
 import { BrokerUnavailable, type Publication } from '#io/brokers/broker.ts';
 import type { TaskHolders } from '#io/brokers/task-holders.ts';
 import {
@@ -21,21 +23,21 @@ import { publicationOf } from './redis-data.ts';
 
 const methods = Object.getOwnPropertyNames(MemoryRunStore.prototype).filter((name) => name !== 'constructor');
 
-/** Methods of the run store that change nothing, beside `registered`. */
+/** The methods of the run store that change nothing, apart from `registered`. */
 const reading: ReadonlySet<string> = new Set(['read', 'nowMs', 'revisions']);
 
-/** Sees every change of the store as it is made, where it is made. */
+/** Observes every change of the run store, at the server and at the time at which it is made. */
 export interface StoreWitness {
   took(shard: number, fence: number, client: string): void;
-  /** An operator asked for the run of this Workflow, to begin it or to take it up. */
+  /** Called when an operator has asked for the run of this Workflow, to begin or resume it. */
   began(uid: string, answer: BeginResponse): void;
-  /** A run was written back, and is stored as `after`. */
+  /** Called when a run has been restored. `after` is the stored run. */
   restored(run: RunKey, request: RestoreRequest, after: StoredRun | undefined): void;
-  /** A change is about to be made; answers its number. */
+  /** Called before a change. Returns its sequence number. */
   advancing(): number;
   advanced(change: {
     readonly number: number;
-    /** Who makes it. */
+    /** The operator that makes it. */
     readonly client: string;
     readonly run: RunKey;
     readonly request: AdvanceRequest;
@@ -45,7 +47,7 @@ export interface StoreWitness {
   }): void;
 }
 
-/** The run store over a connection. Every method of the product's port goes through, whichever there are. */
+/** The run store. It forwards every method that the product's in-memory store has. */
 export function linkedRunStore(
   redis: FakeRedis,
   link: Link,
@@ -54,7 +56,7 @@ export function linkedRunStore(
   const perform = (method: string, args: unknown[]): Promise<unknown> => {
     const operate = (data: FakeRedis['data']): Promise<unknown> =>
       (data.runs as unknown as Record<string, (...args: unknown[]) => Promise<unknown>>)[method]!(...args);
-    // It is called for each shard, and its answer shares nothing with the store.
+    // It is called for each shard, and its response shares no memory with the store.
     if (method === 'registered') return redis.data.runs.registered(args[0] as number);
     if (method === 'takeShard') return takeShard(args[0] as number);
     if (reading.has(method)) return operate(redis.data).then(detached);
@@ -85,7 +87,7 @@ async function witnessed(
   [run, request]: [RunKey, AdvanceRequest],
   { operate, witness, client }: { operate: (data: FakeRedis['data']) => unknown; witness: StoreWitness; client: Actor },
 ): Promise<unknown> {
-  // The store replaces what it changes: what it held before is still whole afterwards.
+  // The store replaces what it changes, so the earlier value stays intact.
   const { runs } = redis.data;
   const number = witness.advancing();
   const held = runs.read(run);
@@ -96,7 +98,7 @@ async function witnessed(
   return detached(answer);
 }
 
-/** An answer that shares no bytes with the server's memory. */
+/** Copies a response, so that it shares no bytes with the server's memory. */
 function detached(answer: unknown): unknown {
   if (answer === null || typeof answer !== 'object') return answer;
   if ('slots' in answer) return detachedRun(answer as StoredRun);
@@ -112,7 +114,7 @@ export interface Subscription {
   subscribe(listener: ResultListener, options?: ResultSubscriptionOptions): ResultSubscription;
 }
 
-/** The result store over a connection, with a subscription beside it. */
+/** The result store, with its pub/sub subscription. */
 export function linkedResults(redis: FakeRedis, link: Link, subscription: Subscription): ResultStore {
   return {
     store: (writes) => link.call('store results', () => redis.change(({ results }) => results.store(writes))),
@@ -124,7 +126,7 @@ export function linkedResults(redis: FakeRedis, link: Link, subscription: Subscr
   };
 }
 
-/** The cache over a connection. Simulated tasks return no large values. */
+/** The task cache. Simulated tasks return no large values. */
 export function linkedCache(redis: FakeRedis, link: Link): RunsCache {
   return {
     store: {
@@ -143,7 +145,7 @@ export function linkedCache(redis: FakeRedis, link: Link): RunsCache {
   };
 }
 
-/** The history of the one namespace, over a connection. No world has enough runs to reach its bounds. */
+/** The history of the only namespace. No world has enough runs to reach its limits. */
 export function linkedPastRuns(redis: FakeRedis, link: Link): TermPorts['pastRuns'] {
   const timesOf = (shape: string) =>
     [...redis.data.pastRuns.values()].flatMap(({ timed }) => (timed?.shape === shape ? [timed.times] : [])).reverse();
@@ -156,13 +158,13 @@ export function linkedPastRuns(redis: FakeRedis, link: Link): TermPorts['pastRun
   };
 }
 
-/** Workers as remote control reaches them. */
+/** The workers, as remote control reaches them. */
 export interface AskedWorkers {
   readonly revoke: (ids: ReadonlySet<string>) => void;
   readonly ask: (ids: ReadonlySet<string>) => TaskHolders;
 }
 
-/** Where messages are, over a connection to their broker. */
+/** The broker, through which the engine publishes, finds and withdraws messages. */
 export function linkedRunBroker(
   redis: FakeRedis,
   link: Link,
@@ -174,7 +176,7 @@ export function linkedRunBroker(
     withdraw: (queue, ids) => link.call('withdraw', () => redis.change(({ broker }) => broker.withdraw(queue, ids))),
     revoke: (ids) => link.call('revoke', () => revoke(ids)),
     ask: (ids) => link.call('ask', () => ask(ids)),
-    // Simulated workers leave without a word.
+    // Simulated workers do not announce their shutdown.
     subscribeToShutdowns: () => () => undefined,
     publish: (entries) =>
       link.call('publish', () => {
@@ -195,7 +197,10 @@ export const failures = {
   broker: shared((why) => new BrokerUnavailable(why)),
 } as const;
 
-/** One error for each reason. Calls for all shards fail together, and each new error would collect a stack. */
+/**
+ * Creates only one error for each reason. Calls for all shards fail together, and each new error would capture a stack
+ * trace.
+ */
 function shared(make: (why: string) => Error): (why: string) => Error {
   const made = new Map<string, Error>();
   return (why) => made.get(why) ?? made.set(why, make(why)).get(why)!;

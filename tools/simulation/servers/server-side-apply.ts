@@ -3,20 +3,21 @@ import type { StoredObject } from './object-rules.ts';
 type Json = Record<string, unknown>;
 
 /**
- * Server-side apply by one manager who is always in the right: what it states is taken over, what it stated before and
- * no longer does is removed, all else stays. Lists are taken whole.
+ * Kubernetes server-side apply for the fake API server, with a single field manager that always wins conflicts. Applied
+ * fields are set, fields that it applied before and now omits are removed, and all others stay. Lists are replaced as a
+ * whole.
  */
 export class ServerSideApply {
-  /** What was last stated of each object, by its UID. */
+  /** The last applied configuration of each object, by UID. */
   readonly #stated = new Map<string, Json>();
 
-  /** What applying makes of an object. */
+  /** Returns the object after the apply. */
   appliedTo(known: StoredObject, stated: StoredObject): StoredObject {
     const before = this.#stated.get(known.metadata.uid ?? '') ?? {};
     return merged(known, stated, before) as unknown as StoredObject;
   }
 
-  /** From now on this is what was last stated. */
+  /** Records the last applied configuration. */
   note(uid: string, stated: StoredObject): void {
     this.#stated.set(uid, stated);
   }

@@ -1,3 +1,5 @@
+// One watch on the fake Kubernetes API server, as a simulated operator receives it. Events arrive in order after a
+// delay. Injected faults make the watch lag, break, expire or go silent.
 import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import type { Actor } from '../kernel/actor.ts';
@@ -13,15 +15,17 @@ export interface WatchStreamOptions {
   readonly client: Actor;
   readonly server: Server;
   readonly api: FakeApiServer;
-  /** Usual time from a change until a watch tells of it. */
+  /** The typical delay from a change until a watch reports it. */
   readonly lagMs: number;
 }
 
 const bookmarkEveryMs = 60_000;
-/** A silent watch never ends by itself. It counts as a fault until the operator has to have given it up. */
+/**
+ * A silent watch never ends by itself. It counts as a fault for this time, within which the operator must have
+ * abandoned it.
+ */
 export const silenceNoticedMs = 90_000;
 
-/** One watch: lines arrive in their order, late, until it breaks. */
 export class WatchStream {
   readonly #options: WatchStreamOptions;
   readonly #request: Omit<KubeRequest, 'method' | 'lane'>;
@@ -38,11 +42,11 @@ export class WatchStream {
     this.#request = request;
   }
 
-  /** At the server. */
+  /** Opens the watch at the server. */
   begin(): void {
     const { api, timeline, client } = this.#options;
     const onKill = (): void => {
-      // Told to the client, which may be asleep: it learns when it wakes.
+      // The event belongs to the client, so a paused client notices only when it resumes.
       timeline.in(0, client, 'watch cut', () => this.#fail(new KubeError('Unreachable', 'the watch was cut')));
     };
     this.#stop = api.watch(this.#request, { listener: (line) => this.#send(line), onKill });

@@ -3,9 +3,12 @@ import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import { LinedBroker } from '../lines/lined-broker.ts';
 
-/** The broker in memory, which notes each message that is sent, or goes back from a worker to its queue. */
+/**
+ * The broker of a simulated Redis. It extends the in-memory broker to record every message that is published or
+ * requeued, for the checkers.
+ */
 export class WatchedBroker extends LinedBroker {
-  /** In virtual time. */
+  /** All published messages, with their virtual times. */
   readonly published: { readonly text: string; readonly atMs: number }[] = [];
   /** How many times a fault has removed a message. */
   vanished = 0;
@@ -17,7 +20,7 @@ export class WatchedBroker extends LinedBroker {
     this.#nowMs = nowMs;
   }
 
-  /** How many messages went back to a queue within so long a time until now. */
+  /** How many messages were requeued to a queue in the last `withinMs`. */
   handedBackWithin(queue: string, withinMs: number): number {
     const sinceMs = this.#nowMs() - withinMs;
     return this.#handedBack.filter((each) => each.queue === queue && each.atMs >= sinceMs).length;

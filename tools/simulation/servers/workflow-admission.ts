@@ -1,3 +1,5 @@
+// Admission control of the simulation's fake API server for updates of a Workflow. It mirrors the chart's policy and
+// the CRD's rules: most of the spec is immutable, `retryFailed` never decreases, and only a retry clears a cancel.
 import { isSameJson } from '#core/base/same-json.ts';
 import { mutableSpecKeys } from '#core/resources/workflow.ts';
 import { ApiRefusal } from './api-answer.ts';
@@ -10,7 +12,7 @@ interface SpecLike {
   readonly [key: string]: unknown;
 }
 
-/** What the chart's policy and the CRD's rules say against a change of a Workflow. Throws `ApiRefusal`. */
+/** Throws `ApiRefusal` if the change is not allowed. */
 export function checkWorkflowChange(before: StoredObject, after: StoredObject, { collection }: Place): void {
   if (!collection.endsWith('/workflows')) return;
   const [was, is] = [before.spec as SpecLike, after.spec as SpecLike];

@@ -1,12 +1,13 @@
+// Draws the configuration of a simulated world in which several operators partition the namespaces among them: when
+// they start, when they are rolled out, and which namespaces exist.
 import type { Chance } from '../kernel/chance.ts';
 
-/** What a world is like in which several operators divide the namespaces. */
 export interface Division {
-  /** When each operator starts, the first at 0. */
+  /** When each operator starts. The first starts at 0. */
   readonly startsAtMs: readonly number[];
   /** When a rollout replaces the oldest operator. */
   readonly rolloutsAtMs: readonly number[];
-  /** When an operator starts that does not divide, and when it stops. Default: there is none. */
+  /** If set, when an operator of a released version without partitioning starts and stops. */
   readonly released?: { readonly fromMs: number; readonly toMs: number };
   /** Namespaces that have objects and no runs. Their names decide whether the one with the runs moves first. */
   readonly neighbours: readonly string[];
@@ -19,9 +20,9 @@ interface Drawn {
   readonly pool?: unknown;
 }
 
-/** The same faults, workers and servers, with so many operators that divide the work. */
+/** Keeps the faults, workers and servers of a world, and gives it this number of partitioning operators. */
 export function withDivision<Swarm extends Drawn>(chance: Chance, drawn: Swarm, operators: number): Swarm {
-  // Spread evenly over orders of magnitude, as disasters are.
+  // Log-uniform, like the times of scheduled faults.
   const sometime = (): number => Math.round(5 * (drawn.faultsEndMs / 5) ** chance.next());
   const hasReleased = chance.happens(0.4);
   const fromMs = chance.pick([0, sometime()]);
@@ -32,7 +33,7 @@ export function withDivision<Swarm extends Drawn>(chance: Chance, drawn: Swarm, 
     neighbours: Array.from({ length: chance.between(1, 7) }, (_, at) => `${chance.pick(['a', 'z', 'z'])}-${at}`),
     busy: chance.happens(0.2) ? ['team'] : [],
   };
-  // Work is spread ten seconds after an operator has joined. Runs with slow tasks are still there then.
+  // Namespaces are rebalanced ten seconds after an operator has joined. Runs with slow tasks are still live then.
   const taskMs = drawn.pool === undefined && chance.happens(0.5) ? Math.max(3_000, drawn.taskMs) : drawn.taskMs;
   return { ...drawn, division, taskMs, operators: 0, hasLease: true };
 }

@@ -1,3 +1,5 @@
+// Connects a simulated operator to the product's leader election: either a plain Lease for all namespaces, or the
+// shared Lease with which several operators partition them.
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -10,7 +12,7 @@ import { allNamespaces, type Partition } from '#operator/partitions/partition.ts
 import { ObjectCopy } from '../actors/object-copy.ts';
 import type { Division } from './division.ts';
 
-/** What a simulated operator gives to the gate by which it leads. */
+/** What a simulated operator provides to its leader election. */
 export interface GateParts {
   readonly client: KubeClient;
   readonly log: Log;
@@ -19,7 +21,7 @@ export interface GateParts {
   readonly pod: string;
   readonly copies: readonly WatchCache[];
   readonly connected: () => ReadonlySet<string>;
-  /** Planted bugs stand between the gate and a plain Lease. */
+  /** Wraps a plain Lease, so that a planted bug can intercept it. */
   readonly planted: (lease: Lease) => Lease;
   readonly lead: (term: AbortSignal, isCertain: () => boolean, share: Partition) => Promise<void>;
 }

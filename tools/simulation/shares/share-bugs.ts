@@ -3,7 +3,7 @@ import { SharedLease } from '#io/kube/shared-lease.ts';
 import { partitionTimes } from '#operator/partitions/hold-partition.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 
-/** Bugs in how operators divide the namespaces. */
+/** Planted bugs, which the simulation must detect, in how several operators partition the namespaces. */
 export const shareBugs: Readonly<Record<string, PlantedBug>> = {
   takenAtOnce: {
     what: 'a namespace moves before its operator has stopped working there',

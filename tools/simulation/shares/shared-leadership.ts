@@ -1,3 +1,5 @@
+// Starts, rolls out and stops several simulated operators that partition the namespaces with the product's own Lease.
+// It checks that no namespace has two certain leaders, and that the partitions end up even (invariant P9).
 import { partitionTimes } from '#operator/partitions/hold-partition.ts';
 import { LeaseLeadership, leaseName } from '../actors/lease-leadership.ts';
 import type { SimulatedOperator } from '../actors/simulated-operator.ts';
@@ -8,13 +10,10 @@ import { dividingGate } from './operator-gate.ts';
 
 const releasedName = 'operator-released';
 
-/** By then a crashed pod has started again, silent operators are removed, and the work is spread. */
+/** By then a crashed pod has restarted, unresponsive operators are removed, and the namespaces are rebalanced. */
 const evenWithinMs = 8_000 + 15_000 + partitionTimes.rebalanceAfterMs;
 
-/**
- * Operators divide the namespaces by the product's own Lease, while they join and are rolled out. An operator that does
- * not divide holds the Lease as the released ones do.
- */
+/** An operator without partitioning holds the Lease as the released versions do. */
 export class SharedLeadership extends LeaseLeadership {
   readonly #world: Surroundings;
   readonly #division: Division;
@@ -56,7 +55,7 @@ export class SharedLeadership extends LeaseLeadership {
   override began(operator: SimulatedOperator): void {
     if (operator.isLeading) super.began(operator);
     const { operators, oracle } = this.#world;
-    // Whoever deletes the Lease also deletes who has what.
+    // Deleting the Lease also deletes the assignment of namespaces.
     if (oracle.aftermath.lasts(/^TwoLeaders/)) return;
     for (const each of [namespace, ...this.#division.neighbours]) {
       const names = operators.filter((one) => one.worksIn(each) && one.isCertain).map(({ actor }) => actor.name);
@@ -64,7 +63,7 @@ export class SharedLeadership extends LeaseLeadership {
     }
   }
 
-  /** For a run a hand-over is a restart of its operator, and is excused as one. */
+  /** For a run, a handover is a restart of its operator, and gets the same allowances. */
   ended(operator: SimulatedOperator): void {
     this.#handOvers += 1;
     if (operator.isLeading) this.#world.faults.note(`OperatorHandsOver!${this.#handOvers}`);
@@ -84,7 +83,7 @@ export class SharedLeadership extends LeaseLeadership {
       const { length } = operators.filter((one) => one.worksIn(each));
       oracle.hold('P9', length === 1, () => `${length} operators work in ${each} long after the last fault`);
     }
-    // The namespace with the runs may count or not, since an operator may not have heard of its objects.
+    // The namespace with the runs may or may not count, because an operator may not have seen its objects.
     const sizes = operators.map((one) => neighbours.filter((each) => one.worksIn(each)).length);
     const isEven = busy.length > 0 || Math.max(...sizes) - Math.min(...sizes) <= 2;
     oracle.hold('P9', isEven, () => `the operators have ${sizes.join(', ')} namespaces long after the last fault`);
@@ -121,7 +120,7 @@ export class SharedLeadership extends LeaseLeadership {
     for (const operator of this.#world.operators) if (operator.actor.name === releasedName) this.#stop(operator);
   }
 
-  /** As on SIGTERM. A process that is paused gets the signal when it wakes. */
+  /** Stops an operator as SIGTERM does. A paused process gets the signal when it resumes. */
   #stop(operator: SimulatedOperator): void {
     const { operators, timeline } = this.#world;
     const exit = async (): Promise<void> => {

@@ -1,9 +1,10 @@
+// An in-memory store of task inquiries, for the simulation and tests. A worker that gets a task that it does not know
+// asks whether other workers have it, and the operator stores the reply.
 import type { TaskLocationStatus, TaskLocationReply, UnknownTask } from '#io/brokers/task-locations.ts';
 
-/** How long questions are kept. */
+/** How long an inquiry is retained. */
 const ASKED_MS = 30_000;
 
-/** Workers' questions about tasks that they do not know, with the answers, within one process. */
 export class MemoryInquiries {
   readonly #nowMs: () => number;
   readonly #askedAtMs = new Map<string, number>();
@@ -13,7 +14,7 @@ export class MemoryInquiries {
     this.#nowMs = nowMs;
   }
 
-  /** The recent questions and their times. */
+  /** The recent inquiries and their times. */
   get asked(): readonly (UnknownTask & { readonly atMs: number })[] {
     return [...this.#askedAtMs]
       .filter(([, atMs]) => atMs >= this.#nowMs() - ASKED_MS)

@@ -1,3 +1,5 @@
+// An in-memory store of CanvasRuns (runs of sent canvases that have no Workflow object), for the simulation and tests.
+// It behaves like the store in Redis.
 import { run48Of } from '#core/base/task-id.ts';
 import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
 import {
@@ -19,7 +21,7 @@ import { MemoryRecordStore, type RecordSurroundings } from './memory-record-stor
 import { findEntry, removeEntry } from './record-data.ts';
 import { noObjectlessData, type Entry } from './objectless-data.ts';
 
-/** Keeps runs without an object in memory. Replacing `data` is a loss of data. */
+/** To simulate a data loss, replace `data`. */
 export class MemoryObjectlessStore implements CanvasRunStore {
   data = noObjectlessData();
   readonly records: MemoryRecordStore;
@@ -114,7 +116,7 @@ export class MemoryObjectlessStore implements CanvasRunStore {
     return Promise.resolve();
   }
 
-  /** Returns whether the write was made. This store never has a small run of 0.4.0 to take over. */
+  /** Returns whether the write was applied. This store never has a small run of 0.4.0 to take over. */
   #make(write: CanvasRunWrite, nowMs: number): boolean {
     const { entries, taken, asked } = this.data;
     if (write.is === 'Answer') asked.delete(`${write.request} ${write.name}`);
@@ -148,7 +150,7 @@ export class MemoryObjectlessStore implements CanvasRunStore {
     return true;
   }
 
-  /** The oldest first. */
+  /** The entries of a list, oldest first. */
   #on(shelf: CanvasRunList): readonly Entry[] {
     return [...this.data.entries.values()].filter((entry) => entry.shelf === shelf).sort(oldestFirst);
   }

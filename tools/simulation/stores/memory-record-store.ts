@@ -1,4 +1,5 @@
-// Keeps the records of worker-driven runs and their claims in memory, as the scripts in `io/sent-canvases/redis/` do. Live records do not expire.
+// An in-memory store of the records of worker-driven runs and their claims, for the simulation and tests. It behaves
+// like the scripts in `io/sent-canvases/redis/`, except that live records do not expire.
 import { limits } from '#core/base/limits.ts';
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
@@ -68,7 +69,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
     return Promise.resolve();
   }
 
-  /** `ruleOf`: the TaskQueue whose rule a client follows. The operator gives none. */
+  /** `ruleOf` names the TaskQueue whose rule a client follows. The operator passes none. */
   add(added: NewRecord, ruleOf?: string): Promise<AddVerdict> {
     const verdict = this.#refusalOf(added, ruleOf);
     if (verdict === undefined) this.#add(added);
@@ -159,7 +160,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
     return this.#store.data.records;
   }
 
-  /** The verdict if nothing is to be written. */
+  /** The verdict if nothing has to be written, and otherwise undefined. */
   #refusalOf({ name, meta, message }: NewRecord, ruleOf: string | undefined): AddVerdict | undefined {
     const { entries, taken, records } = this.#store.data;
     const [known, run48] = [records.entries.get(name), run48Of(meta.uid)];
@@ -222,7 +223,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
     return (entry?.finished?.expiresAtMs ?? Infinity) > this.#around.nowMs() ? entry : undefined;
   }
 
-  /** The oldest first. */
+  /** The live or succeeded entries, oldest first. */
   #in(order: 'Live' | 'Succeeded'): readonly RecordEntry[] {
     return [...this.#data.entries.values()]
       .filter(({ finished }) => (finished === undefined) === (order === 'Live'))

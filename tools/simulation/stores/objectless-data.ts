@@ -1,3 +1,4 @@
+// The data of the in-memory store of CanvasRuns (runs of sent canvases that have no Workflow object).
 import type { PendingRunRequest, CanvasRunList } from '#io/canvas-runs/canvas-run-store.ts';
 import { noRecordData, type RecordData } from './record-data.ts';
 
@@ -9,11 +10,11 @@ export interface Entry {
   readonly shelf: CanvasRunList;
   readonly atMs: number;
   readonly expiresAtMs: number;
-  /** It has ended, and is owed a Workflow. */
+  /** Whether it has ended, and was promised a Workflow. */
   readonly isOwed?: boolean;
 }
 
-/** Everything that the store has. It is plain data, so `structuredClone` copies it. */
+/** All contents of the store. It is plain data, so `structuredClone` copies it. */
 export interface ObjectlessData {
   revision: string;
   readonly entries: Map<string, Entry>;

@@ -1,4 +1,5 @@
-// What the in-memory store has of worker-driven runs. `io/sent-canvases/redis/records.lua` describes the same data in Redis.
+// The data of the in-memory store of worker-driven runs. `io/sent-canvases/redis/records.lua` describes the same data
+// in Redis.
 import { run48Of } from '#core/base/task-id.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { BacklogEntry, StoredRule } from '#io/sent-canvases/record-store.ts';
@@ -15,7 +16,7 @@ export interface RecordEntry {
 export interface RecordData {
   /** By name. */
   readonly entries: Map<string, RecordEntry>;
-  /** The 48 bits of the runs that the engine has adopted. */
+  /** The short ids (48 bits) of the runs that the engine has taken over. */
   readonly adopted: Set<string>;
   /** The names of the runs that the next poll returns. */
   readonly attention: Set<string>;
@@ -28,7 +29,7 @@ export function noRecordData(): RecordData {
   return { entries: new Map(), adopted: new Set(), attention: new Set(), rules: new Map(), showsResults: false };
 }
 
-/** `run` is a name or 48 bits. */
+/** `run` is the name or the short id of a run. */
 export function findEntry({ entries }: RecordData, run: string): RecordEntry | undefined {
   return entries.get(run) ?? [...entries.values()].find(({ record }) => run48Of(record.uid) === run);
 }

@@ -1,8 +1,9 @@
+// The tasks of the Celery endurance test for TypeScript workers; `tasks.py` has the same in Python. Each sleeps for a
+// given time, and appends to the journal file when it begins and ends.
 import { appendFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { current, task } from 'arpeggio';
 
-/** The same tasks as in `tasks.py`, for the pools of TypeScript workers. */
 interface Named {
   readonly key: string;
   readonly hold?: number;
