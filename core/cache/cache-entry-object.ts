@@ -17,7 +17,7 @@ export function toCacheEntryObject(entry: CacheEntryMetadata, namespace: string)
   const { task, version, workflow } = origin;
   const { metadata, ...type } = apiObject('CacheEntry', {
     ...{ namespace, labels: { task, workflow }, createdAt: isoOf(storedAtMs) },
-    place: { queue: '', mark: key.slice(0, markLength) },
+    entryRef: { queue: '', mark: key.slice(0, markLength) },
   });
   return {
     ...{ ...type, metadata: { ...metadata, name: key }, task, version, workflow, bytes },

@@ -146,8 +146,8 @@ function applySuccessors(
   const group = context.newId();
   for (const [index, text] of callbacks.entries()) {
     // Several callbacks become one group; a single one does not.
-    const place = [['group_id', stringifyJson(group)] as const, ['group_index', stringifyJson(index)] as const];
-    const each = applySignature(text, input, callbacks.length > 1 ? { place } : {});
+    const groupOptions = [['group_id', stringifyJson(group)] as const, ['group_index', stringifyJson(index)] as const];
+    const each = applySignature(text, input, callbacks.length > 1 ? { place: groupOptions } : {});
     if (!each.ok) return each;
     applied.push(each.value);
   }

@@ -142,7 +142,7 @@ function startOf(options: Fields, path: string, notes: TranslationWarnings): Tas
   const countdown = numberIn(options, 'countdown', path) ?? 0;
   if (countdown > 0) return { countdownMs: secondsToMs(countdown) };
   return countdown === 0 && isPresent(eta)
-    ? { etaMs: parseKombuDatetime(eta, { place: `${path}.options.eta`, notes }) }
+    ? { etaMs: parseKombuDatetime(eta, { path: `${path}.options.eta`, notes }) }
     : {};
 }
 
@@ -151,7 +151,7 @@ function expiryOf(expires: unknown, path: string, notes: TranslationWarnings): E
   // A zero or negative duration, as `deadline - now` may give, expires the task. A spec cannot express such a duration.
   if (after !== undefined) return secondsToMs(after) > 0 ? { afterMs: secondsToMs(after) } : { atMs: 0 };
   return isPresent(expires)
-    ? { atMs: parseKombuDatetime(expires, { place: `${path}.options.expires`, notes }) }
+    ? { atMs: parseKombuDatetime(expires, { path: `${path}.options.expires`, notes }) }
     : undefined;
 }
 

@@ -19,7 +19,7 @@ export interface ApiObject<Kind extends string = string> {
 
 export interface ApiObjectOptions {
   readonly namespace: string;
-  readonly place: EntryRef;
+  readonly entryRef: EntryRef;
   /** Values that Kubernetes does not allow in labels are omitted. */
   readonly labels: Readonly<Record<string, string>>;
   readonly createdAt: string | undefined;
@@ -29,7 +29,7 @@ const labelValue = /^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 
 export function apiObject<Kind extends string>(
   kind: Kind,
-  { namespace, place, labels, createdAt }: ApiObjectOptions,
+  { namespace, entryRef: place, labels, createdAt }: ApiObjectOptions,
 ): ApiObject<Kind> {
   return {
     apiVersion: dataApiGroupVersion,

@@ -23,7 +23,7 @@ export function showDeadLetter(
 ): FoundDeadLetter {
   const { reason, message, at, shown: deadMessage } = parseDeadLetterEntry(entry);
   const facts = messageFactsOf(deadMessage, shown);
-  const place: EntryRef = { queue, mark: entry.mark };
+  const entryRef: EntryRef = { queue, mark: entry.mark };
   const fields: DeadLetterFields = {
     queue,
     task: facts.task,
@@ -36,7 +36,7 @@ export function showDeadLetter(
     bytes: entry.bytes,
   };
   const labels = { queue, task: facts.task, reason };
-  return { facts, object: { ...apiObject('DeadLetter', { namespace, place, labels, createdAt: at }), ...fields } };
+  return { facts, object: { ...apiObject('DeadLetter', { namespace, entryRef, labels, createdAt: at }), ...fields } };
 }
 
 export const deadLetterColumns: readonly Column<DeadLetter>[] = [

@@ -6,7 +6,7 @@ import type { PlanStep } from '../canvas/plan.ts';
 export interface ParsedTaskName {
   readonly workflow: string;
   /** The task's path in the spec, such as `chain-2.map.17`. Empty for the only task of a Workflow. */
-  readonly place: string;
+  readonly path: string;
 }
 
 /**
@@ -20,8 +20,8 @@ export function workflowTaskName(workflow: string, step: PlanStep, positions: re
 }
 
 export function parseWorkflowTaskName(name: string): ParsedTaskName {
-  const [workflow = '', place = ''] = name.split(':');
-  return { workflow, place };
+  const [workflow = '', path = ''] = name.split(':');
+  return { workflow, path };
 }
 
 /** Returns the part of the name after the colon. */

@@ -21,7 +21,7 @@ export interface MinuteOfObjects {
 export interface PageAddition {
   readonly page: number;
   /** The minute within the page. */
-  readonly place: number;
+  readonly minuteInPage: number;
   /** False if `entries` has only the differences from the previous minute. */
   readonly isWhole: boolean;
   readonly entries: ReadonlyMap<string, string>;
@@ -40,14 +40,14 @@ export function pageOf(minute: number): number {
 
 /** `before` is the last minute that was stored, if that is certain. */
 export function pageAdditionOf({ minute, samples }: MinuteOfObjects, before?: MinuteOfObjects): PageAddition {
-  const place = minute % pageMinutes;
-  const base = before?.minute === minute - 1 && place > 0 ? before.samples : undefined;
+  const minuteInPage = minute % pageMinutes;
+  const base = before?.minute === minute - 1 && minuteInPage > 0 ? before.samples : undefined;
   const entries = new Map<string, string>();
   for (const uid of new Set([...samples.keys(), ...(base?.keys() ?? [])])) {
     const text = textOf(samples.get(uid));
-    if (text !== textOf(base?.get(uid))) entries.set(uid, `${place}:${text} `);
+    if (text !== textOf(base?.get(uid))) entries.set(uid, `${minuteInPage}:${text} `);
   }
-  return { page: pageOf(minute), place, isWhole: base === undefined, entries };
+  return { page: pageOf(minute), minuteInPage, isWhole: base === undefined, entries };
 }
 
 function textOf(sample: Sample = []): string {

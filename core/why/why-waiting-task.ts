@@ -11,19 +11,19 @@ import { isBlockingCause, type WhyContext, type Why } from './why.ts';
 
 /** Also handles a task in a stray queue. */
 export function whyWaitingTask(task: QueuedTaskFields, context: WhyContext, namespace: string): Why {
-  const place = `${task.task} ${task.taskId} ${positionText(task)}`;
+  const position = `${task.task} ${task.taskId} ${positionText(task)}`;
   if (task.stray !== undefined) {
     const stray = whyStray(task.queue, task.stray, namespace);
-    return { ...stray, sentence: `${place}; ${stray.sentence}` };
+    return { ...stray, sentence: `${position}; ${stray.sentence}` };
   }
   const [queue] = queuesByName(context.queues ?? [], [task.queue]);
-  const why = withQueue(task, { place, namespace }, queue && whyQueue(queue, context));
+  const why = withQueue(task, { position, namespace }, queue && whyQueue(queue, context));
   return combineWhys([why, adviceForParked(task.parked)]);
 }
 
 function withQueue(
   { parked, scheduled, queue }: QueuedTaskFields,
-  { place, namespace }: { readonly place: string; readonly namespace: string },
+  { position: place, namespace }: { readonly position: string; readonly namespace: string },
   why: Why | undefined,
 ): Why {
   if (why !== undefined && isBlockingCause(why)) return { ...why, sentence: `${place}; ${why.sentence}` };

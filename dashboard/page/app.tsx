@@ -67,8 +67,8 @@ function SignedIn({ session }: { readonly session: Session }) {
   return (
     <SessionContext value={session}>
       <DefinitionsProvider>
-        <Shell session={session} place={route} namespace={namespace} choose={selectedNamespace.set}>
-          {session.namespaces.length === 0 ? <NoNamespacesNotice /> : <Page key={route.page} place={route} />}
+        <Shell session={session} route={route} namespace={namespace} choose={selectedNamespace.set}>
+          {session.namespaces.length === 0 ? <NoNamespacesNotice /> : <Page key={route.page} route={route} />}
         </Shell>
       </DefinitionsProvider>
     </SessionContext>
@@ -85,7 +85,7 @@ function NoNamespacesNotice() {
 }
 
 /** The component for each route. */
-const pages: { readonly [Name in PageName]: (props: { readonly place: RouteOf<Name> }) => ReactNode } = {
+const pages: { readonly [Name in PageName]: (props: { readonly route: RouteOf<Name> }) => ReactNode } = {
   overview: OverviewPage,
   workflows: WorkflowsPage,
   workflow: WorkflowPage,
@@ -109,7 +109,7 @@ const pages: { readonly [Name in PageName]: (props: { readonly place: RouteOf<Na
   schedules: SchedulesPage,
 };
 
-function Page({ place }: { readonly place: Route }) {
-  const PageComponent = pages[place.page] as (props: { readonly place: Route }) => ReactNode;
-  return <PageComponent place={place} />;
+function Page({ route: place }: { readonly route: Route }) {
+  const PageComponent = pages[place.page] as (props: { readonly route: Route }) => ReactNode;
+  return <PageComponent route={place} />;
 }

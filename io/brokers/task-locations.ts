@@ -13,14 +13,14 @@ export interface UnknownTask {
 export interface TaskLocationStatus {
   readonly askedAtMs: number;
   /** The latest reply. `atMs` is the time of the latest report that it considers. */
-  readonly known?: { readonly place: TaskAvailability; readonly atMs: number };
+  readonly known?: { readonly availability: TaskAvailability; readonly atMs: number };
 }
 
 /** The operator's reply about a task of a queue. It considers all reports up to `atMs`. */
 export interface TaskLocationReply {
   readonly queue: string;
   readonly task: string;
-  readonly place: TaskAvailability;
+  readonly availability: TaskAvailability;
   readonly atMs: number;
 }
 

@@ -55,7 +55,7 @@ export interface WaitingSearch {
    * `BrokerUnavailable`.
    */
   next(maxMessages: number): Promise<SearchStep | undefined>;
-  readonly place: SearchPosition;
+  readonly position: SearchPosition;
   /** The task names of the messages seen so far, without scheduled ones. */
   readonly names: NameCounts;
 }

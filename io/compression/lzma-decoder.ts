@@ -8,8 +8,8 @@ import { initialProbabilities, RangeDecoder, type Probabilities } from './range-
  */
 export interface LzmaProperties {
   readonly literalContext: number;
-  readonly literalPlace: number;
-  readonly place: number;
+  readonly literalPositionBits: number;
+  readonly positionBits: number;
 }
 
 const minMatchLength = 2;
@@ -55,8 +55,8 @@ class Model {
   /** The last four match distances, newest first. 0 means the previous byte. */
   distances: readonly [number, number, number, number] = [0, 0, 0, 0];
 
-  constructor({ literalContext, literalPlace }: LzmaProperties) {
-    this.literals = initialProbabilities(literalCoderSize << (literalContext + literalPlace));
+  constructor({ literalContext, literalPositionBits }: LzmaProperties) {
+    this.literals = initialProbabilities(literalCoderSize << (literalContext + literalPositionBits));
   }
 }
 
@@ -97,7 +97,7 @@ export class LzmaDecoder {
     if (model === undefined || properties === undefined)
       throw new RangeError('the compressed data has no initial state');
     const end = this.#position + size;
-    const mask = (1 << properties.place) - 1;
+    const mask = (1 << properties.positionBits) - 1;
     this.#range.begin(from);
     while (this.#position < end) {
       const positionState = (this.#position - this.#dictionaryStart) & mask;
@@ -106,8 +106,8 @@ export class LzmaDecoder {
     }
   }
 
-  #literal(model: Model, { literalContext, literalPlace }: LzmaProperties): void {
-    const positionState = (this.#position - this.#dictionaryStart) & ((1 << literalPlace) - 1);
+  #literal(model: Model, { literalContext, literalPositionBits }: LzmaProperties): void {
+    const positionState = (this.#position - this.#dictionaryStart) & ((1 << literalPositionBits) - 1);
     const before = this.#position === this.#dictionaryStart ? 0 : (this.#output[this.#position - 1] as number);
     const from = literalCoderSize * ((positionState << literalContext) + (before >> (8 - literalContext)));
     const byte = model.state < 7 ? this.#range.number(model.literals, 8, from) : this.#matchedLiteral(model, from);

@@ -74,9 +74,9 @@ function decodeChunk(decoder: LzmaDecoder, { control, from, size }: Chunk, bytes
   decoder.decode(from, size);
 }
 
-function propertiesOf(byte: number): { literalContext: number; literalPlace: number; place: number } {
+function propertiesOf(byte: number): { literalContext: number; literalPositionBits: number; positionBits: number } {
   const [literalContext, rest] = [byte % 9, Math.floor(byte / 9)];
-  const [literalPlace, place] = [rest % 5, Math.floor(rest / 5)];
-  if (literalContext + literalPlace > 4 || place > 4) throw new RangeError('the compressed data is corrupt');
-  return { literalContext, literalPlace, place };
+  const [literalPositionBits, positionBits] = [rest % 5, Math.floor(rest / 5)];
+  if (literalContext + literalPositionBits > 4 || positionBits > 4) throw new RangeError('the compressed data is corrupt');
+  return { literalContext, literalPositionBits, positionBits };
 }

@@ -46,10 +46,10 @@ function answersTo(
   for (const inquiry of inquiries.values()) {
     const { latestAtMs, beganAtMs, answeredAtMs, queue, task } = inquiry;
     if (latestAtMs <= answeredAtMs) continue;
-    const place = taskAvailabilityOf(workerGroupsOf(inquiry), latestAtMs - beganAtMs);
-    if (place === undefined) continue;
+    const availability = taskAvailabilityOf(workerGroupsOf(inquiry), latestAtMs - beganAtMs);
+    if (availability === undefined) continue;
     inquiry.answeredAtMs = latestAtMs;
-    answers.push({ queue, task, place, atMs: latestAtMs });
+    answers.push({ queue, task, availability, atMs: latestAtMs });
   }
   return answers;
 }

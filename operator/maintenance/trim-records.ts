@@ -12,13 +12,13 @@ export const trimRecords: Job = ({ config: { recordsMaxAgeMs: maxAgeMs }, nowMs 
     onConnection: ({ connection }) => {
       const { ref, results: client, settings } = connection;
       const prefix = settings.resultKeyPrefix;
-      const place = { client, prefix, namespaceUid: runOwnerOf(connection), connection: ref.name };
+      const location = { client, prefix, namespaceUid: runOwnerOf(connection), connection: ref.name };
       return {
         everyMs: 15_000,
         failure: { message: 'records older than records.maxAge could not be deleted; trying again' },
         run: async () => {
           await new TaskLogStore(client, prefix, ref.namespace).deleteOlderThan(maxAgeMs);
-          await forgetRunNames(place, nowMs() - Math.max(maxAgeMs, tombstoneSeconds * 1_000));
+          await forgetRunNames(location, nowMs() - Math.max(maxAgeMs, tombstoneSeconds * 1_000));
         },
       };
     },

@@ -8,7 +8,7 @@ import type { BrokerTraits } from '#io/brokers/operator-broker.ts';
 import type { QueueEntries } from '#io/brokers/queue-contents.ts';
 import { DeathCauses } from '#io/brokers/redis/death-causes.ts';
 import { amqpMessage } from '../support/amqp-messages.ts';
-import { placesOf, searchAll } from '../support/waiting-search.ts';
+import { formatPositions, searchAll } from '../support/waiting-search.ts';
 
 export interface OperatorBrokerUnderTest {
   /** The data of a connection Secret that names the broker. */
@@ -85,7 +85,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
 
     test('can be read exactly if the broker says so, the most urgent first', async () => {
       const { broker, waiting } = await queueOf(['a', 0], ['b', 9], ['c', 0], ['d', 9]);
-      expect(placesOf(await searchAll(waiting))).toEqual(
+      expect(formatPositions(await searchAll(waiting))).toEqual(
         broker.traits.canListWaiting ? ['1 b', '2 d', '3 a', '4 c'] : [],
       );
       expect(await waiting.count()).toBe(4);
@@ -95,8 +95,8 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
       const { waiting } = await queueOf(['a', 0], ['b', 9], ['c', 0]);
       const { mark } = (await searchAll(waiting))[2]!.entry;
       const drop = () => searchAll(waiting, { matches: (each) => each.mark === mark, withMarks: true, drops: true });
-      expect([placesOf(await drop()), await drop()]).toEqual([['3 c'], []]);
-      expect(placesOf(await searchAll(waiting))).toEqual(['1 b', '2 a']);
+      expect([formatPositions(await drop()), await drop()]).toEqual([['3 c'], []]);
+      expect(formatPositions(await searchAll(waiting))).toEqual(['1 b', '2 a']);
     });
   });
 

@@ -5,7 +5,7 @@ import { messageId } from '#io/brokers/message-text.ts';
 import { contentsOnRedis } from '#io/brokers/redis/redis-contents.ts';
 import type { FoundMessage, SearchPosition } from '#io/brokers/waiting-search.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
-import { placesOf, searchAll } from '../support/waiting-search.ts';
+import { formatPositions, searchAll } from '../support/waiting-search.ts';
 import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './key-lines-lab.ts';
 
 const redis = redisOfFile();
@@ -34,7 +34,7 @@ describe('a search', () => {
     await tend();
     await send(tenants('d1'));
     const found = await searchAll(waiting);
-    expect(placesOf(found)).toEqual(['1 a1', '2 b1', '3 long', '4 c1', '5 d1', '6 e1']);
+    expect(formatPositions(found)).toEqual(['1 a1', '2 b1', '3 long', '4 c1', '5 d1', '6 e1']);
     expect(found.map(({ parked }) => parked?.key)).toEqual(['=a', '=b', '', '=c', undefined, undefined]);
     expect(found[4]?.ahead).toEqual([{ task: 'work', count: 4 }]);
     expect(await waiting.count()).toBe(5);
@@ -51,7 +51,7 @@ describe('a search', () => {
       if (step === undefined) break;
       expect(step.found.length).toBeLessThanOrEqual(170);
       ids.push(...step.found.map(idOf));
-      place = JSON.parse(JSON.stringify(search.place)) as SearchPosition;
+      place = JSON.parse(JSON.stringify(search.position)) as SearchPosition;
       await one.end(await one.claim(3));
     }
     expect(ids).toEqual(many(1_200, 'a').map(messageId));

@@ -8,7 +8,7 @@ import { messageId, messagePriority } from '#io/brokers/message-text.ts';
 import { openOperatorBroker } from '#io/brokers/open.ts';
 import { openConsumer } from '#io/brokers/open-consumer.ts';
 import type { RedisOfFile } from '../support/redis-of-file.ts';
-import { placesOf, searchAll } from '../support/waiting-search.ts';
+import { formatPositions, searchAll } from '../support/waiting-search.ts';
 
 const within = { timeout: 60_000 };
 export const HOUR = 3_600_000;
@@ -164,8 +164,8 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisOfFile, ur
     const { queue, broker, schedule, later, keysLeft } = await lab();
     for (const [id, hours] of Object.entries({ c: 3, a: 1, b: 2 })) await later(id, hours * HOUR);
     const { waiting } = broker.contentsOf(queue);
-    expect(placesOf(await searchAll(waiting))).toEqual(['1 a', '2 b', '3 c']);
-    expect(placesOf(await searchAll(waiting, { matches: ({ id }) => id === 'b', drops: true }))).toEqual(['2 b']);
+    expect(formatPositions(await searchAll(waiting))).toEqual(['1 a', '2 b', '3 c']);
+    expect(formatPositions(await searchAll(waiting, { matches: ({ id }) => id === 'b', drops: true }))).toEqual(['2 b']);
     for (const drop of await broker.records.unfinishedDrops(0)) await drop.forget();
     const [first, second] = await Promise.all(['w@1', 'w@2'].map((worker) => schedule.listFor(worker, [queue])));
     expect([first?.map(messageId), second]).toEqual([['a', 'c'], []]);

@@ -67,7 +67,7 @@ describe.each([
       [{ ...asked, podUid: 'pod-2' }, true],
     ]);
     const { queue, task } = asked;
-    await answer([{ queue, task, place: 'Elsewhere', atMs: heard[1]!.atMs }]);
+    await answer([{ queue, task, availability: 'Elsewhere', atMs: heard[1]!.atMs }]);
     expect((await ask(asked)).known).toEqual({ place: 'Elsewhere', atMs: heard[1]!.atMs });
     expect((await ask({ ...asked, task: 'other' })).known).toBeUndefined();
   });

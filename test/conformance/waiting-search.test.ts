@@ -10,7 +10,7 @@ import { findUnfinishedDrops } from '#io/brokers/redis/waiting/drops.ts';
 import type { SearchPosition } from '#io/brokers/waiting-search.ts';
 import { readMemory } from '#io/redis/read-memory.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
-import { placesOf, searchAll } from '../support/waiting-search.ts';
+import { formatPositions, searchAll } from '../support/waiting-search.ts';
 
 const redis = redisOfFile();
 let last = 0;
@@ -50,7 +50,7 @@ describe('a search', () => {
       if (step === undefined) break;
       expect(step.looked).toBeLessThanOrEqual(1_000);
       found.push(...step.found);
-      from = JSON.parse(JSON.stringify(search.place)) as SearchPosition;
+      from = JSON.parse(JSON.stringify(search.position)) as SearchPosition;
     }
     const ahead = [
       { task: 'nap', count: 2_500 },
@@ -88,7 +88,7 @@ describe('a search', () => {
     const search = waiting.search({ matches: ({ id }) => ['nap5999', 'nap6000', 'nap6001'].includes(id) });
     const next = async (): Promise<readonly string[]> => {
       const step = await search.next(1);
-      return step === undefined || step.found.length > 0 ? placesOf(step?.found ?? []) : next();
+      return step === undefined || step.found.length > 0 ? formatPositions(step?.found ?? []) : next();
     };
     expect(await next()).toEqual(['6000 nap5999']);
     await client.rpop(list, 3_500);
@@ -104,7 +104,7 @@ describe('a search', () => {
     const found = await searchAll(waiting, undefined, async (step) => {
       if (step === 1) await expect.poll(() => schedule.releaseAll()).toBe(Infinity);
     });
-    expect(placesOf(found)).toEqual(['1 first', '2 due']);
+    expect(formatPositions(found)).toEqual(['1 first', '2 due']);
   });
 
   test('reads the name and the id of any client', async () => {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { placesOf } from '../../tools/cluster/python-image.ts';
+import { pythonPathsOf } from '../../tools/cluster/python-image.ts';
 import { startCeleryPod } from '../support/celery-pod.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { celeryPython, withDjangoResults } from '../support/celery.ts';
@@ -76,6 +76,6 @@ test.each([
 
 test('the image for tests is not made from a virtual environment that is active', async () => {
   const python = await celeryPython({});
-  const { packages, scripts } = await placesOf(python);
+  const { packages, scripts } = await pythonPathsOf(python);
   expect([packages, scripts].filter((path) => path.startsWith(join(python, '../..')))).toEqual([]);
 });

@@ -32,8 +32,8 @@ async function describeStep({ driver, slot, step, attempt, id, messageId }: Outs
 async function describeMessage(id: string, queue: string, broker: OperatorBroker): Promise<string> {
   const ids = new Set([id]);
   const { waiting } = await broker.readDepths({ queues: [queue], podUids: [] });
-  const place = (await broker.find(queue, ids)).has(id) ? 'may be in' : 'is not in';
+  const presence = (await broker.find(queue, ids)).has(id) ? 'may be in' : 'is not in';
   const { holders, workers } = await broker.ask(ids);
   const holder = holders.has(id) ? `${holders.get(id)} has it` : workers.ok ? 'no worker has it' : workers.error;
-  return `${id} ${place} queue ${queue} (waiting: ${waiting.get(queue) ?? 'unknown'}); ${holder}`;
+  return `${id} ${presence} queue ${queue} (waiting: ${waiting.get(queue) ?? 'unknown'}); ${holder}`;
 }

@@ -50,9 +50,9 @@ interface Sending {
  */
 export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, namespace: string, client: Redis) {
   const { metadata } = (await api.expect('GET', `/api/v1/namespaces/${namespace}`)) as Workflow;
-  const place = { client, prefix: '', namespaceUid: metadata.uid };
-  const stored = new RedisCanvasRunStore({ ...place, connection: 'arpeggio' });
-  const results = new RedisResultStore({ ...place, openSubscriber: () => client });
+  const location = { client, prefix: '', namespaceUid: metadata.uid };
+  const stored = new RedisCanvasRunStore({ ...location, connection: 'arpeggio' });
+  const results = new RedisResultStore({ ...location, openSubscriber: () => client });
   const reading = { ref: { namespace, name: 'arpeggio' }, queues: [], servesHighestFirst: false };
   const store = new CombinedCanvasRunReader({ ...reading, store: stored, results });
   const resultOf = async (id: string): Promise<{ status?: string; result?: unknown }> =>
@@ -69,7 +69,7 @@ export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, 
     const run = await store.read(nameOf(id));
     const uid = knownUid ?? run?.metadata.uid ?? '';
     const { slots = new Uint8Array() } =
-      (run && (await store.readState(run))) ?? (await readSlots({ ...place, uid })) ?? {};
+      (run && (await store.readState(run))) ?? (await readSlots({ ...location, uid })) ?? {};
     const states = Array.from({ length: slots.length / slotBytes }, (_, at) => slotStateAt(slots, at));
     return states.filter((state) => state !== 'Waiting');
   };
@@ -103,7 +103,7 @@ export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, 
   const workflows = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}/workflows`;
   return {
     ...{ client, store, stored, resultOf, kindOf, tasksOf, hasEndedSmall, letWorkersDrive },
-    past: () => redisHistoryStore(place).pageAfter(undefined, 1_000),
+    past: () => redisHistoryStore(location).pageAfter(undefined, 1_000),
     send: async (canvas: object, { queue = 'patient', id = randomUUID(), kind }: Sending = {}): Promise<string> => {
       await client.lpush(queue, messageOf(canvas, queue, id, kind));
       return id;

@@ -74,7 +74,7 @@ interface CeleryWorkflowsOptions {
   readonly router?: Router;
 }
 
-interface PlaceOfBroker {
+interface BrokerSettings {
   readonly keyPrefix?: string;
   readonly resultKeyPrefix?: string;
   /** The broker, if that is RabbitMQ. */
@@ -114,7 +114,7 @@ export class CeleryWorkflows {
   static async open(
     redisUrl: string,
     queue: string,
-    { keyPrefix = '', resultKeyPrefix = '', amqp, valuesAbove, hasOwnResults, payloadLimits }: PlaceOfBroker = {},
+    { keyPrefix = '', resultKeyPrefix = '', amqp, valuesAbove, hasOwnResults, payloadLimits }: BrokerSettings = {},
   ): Promise<CeleryWorkflows> {
     const redis = redisClient(redisUrl, dbOf(redisUrl));
     const openSubscriber = (): Redis => redisClient(redisUrl, dbOf(redisUrl));

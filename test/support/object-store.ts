@@ -56,8 +56,8 @@ export async function startObjectStore(certificate?: TestCertificate): Promise<O
     copyFileSync(certificate.certificate, join(certificates, 'public.crt'));
     copyFileSync(certificate.key, join(certificates, 'private.key'));
   }
-  const places = ['--certs-dir', certificates, '--address', `127.0.0.1:${port}`, data];
-  const child = spawn(program, ['server', '--quiet', ...places], {
+  const serverArgs = ['--certs-dir', certificates, '--address', `127.0.0.1:${port}`, data];
+  const child = spawn(program, ['server', '--quiet', ...serverArgs], {
     env: { ...process.env, MINIO_ROOT_USER: accessKey, MINIO_ROOT_PASSWORD: secretKey, MINIO_BROWSER: 'off' },
     stdio: ['ignore', 'ignore', 'pipe'],
   });

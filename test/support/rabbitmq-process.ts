@@ -117,7 +117,7 @@ async function launch({ program, folder, env }: Node): Promise<BoundProcess> {
   return server;
 }
 
-type Place = {
+type NodeSettings = {
   readonly program: RabbitProgram;
   readonly folder: string;
   readonly name: string;
@@ -126,7 +126,7 @@ type Place = {
 };
 
 /** Gives the server its own folder, node name, cookie and ports, to isolate it from other servers on this machine. */
-function environment({ program, folder, name, distributionPort, epmdPort }: Place): Record<string, string> {
+function environment({ program, folder, name, distributionPort, epmdPort }: NodeSettings): Record<string, string> {
   mkdirSync(join(folder, 'home'));
   return {
     PATH: program.path,

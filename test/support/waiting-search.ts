@@ -20,6 +20,6 @@ export async function searchAll(
 }
 
 /** Formats each match as its position and task id, such as `3 c`. */
-export function placesOf(found: readonly FoundMessage[]): readonly string[] {
+export function formatPositions(found: readonly FoundMessage[]): readonly string[] {
   return found.map(({ position, entry }) => `${position} ${messageId(entry.tail ?? entry.head)}`);
 }

@@ -65,8 +65,8 @@ export async function startWatchedRedis(options: WatchedRedisOptions = {}): Prom
     });
   }
   const master = async (): Promise<number> => {
-    const place = (await call(sentinel, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName)) as readonly string[];
-    return Number(place[1]);
+    const address = (await call(sentinel, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName)) as readonly string[];
+    return Number(address[1]);
   };
   const info = async (port: number, field: string): Promise<string> =>
     new RegExp(`^${field}:(.*?)\r?$`, 'm').exec(String(await call(port, 'INFO')))?.[1] ?? '';

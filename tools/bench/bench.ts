@@ -71,8 +71,8 @@ async function start(options: BenchOptions, redisUrl: string, undo: Undo[], stop
   progress('starting the operator and a worker');
   const operators = await OperatorSeat.open(chart, options);
   undo.push(() => operators.stop());
-  const place = { api: cluster.api, namespace: 'bench', pool: 'bench', redis, redisUrl, queue: benchQueue };
-  const worker = await startWorkerProcess(place, options);
+  const workerTarget = { api: cluster.api, namespace: 'bench', pool: 'bench', redis, redisUrl, queue: benchQueue };
+  const worker = await startWorkerProcess(workerTarget, options);
   undo.push(() => worker.stop());
   const kubeConfig = credentialsIn(cluster.kubeconfigPath);
   const client = new KubeClient(kubeConfig);

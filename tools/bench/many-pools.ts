@@ -10,7 +10,7 @@ import { each } from './each.ts';
 import { patienceMs } from './size.ts';
 
 /** A namespace with its own Redis database. */
-interface Place {
+interface RowNamespace {
   readonly namespace: TestNamespace;
   readonly redis: Redis;
 }
@@ -19,7 +19,7 @@ interface Place {
 export async function withNamespace<T>(
   { api, options, redisUrl }: Bench,
   { name, db }: { readonly name: string; readonly db: number },
-  measure: (place: Place) => Promise<T>,
+  measure: (rowNamespace: RowNamespace) => Promise<T>,
 ): Promise<T> {
   const url = redisUrl.replace(/\d+$/, String(db));
   const redis = new Redis(url);

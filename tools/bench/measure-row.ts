@@ -24,10 +24,10 @@ export interface RowOutcome {
   readonly failures: readonly string[];
 }
 
-type Place = Pick<Stage, 'bench' | 'baseline' | 'peer' | 'settle'>;
+type StageAccess = Pick<Stage, 'bench' | 'baseline' | 'peer' | 'settle'>;
 
 /** Never rejects. After a failure, work of the row may still be running. */
-export async function measureRow(chosen: ChosenRow, stage: Place, options: BenchOptions): Promise<RowOutcome> {
+export async function measureRow(chosen: ChosenRow, stage: StageAccess, options: BenchOptions): Promise<RowOutcome> {
   const { row, isWhole, peers } = chosen;
   const values = new Map<string, Values>();
   const failures: string[] = [];

@@ -8,17 +8,17 @@ import { startRabbit, type RunningRabbit } from '../../test/support/rabbitmq.ts'
 import type { BenchOptions } from './bench-options.ts';
 import { benchQueue, type Bench, type Site } from './bench.ts';
 import { celeryQueue, startCeleryPeer, type CeleryPeer } from './celery-peer.ts';
-import { startWorkerProcess, type WorkerPlace } from './programs.ts';
+import { startWorkerProcess, type WorkerTarget } from './programs.ts';
 import type { WorkerQueue } from './staged-queue.ts';
 import { WorkflowFeed } from './workflow-feed.ts';
 
 export type BrokerName = 'Redis' | 'RabbitMQ';
 
 /** Arpeggio on one broker: the namespace for its Workflows, and the queue that its worker serves. */
-export type Place = { readonly site: Site; readonly feed: WorkflowFeed; readonly queue: WorkerQueue };
+export type ArpeggioOnBroker = { readonly site: Site; readonly feed: WorkflowFeed; readonly queue: WorkerQueue };
 
 /** Celery on one broker. */
-export type PeerPlace = { readonly peer: CeleryPeer; readonly queue: WorkerQueue };
+export type CeleryOnBroker = { readonly peer: CeleryPeer; readonly queue: WorkerQueue };
 
 const namespace = 'bench-rabbitmq';
 
@@ -29,7 +29,7 @@ const namespace = 'bench-rabbitmq';
 export async function withArpeggioOn<T>(
   broker: BrokerName,
   bench: Bench,
-  use: (place: Place) => Promise<T>,
+  use: (target: ArpeggioOnBroker) => Promise<T>,
 ): Promise<T> {
   const { api, client, feed, options, redisUrl } = bench;
   if (broker === 'Redis') return use({ site: bench, feed, queue: { name: benchQueue, redisUrl } });
@@ -55,12 +55,12 @@ export async function withArpeggioOn<T>(
 }
 
 async function startWorkerOn(
-  place: Pick<WorkerPlace, 'api' | 'redisUrl' | 'brokerUrl'>,
+  target: Pick<WorkerTarget, 'api' | 'redisUrl' | 'brokerUrl'>,
   options: BenchOptions,
 ): Promise<BoundProcess> {
-  const redis = new Redis(place.redisUrl);
+  const redis = new Redis(target.redisUrl);
   try {
-    return await startWorkerProcess({ ...place, namespace, pool: 'bench', redis, queue: benchQueue }, options);
+    return await startWorkerProcess({ ...target, namespace, pool: 'bench', redis, queue: benchQueue }, options);
   } finally {
     redis.disconnect();
   }
@@ -70,7 +70,7 @@ async function startWorkerOn(
 export async function withCeleryOn<T>(
   broker: BrokerName,
   peer: CeleryPeer,
-  use: (place: PeerPlace) => Promise<T>,
+  use: (target: CeleryOnBroker) => Promise<T>,
 ): Promise<T> {
   const { options, redisUrl } = peer;
   if (broker === 'Redis') return use({ peer, queue: { name: celeryQueue, redisUrl } });

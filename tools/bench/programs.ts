@@ -71,7 +71,7 @@ export async function startDashboardProcess(kubeconfigPath: string, options: Ben
   return { ...dashboard, url: `http://127.0.0.1:${port}` };
 }
 
-export type WorkerPlace = {
+export type WorkerTarget = {
   readonly api: KubeApi;
   readonly namespace: string;
   readonly pool: string;
@@ -86,35 +86,35 @@ export type WorkerPlace = {
 };
 
 /** Starts one worker of a pool as a process outside the cluster, with a placeholder pod that represents it. */
-export async function startWorkerProcess(place: WorkerPlace, options: BenchOptions): Promise<BoundProcess> {
-  const name = place.pod?.name ?? `${place.pool}-outside`;
-  const uid = place.pod?.uid ?? (await standIn(place, name));
+export async function startWorkerProcess(target: WorkerTarget, options: BenchOptions): Promise<BoundProcess> {
+  const name = target.pod?.name ?? `${target.pool}-outside`;
+  const uid = target.pod?.uid ?? (await standIn(target, name));
   const worker = startBoundProcess(programOf('worker', options), {
     cwd: ROOT,
     env: {
-      ARPEGGIO_BROKER_URL: place.brokerUrl ?? place.redisUrl,
-      ARPEGGIO_RESULTS_URL: place.redisUrl,
-      ARPEGGIO_QUEUES: place.queue,
+      ARPEGGIO_BROKER_URL: target.brokerUrl ?? target.redisUrl,
+      ARPEGGIO_RESULTS_URL: target.redisUrl,
+      ARPEGGIO_QUEUES: target.queue,
       ARPEGGIO_CONCURRENCY: String(options.concurrency),
-      ARPEGGIO_POOL: place.pool,
+      ARPEGGIO_POOL: target.pool,
       ARPEGGIO_DRAIN_SECONDS: '5',
       ARPEGGIO_TASKS: join(ROOT, 'tools', 'bench', 'bench-tasks.mjs'),
       ARPEGGIO_POD_NAME: name,
       ARPEGGIO_POD_UID: uid,
-      ARPEGGIO_POD_NAMESPACE: place.namespace,
+      ARPEGGIO_POD_NAMESPACE: target.namespace,
       ARPEGGIO_HEALTH_PORT: String(await freePort()),
       ARPEGGIO_LOG_LEVEL: 'warn',
       NODE_ENV: 'production',
-      ...place.env,
+      ...target.env,
     },
   });
-  await untilStarted('the worker', worker, async () => (await place.redis.keys(`*arp:w:${uid}.*`)).length > 0);
+  await untilStarted('the worker', worker, async () => (await target.redis.keys(`*arp:w:${uid}.*`)).length > 0);
   return worker;
 }
 
 /** Creates a pod object, because the operator checks that a worker's pod exists. Returns its UID. */
 export async function standIn(
-  { api, namespace, pool }: Pick<WorkerPlace, 'api' | 'namespace' | 'pool'>,
+  { api, namespace, pool }: Pick<WorkerTarget, 'api' | 'namespace' | 'pool'>,
   name: string,
 ): Promise<string> {
   const path = `/api/v1/namespaces/${namespace}/pods`;

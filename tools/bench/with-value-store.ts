@@ -13,7 +13,7 @@ import { WorkflowFeed } from './workflow-feed.ts';
 /** Each runtime has a TaskQueue and a pool, named after it in lower case. */
 export const runtimes = ['TypeScript', 'Celery'] as const;
 
-export interface StorePlace {
+export interface ValueStoreSetup {
   readonly feed: WorkflowFeed;
   readonly workerPids: Readonly<Record<(typeof runtimes)[number], number>>;
 }
@@ -21,7 +21,7 @@ export interface StorePlace {
 const namespace = 'bench-values';
 
 /** Starts the S3 server and a worker of each runtime with two slots, calls `use`, and stops them. */
-export async function withValueStore<T>(bench: Bench, use: (place: StorePlace) => Promise<T>): Promise<T> {
+export async function withValueStore<T>(bench: Bench, use: (target: ValueStoreSetup) => Promise<T>): Promise<T> {
   const undo: (() => unknown)[] = [];
   try {
     return await use(await open(bench, undo));
@@ -30,7 +30,7 @@ export async function withValueStore<T>(bench: Bench, use: (place: StorePlace) =
   }
 }
 
-async function open({ api, client, options, ...bench }: Bench, undo: (() => unknown)[]): Promise<StorePlace> {
+async function open({ api, client, options, ...bench }: Bench, undo: (() => unknown)[]): Promise<ValueStoreSetup> {
   const objects = await startObjectStore();
   undo.push(() => objects.stop());
   // Each namespace needs its own Redis database.
@@ -49,8 +49,8 @@ async function open({ api, client, options, ...bench }: Bench, undo: (() => unkn
     ARPEGGIO_VALUES_ACCESS_KEY: keys.valuesAccessKey,
     ARPEGGIO_VALUES_SECRET_KEY: keys.valuesSecretKey,
   };
-  const place = { api, namespace, pool: 'typescript', queue: 'typescript', redis, redisUrl, env };
-  const worker = await startWorkerProcess(place, { ...options, concurrency });
+  const target = { api, namespace, pool: 'typescript', queue: 'typescript', redis, redisUrl, env };
+  const worker = await startWorkerProcess(target, { ...options, concurrency });
   undo.push(() => worker.stop());
   const { metadata } = (await api.expect('GET', `/api/v1/namespaces/${namespace}`)) as { metadata: { uid: string } };
   const pod = await startLaunched({

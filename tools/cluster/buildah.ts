@@ -9,7 +9,7 @@ import { installPackages } from './packages.ts';
 /** Runs buildah on our storage, and installs it first if it is missing. Needs root. Returns the command's output. */
 export async function buildah(args: readonly string[], options: CommandOptions = {}): Promise<string> {
   await requireBuildah();
-  const { run, flags } = places();
+  const { run, flags } = storageOptions();
   return runCommand('buildah', [...flags, ...args], {
     ...options,
     env: { BUILDAH_ISOLATION: 'chroot', TMPDIR: run, ...options.env },
@@ -19,7 +19,7 @@ export async function buildah(args: readonly string[], options: CommandOptions =
 /** Whether our storage has an image of this name. */
 export async function hasImage(name: string): Promise<boolean> {
   await requireBuildah();
-  return (await tryCommand('buildah', [...places().flags, 'inspect', '--type', 'image', name])).code === 0;
+  return (await tryCommand('buildah', [...storageOptions().flags, 'inspect', '--type', 'image', name])).code === 0;
 }
 
 /** The id of an image in our storage. It changes with the image's content. */
@@ -43,7 +43,7 @@ async function requireBuildah(): Promise<void> {
   if (findProgram('buildah') === undefined) await installPackages(['buildah']);
 }
 
-function places(): { run: string; flags: string[] } {
+function storageOptions(): { run: string; flags: string[] } {
   const folder = join(cacheFolder(), 'images');
   const [storage, run] = [join(folder, 'storage'), join(folder, 'run')];
   mkdirSync(storage, { recursive: true });

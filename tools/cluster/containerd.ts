@@ -97,9 +97,9 @@ function networkOf(slot: Slot, node: NodeName, run: string): object {
   };
 }
 
-type Places = Readonly<Record<'home' | 'run' | 'registries' | 'socket' | 'snapshotter', string>>;
+type ContainerdSettings = Readonly<Record<'home' | 'run' | 'registries' | 'socket' | 'snapshotter', string>>;
 
-function configuration({ home, run, registries, socket, snapshotter }: Places): string {
+function configuration({ home, run, registries, socket, snapshotter }: ContainerdSettings): string {
   const cri = 'plugins."io.containerd.grpc.v1.cri"';
   const unused = [
     'snapshotter.v1.zfs',

@@ -11,9 +11,9 @@ import { say, withProgress } from './progress.ts';
  * each Debian package to the names or paths at which one of its programs may be found.
  */
 export async function installForFullLevel(): Promise<void> {
-  const isThere = (place: string): boolean =>
-    isAbsolute(place) ? existsSync(place) : findProgram(place) !== undefined;
-  const missing = Object.entries(nodePrograms).filter(([, places]) => !places.some(isThere));
+  const isThere = (nameOrPath: string): boolean =>
+    isAbsolute(nameOrPath) ? existsSync(nameOrPath) : findProgram(nameOrPath) !== undefined;
+  const missing = Object.entries(nodePrograms).filter(([, candidates]) => !candidates.some(isThere));
   await installPackages(missing.map(([name]) => name));
 }
 

@@ -21,7 +21,7 @@ import { provide } from './local-images.ts';
 import { installPackages } from './packages.ts';
 
 /** Where a Python installation keeps its files, as it reports them. */
-type Places = {
+type PythonPaths = {
   readonly version: string;
   readonly program: string;
   readonly library: string;
@@ -35,7 +35,7 @@ type Places = {
  */
 const ASK_BASE = 'import os, sys; print(os.path.realpath(sys._base_executable))';
 
-const ASK_PLACES = `
+const PRINT_PATHS = `
 import json, os, sys, sysconfig
 places = {name: sysconfig.get_path(path) for name, path in (("library", "stdlib"), ("packages", "purelib"), ("scripts", "scripts"))}
 print(json.dumps({"version": sys.version, "program": os.path.realpath(sys.executable), **places}))`;
@@ -57,12 +57,12 @@ const LEFT_OUT = /^(test|idlelib|tkinter|turtledemo|lib2to3|config-.*|site-packa
  */
 export async function providePython(name: string): Promise<void> {
   if (findProgram('python3') === undefined) await installPackages(['python3', 'python3-venv']);
-  const places = await placesOf('python3');
-  const modules = join(places.library, 'lib-dynload');
-  const path = [...new Set(['/usr/local/bin', places.scripts, '/usr/bin', '/bin'])].join(':');
+  const paths = await pythonPathsOf('python3');
+  const modules = join(paths.library, 'lib-dynload');
+  const path = [...new Set(['/usr/local/bin', paths.scripts, '/usr/bin', '/bin'])].join(':');
   await provide({
     name,
-    programs: [places.program, ...PROGRAMS.map((program) => `/bin/${program}`).filter((path) => existsSync(path))],
+    programs: [paths.program, ...PROGRAMS.map((program) => `/bin/${program}`).filter((path) => existsSync(path))],
     libraries: LIBRARIES,
     librariesOf: readdirSync(modules)
       .filter((file) => file.endsWith('.so') && !file.startsWith('_tkinter'))
@@ -70,36 +70,36 @@ export async function providePython(name: string): Promise<void> {
     users: [],
     writable: [],
     config: ['--env', `PATH=${path}`, '--env', 'LANG=C.UTF-8', '--cmd', '["python3"]'],
-    more: { recipe: recipeOf(places), add: (root) => addPython(root, places) },
+    more: { recipe: recipeOf(paths), add: (root) => addPython(root, paths) },
   });
 }
 
 /** The paths of a Python installation. For a virtual environment, those of its base Python. */
-export async function placesOf(python: string): Promise<Places> {
+export async function pythonPathsOf(python: string): Promise<PythonPaths> {
   const base = (await runCommand(python, ['-c', ASK_BASE])).trim();
-  return JSON.parse(await runCommand(base, ['-c', ASK_PLACES])) as Places;
+  return JSON.parse(await runCommand(base, ['-c', PRINT_PATHS])) as PythonPaths;
 }
 
-function recipeOf(places: Places): string {
+function recipeOf(paths: PythonPaths): string {
   return createHash('sha256')
     .update(readFileSync(fileURLToPath(import.meta.url)))
-    .update(JSON.stringify(places))
+    .update(JSON.stringify(paths))
     .digest('hex');
 }
 
 /** Adds the standard library and pip, at the same paths as on this machine, and the usual names of the programs. */
-async function addPython(root: string, places: Places): Promise<void> {
-  cpSync(places.library, join(root, places.library), {
+async function addPython(root: string, paths: PythonPaths): Promise<void> {
+  cpSync(paths.library, join(root, paths.library), {
     recursive: true,
     // Otherwise every start of a worker would compile the whole library again.
     preserveTimestamps: true,
     filter: (path) => !LEFT_OUT.test(basename(path)) && !/\.opt-\d\.pyc$/.test(path),
   });
   if (existsSync(TIME_ZONES)) cpSync(TIME_ZONES, join(root, TIME_ZONES), { recursive: true, verbatimSymlinks: true });
-  await addPip(join(root, places.packages));
+  await addPip(join(root, paths.packages));
   const programs = join(root, 'usr/local/bin');
   mkdirSync(programs, { recursive: true });
-  for (const name of ['python', 'python3']) symlinkSync(places.program, join(programs, name));
+  for (const name of ['python', 'python3']) symlinkSync(paths.program, join(programs, name));
   for (const name of ['pip', 'pip3']) {
     writeFileSync(join(programs, name), '#!/bin/sh\nexec /usr/local/bin/python3 -m pip "$@"\n');
     chmodSync(join(programs, name), 0o755);

@@ -50,9 +50,9 @@ async function endMarked(folder: string, which: (name: string) => boolean): Prom
  * Removes the links to this cluster's logs. The kubelet creates one for each container in a folder for log collectors.
  */
 async function removeLogLinks(folder: string): Promise<void> {
-  const place = '/var/log/containers';
-  for (const name of await readdir(place).catch(() => [])) {
-    const target = await readlink(join(place, name)).catch(() => '');
-    if (target.startsWith(`${folder}/`)) await rm(join(place, name), { force: true });
+  const logFolder = '/var/log/containers';
+  for (const name of await readdir(logFolder).catch(() => [])) {
+    const target = await readlink(join(logFolder, name)).catch(() => '');
+    if (target.startsWith(`${folder}/`)) await rm(join(logFolder, name), { force: true });
   }
 }

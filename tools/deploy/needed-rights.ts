@@ -24,12 +24,12 @@ export async function rightLacks(client: KubeClient, work: Work): Promise<readon
   const answers = await Promise.all(rights.map((right) => isAllowed(client, right)));
   const refused = rights.filter((_, at) => answers[at] === false);
   if (refused.length === 0) return [];
-  const byPlace = Map.groupBy(refused, ({ namespace }) =>
+  const byScope = Map.groupBy(refused, ({ namespace }) =>
     namespace === undefined ? 'the cluster' : `namespace ${namespace}`,
   );
-  const lines = [...byPlace].flatMap(([place, there]) =>
+  const lines = [...byScope].flatMap(([scope, there]) =>
     [...Map.groupBy(there, ({ resource }) => resource)].map(
-      ([resource, some]) => `${some.map(({ verb }) => verb).join(', ')} ${resource} in ${place}`,
+      ([resource, some]) => `${some.map(({ verb }) => verb).join(', ')} ${resource} in ${scope}`,
     ),
   );
   return [['you lack these rights, which the role cluster-admin has:', ...lines].join('\n')];

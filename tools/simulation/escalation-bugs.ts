@@ -14,7 +14,7 @@ export const escalationBugs: Readonly<Record<string, PlantedBug>> = {
   wrongPlace: {
     what: 'when an attempt fails its place is given back in the queue of the next one',
     within: 50,
-    options: { kinds: [], swarm: paused, spoil: wrongPlace },
+    options: { kinds: [], swarm: paused, spoil: releaseInWrongQueue },
   },
   neverEscalates: {
     what: 'a retry goes where its first attempt went',
@@ -40,7 +40,7 @@ function paused(drawn: Swarm): Swarm {
   return { ...drawn, ...calm, escalation, workers: 8, knowsSlots: true, taskMs: 300, size: { ...size, wide: 60 } };
 }
 
-function wrongPlace(): () => void {
+function releaseInWrongQueue(): () => void {
   return replaced(
     RunRoutes.prototype,
     'findForEndedAttempt',

@@ -32,8 +32,8 @@ export async function tryOrders({ canvas, taken }: OrderShare): Promise<OrdersTr
   };
   const isWell = (): boolean => violations.length === 0;
   const take = (): number => Atomics.add(taken, 0, 1) - 1;
-  const { choices: places } = await ordered(1, [], options);
-  for (let first = take(); first < places && isWell(); first = take()) {
+  const { choices: positions } = await ordered(1, [], options);
+  for (let first = take(); first < positions && isWell(); first = take()) {
     if (first === -1) {
       await attempt([]);
       continue;

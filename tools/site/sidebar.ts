@@ -1,6 +1,6 @@
 // Builds the VitePress sidebar of the manual's site from `docs/README.md`, so that there is only one table of contents.
 import { join } from 'node:path';
-import { placeOf } from './site-pages.ts';
+import { sitePathOf } from './site-pages.ts';
 
 export type SidebarPart = {
   readonly text: string;
@@ -16,7 +16,7 @@ export function sidebarOf(index: string): readonly SidebarPart[] {
     collapsed: at > 0,
     items: [...part.matchAll(/^- \[(.+?)\]\((.+?)\)/gm)].map(([, text = '', link = '']) => ({
       text: text.replaceAll('`', ''),
-      link: `/${placeOf(join('docs', link))}`,
+      link: `/${sitePathOf(join('docs', link))}`,
     })),
   }));
 }

@@ -27,15 +27,15 @@ export function sitePages(root: string): ReadonlyMap<string, string | Buffer> {
       if (link === undefined) return found;
       const target = linkedBy(root, path, link);
       reached.add(target);
-      return `](./${relative(dirname(placeOf(path)), placeOf(target))}`;
+      return `](./${relative(dirname(sitePathOf(path)), sitePathOf(target))}`;
     });
-    files.set(placeOf(path), `${isSearched(path) ? '' : '---\nsearch: false\n---\n'}${page}`);
+    files.set(sitePathOf(path), `${isSearched(path) ? '' : '---\nsearch: false\n---\n'}${page}`);
   }
   return files;
 }
 
 /** The path in the site of a file or folder of the repository. */
-export function placeOf(path: string): string {
+export function sitePathOf(path: string): string {
   if (basename(path) === 'README.md') return join(dirname(path), 'index.md');
   return path.endsWith('.md') || isPicture(path) ? path : `${path}.md`;
 }

@@ -23,7 +23,7 @@ interface TaskQuery {
   /** When the oldest unanswered query was sent, by the clock of this worker and by that of the server. */
   open?: { readonly fromMs: number; readonly askedAtMs: number } | undefined;
   /** Valid for messages that this worker saw first at `asOfMs` or earlier. */
-  answer?: { readonly place: TaskAvailability; readonly asOfMs: number };
+  answer?: { readonly availability: TaskAvailability; readonly asOfMs: number };
 }
 
 /**
@@ -47,7 +47,7 @@ export class UnknownTasks {
     const subject = { queue: delivery.queue, task };
     const query = this.#queryFor(subject);
     const { answer, open } = query;
-    if (answer !== undefined && answer.asOfMs >= firstSeenAtMs) return answer.place;
+    if (answer !== undefined && answer.asOfMs >= firstSeenAtMs) return answer.availability;
     if (open !== undefined && nowMs - Math.max(firstSeenAtMs, open.fromMs) > REPLY_TIMEOUT_MS) return 'Nowhere';
     if (!query.isRequestPending) void this.#send(subject, query);
     return undefined;
@@ -71,15 +71,15 @@ export class UnknownTasks {
       const { askedAtMs, known } = await ask(subject);
       query.open ??= { fromMs, askedAtMs };
       if (known === undefined || known.atMs < query.open.askedAtMs) return;
-      if (known.place === 'Elsewhere' && query.answer?.place !== known.place)
+      if (known.availability === 'Elsewhere' && query.answer?.availability !== known.availability)
         log.info(subject, 'a task is not registered in this worker; requeuing it, because other workers may have it');
-      query.answer = { place: known.place, asOfMs: query.open.fromMs };
+      query.answer = { availability: known.availability, asOfMs: query.open.fromMs };
       query.open = undefined;
     } catch (error) {
       // The timeout restarts when the broker is back. Until then nobody received the query, and the operator has to
       // reconnect as well.
       query.open = undefined;
-      if (isRefused(error)) query.answer = { place: 'Nowhere', asOfMs: fromMs };
+      if (isRefused(error)) query.answer = { availability: 'Nowhere', asOfMs: fromMs };
       log.debug({ ...subject, error: (error as Error).message }, 'could not query the operator for other workers that have an unregistered task');
     } finally {
       query.isRequestPending = false;

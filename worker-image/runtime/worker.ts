@@ -267,9 +267,9 @@ export class TaskWorker implements ControlledWorker {
     const nowMs = this.#ports.nowMs();
     const isRevoked = (id: string): boolean => this.#revocations.has(id, nowMs);
     const unknown = this.#unknownTasks;
-    const placeOf = unknown === undefined ? undefined : (task: string) => unknown.availabilityOf(delivery, task);
+    const availabilityOf = unknown === undefined ? undefined : (task: string) => unknown.availabilityOf(delivery, task);
     const limitOf: RateLimits['waitOf'] = (message) => this.rateLimits.waitOf(message);
-    return triageMessage(delivery, { tasks: this.#ports.tasks, isRevoked, nowMs, limitOf, placeOf });
+    return triageMessage(delivery, { tasks: this.#ports.tasks, isRevoked, nowMs, limitOf, placeOf: availabilityOf });
   }
 
   /**

@@ -27,9 +27,9 @@ export function needsPreparing({ request }: TaskCall): boolean {
 
 /** Fetches the values that the arguments refer to. Throws `ValueUnavailable`. */
 export async function prepareCall(call: TaskCall, host: CallHost): Promise<PreparedCall & { given: CallArguments }> {
-  const { [referenceArgumentsHeader]: marked, [streamHeader]: places, [binaryHeader]: binary } = call.request.headers;
+  const { [referenceArgumentsHeader]: marked, [streamHeader]: streamedPositions, [binaryHeader]: binary } = call.request.headers;
   const reader = new ValueReader(String((marked as readonly unknown[])[0]), host.requestValues ?? noValueStore);
-  const streamed = new Set<unknown>(Array.isArray(places) ? places : []);
+  const streamed = new Set<unknown>(Array.isArray(streamedPositions) ? streamedPositions : []);
   const args: unknown[][] = [];
   for (const [at, each] of (decodeValue(call.argsText) as unknown[]).entries())
     args.push(streamed.has(at) ? [await reader.streamed(each)] : await reader.list([each]));

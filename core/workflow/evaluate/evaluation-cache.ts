@@ -17,7 +17,7 @@ export interface EvaluatedBlock {
   readonly givenUp: number | undefined;
   readonly stopping: number;
   /** How many of its members were allowed to be in progress. */
-  readonly places: number;
+  readonly permits: number;
   /** The result is valid from this tick on, and before `nextDueTicks`. */
   readonly sinceTicks: number;
   readonly nextDueTicks: number | undefined;

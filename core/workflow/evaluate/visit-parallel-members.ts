@@ -17,7 +17,7 @@ export interface ParallelMembers {
   /** Whether this is an inner map. There may be thousands of these, so even their last members form a block. */
   readonly isInner?: boolean;
   /** Evaluates the members from `first` up to, not including, `end`, with the permits that earlier ones have left. */
-  readonly evaluateRange: (walk: EvaluationWalk, first: number, end: number, places: number) => MemberSummary;
+  readonly evaluateRange: (walk: EvaluationWalk, first: number, end: number, permits: number) => MemberSummary;
 }
 
 /** Returns the summary of the members' states, and adds their due tasks to the walk. */
@@ -33,7 +33,7 @@ export function visitParallelMembers(walk: EvaluationWalk, row: ParallelMembers,
     first < end;
     first += blocks.members
   ) {
-    const block = blockAt(walk, blocks, { row, first, admission, places: Math.max(0, places - fold.unfinished) });
+    const block = blockAt(walk, blocks, { row, first, admission, permits: Math.max(0, places - fold.unfinished) });
     if (block.due !== undefined) walk.due.addAll(block.due);
     walk.openHandlers += block.openHandlers;
     walk.stopping += block.stopping;
@@ -48,7 +48,7 @@ interface BlockRequest {
   readonly row: ParallelMembers;
   readonly first: number;
   readonly admission: Readiness;
-  readonly places: number;
+  readonly permits: number;
 }
 
 /**
@@ -58,7 +58,7 @@ interface BlockRequest {
 function blockAt(
   walk: EvaluationWalk,
   blocks: EvaluationCache,
-  { row, first, admission, places }: BlockRequest,
+  { row, first, admission, permits: places }: BlockRequest,
 ): EvaluatedBlock {
   const end = Math.min(row.count, first + blocks.members);
   const [from, to] = [row.slotOf(first), row.slotOf(end)];
@@ -76,7 +76,7 @@ function blockAt(
   const block: EvaluatedBlock = {
     ...{ fold, admission, isCancelled: walk.state.cancelled !== '', sinceTicks: walk.nowTicks },
     ...{ openHandlers: blockWalk.openHandlers, nextDueTicks: blockWalk.nextDueTicks },
-    ...{ givenUp: walk.givenUp, stopping: blockWalk.stopping, places },
+    ...{ givenUp: walk.givenUp, stopping: blockWalk.stopping, permits: places },
     ...(blockWalk.due.slots.length === 0 ? {} : { due: blockWalk.due }),
   };
   if (pendingWorkOf(walk) === unfinished && !hasReachedLimit(walk)) blocks.evaluated.store(from, to, block);
@@ -98,8 +98,8 @@ function hasReachedLimit({ changes, toExpand, fetch }: EvaluationWalk): boolean 
  * Whether this number of permits admits the same members as that of the cached block. Unused permits make no
  * difference.
  */
-function admitsSameMembers(block: EvaluatedBlock, places: number): boolean {
-  return places === block.places || Math.min(places, block.places) > block.fold.unfinished;
+function admitsSameMembers(block: EvaluatedBlock, permits: number): boolean {
+  return permits === block.permits || Math.min(permits, block.permits) > block.fold.unfinished;
 }
 
 function isBlockValid(

@@ -20,13 +20,13 @@ const maxParents = 50;
  * of their tasks has no client id. Several callbacks form a group whose id Celery generates, which is null here.
  */
 export function childrenOf(plan: Plan, started: readonly number[], member: number): readonly ResultTuple[] | undefined {
-  const place = { plan, member };
+  const context = { plan, member };
   const steps = started.map((index) => stepAt(plan, index));
   const [only] = steps;
-  if (only !== undefined && steps.length === 1) return allOrNone([firstOf(only, place)]);
+  if (only !== undefined && steps.length === 1) return allOrNone([firstOf(only, context)]);
   const isGroup = ({ kind }: PlanStep): boolean => kind === 'Group';
-  const others = allOrNone(steps.filter((step) => !isGroup(step)).map((step) => resultOf(step, place)));
-  const groups = allOrNone(steps.filter(isGroup).map((step) => resultOf(step, place)));
+  const others = allOrNone(steps.filter((step) => !isGroup(step)).map((step) => resultOf(step, context)));
+  const groups = allOrNone(steps.filter(isGroup).map((step) => resultOf(step, context)));
   return others && groups && (others.length === 0 ? groups : [...groups, [[null, null], others]]);
 }
 
@@ -47,7 +47,7 @@ export function resultIdOf(plan: Plan, index: number, member: number): string | 
       return first === undefined ? null : groupIdOf(first);
     }
     case 'Map':
-      return groupIdOf({ step: stepAt(plan, step.each), place: { plan, member: 0 } });
+      return groupIdOf({ step: stepAt(plan, step.each), context: { plan, member: 0 } });
   }
 }
 
@@ -56,29 +56,29 @@ export function isEmptyGroup(step: PlanStep): boolean {
 }
 
 /** The result of what is sent first: of a chain its first step, and of a chord its header, or its body if that is empty. */
-function firstOf(step: PlanStep, place: MemberContext): ResultTuple | undefined {
-  const { plan } = place;
+function firstOf(step: PlanStep, context: MemberContext): ResultTuple | undefined {
+  const { plan } = context;
   if (step.kind === 'Chord')
     return step.header.length === 0
-      ? firstOf(stepAt(plan, step.body), place)
-      : groupOf(membersOf(step.header, place), null);
+      ? firstOf(stepAt(plan, step.body), context)
+      : groupOf(membersOf(step.header, context), null);
   const first = step.kind === 'Chain' ? step.members.find((index) => !isEmptyGroup(stepAt(plan, index))) : undefined;
-  return first === undefined ? resultOf(step, place) : firstOf(stepAt(plan, first), place);
+  return first === undefined ? resultOf(step, context) : firstOf(stepAt(plan, first), context);
 }
 
-function resultOf(step: PlanStep, place: MemberContext, parent: ResultTuple | null = null): ResultTuple | undefined {
-  const { plan, member } = place;
+function resultOf(step: PlanStep, context: MemberContext, parent: ResultTuple | null = null): ResultTuple | undefined {
+  const { plan, member } = context;
   switch (step.kind) {
     case 'Task': {
       const id = clientIdOf(plan, { step: step.index, member });
       return id === undefined ? undefined : [[id, parent], null];
     }
     case 'Chain':
-      return lastOf(step.members.slice(-maxParents), place, parent);
+      return lastOf(step.members.slice(-maxParents), context, parent);
     case 'Group':
-      return groupOf(membersOf(step.members, place), parent);
+      return groupOf(membersOf(step.members, context), parent);
     case 'Chord':
-      return resultOf(stepAt(plan, step.body), place, groupOf(membersOf(step.header, place), parent) ?? null);
+      return resultOf(stepAt(plan, step.body), context, groupOf(membersOf(step.header, context), parent) ?? null);
     case 'Map': {
       // A map has client ids only if it is a wide group that was collapsed into a map.
       const [each, length] = [stepAt(plan, step.each), step.over.from === 'Range' ? step.over.stop : 0];
@@ -88,32 +88,32 @@ function resultOf(step: PlanStep, place: MemberContext, parent: ResultTuple | nu
   }
 }
 
-function lastOf(steps: readonly number[], place: MemberContext, parent: ResultTuple | null): ResultTuple | undefined {
+function lastOf(steps: readonly number[], context: MemberContext, parent: ResultTuple | null): ResultTuple | undefined {
   let last = parent;
-  for (const index of steps) last = resultOf(stepAt(place.plan, index), place, last) ?? null;
+  for (const index of steps) last = resultOf(stepAt(context.plan, index), context, last) ?? null;
   return last ?? undefined;
 }
 
 interface Member {
   readonly step: PlanStep;
-  readonly place: MemberContext;
+  readonly context: MemberContext;
 }
 
-function membersOf(steps: readonly number[], place: MemberContext): readonly Member[] {
-  return steps.map((index) => ({ step: stepAt(place.plan, index), place }));
+function membersOf(steps: readonly number[], context: MemberContext): readonly Member[] {
+  return steps.map((index) => ({ step: stepAt(context.plan, index), place: context }));
 }
 
 function groupOf(members: readonly Member[], parent: ResultTuple | null): ResultTuple | undefined {
-  const results = allOrNone(members.map(({ step, place }) => resultOf(step, place)));
+  const results = allOrNone(members.map(({ step, context: place }) => resultOf(step, place)));
   const [first] = members;
   return results && first && [[groupIdOf(first), parent], results];
 }
 
 /** The last task of a member has the id of the group as a header. */
-function groupIdOf({ step, place }: Member): string | null {
+function groupIdOf({ step, context: place }: Member): string | null {
   const { plan, member } = place;
   const last = step.kind === 'Chain' ? step.members.at(-1) : step.kind === 'Chord' ? step.body : undefined;
-  if (last !== undefined) return groupIdOf({ step: stepAt(plan, last), place });
+  if (last !== undefined) return groupIdOf({ step: stepAt(plan, last), context: place });
   const text = sentMessageOf(plan, { step: step.index, member })?.headers?.['group'];
   return text?.startsWith('"') === true ? (JSON.parse(text) as string) : null;
 }

@@ -68,7 +68,7 @@ const rangeChoices = [
 const REFRESH_MS = 20_000;
 
 /** The charts for the queue or pool in the route, with a selector for the time range. */
-export function TrendCharts({ place }: { readonly place: RouteOf<'queue' | 'pool'> }) {
+export function TrendCharts({ route: place }: { readonly route: RouteOf<'queue' | 'pool'> }) {
   const { namespace, name } = place.parameters;
   const path = dataPath(`${place.page}trends`, namespace, name);
   const { value, problem } = useRemote(path, (signal) => readJson<{ points: readonly Point[] }>(path, signal), {
@@ -79,7 +79,7 @@ export function TrendCharts({ place }: { readonly place: RouteOf<'queue' | 'pool
     <>
       <div className="section-head">
         <h2>The last hours</h2>
-        <ChoiceChips label="Time range of the charts" place={place} name="hours" choices={rangeChoices} chosen={hours} />
+        <ChoiceChips label="Time range of the charts" route={place} name="hours" choices={rangeChoices} chosen={hours} />
       </div>
       {problem === undefined ? null : <p className="faint">The charts cannot be read: {problem.message}</p>}
       {value !== undefined ? (

@@ -24,7 +24,7 @@ import { SearchField } from '../parts/search-field.tsx';
 const MAX_CARDS = 200;
 const REFRESH_MS = 10_000;
 
-export function DeadLettersPage({ place }: { readonly place: Route }) {
+export function DeadLettersPage({ route: place }: { readonly route: Route }) {
   const { queues } = useObservable(lists);
   const { q = '' } = place.query;
   // Query only the namespaces whose queues have dead letters.

@@ -18,7 +18,7 @@ import { formatCount } from '../text/counts.ts';
 
 const REFRESH_MS = 5_000;
 
-export function FailuresPage({ place }: { readonly place: Route }) {
+export function FailuresPage({ route: place }: { readonly route: Route }) {
   const { q = '', since = '24h' } = place.query;
   const { isHeld, handlers } = useInteractionPause();
   const list = useTaskList('taskfailures', {
@@ -36,7 +36,7 @@ export function FailuresPage({ place }: { readonly place: Route }) {
           onChange={(text) => replaceQuery(place, { q: text })}
         />
       </header>
-      <ChoiceChips label="Since when" name="since" {...{ place, choices }} chosen={since} />
+      <ChoiceChips label="Since when" name="since" {...{ route: place, choices }} chosen={since} />
       <ListState list={list} what="failures" command="kubectl get taskfailures -A">
         {({ items }) =>
           items.length === 0 ? (

@@ -20,7 +20,7 @@ interface FoundResult {
   readonly result: TaskResultFields;
 }
 
-export function FindTaskPage({ place }: { readonly place: Route }) {
+export function FindTaskPage({ route: place }: { readonly route: Route }) {
   const id = place.query['id'] ?? '';
   const [text, setText] = useState(id);
   const [searchCount, setSearchCount] = useState(0);

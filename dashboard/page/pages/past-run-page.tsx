@@ -13,7 +13,7 @@ import { Durations } from '../workflow/durations.tsx';
 import { RunFailures } from '../workflow/failures.tsx';
 import type { PastRun } from '../workflow/past-runs.ts';
 
-export function PastRunPage({ place }: { readonly place: RouteOf<'pastRun'> }) {
+export function PastRunPage({ route: place }: { readonly route: RouteOf<'pastRun'> }) {
   const { namespace, name } = place.parameters;
   const path = dataPath('pastworkflows', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readJson<PastRun>(path, signal));

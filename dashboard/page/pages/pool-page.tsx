@@ -25,7 +25,7 @@ import { PoolBeat } from '../pool/pool-beat.tsx';
 import { PoolHistory } from '../pool/pool-history.tsx';
 import { PoolWorkers } from '../pool/pool-workers.tsx';
 
-export function PoolPage({ place }: { readonly place: RouteOf<'pool'> }) {
+export function PoolPage({ route: place }: { readonly route: RouteOf<'pool'> }) {
   const { namespace, name } = place.parameters;
   const liveLists = useObservable(lists);
   const { pools, queues = [] } = liveLists;
@@ -56,7 +56,7 @@ export function PoolPage({ place }: { readonly place: RouteOf<'pool'> }) {
           ['Queues', <QueueLinks namespace={namespace} names={row.queues} />],
         ]}
       />
-      <TrendCharts place={place} />
+      <TrendCharts route={place} />
       <PoolPredictions pool={value} />
       <PoolBeat pool={value} />
       <PoolHistory pool={value} />

@@ -23,7 +23,7 @@ import { formatCount, formatRate } from '../text/counts.ts';
 import { BusiestKeys } from '../waiting/busiest-keys.tsx';
 import { BacklogByTask } from '../waiting/backlog-by-task.tsx';
 
-export function QueuePage({ place }: { readonly place: RouteOf<'queue'> }) {
+export function QueuePage({ route: place }: { readonly route: RouteOf<'queue'> }) {
   const { namespace, name } = place.parameters;
   const { queues, pools } = useObservable(lists);
   const mayChange = useMayChange('queues', namespace);
@@ -59,7 +59,7 @@ export function QueuePage({ place }: { readonly place: RouteOf<'queue'> }) {
           ['Dead letters', <a href={pageHref('letters', {}, { q: name })}>{formatCount(row.dead)}</a>],
         ]}
       />
-      <TrendCharts place={place} />
+      <TrendCharts route={place} />
       <ServingPools {...row} />
       <BusiestKeys {...row} />
       <BacklogByTask {...row} />

@@ -18,7 +18,7 @@ const REFRESH_MS = 10_000;
 const periodChoices = timeRangeChoices('10m', '1h', '24h', '168h');
 const orders = Object.entries(summaryOrders).map(([order, { words }]) => [order as SummaryOrder, words] as const);
 
-export function StatisticsPage({ place }: { readonly place: Route }) {
+export function StatisticsPage({ route: place }: { readonly route: Route }) {
   const { q = '', since = '24h' } = place.query;
   const order = orders.find(([each]) => each === place.query['order'])?.[0] ?? 'busiest';
   const list = useTaskList('tasksummaries', { selector: fieldSelectorOf({ since }), everyMs: REFRESH_MS });
@@ -35,8 +35,8 @@ export function StatisticsPage({ place }: { readonly place: Route }) {
         />
       </header>
       <div className="filters">
-        <ChoiceChips label="Order" place={place} name="order" choices={orders} chosen={order} />
-        <ChoiceChips label="Since when" place={place} name="since" choices={periodChoices} chosen={since} />
+        <ChoiceChips label="Order" route={place} name="order" choices={orders} chosen={order} />
+        <ChoiceChips label="Since when" route={place} name="since" choices={periodChoices} chosen={since} />
       </div>
       <ListState list={list} what="statistics" command="kubectl get tasksummaries -A">
         {() =>

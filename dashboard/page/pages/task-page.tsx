@@ -24,7 +24,7 @@ import { AttemptOutput } from '../workflow/attempt-output.tsx';
 
 const REFRESH_MS = 3_000;
 
-export function TaskPage({ place }: { readonly place: RouteOf<'task'> }) {
+export function TaskPage({ route: place }: { readonly route: RouteOf<'task'> }) {
   const { namespace, name } = place.parameters;
   const path = dataPath('taskattempts', namespace, name);
   const [endedPath, setEndedPath] = useState<string>();

@@ -16,7 +16,7 @@ import { formatCount } from '../text/counts.ts';
 const REFRESH_MS = 10_000;
 const choices = timeRangeChoices('10m', '1h', '24h', '168h');
 
-export function TaskStatisticsPage({ place }: { readonly place: RouteOf<'taskName'> }) {
+export function TaskStatisticsPage({ route: place }: { readonly route: RouteOf<'taskName'> }) {
   const { namespace, task } = place.parameters;
   const { since = '24h' } = place.query;
   const list = useTaskList('tasksummaries', {
@@ -33,7 +33,7 @@ export function TaskStatisticsPage({ place }: { readonly place: RouteOf<'taskNam
           </p>
           <h1 id="title">{task}</h1>
         </div>
-        <ChoiceChips label="Since when" name="since" {...{ place, choices }} chosen={since} />
+        <ChoiceChips label="Since when" name="since" {...{ route: place, choices }} chosen={since} />
       </div>
       <ListState list={list} what={task} command={`kubectl get tasksummaries -n ${namespace}`}>
         {({ items: [summary] }) =>

@@ -19,11 +19,11 @@ import { FindTaskPage, StoredResultOrFallback } from './find-task-page.tsx';
 const REFRESH_MS = 3_000;
 
 /** Shows the list, or looks up one task in the result stores if the URL has an `id`. */
-export function TasksPage({ place }: { readonly place: Route }) {
-  return place.query['id'] === undefined ? <TaskList place={place} /> : <FindTaskPage place={place} />;
+export function TasksPage({ route: place }: { readonly route: Route }) {
+  return place.query['id'] === undefined ? <TaskList route={place} /> : <FindTaskPage route={place} />;
 }
 
-function TaskList({ place }: { readonly place: Route }) {
+function TaskList({ route: place }: { readonly route: Route }) {
   const { q = '', until = '' } = place.query;
   const { isHeld, handlers } = useInteractionPause();
   const debouncedSearch = useDebounced(q);
@@ -45,7 +45,7 @@ function TaskList({ place }: { readonly place: Route }) {
           onChange={(text) => replaceQuery(place, { q: text })}
         />
       </header>
-      <AttemptFilters place={place} attempts={attempts} />
+      <AttemptFilters route={place} attempts={attempts} />
       <WaitingTaskSearch query={{ ...place.query, q: debouncedSearch }} />
       <ListState list={list} what="tasks" command="kubectl arpeggio tasks -A">
         {() =>
@@ -58,7 +58,7 @@ function TaskList({ place }: { readonly place: Route }) {
           )
         }
       </ListState>
-      {hasMore || until !== '' ? <Paging place={place} attempts={attempts} hasMore={hasMore} /> : null}
+      {hasMore || until !== '' ? <Paging route={place} attempts={attempts} hasMore={hasMore} /> : null}
     </section>
   );
 }
@@ -87,12 +87,12 @@ function NoTasks({ query }: { readonly query: Query }) {
 }
 
 interface PagingProps {
-  readonly place: Route;
+  readonly route: Route;
   readonly attempts: readonly TaskAttempt[];
   readonly hasMore: boolean;
 }
 
-function Paging({ place, attempts, hasMore }: PagingProps) {
+function Paging({ route: place, attempts, hasMore }: PagingProps) {
   const { until = '' } = place.query;
   const oldest = attempts.at(-1)?.endTime;
   return (

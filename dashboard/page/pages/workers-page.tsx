@@ -15,7 +15,7 @@ import { DataWarnings } from '../tasks/list-state.tsx';
 import { RunningTasksCell, useWorkerActivity, type WorkerActivity } from '../tasks/worker-activity.tsx';
 import { formatCount } from '../text/counts.ts';
 
-export function WorkersPage({ place }: { readonly place: Route }) {
+export function WorkersPage({ route: place }: { readonly route: Route }) {
   const { workers } = useObservable(lists);
   const searchText = place.query['q'] ?? '';
   const namespaces = [...new Set((workers ?? []).map(({ namespace }) => namespace))];

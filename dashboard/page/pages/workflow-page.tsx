@@ -22,7 +22,7 @@ const REFRESH_MS = 3_000;
 /** The polling interval of a CanvasRun. It is shorter because the live list does not report changes of CanvasRuns. */
 const CANVAS_RUN_REFRESH_MS = 1_500;
 
-export function WorkflowPage({ place }: { readonly place: RouteOf<'workflow'> }) {
+export function WorkflowPage({ route: place }: { readonly route: RouteOf<'workflow'> }) {
   const { namespace, name } = place.parameters;
   const row = useObservable(lists).workflows?.find((one) => one.name === name && one.namespace === namespace);
   const mayBeCanvasRun = row === undefined && name.startsWith('canvas-');
@@ -50,7 +50,7 @@ export function WorkflowPage({ place }: { readonly place: RouteOf<'workflow'> })
         steps={steps}
         isBrief={place.query['view'] !== undefined || state === 'Succeeded'}
       />
-      <RunTabs place={place} workflow={workflow} />
+      <RunTabs route={place} workflow={workflow} />
     </section>
   );
 }

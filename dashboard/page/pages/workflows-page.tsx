@@ -35,7 +35,7 @@ const columns: readonly Column<WorkflowRow>[] = [
 ];
 
 /** The filter is stored in the URL, so that it can be shared. */
-export function WorkflowsPage({ place }: { readonly place: Route }) {
+export function WorkflowsPage({ route: place }: { readonly route: Route }) {
   const filter = workflowFilterOf(place.query);
   const { rows: workflows, ...inRedis } = useRunRows(filter.words);
   const words = useDeferredValue(filter.words);
@@ -56,11 +56,11 @@ export function WorkflowsPage({ place }: { readonly place: Route }) {
           }}
         />
       </header>
-      <CategoryTabs place={place} standing={standing} counts={found.counts} />
+      <CategoryTabs route={place} standing={standing} counts={found.counts} />
       {workflows === undefined ? (
         <Loading what="workflows" />
       ) : found.rows.length === 0 ? (
-        <NoWorkflows isFiltered={workflows.length > 0 || words !== '' || standing !== undefined} place={place} />
+        <NoWorkflows isFiltered={workflows.length > 0 || words !== '' || standing !== undefined} route={place} />
       ) : (
         <VirtualTable
           label="Workflows"
@@ -91,12 +91,12 @@ function IncompleteListNotice({ hasMore, problem }: Omit<RunRows, 'rows'>) {
 const uidOf = ({ uid }: WorkflowRow): string => uid;
 
 interface CategoryTabsProps {
-  readonly place: Route;
+  readonly route: Route;
   readonly standing: RunCategory | undefined;
   readonly counts: Readonly<Record<RunCategory, number>>;
 }
 
-function CategoryTabs({ place, standing, counts }: CategoryTabsProps) {
+function CategoryTabs({ route: place, standing, counts }: CategoryTabsProps) {
   const all = runCategories.reduce((sum, name) => sum + counts[name], 0);
   const tabs = [
     { name: '', word: 'All', count: all },
@@ -148,7 +148,7 @@ function Progress(row: WorkflowRow) {
   );
 }
 
-function NoWorkflows({ isFiltered, place }: { readonly isFiltered: boolean; readonly place: Route }) {
+function NoWorkflows({ isFiltered, route: place }: { readonly isFiltered: boolean; readonly route: Route }) {
   if (isFiltered)
     return (
       <Notice title="No workflow matches">

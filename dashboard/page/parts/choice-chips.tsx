@@ -2,7 +2,7 @@ import { hrefWithQuery, type Route } from '../address/routes.ts';
 
 interface ChoiceChipsProps {
   readonly label: string;
-  readonly place: Route;
+  readonly route: Route;
   /** The name of the query parameter. */
   readonly name: string;
   readonly choices: readonly (readonly [value: string, words: string])[];
@@ -12,7 +12,7 @@ interface ChoiceChipsProps {
 /**
  * A row of chips that selects one of a few values. Each chip is a link, so the selection is stored in the URL's query.
  */
-export function ChoiceChips({ label, place, name, choices, chosen }: ChoiceChipsProps) {
+export function ChoiceChips({ label, route: place, name, choices, chosen }: ChoiceChipsProps) {
   return (
     <nav className="chips choices" aria-label={label}>
       {choices.map(([value, text]) => (

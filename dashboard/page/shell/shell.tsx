@@ -13,13 +13,13 @@ import { chooseTheme, theme, themes } from './theme.ts';
 
 interface ShellProps {
   readonly session: Session;
-  readonly place: Route;
+  readonly route: Route;
   readonly namespace: string;
   readonly choose: (namespace: string) => void;
   readonly children: ReactNode;
 }
 
-export function Shell({ session, place, namespace, choose, children }: ShellProps) {
+export function Shell({ session, route: place, namespace, choose, children }: ShellProps) {
   const main = useRef<HTMLElement>(null);
   const { page } = place;
   useEffect(() => {
@@ -34,7 +34,7 @@ export function Shell({ session, place, namespace, choose, children }: ShellProp
         <a className="brand" href={pageHref('overview', {}, { namespace })}>
           <Logo /> <span>Arpeggio</span>
         </a>
-        <NamespaceSelect session={session} place={place} namespace={namespace} choose={choose} />
+        <NamespaceSelect session={session} route={place} namespace={namespace} choose={choose} />
         <Menu page={page} namespace={namespace} />
         <footer className="side-foot">
           <ConnectionState />
@@ -50,7 +50,7 @@ export function Shell({ session, place, namespace, choose, children }: ShellProp
   );
 }
 
-function NamespaceSelect({ session, place, namespace, choose }: Omit<ShellProps, 'children'>) {
+function NamespaceSelect({ session, route: place, namespace, choose }: Omit<ShellProps, 'children'>) {
   if (session.namespaces.length < 2) return <p className="one-namespace">{session.namespaces[0] ?? 'no namespace'}</p>;
   return (
     <label className="namespace">

@@ -28,12 +28,12 @@ const otherStates: readonly TaskAttemptState[] = [
 ];
 
 interface AttemptFiltersProps {
-  readonly place: Route;
+  readonly route: Route;
   /** The listed attempts. They add pods that no longer exist to the options. */
   readonly attempts: readonly TaskAttempt[];
 }
 
-export function AttemptFilters({ place, attempts }: AttemptFiltersProps) {
+export function AttemptFilters({ route: place, attempts }: AttemptFiltersProps) {
   const { queues = [], workers = [], pools = [] } = useObservable(lists);
   const { value: summaries } = useTaskList('tasksummaries', { selector: 'since=24h' });
   const { state = '' } = place.query;
@@ -43,21 +43,21 @@ export function AttemptFilters({ place, attempts }: AttemptFiltersProps) {
   const isCommon = commonStates.some(([common]) => common === state);
   return (
     <div className="filters">
-      <ChoiceChips label="State" place={place} name="state" choices={commonStates} chosen={state} />
+      <ChoiceChips label="State" route={place} name="state" choices={commonStates} chosen={state} />
       <div className="selects">
         <Select
-          place={place}
+          route={place}
           name="state"
           label="More states"
           any="More states"
           choices={toChoices(otherStates)}
           isIdle={isCommon}
         />
-        <Select place={place} name="task" label="Task" any="Any task" choices={toChoices(tasks)} />
-        <Select place={place} name="queue" label="Queue" any="Any queue" choices={toChoices(names(queues))} />
-        <Select place={place} name="pool" label="Pool" any="Any pool" choices={toChoices(names(pools))} />
-        <Select place={place} name="pod" label="Pod" any="Any pod" choices={toChoices(pods)} />
-        <Select place={place} name="since" label="Time" any="Any time" choices={timeRangeChoices('10m', '1h', '24h')} />
+        <Select route={place} name="task" label="Task" any="Any task" choices={toChoices(tasks)} />
+        <Select route={place} name="queue" label="Queue" any="Any queue" choices={toChoices(names(queues))} />
+        <Select route={place} name="pool" label="Pool" any="Any pool" choices={toChoices(names(pools))} />
+        <Select route={place} name="pod" label="Pod" any="Any pod" choices={toChoices(pods)} />
+        <Select route={place} name="since" label="Time" any="Any time" choices={timeRangeChoices('10m', '1h', '24h')} />
       </div>
     </div>
   );
@@ -68,7 +68,7 @@ function toChoices(values: readonly string[]): readonly Choice[] {
 }
 
 interface SelectProps {
-  readonly place: Route;
+  readonly route: Route;
   /** The name of the query parameter. */
   readonly name: string;
   readonly label: string;
@@ -79,7 +79,7 @@ interface SelectProps {
   readonly isIdle?: boolean;
 }
 
-function Select({ place, name, label, any, choices, isIdle = false }: SelectProps) {
+function Select({ route: place, name, label, any, choices, isIdle = false }: SelectProps) {
   const selected = isIdle ? '' : (place.query[name] ?? '');
   const isOffered = selected === '' || choices.some(([value]) => value === selected);
   return (

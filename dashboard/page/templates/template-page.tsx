@@ -12,7 +12,7 @@ import { TemplateForm } from './template-form.tsx';
 
 const REFRESH_MS = 5_000;
 
-export function TemplatePage({ place }: { readonly place: RouteOf<'template'> }) {
+export function TemplatePage({ route: place }: { readonly route: RouteOf<'template'> }) {
   const { namespace, name } = place.parameters;
   const path = arpeggioPath('workflowtemplates', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readTemplate(path, signal), { everyMs: REFRESH_MS });

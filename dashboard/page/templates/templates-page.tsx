@@ -16,7 +16,7 @@ const MAX_TEMPLATES_PER_NAMESPACE = 500;
 const REFRESH_MS = 15_000;
 const listCommand = 'kubectl get awft -A';
 
-export function TemplatesPage({ place }: { readonly place: Route }) {
+export function TemplatesPage({ route: place }: { readonly route: Route }) {
   const namespaces = useNamespaces();
   const { q = '' } = place.query;
   const { value, problem, reload } = useRemote(

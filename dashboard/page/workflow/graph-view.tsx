@@ -10,11 +10,11 @@ import { elementStatusesOf } from './element-statuses.ts';
 import { StepPanel } from './step-panel.tsx';
 
 interface GraphViewProps {
-  readonly place: RouteOf<'workflow'>;
+  readonly route: RouteOf<'workflow'>;
   readonly workflow: Workflow;
 }
 
-export function GraphView({ place, workflow }: GraphViewProps) {
+export function GraphView({ route: place, workflow }: GraphViewProps) {
   const { uid } = workflow.metadata;
   const { template } = workflow.spec as WorkflowSpec;
   const lacksSteps = template !== undefined && template.resolved === undefined;

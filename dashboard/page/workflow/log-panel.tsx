@@ -60,7 +60,7 @@ export function LogPanel(logRequest: LogRequest) {
   return (
     <>
       <Logs {...value} asked={logRequest} pod={pod} isKept={last !== undefined} />
-      <LogStoreLink place={{ namespace, taskId, pod, ...logLinkContextOf(last), ...about }} />
+      <LogStoreLink context={{ namespace, taskId, pod, ...logLinkContextOf(last), ...about }} />
       {pod === undefined ? (
         <p>
           <button type="button" className="quiet" onClick={reload}>

@@ -23,11 +23,11 @@ const tabTitles = {
 } as const;
 
 interface RunTabsProps {
-  readonly place: RouteOf<'workflow'>;
+  readonly route: RouteOf<'workflow'>;
   readonly workflow: Workflow;
 }
 
-export function RunTabs({ place, workflow }: RunTabsProps) {
+export function RunTabs({ route: place, workflow }: RunTabsProps) {
   const { view = '', task } = place.query;
   return (
     <>
@@ -44,7 +44,7 @@ export function RunTabs({ place, workflow }: RunTabsProps) {
       </nav>
       <div className={task === undefined ? 'canvas' : 'canvas canvas-split'}>
         <div className="view">
-          <TabContent place={place} workflow={workflow} />
+          <TabContent route={place} workflow={workflow} />
         </div>
         {task === undefined ? null : (
           <TaskPanel key={task} workflow={workflow} name={task} closeHref={hrefWithQuery(place, { task: '' })} />
@@ -54,15 +54,15 @@ export function RunTabs({ place, workflow }: RunTabsProps) {
   );
 }
 
-function TabContent({ place, workflow }: RunTabsProps) {
+function TabContent({ route: place, workflow }: RunTabsProps) {
   const { namespace, name } = workflow.metadata;
   const isFinal = useIsRunFinal(workflow);
   const { view = '' } = place.query;
-  if (view === 'tasks') return <TasksView place={place} isOver={isFinal} />;
-  if (view === 'timeline') return <TimelineView place={place} isOver={isFinal} />;
+  if (view === 'tasks') return <TasksView route={place} isOver={isFinal} />;
+  if (view === 'timeline') return <TimelineView route={place} isOver={isFinal} />;
   if (view === 'durations') return <DurationsView workflow={workflow} />;
   if (view === 'cost') return <CostView workflow={workflow} />;
   if (view === 'spec') return <SpecView workflow={workflow} />;
   if (view === 'events') return <EventList namespace={namespace} name={name} />;
-  return <GraphView place={place} workflow={workflow} />;
+  return <GraphView route={place} workflow={workflow} />;
 }

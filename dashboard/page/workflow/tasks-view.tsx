@@ -12,7 +12,7 @@ import { DurationCell } from './task-times.tsx';
 import { formatItemIndex } from './item-index.ts';
 
 interface TasksViewProps {
-  readonly place: RouteOf<'workflow'>;
+  readonly route: RouteOf<'workflow'>;
   readonly isOver: boolean;
 }
 
@@ -22,7 +22,7 @@ const LIMIT_INCREMENT = 10_000;
 const REFRESH_MS = 5_000;
 
 /** Polling stops when the run's data is final, or when the user has loaded more than the initial number of tasks. */
-export function TasksView({ place, isOver }: TasksViewProps) {
+export function TasksView({ route: place, isOver }: TasksViewProps) {
   const { namespace, name: workflow } = place.parameters;
   const { state, path } = place.query;
   const [limit, setLimit] = useState(INITIAL_LIMIT);
@@ -32,7 +32,7 @@ export function TasksView({ place, isOver }: TasksViewProps) {
   const command = `kubectl get workflowtasks -l workflow=${workflow} -n ${namespace}`;
   return (
     <>
-      <StateChips place={place} />
+      <StateChips route={place} />
       {value === undefined ? (
         problem === undefined ? (
           <Loading what="tasks" />
@@ -68,7 +68,7 @@ export function TasksView({ place, isOver }: TasksViewProps) {
   );
 }
 
-function StateChips({ place }: { readonly place: RouteOf<'workflow'> }) {
+function StateChips({ route: place }: { readonly route: RouteOf<'workflow'> }) {
   const { state, path } = place.query;
   return (
     <nav className="chips" aria-label="States of tasks">
@@ -91,13 +91,13 @@ function StateChips({ place }: { readonly place: RouteOf<'workflow'> }) {
   );
 }
 
-const columnsWith = (place: RouteOf<'workflow'>): readonly Column<RunTask>[] => [
+const columnsWith = (route: RouteOf<'workflow'>): readonly Column<RunTask>[] => [
   { key: 'state', title: 'State', cell: ({ state }) => <StateLabel state={state} /> },
   {
     key: 'name',
     title: 'Task',
     cell: ({ metadata, name, task, member, itemPath }) => (
-      <a className="row-link" href={hrefWithQuery(place, { task: metadata.name, step: '' })}>
+      <a className="row-link" href={hrefWithQuery(route, { task: metadata.name, step: '' })}>
         {name ?? task}
         {member === undefined ? null : <span className="faint"> {formatItemIndex(member, itemPath)}</span>}
       </a>

@@ -12,7 +12,7 @@ import { timelineOf, type TimelineBar } from './timeline-model.ts';
 import { formatItemIndex } from './item-index.ts';
 
 interface TimelineViewProps {
-  readonly place: RouteOf<'workflow'>;
+  readonly route: RouteOf<'workflow'>;
   readonly isOver: boolean;
 }
 
@@ -20,7 +20,7 @@ const MAX_TASKS = 500;
 const REFRESH_MS = 5_000;
 const axisTicks = [0, 0.25, 0.5, 0.75, 1];
 
-export function TimelineView({ place, isOver }: TimelineViewProps) {
+export function TimelineView({ route: place, isOver }: TimelineViewProps) {
   const { namespace, name: workflow } = place.parameters;
   const taskQuery = { namespace, workflow, limit: MAX_TASKS };
   const { value, problem, reload } = useRunTasks(taskQuery, isOver ? undefined : REFRESH_MS);
@@ -40,7 +40,7 @@ export function TimelineView({ place, isOver }: TimelineViewProps) {
       </div>
       <ol>
         {timeline.bars.map((bar) => (
-          <Bar key={bar.task.metadata.name} place={place} {...bar} />
+          <Bar key={bar.task.metadata.name} route={place} {...bar} />
         ))}
       </ol>
       <p className="faint">A line shows how long a task waited, and a bar how long it ran.</p>
@@ -49,7 +49,7 @@ export function TimelineView({ place, isOver }: TimelineViewProps) {
   );
 }
 
-function Bar({ place, task, from, began, to, spans }: TimelineBar & { readonly place: RouteOf<'workflow'> }) {
+function Bar({ route: place, task, from, began, to, spans }: TimelineBar & { readonly route: RouteOf<'workflow'> }) {
   const { metadata, name, task: label, member, state } = task;
   const { tone, word } = stateStyleOf(state);
   const between = (left: number, right: number) => ({ left: `${left * 100}%`, width: `${(right - left) * 100}%` });

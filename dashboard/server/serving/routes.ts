@@ -77,10 +77,10 @@ function authorizationOf({
 /** Runs a handler under the limit on open requests for each user, because streams can stay open for a long time. */
 async function withStreamPermit(
   { caller }: AuthenticatedUser,
-  { streamLimiter: places }: ServerContext,
+  { streamLimiter: streamLimiter }: ServerContext,
   handle: () => Promise<void>,
 ): Promise<void> {
-  const release = places.acquire(caller.user);
+  const release = streamLimiter.acquire(caller.user);
   try {
     await handle();
   } finally {

@@ -49,11 +49,11 @@ export async function queryTaskLocation(
     ),
   );
   const [askedAtMs, hasOperator, text] = reply as [number, number, string?];
-  if (hasOperator === 0) return { askedAtMs, known: { place: 'Nowhere', atMs: askedAtMs } };
-  const [, atMs, place] = /^(\d+) (Elsewhere|Nowhere)$/.exec(text ?? '') ?? [];
-  return place === undefined
+  if (hasOperator === 0) return { askedAtMs, known: { availability: 'Nowhere', atMs: askedAtMs } };
+  const [, atMs, availability] = /^(\d+) (Elsewhere|Nowhere)$/.exec(text ?? '') ?? [];
+  return availability === undefined
     ? { askedAtMs }
-    : { askedAtMs, known: { place: place as TaskAvailability, atMs: Number(atMs) } };
+    : { askedAtMs, known: { availability: availability as TaskAvailability, atMs: Number(atMs) } };
 }
 
 /** Stores the operator's replies to workers' reports. */
@@ -63,7 +63,7 @@ export async function storeTaskLocations(
   replies: readonly TaskLocationReply[],
 ): Promise<void> {
   const key = new BrokerKeys(prefix).taskLocations;
-  const fields = replies.flatMap((each) => [fieldOf(each), `${each.atMs} ${each.place}`]);
+  const fields = replies.flatMap((each) => [fieldOf(each), `${each.atMs} ${each.availability}`]);
   await withBrokerErrors(
     writeBounded(client, [
       ['HSET', key, ...fields],

@@ -138,7 +138,7 @@ async function countNames({ contents }: OpenQueue): Promise<Pick<Backlog, 'tasks
   while (counted < MAX_COUNTED && performance.now() < endsAtMs) {
     const step = await search.next(1);
     // Only the first stage is counted. The schedule comes after it.
-    if (step === undefined || search.place.stage > 0) break;
+    if (step === undefined || search.position.stage > 0) break;
     counted += step.looked;
   }
   return counted === 0 ? {} : { tasks: [...search.names.topNames(counted)], counted };

@@ -39,7 +39,7 @@ const PAGE_TIMEOUT_MS = 5_000;
 interface RunListSource {
   readonly key: string;
   readonly shelf: CanvasRunListName;
-  readonly place: CanvasRunLocation;
+  readonly location: CanvasRunLocation;
   readonly asked: Omit<RunListQuery, 'after'>;
 }
 
@@ -109,13 +109,13 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     isWanted: CanvasRunSelection['isWanted'],
   ): Promise<Page<CanvasRun>> {
     const [items, warnings]: [CanvasRun[], string[]] = [[], []];
-    for (const place of await this.#gateway.locations(namespace, warnings)) {
+    for (const location of await this.#gateway.locations(namespace, warnings)) {
       try {
-        const found = await place.store.read(name);
-        const runs = await canvasRunsWithCosts(place.costs, found === undefined ? [] : [withMutableSpecOnly(found)]);
-        items.push(...runs.flatMap((run) => toCanvasRun(place, run) ?? []));
+        const found = await location.store.read(name);
+        const runs = await canvasRunsWithCosts(location.costs, found === undefined ? [] : [withMutableSpecOnly(found)]);
+        items.push(...runs.flatMap((run) => toCanvasRun(location, run) ?? []));
       } catch (error) {
-        warnings.push(unreadableWarning(place, error));
+        warnings.push(unreadableWarning(location, error));
       }
     }
     return { items: items.filter(isWanted).map(abridgeCanvasRun), warnings };
@@ -132,18 +132,18 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
 }
 
 function sourcesOf(
-  places: readonly CanvasRunLocation[],
+  locations: readonly CanvasRunLocation[],
   { shelves, skipsSmall, smallWith }: CanvasRunSelection,
   limit: number,
 ): readonly RunListSource[] {
   // One more than the limit shows that there is a next page.
   const asked = { most: Math.max(MIN_BATCH_SIZE, Math.min(MAX_BATCH_SIZE, limit + 1)), skipsSmall, smallWith };
   const sources = shelves.flatMap((shelf) =>
-    places.map((place) => ({
+    locations.map((location) => ({
       shelf,
-      place,
+      place: location,
       asked,
-      key: `${canvasRunListNames.indexOf(shelf)}/${place.namespace}/${place.connection}`,
+      key: `${canvasRunListNames.indexOf(shelf)}/${location.namespace}/${location.connection}`,
     })),
   );
   return sources.sort((one, other) => (one.key < other.key ? -1 : 1));
@@ -159,7 +159,7 @@ async function* runsIn(
     try {
       yield* runsOf(source, source.key === from?.key ? from : undefined);
     } catch (error) {
-      warnings.push(unreadableWarning(source.place, error));
+      warnings.push(unreadableWarning(source.location, error));
     }
   }
 }
@@ -169,7 +169,7 @@ function unreadableWarning({ connection }: CanvasRunLocation, error: unknown): s
 }
 
 async function* runsOf(
-  { key, shelf, place, asked }: RunListSource,
+  { key, shelf, location: place, asked }: RunListSource,
   from: PageCursor | undefined,
 ): AsyncGenerator<{ readonly run: CanvasRun; readonly mark: PageCursor }> {
   for (let after = from; ;) {

@@ -10,7 +10,7 @@ import type { ObjectRef } from './served-resource.ts';
 
 /** An ended run, and the store that has it. */
 export interface PastRun extends StoredSummary {
-  readonly place: NamespaceHistoryStore;
+  readonly location: NamespaceHistoryStore;
 }
 
 /**
@@ -43,7 +43,7 @@ export async function* pastRuns(
     MIN_BATCH_SIZE,
     Math.min(MAX_BATCH_SIZE, Math.floor(MAX_TOTAL_BATCH_SIZE / locations.length)),
   );
-  const streams = locations.map((place) => runsOf(place, { ...range, atOnce }, warnings));
+  const streams = locations.map((location) => runsOf(location, { ...range, atOnce }, warnings));
   const heads = await Promise.all(streams.map((stream) => stream.next()));
   let before: string | undefined;
   for (;;) {
@@ -59,20 +59,20 @@ export async function* pastRuns(
 }
 
 async function* runsOf(
-  place: NamespaceHistoryStore,
+  location: NamespaceHistoryStore,
   { last: after, workflow, atOnce }: Omit<PastRunRange, 'namespace'> & { readonly atOnce: number },
   warnings: string[],
 ): AsyncGenerator<PastRun, undefined> {
   let last = after;
   try {
     for (;;) {
-      const page = await place.store.pageAfter(last, atOnce, workflow);
+      const page = await location.store.pageAfter(last, atOnce, workflow);
       if (page.length === 0) return undefined;
-      for (const run of page) yield { ...run, place };
+      for (const run of page) yield { ...run, location };
       last = page.at(-1);
     }
   } catch (error) {
-    const where = place.connection === undefined ? 'PostgreSQL' : `connection ${place.connection}`;
+    const where = location.connection === undefined ? 'PostgreSQL' : `connection ${location.connection}`;
     warnings.push(`past runs in ${where} cannot be read: ${errorText(error)}`);
     return undefined;
   }
@@ -87,7 +87,7 @@ export async function findPastRun(
   const warnings: string[] = [];
   for await (const run of pastRuns(history, { namespace, workflow }, warnings)) {
     if (run.summary.workflow === workflow && run.uid.startsWith(uidStart))
-      return { ...run, details: await run.place.store.details(run.uid) };
+      return { ...run, details: await run.location.store.details(run.uid) };
   }
   const [unreachable] = warnings;
   if (unreachable !== undefined) throw new ApiFailure('ServiceUnavailable', unreachable);

@@ -43,7 +43,7 @@ export class PastWorkflows implements ServedResource<PastWorkflow> {
     const endsAtMs = performance.now() + PAGE_TIMEOUT_MS;
     for await (const run of pastRuns(this.#history, { namespace, last, workflow }, warnings)) {
       if (run.endedAtMs < sinceMs) break;
-      const object = showPastWorkflow(run.summary, run.place.namespace);
+      const object = showPastWorkflow(run.summary, run.location.namespace);
       if (isWanted(object)) items.push(object);
       if (items.length >= Math.min(limit, MAX_PAGE_SIZE) || performance.now() > endsAtMs)
         return { items, warnings, next: encodeCursor(run) };

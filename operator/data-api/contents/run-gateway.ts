@@ -29,7 +29,7 @@ import type { ObjectRef } from './served-resource.ts';
 export interface OpenRun {
   readonly run: RunSnapshot;
   /** Where its results and failures are stored. Undefined for a run that has not begun. */
-  readonly place: RunLocation | undefined;
+  readonly location: RunLocation | undefined;
 }
 
 /** How stale a returned run may be. */
@@ -92,15 +92,15 @@ export class RunGateway {
   async #fromCache(known: RunSnapshot, freshness: Freshness): Promise<Result<OpenRun, string> | undefined> {
     if (Date.now() - known.readAtMs > SNAPSHOT_TTL_MS) return undefined;
     const opened = await this.#locate(known);
-    if (freshness === 'Same' || !opened.ok || opened.value.place === undefined) return opened;
-    return known.rev === (await readRevision(opened.value.place)) ? opened : undefined;
+    if (freshness === 'Same' || !opened.ok || opened.value.location === undefined) return opened;
+    return known.rev === (await readRevision(opened.value.location)) ? opened : undefined;
   }
 
   /** Rebuilds a deleted Workflow from its history record. */
   async #findPast(ref: ObjectRef): Promise<Workflow | undefined> {
     const found = await findPastRun(this.#history, ref);
     // Redis no longer has the tasks of a run that only PostgreSQL remembers.
-    const connection = found?.place.connection;
+    const connection = found?.location.connection;
     if (found?.details.spec === undefined || connection === undefined) return undefined;
     const { summary, details } = found;
     const { uid, state, finishedAt } = summary;
@@ -120,8 +120,8 @@ export class RunGateway {
     const plan = known === undefined ? planIn(workflow, await this.#readOffloaded(workflow)) : ok(known.view.plan);
     if (!plan.ok) return plan;
     const opened = await this.#locate(snapshotOf(workflow, plan.value, undefined));
-    if (!opened.ok || opened.value.place === undefined) return opened;
-    const { place } = opened.value;
+    if (!opened.ok || opened.value.location === undefined) return opened;
+    const { location: place } = opened.value;
     if (known !== undefined && known.rev === (await readRevision(place))) return ok({ run: known, place });
     const read = (await this.#readWorkerDriven(workflow)) ?? (await readSlots(place));
     if (read === undefined) return fail(missingStateMessage(workflow));

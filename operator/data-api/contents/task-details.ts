@@ -51,7 +51,7 @@ export class TaskDetailsLoader {
   }
 
   async #show(open: OpenRun, tasks: readonly TaskSlot[], level: DetailLevel): Promise<readonly WorkflowTask[]> {
-    const { run, place } = open;
+    const { run, location: place } = open;
     const { slots, maps } = run.view.state;
     const ended = tasks.map(({ at }) => at).filter((at) => mayHaveFailed(slots, at));
     const failures = place === undefined ? undefined : await readTexts(place, maps, ended);
@@ -93,7 +93,7 @@ function mayHaveFailed(slots: Uint8Array, at: number): boolean {
 
 /** Returns the items of the tasks that failed within maps, by state slot. */
 async function itemsOfFailed(
-  { run: { view }, place }: OpenRun,
+  { run: { view }, location: place }: OpenRun,
   tasks: readonly TaskSlot[],
   { maxCharacters }: DetailLevel,
 ): Promise<ReadonlyMap<number, readonly MapItemView[]>> {
@@ -110,7 +110,7 @@ async function itemsOfFailed(
 
 /** Returns the stored results of tasks, by state slot. */
 async function readStored(
-  { run, place }: OpenRun,
+  { run, location: place }: OpenRun,
   tasks: readonly TaskSlot[],
   { isAlone, maxBytes: mostBytes }: DetailLevel,
 ): Promise<ReadonlyMap<number, StoredResult>> {

@@ -79,7 +79,7 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
   }
 
   async get({ namespace, name }: ObjectRef): Promise<WorkflowTask | undefined> {
-    const { workflow, place } = parseWorkflowTaskName(name);
+    const { workflow, path: place } = parseWorkflowTaskName(name);
     if (!(await this.#options.door.mayShow(namespace))) return undefined;
     const opened = await this.#options.runs.open({ namespace, name: workflow });
     if (opened === undefined) return undefined;

@@ -57,7 +57,7 @@ const keyOfStray = ({ namespace, name }: StrayQueue): string => `~${namespace}/$
 interface Source {
   readonly key: string;
   readonly contents: OpenQueue['contents'];
-  readonly place: { readonly namespace: string; readonly name: string };
+  readonly queueRef: { readonly namespace: string; readonly name: string };
   readonly show: (found: Parameters<typeof showQueuedTask>[0]) => QueuedTask;
   readonly end?: (drop: Drop) => Promise<void> | undefined;
 }
@@ -90,7 +90,7 @@ class WaitingPage {
   async fill(queue: OpenQueue, taskQueue: TaskQueue): Promise<boolean> {
     const { choice, end } = this.#request;
     const search = await this.#read({
-      ...{ key: keyOf(taskQueue), contents: queue.contents, place: taskQueue.metadata },
+      ...{ key: keyOf(taskQueue), contents: queue.contents, queueRef: taskQueue.metadata },
       show: (found) => showQueuedTask(found, taskQueue, argumentsInList, Date.now()),
       end: (drop) => end?.(drop, queue, taskQueue),
     });
@@ -124,7 +124,7 @@ class WaitingPage {
     const show: Source['show'] = (found) => ({ ...showQueuedTask(found, home, argumentsInList, Date.now()), stray });
     const before = this.#items.length;
     try {
-      await this.#read({ key: keyOfStray(queue), contents, place: queue, show });
+      await this.#read({ key: keyOfStray(queue), contents, queueRef: queue, show });
     } catch (error) {
       if (!(error instanceof BrokerUnavailable)) throw error;
       this.gaps.push(`queue ${name}: ${error.message}`);
@@ -135,7 +135,7 @@ class WaitingPage {
   async #read(source: Source): Promise<WaitingSearch> {
     const { choice, limit, end } = this.#request;
     const after = this.#request.after?.queue === source.key ? this.#request.after : undefined;
-    const matches = choice.within(source.place) ?? (() => false);
+    const matches = choice.within(source.queueRef) ?? (() => false);
     const order = { matches, withMarks: choice.needsMarks, drops: end !== undefined };
     const search = source.contents.waiting.search(order, after?.place);
     this.#endsAtMs ??= performance.now() + (limit === undefined ? UNPAGED_TIMEOUT_MS : PAGE_TIMEOUT_MS);
@@ -151,7 +151,7 @@ class WaitingPage {
     const warnings = [...omissions, ...this.strayWarnings.slice(0, MAX_STRAY_WARNINGS)];
     const [hasFound, gap] = [items.length > 0 || after.hasFound, after.gap ?? omissions[0]];
     if (last !== undefined) {
-      const next = encodeSearchToken({ queue: last.key, place: last.search.place, shown: last.shown, hasFound, gap });
+      const next = encodeSearchToken({ queue: last.key, place: last.search.position, shown: last.shown, hasFound, gap });
       return { items, next, warnings: limit === undefined ? [...warnings, incompleteWarning] : warnings };
     }
     if (hasFound || gap === undefined || !choice.isSearch) return { items, warnings };

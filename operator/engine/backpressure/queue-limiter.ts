@@ -173,15 +173,15 @@ export class QueueLimiter {
     // Narrow runs need not wait until a wide one frees capacity. While nobody takes messages, as when all workers have
     // long tasks, only a fixed number may exceed the limit, however many runs there are.
     const maxCount = maxExpeditedMessages(slots);
-    const places = Math.min(
+    const expeditedPermits = Math.min(
       this.#expedited.allowanceFor(true, this.#usableSlots(slots), nowMs) - this.#allotted,
       capacity() + maxCount,
     );
-    const urgent = places > 0 ? open.find(({ isEmpty }) => !isEmpty) : undefined;
+    const urgent = expeditedPermits > 0 ? open.find(({ isEmpty }) => !isEmpty) : undefined;
     const mayGoAhead = (part: RunUsage): boolean =>
       this.#expedited.allowanceFor(part.inFlight === 0, this.#usableSlots(slots), nowMs) > 0 &&
       this.#mayExpedite(part, { slots, nowMs });
-    for (const [bid, permitCount] of urgent?.distribute(places, mayGoAhead) ?? [])
+    for (const [bid, permitCount] of urgent?.distribute(expeditedPermits, mayGoAhead) ?? [])
       allocated.push(this.#reserve(bid, permitCount, nowMs));
     return allocated;
   }

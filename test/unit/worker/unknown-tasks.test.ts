@@ -25,7 +25,7 @@ function openTasks(answer: (askedAtMs: number) => TaskLocationStatus['known']) {
 
 test('an answer counts only for messages that were there when the question was heard', async () => {
   let heardAtMs = aheadMs;
-  const { clock, tasks } = openTasks(() => ({ place: 'Elsewhere', atMs: heardAtMs }));
+  const { clock, tasks } = openTasks(() => ({ availability: 'Elsewhere', atMs: heardAtMs }));
   const [first, second] = [delivery('1'), delivery('2')];
   expect(tasks.availabilityOf(first, 'x')).toBeUndefined();
   await settle(1);
@@ -40,7 +40,7 @@ test('an answer counts only for messages that were there when the question was h
 });
 
 test('thousands of messages of one task are one question', async () => {
-  const { clock, tasks } = openTasks((atMs) => ({ place: 'Elsewhere', atMs }));
+  const { clock, tasks } = openTasks((atMs) => ({ availability: 'Elsewhere', atMs }));
   const all = Array.from({ length: 5_000 }, (_, i) => delivery(String(i)));
   for (const each of all) expect(tasks.availabilityOf(each, 'x')).toBeUndefined();
   await settle(1);
@@ -62,7 +62,7 @@ test('while the broker is away nobody can answer, and when it is back there is a
   let isAway = false;
   const { clock, tasks } = openTasks((atMs) => {
     if (isAway) throw new BrokerUnavailable('away');
-    return clock.nowMs > 70_000 ? { place: 'Elsewhere', atMs } : undefined;
+    return clock.nowMs > 70_000 ? { availability: 'Elsewhere', atMs } : undefined;
   });
   const message = delivery('1');
   for (; clock.nowMs <= 70_000; clock.nowMs += 250) {

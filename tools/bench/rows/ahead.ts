@@ -8,7 +8,7 @@ import type { BoundProcess } from '../../../test/support/bound-process.ts';
 import type { TestNamespace } from '../../../test/support/namespace.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import { withNamespace } from '../many-pools.ts';
-import { startWorkerProcess, type WorkerPlace } from '../programs.ts';
+import { startWorkerProcess, type WorkerTarget } from '../programs.ts';
 import type { Row } from '../row.ts';
 import { patienceMs, repeats, waitMs } from '../size.ts';
 
@@ -31,9 +31,9 @@ export const aheadRow: Row = {
     withNamespace(bench, { name: 'ahead', db: 9 }, async ({ namespace, redis }) => {
       const { api, options } = bench;
       await createPools(namespace);
-      const place = { api, namespace: namespace.name, redis, redisUrl: bench.redisUrl.replace(/\d+$/, '9') };
-      const cpu = await startWorkerProcess({ ...place, pool: 'cpu', queue: 'default' }, options);
-      const pods = new SlowPods({ ...place, pool: 'gpu', queue: 'gpu' }, options);
+      const target = { api, namespace: namespace.name, redis, redisUrl: bench.redisUrl.replace(/\d+$/, '9') };
+      const cpu = await startWorkerProcess({ ...target, pool: 'cpu', queue: 'default' }, options);
+      const pods = new SlowPods({ ...target, pool: 'gpu', queue: 'gpu' }, options);
       try {
         const first = await runOnce(namespace, 'first', pods, options);
         const later: (typeof first)[] = [];
@@ -79,8 +79,8 @@ class SlowPods {
   readonly #ended = new AbortController();
   readonly #running: Promise<void>;
 
-  constructor(place: WorkerPlace, options: BenchOptions) {
-    this.#running = this.#run(place, options);
+  constructor(target: WorkerTarget, options: BenchOptions) {
+    this.#running = this.#run(target, options);
     // `stop` rethrows the error.
     this.#running.catch(() => undefined);
   }
@@ -94,17 +94,17 @@ class SlowPods {
     await this.#running.finally(() => this.#keepOnly([]));
   }
 
-  async #run(place: WorkerPlace, options: BenchOptions): Promise<void> {
-    const path = `${collectionPath(resources.pods, place.namespace)}?labelSelector=${poolLabel}%3D${place.pool}`;
+  async #run(target: WorkerTarget, options: BenchOptions): Promise<void> {
+    const path = `${collectionPath(resources.pods, target.namespace)}?labelSelector=${poolLabel}%3D${target.pool}`;
     while (!this.#ended.signal.aborted) {
-      const { items } = (await place.api.expect('GET', path)) as PodList;
+      const { items } = (await target.api.expect('GET', path)) as PodList;
       await this.#keepOnly(items.map(({ metadata }) => metadata.uid));
       for (const { metadata } of items) {
         const pod = this.#pods.get(metadata.uid) ?? { seenAtMs: Date.now() };
         this.#pods.set(metadata.uid, pod);
         if (pod.worker !== undefined || Date.now() < pod.seenAtMs + startMsOf(options)) continue;
         this.readyAtMs = Date.now();
-        pod.worker = await startWorkerProcess({ ...place, pod: metadata }, options);
+        pod.worker = await startWorkerProcess({ ...target, pod: metadata }, options);
       }
       await sleep(200);
     }

@@ -3,7 +3,7 @@
 import type { BenchOptions } from '../bench-options.ts';
 import { chainLength, chordOf, sharedMembers } from '../canvases.ts';
 import { drained } from '../drained.ts';
-import { withArpeggioOn, withCeleryOn, type BrokerName, type PeerPlace, type Place } from '../on-broker.ts';
+import { withArpeggioOn, withCeleryOn, type BrokerName, type CeleryOnBroker, type ArpeggioOnBroker } from '../on-broker.ts';
 import { median } from '../percentile.ts';
 import type { Row, Turns, Values } from '../row.ts';
 import { counted, repeats } from '../size.ts';
@@ -41,21 +41,21 @@ export function brokerRow(broker: BrokerName): Row {
       ...(hasPool ? rabbitPoolFigures : []),
     ],
     ours: (bench, turns) =>
-      withArpeggioOn(broker, bench, async (place) => ({
-        ...(turns.isWhole ? await ourValues(place, bench.options, turns) : {}),
-        ...(hasPool ? await ourRabbitPoolValues(place, turns) : {}),
+      withArpeggioOn(broker, bench, async (target) => ({
+        ...(turns.isWhole ? await ourValues(target, bench.options, turns) : {}),
+        ...(hasPool ? await ourRabbitPoolValues(target, turns) : {}),
       })),
     peers: {
       Celery: (peer, turns) =>
-        withCeleryOn(broker, peer, async (place) => ({
-          ...(turns.isWhole ? await peerValues(place, turns) : {}),
-          ...(hasPool ? await nativeRabbitPoolValues(place, turns) : {}),
+        withCeleryOn(broker, peer, async (target) => ({
+          ...(turns.isWhole ? await peerValues(target, turns) : {}),
+          ...(hasPool ? await nativeRabbitPoolValues(target, turns) : {}),
         })),
     },
   };
 }
 
-async function ourValues({ feed, queue }: Place, options: BenchOptions, { inTurns }: Turns): Promise<Values> {
+async function ourValues({ feed, queue }: ArpeggioOnBroker, options: BenchOptions, { inTurns }: Turns): Promise<Values> {
   const members = sharedMembers(options);
   const spec = { chain: Array.from({ length: chainLength(options) }, () => ({ task: 'span' })) };
   const round = async (): Promise<Values> => {
@@ -70,7 +70,7 @@ async function ourValues({ feed, queue }: Place, options: BenchOptions, { inTurn
   return inTurns(round);
 }
 
-async function peerValues({ peer, queue }: PeerPlace, { inTurns }: Turns): Promise<Values> {
+async function peerValues({ peer, queue }: CeleryOnBroker, { inTurns }: Turns): Promise<Values> {
   const members = sharedMembers(peer.options);
   const chainMs = async (): Promise<number> => {
     const amounts = [repeats(peer.options, chains), chainLength(peer.options)];

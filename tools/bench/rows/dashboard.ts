@@ -20,7 +20,7 @@ const usual = 10_000;
 const pages = 10;
 const FOR_MS = 10_000;
 const changesPerSecond = 100;
-const place = 'shop';
+const namespaceName = 'shop';
 
 /** Uses a separate API server without an operator, so that nothing else changes the objects. */
 export const dashboardRow: Row = {
@@ -54,9 +54,9 @@ export const dashboardRow: Row = {
     // Outside the tests this starts a new cluster.
     const cluster = await borrowCluster();
     try {
-      await createSampleNamespace(cluster.api, place);
+      await createSampleNamespace(cluster.api, namespaceName);
       const numbers = Array.from({ length: sized(options, usual) }, (_, n) => n);
-      await each(numbers, (n) => createSampleWorkflow(cluster.api, place, n));
+      await each(numbers, (n) => createSampleWorkflow(cluster.api, namespaceName, n));
       const account = await cluster.asServiceAccount(operatorNamespace, 'arpeggio-dashboard');
       const dashboard = await startDashboardProcess(account, options);
       try {
@@ -111,13 +111,13 @@ async function viewerToken(cluster: ApiCluster): Promise<string> {
   const rbac = 'rbac.authorization.k8s.io';
   const name = 'viewer';
   const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } };
-  await cluster.api.expect('POST', `/api/v1/namespaces/${place}/serviceaccounts`, account);
-  await cluster.api.expect('POST', `/apis/${rbac}/v1/namespaces/${place}/rolebindings`, {
+  await cluster.api.expect('POST', `/api/v1/namespaces/${namespaceName}/serviceaccounts`, account);
+  await cluster.api.expect('POST', `/apis/${rbac}/v1/namespaces/${namespaceName}/rolebindings`, {
     ...{ apiVersion: `${rbac}/v1`, kind: 'RoleBinding', metadata: { name } },
     roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'view' },
-    subjects: [{ kind: 'ServiceAccount', name, namespace: place }],
+    subjects: [{ kind: 'ServiceAccount', name, namespace: namespaceName }],
   });
-  return tokenIn(await cluster.asServiceAccount(place, name));
+  return tokenIn(await cluster.asServiceAccount(namespaceName, name));
 }
 
 /** Changes `changes` Workflows, each once, evenly spaced at `changesPerSecond`. */
@@ -125,7 +125,7 @@ async function changeWorkflows(api: KubeApi, changes: number): Promise<void> {
   const writes = Array.from({ length: changes }, async (_, n) => {
     await sleep((n * 1000) / changesPerSecond);
     // Advancing by three steps gives every sample a different state. With the same state its row might not change.
-    await changeSampleWorkflow(api, place, n, 3);
+    await changeSampleWorkflow(api, namespaceName, n, 3);
   });
   await Promise.all(writes);
 }

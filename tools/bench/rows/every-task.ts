@@ -44,11 +44,11 @@ export const everyTaskRow: Row = {
   ours: async ({ redis: client, options }) => {
     if (isBaseline(options)) return {};
     const count = sized(options, COUNT);
-    const place = { client, prefix: PREFIX, namespaceUid: 'bench' };
+    const location = { client, prefix: PREFIX, namespaceUid: 'bench' };
     const before = process.cpuUsage();
-    await fillTasks({ ...place, namespace: 'bench', count });
+    await fillTasks({ ...location, namespace: 'bench', count });
     const { user, system } = process.cpuUsage(before);
-    const kept = new AttemptStatsStore(place);
+    const kept = new AttemptStatsStore(location);
     const all = { sinceMs: 0, untilMs: Infinity, most: 1, isWanted: () => false };
     const search = await msOf(attemptRings.map((ring) => searchRing(kept, ring, all)));
     const counts = await msOf(bucketsSince(Date.now() - 48 * 3_600_000, Date.now()).map((step) => kept.tallies(step)));

@@ -76,8 +76,8 @@ export const floodRow: Row = {
       note: 'POST accepted → Succeeded; the slowest chain',
     })),
   ours: (bench) =>
-    withNamespace(bench, { name: namespace, db: 10 }, async (place) => {
-      await place.namespace.create('TaskQueue', 'default', {});
+    withNamespace(bench, { name: namespace, db: 10 }, async (rowNamespace) => {
+      await rowNamespace.namespace.create('TaskQueue', 'default', {});
       const worst: Record<string, number> = {};
       const steps = [
         ...floods.flatMap((flood) => [[flood, 'POST'] as const, [flood, 'PATCH'] as const]),

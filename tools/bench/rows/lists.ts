@@ -7,7 +7,7 @@ import { peakWhile } from '../peak.ts';
 import { familyMb, residentMb } from '../process-usage.ts';
 import type { Figure, Row, Values } from '../row.ts';
 import { counted, patienceMs, sized } from '../size.ts';
-import { runtimes, withValueStore, type StorePlace } from '../with-value-store.ts';
+import { runtimes, withValueStore, type ValueStoreSetup } from '../with-value-store.ts';
 
 /** The memory target for a worker: 512 MiB, in MB. */
 const podMb = 536;
@@ -35,11 +35,11 @@ export const listsRow: Row = {
       );
       return [...workers, { key: `${size}Operator`, what: `${amount}: operator grows by`, ...lower, target: 50 }];
     }),
-  ours: (bench) => withValueStore(bench, (place) => measure(bench, place)),
+  ours: (bench) => withValueStore(bench, (valueStore) => measure(bench, valueStore)),
 };
 
 /** A process keeps memory that it once needed, so this restarts the operator and runs the small lists first. */
-async function measure(bench: Bench, { feed, workerPids }: StorePlace): Promise<Values> {
+async function measure(bench: Bench, { feed, workerPids }: ValueStoreSetup): Promise<Values> {
   const { options, operators } = bench;
   await operators.end('SIGTERM');
   await operators.begin();

@@ -8,7 +8,7 @@ import { chainLength, sharedMembers } from '../canvases.ts';
 import { driveClient } from '../celery-peer.ts';
 import { poolQueueInRedis, withCeleryPool, withPeerAsInPool } from '../celery-pool.ts';
 import { drainedWithCpu } from '../drained.ts';
-import type { PeerPlace, Place } from '../on-broker.ts';
+import type { CeleryOnBroker, ArpeggioOnBroker } from '../on-broker.ts';
 import { median } from '../percentile.ts';
 import type { Figure, Turns, Values } from '../row.ts';
 import { repeats } from '../size.ts';
@@ -44,7 +44,7 @@ export const rabbitPoolFigures: readonly Figure[] = [
   },
 ];
 
-export function ourRabbitPoolValues({ site }: Place, { inTurns }: Turns): Promise<Values> {
+export function ourRabbitPoolValues({ site }: ArpeggioOnBroker, { inTurns }: Turns): Promise<Values> {
   const { options, redisUrl, amqpUrl = '' } = site;
   const step = (queue: string): Promise<number> =>
     stepMs(options, (amounts) => driveClient({ options, redisUrl, amqpUrl, queue, canvasQueue }, 'spans', amounts));
@@ -61,7 +61,7 @@ export function ourRabbitPoolValues({ site }: Place, { inTurns }: Turns): Promis
   );
 }
 
-export function nativeRabbitPoolValues({ peer }: PeerPlace, { inTurns }: Turns): Promise<Values> {
+export function nativeRabbitPoolValues({ peer }: CeleryOnBroker, { inTurns }: Turns): Promise<Values> {
   return withPeerAsInPool(peer, async (native) => {
     const round = async (): Promise<Values> => {
       const step = await stepMs(native.options, (amounts) => native.drive('spans', ...amounts));

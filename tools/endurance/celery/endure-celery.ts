@@ -15,11 +15,11 @@ import { causeFault, type FaultKinds } from './faults.ts';
 import { readCalls } from './journal.ts';
 import { judgeCalls, type JudgedCalls, type Span } from './judge-calls.ts';
 import { partsOf, type Part } from './parts.ts';
-import { openPlace, type Place, type PlaceOptions, type PoolSizes } from './place.ts';
+import { openEnvironment, type EnduranceEnvironment, type EnvironmentOptions, type PoolSizes } from './place.ts';
 import { watchPoolSizes } from './pool-sizes.ts';
 import { returnsFromZero } from './returns-from-zero.ts';
 
-export interface EnduranceOptions extends PlaceOptions {
+export interface EnduranceOptions extends EnvironmentOptions {
   readonly tasks: number;
   /** The period over which tasks are sent and faults are injected. */
   readonly lengthMs: number;
@@ -62,36 +62,36 @@ export async function endureCelery(options: EnduranceOptions): Promise<Endured> 
   const canvases = loadOf(options, chance);
   const workflows = canvases.filter(({ sender }) => sender === 'Workflow');
   if (options.evidence !== undefined) mkdirSync(options.evidence, { recursive: true });
-  const place = await openPlace(options);
+  const environment = await openEnvironment(options);
   const over = new AbortController();
   try {
-    await untilWorking(place, options.pods);
-    const sizes = watchPoolSizes(place, options.isPlain === true ? [] : Object.keys(seldomQueues), over.signal);
+    await untilWorking(environment, options.pods);
+    const sizes = watchPoolSizes(environment, options.isPlain === true ? [] : Object.keys(seldomQueues), over.signal);
     options.tell(`${canvases.length} canvases, ${workflows.length} of them Workflows`);
     const sends = canvases.filter(({ sender }) => sender === 'Client').map((canvas) => JSON.stringify(canvas));
-    const client = place.startClient(sends.join('\n'));
+    const client = environment.startClient(sends.join('\n'));
     const sent = new Map<string, Span>();
     createInterface({ input: client.child.stdout! }).on('line', (line) => noteSent(line, sent));
     const began = performance.now();
     const [outages, created] = await Promise.all([
-      disturb(place, options, chance.split('faults')),
-      createAll(place, workflows, began),
+      disturb(environment, options, chance.split('faults')),
+      createAll(environment, workflows, began),
     ]);
-    options.tell(`everything is sent, after ${place.runner.deaths.size} deaths`);
-    const statuses = await untilQuiet(place, canvases, options.isPlain === true ? 0 : LONG_COUNTDOWN_MS);
+    options.tell(`everything is sent, after ${environment.runner.deaths.size} deaths`);
+    const statuses = await untilQuiet(environment, canvases, options.isPlain === true ? 0 : LONG_COUNTDOWN_MS);
     over.abort();
     const returns = new Map([...(await sizes)].map(([pool, seen]) => [pool, returnsFromZero(seen)]));
     const allSent = new Map([...sent, ...created]);
-    const journal = place.journal();
-    const { deaths } = place.runner;
+    const journal = environment.journal();
+    const { deaths } = environment.runner;
     if (options.evidence !== undefined) {
       const seen = { canvases, deaths: [...deaths], outages, sent: [...allSent], statuses: [...statuses], journal };
       writeFileSync(
         join(options.evidence, 'seen.json'),
-        JSON.stringify({ ...seen, operatorDeaths: place.operator.deaths }),
+        JSON.stringify({ ...seen, operatorDeaths: environment.operator.deaths }),
       );
     }
-    const operatorDeaths = place.broker.isSentTwice ? place.operator.deaths : [];
+    const operatorDeaths = environment.broker.isSentTwice ? environment.operator.deaths : [];
     const known = { deaths, outages, sent: allSent, operatorDeaths };
     const judged = judgeCalls({ canvases, calls: readCalls(journal), ...known });
     const faults = [...judged.faults, ...workflows.flatMap((canvas) => faultOf(canvas, statuses.get(canvas.name)))];
@@ -101,7 +101,7 @@ export async function endureCelery(options: EnduranceOptions): Promise<Endured> 
     return { ...judged, faults, deaths: deaths.size, workflows: workflows.length, parts, returns };
   } finally {
     over.abort();
-    await place.stop();
+    await environment.stop();
   }
 }
 
@@ -113,7 +113,7 @@ function loadOf({ tasks, lengthMs, sender, isPlain }: EnduranceOptions, chance: 
   return all.toSorted((one, other) => one.afterMs - other.afterMs);
 }
 
-async function untilWorking({ runner }: Place, { prefork, threads, node }: PoolSizes): Promise<void> {
+async function untilWorking({ runner }: EnduranceEnvironment, { prefork, threads, node }: PoolSizes): Promise<void> {
   while (runner.pods.length < prefork + threads + node) await sleep(100);
 }
 
@@ -125,7 +125,7 @@ function noteSent(line: string, sent: Map<string, Span>): void {
 
 /** Creates each Workflow at its scheduled time. Returns the time span in which each was created. */
 async function createAll(
-  { cluster, namespace }: Place,
+  { cluster, namespace }: EnduranceEnvironment,
   workflows: readonly Canvas[],
   began: number,
 ): Promise<ReadonlyMap<string, Span>> {
@@ -146,7 +146,7 @@ async function createAll(
  * Injects random faults for the length of the test. Returns the time spans in which a server was down, or all
  * connections to the broker were cut.
  */
-async function disturb(place: Place, options: EnduranceOptions, chance: Chance): Promise<readonly Span[]> {
+async function disturb(environment: EnduranceEnvironment, options: EnduranceOptions, chance: Chance): Promise<readonly Span[]> {
   const { lengthMs, faultEveryMs, interruptions, interrupted = 'broker', faults = 'All', tell } = options;
   const tellNone = (error: unknown): void => tell(`no fault: ${String(error)}`);
   const endMs = performance.now() + lengthMs;
@@ -158,16 +158,16 @@ async function disturb(place: Place, options: EnduranceOptions, chance: Chance):
     const fromMs = Date.now();
     if (left > 0 && passed > 1 - left / (interruptions + 1)) {
       left -= 1;
-      outages.push(await place.broker.interrupt(interrupted, OUTAGE_MS));
+      outages.push(await environment.broker.interrupt(interrupted, OUTAGE_MS));
       tell(`the server of the ${interrupted} was killed and has started again`);
-    } else if ((await causeFault(place, faults, chance).catch(tellNone)) === 'cut')
+    } else if ((await causeFault(environment, faults, chance).catch(tellNone)) === 'cut')
       outages.push({ fromMs, toMs: Date.now() });
   }
   return outages;
 }
 
 async function untilQuiet(
-  place: Place,
+  environment: EnduranceEnvironment,
   canvases: readonly Canvas[],
   longestWaitMs: number,
 ): Promise<ReadonlyMap<string, WorkflowStatus>> {
@@ -175,9 +175,9 @@ async function untilQuiet(
   const keys = canvases.flatMap(partsOf).map(({ key }) => key);
   const count = canvases.filter(({ sender }) => sender === 'Workflow').length;
   for (let [written, changedMs] = [0, Date.now()]; ;) {
-    const text = place.journal();
+    const text = environment.journal();
     if (text.length !== written) [written, changedMs] = [text.length, Date.now()];
-    const statuses = await statusesIn(place);
+    const statuses = await statusesIn(environment);
     const open = count - [...statuses.values()].filter(isOver).length;
     const calls = readCalls(text);
     const isComplete = keys.every((key) => calls.get(key)?.some(({ endedMs }) => endedMs !== undefined));
@@ -202,7 +202,7 @@ interface Listed {
   readonly items: readonly { readonly metadata: { readonly name: string }; readonly status?: WorkflowStatus }[];
 }
 
-async function statusesIn({ cluster, namespace }: Place): Promise<ReadonlyMap<string, WorkflowStatus>> {
+async function statusesIn({ cluster, namespace }: EnduranceEnvironment): Promise<ReadonlyMap<string, WorkflowStatus>> {
   const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace.name}/workflows`;
   const { items } = (await untilAnswered(() => cluster.api.expect('GET', path))) as Listed;
   return new Map(items.map(({ metadata, status = {} }) => [metadata.name, status]));

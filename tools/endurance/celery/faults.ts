@@ -3,7 +3,7 @@
 import { MAX_DEATHS } from '#core/celery/redelivery.ts';
 import type { Chance } from '../../simulation/kernel/chance.ts';
 import { readCalls } from './journal.ts';
-import type { Place } from './place.ts';
+import type { EnduranceEnvironment } from './place.ts';
 
 type Kind = 'kill' | 'vanish' | 'delete' | 'operator' | 'cut';
 
@@ -17,7 +17,7 @@ const weights = {
 } as const;
 export type FaultKinds = keyof typeof weights;
 
-const acts: Readonly<Record<Kind, (place: Place, uid: string) => void | Promise<void>>> = {
+const acts: Readonly<Record<Kind, (environment: EnduranceEnvironment, uid: string) => void | Promise<void>>> = {
   kill: ({ runner }, uid) => runner.kill(uid),
   vanish: ({ runner }, uid) => runner.delete(uid, { vanishes: true }),
   delete: ({ runner }, uid) => runner.delete(uid),
@@ -26,28 +26,28 @@ const acts: Readonly<Record<Kind, (place: Place, uid: string) => void | Promise<
 };
 
 /** The pods that have begun a task since their last start. A short run has no time to waste on killing the others. */
-function workingOf(place: Place): readonly string[] {
-  const text = place.journal();
-  return place.runner.pods.filter((uid) => text.includes(` ${place.runner.startOf(uid)} `));
+function workingOf(environment: EnduranceEnvironment): readonly string[] {
+  const text = environment.journal();
+  return environment.runner.pods.filter((uid) => text.includes(` ${environment.runner.startOf(uid)} `));
 }
 
 /** Whether a task would rightly fail as a poison message if its worker died once more. */
-function hasTaskOnLastTry(place: Place): boolean {
-  return [...readCalls(place.journal()).values()].some(
+function hasTaskOnLastTry(environment: EnduranceEnvironment): boolean {
+  return [...readCalls(environment.journal()).values()].some(
     (calls) =>
       calls.every(({ endedMs }) => endedMs === undefined) &&
-      calls.filter(({ start }) => place.runner.deaths.has(start)).length === MAX_DEATHS - 1,
+      calls.filter(({ start }) => environment.runner.deaths.has(start)).length === MAX_DEATHS - 1,
   );
 }
 
 /**
  * Injects one random fault, and returns its kind. Returns undefined if there is no pod, or a task is on its last try.
  */
-export async function causeFault(place: Place, kinds: FaultKinds, chance: Chance): Promise<Kind | undefined> {
-  const uids = kinds === 'All' ? place.runner.pods : workingOf(place);
-  if (uids.length === 0 || hasTaskOnLastTry(place)) return undefined;
-  const cut = place.broker.cut === undefined ? 0 : weights[kinds].cut;
+export async function causeFault(environment: EnduranceEnvironment, kinds: FaultKinds, chance: Chance): Promise<Kind | undefined> {
+  const uids = kinds === 'All' ? environment.runner.pods : workingOf(environment);
+  if (uids.length === 0 || hasTaskOnLastTry(environment)) return undefined;
+  const cut = environment.broker.cut === undefined ? 0 : weights[kinds].cut;
   const kind = chance.weighed<Kind>({ ...weights[kinds], cut });
-  await acts[kind](place, chance.pick(uids));
+  await acts[kind](environment, chance.pick(uids));
   return kind;
 }

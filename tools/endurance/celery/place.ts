@@ -25,7 +25,7 @@ export interface PoolSizes {
 }
 
 /** The running components. */
-export interface Place {
+export interface EnduranceEnvironment {
   readonly cluster: ApiCluster;
   readonly namespace: TestNamespace;
   readonly broker: EnduredBroker;
@@ -38,7 +38,7 @@ export interface Place {
   stop(): Promise<void>;
 }
 
-export interface PlaceOptions {
+export interface EnvironmentOptions {
   readonly broker: BrokerName;
   readonly pods: PoolSizes;
   /** Omits countdowns, retries, replacements, and the pools that scale to zero. */
@@ -51,7 +51,7 @@ export interface PlaceOptions {
   readonly openCluster?: () => Promise<ClusterWithChart>;
 }
 
-export async function openPlace(options: PlaceOptions): Promise<Place> {
+export async function openEnvironment(options: EnvironmentOptions): Promise<EnduranceEnvironment> {
   const { broker: brokerName, pods, evidence, worker, openCluster = startClusterWithChart } = options;
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-endurance-'));
   const [python, older] = await Promise.all([celeryPython({}), celeryPython({ release: '5.4.0' })]);

@@ -1,7 +1,7 @@
 // Samples the sizes of the autoscaled pools during the Celery endurance test, which checks that they scale to zero and
 // back.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Place } from './place.ts';
+import type { EnduranceEnvironment } from './place.ts';
 import type { PoolSize } from './returns-from-zero.ts';
 
 const LOOK_EVERY_MS = 500;
@@ -13,7 +13,7 @@ interface Deployment {
 
 /** Samples these pools until `signal` aborts. Returns the samples by the pool's name. */
 export async function watchPoolSizes(
-  { cluster, namespace, runner }: Place,
+  { cluster, namespace, runner }: EnduranceEnvironment,
   pools: readonly string[],
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, readonly PoolSize[]>> {

@@ -20,7 +20,7 @@ import type { BodyEnd, Called } from './run-message.ts';
 import { SimulatedWorker } from './simulated-worker.ts';
 import type { KeySurroundings, SentSurroundings, WorkerSettings } from './worker-surroundings.ts';
 
-type AttemptPlace = Pick<Execution, 'round' | 'step' | 'member' | 'attempt'>;
+type AttemptPosition = Pick<Execution, 'round' | 'step' | 'member' | 'attempt'>;
 
 /** How long after its drain timeout a worker is killed. */
 const killedAfterMs = 500;
@@ -39,7 +39,7 @@ export interface PodOwner {
 }
 
 /** The pod of a worker, its queues and its capacity. */
-type WorkerPlace = Pick<WorkerSettings, 'podUid' | 'queues' | 'slots' | 'prefetch' | 'canRest' | 'isOld'>;
+type WorkerPlacement = Pick<WorkerSettings, 'podUid' | 'queues' | 'slots' | 'prefetch' | 'canRest' | 'isOld'>;
 
 export class WorkerFleet {
   /** Set in a world whose canvases come from a Celery client. */
@@ -169,13 +169,13 @@ export class WorkerFleet {
   }
 
   /** Starts a worker process in a pod. `owner` is notified when it exits or is declared dead. */
-  startWorker(place: WorkerPlace, owner: PodOwner): SimulatedWorker {
+  startWorker(placement: WorkerPlacement, owner: PodOwner): SimulatedWorker {
     const { timeline, faults, swarm, broker, home, values } = this.#world;
-    const { podUid, queues } = place;
+    const { podUid, queues } = placement;
     const { slowness = 1, pausedUntilMs = 0 } = (queues.includes(retryQueue) ? swarm.escalation : undefined) ?? {};
     const taskMs = swarm.taskMs * slowness;
     const worker = new SimulatedWorker(
-      { ...place, taskMs, pausedUntilMs, tellsStart: swarm.tellsStart, isCelery: swarm.isCelery },
+      { ...placement, taskMs, pausedUntilMs, tellsStart: swarm.tellsStart, isCelery: swarm.isCelery },
       {
         ...{ timeline, faults, broker, results: home, values, latencyMs: swarm.latencyMs },
         chance: this.#chance.split(`${podUid}/${(this.#started += 1)}`),
@@ -235,17 +235,17 @@ export class WorkerFleet {
     const { faults } = this.#world;
     if (faults.strengthOf('TaskGreedy') === 0) return false;
     const { run48, step, member } = decodeTaskId(id) ?? {};
-    const place = run48 === undefined && this.keys !== undefined ? id : `${run48}.${step}.${member}`;
-    const known = this.#greedy.get(place);
-    const isGreedy = known ?? faults.strike('TaskGreedy', place) !== undefined;
-    this.#greedy.set(place, isGreedy);
+    const position = run48 === undefined && this.keys !== undefined ? id : `${run48}.${step}.${member}`;
+    const known = this.#greedy.get(position);
+    const isGreedy = known ?? faults.strike('TaskGreedy', position) !== undefined;
+    this.#greedy.set(position, isGreedy);
     return isGreedy;
   }
 
   #hasFailed(id: string): boolean {
-    const that = placeText(decodeTaskId(id));
+    const that = positionText(decodeTaskId(id));
     const { cases } = this.#world.oracle;
-    return cases.some(({ executions }) => executions.some((each) => !each.succeeded && placeText(each) === that));
+    return cases.some(({ executions }) => executions.some((each) => !each.succeeded && positionText(each) === that));
   }
 
   #executeAny(called: Called): BodyEnd {
@@ -294,7 +294,7 @@ export class WorkerFleet {
   }
 }
 
-function fails({ outcomes, failsEvery = 1 }: Task, { round, attempt, member }: AttemptPlace): boolean {
+function fails({ outcomes, failsEvery = 1 }: Task, { round, attempt, member }: AttemptPosition): boolean {
   return outcomes[Math.min(round + attempt, outcomes.length - 1)] === 'fails' && member % failsEvery === 0;
 }
 
@@ -304,8 +304,8 @@ function batchText({ result, batched }: Task, { args: [items = ''] }: Pick<Calle
   return batched === 'NoList' ? `"${canary}"` : `[${results.join(', ')}]`;
 }
 
-function placeText(place: AttemptPlace | undefined): string {
-  return [place?.round, place?.step, place?.member, place?.attempt].join('/');
+function positionText(position: AttemptPosition | undefined): string {
+  return [position?.round, position?.step, position?.member, position?.attempt].join('/');
 }
 
 function exceptionText(module: string, type: string, message: string): string {

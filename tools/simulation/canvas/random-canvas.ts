@@ -57,7 +57,7 @@ export function randomCanvas(chance: Chance, size: CanvasSize): Canvas {
 }
 
 /** The scope of an element: the names to which it may refer, and whether it may contain a map. */
-interface Place {
+interface Scope {
   readonly depth: number;
   readonly names: readonly string[];
   readonly inMap: boolean;
@@ -79,9 +79,9 @@ class Draft {
   }
 
   root(): Element {
-    const place = { depth: this.#size.depth, names: [], inMap: false, hasInput: false };
+    const scope = { depth: this.#size.depth, names: [], inMap: false, hasInput: false };
     const { wide } = this.#size;
-    return { ...(wide > 0 ? this.#withWideMap(this.#inner(place)) : this.#inner(place)), ...this.#handlers([]) };
+    return { ...(wide > 0 ? this.#withWideMap(this.#inner(scope)) : this.#inner(scope)), ...this.#handlers([]) };
   }
 
   #withWideMap(element: Element): Element {
@@ -165,37 +165,37 @@ class Draft {
   }
 
   /** Any element but the root. */
-  #element(place: Place): Element {
+  #element(scope: Scope): Element {
     const chance = this.#chance;
     const { named, conditions, continues } = this.#size;
-    const when = chance.happens(conditions) ? this.#when(place.names) : undefined;
+    const when = chance.happens(conditions) ? this.#when(scope.names) : undefined;
     return {
-      ...this.#inner(place),
+      ...this.#inner(scope),
       ...(chance.happens(named) ? { name: `n${(this.#names += 1)}` } : {}),
       ...(when === undefined ? {} : { when }),
       ...(chance.happens(continues) ? { continues: true } : {}),
-      ...this.#handlers(place.names),
+      ...this.#handlers(scope.names),
     };
   }
 
-  #inner(place: Place): Element {
+  #inner(scope: Scope): Element {
     const chance = this.#chance;
     const bare = { link: [], linkError: [] };
-    const deeper = { ...place, depth: place.depth - 1 };
-    const maps = place.inMap && this.#size.graphs !== true ? 0 : this.#size.maps;
-    const isLeaf = place.depth <= 1 || this.#left <= 1;
+    const deeper = { ...scope, depth: scope.depth - 1 };
+    const maps = scope.inMap && this.#size.graphs !== true ? 0 : this.#size.maps;
+    const isLeaf = scope.depth <= 1 || this.#left <= 1;
     const kind = isLeaf ? 'task' : chance.weighed({ task: 3, chain: 3, group: 3, chord: 2, map: maps });
     switch (kind) {
       case 'task':
         this.#left -= 1;
-        return this.task(place.names);
+        return this.task(scope.names);
       case 'chain':
         return { kind, members: this.#chain(deeper), ...bare };
       case 'group':
         return { kind, members: this.#members(deeper, 0), ...bare };
       case 'chord': {
         const header = this.#members(deeper, 0);
-        const names = [...place.names, ...namesOf(header)];
+        const names = [...scope.names, ...namesOf(header)];
         return { kind, header, body: this.#element({ ...deeper, names, hasInput: true }), ...bare };
       }
       case 'map':
@@ -203,16 +203,16 @@ class Draft {
     }
   }
 
-  #map(place: Place): FoldedMap {
+  #map(scope: Scope): FoldedMap {
     const chance = this.#chance;
-    const source = chance.weighed({ list: 2, range: 2, input: place.hasInput ? 3 : 0 });
+    const source = chance.weighed({ list: 2, range: 2, input: scope.hasInput ? 3 : 0 });
     const isBare = chance.happens(0.4);
     const chunk = isBare && chance.happens(0.4) ? chance.between(1, 3) : undefined;
     const unpack = source !== 'range' && chance.happens(0.25);
     const bare = { immutable: false, ...(chunk === undefined ? {} : { args: [], kwargs: '{}' }) };
     const each = isBare
-      ? { ...this.task(place.names), ...bare }
-      : this.#element({ ...place, inMap: true, hasInput: true });
+      ? { ...this.task(scope.names), ...bare }
+      : this.#element({ ...scope, inMap: true, hasInput: true });
     this.#left -= 1;
     return {
       kind: 'map',
@@ -231,21 +231,21 @@ class Draft {
     return unpack ? some().map(() => `[${some().join(',')}]`) : some();
   }
 
-  #chain(place: Place): readonly Element[] {
+  #chain(scope: Scope): readonly Element[] {
     const members: Element[] = [];
     for (let i = this.#count(1); i > 0; i -= 1) {
-      const hasInput = place.hasInput || members.length > 0;
-      members.push(this.#element({ ...place, names: [...place.names, ...namesOf(members)], hasInput }));
+      const hasInput = scope.hasInput || members.length > 0;
+      members.push(this.#element({ ...scope, names: [...scope.names, ...namesOf(members)], hasInput }));
     }
     return members;
   }
 
-  #members(place: Place, least: number): readonly Element[] {
+  #members(scope: Scope, least: number): readonly Element[] {
     if (this.#size.graphs !== true || this.#chance.happens(0.3))
-      return Array.from({ length: this.#count(least) }, () => this.#element(place));
+      return Array.from({ length: this.#count(least) }, () => this.#element(scope));
     return randomGraph(this.#chance, this.#count(2), (ended) => ({
       name: `n${(this.#names += 1)}`,
-      ...this.#element({ ...place, names: [...place.names, ...ended], hasInput: place.hasInput || ended.length > 0 }),
+      ...this.#element({ ...scope, names: [...scope.names, ...ended], hasInput: scope.hasInput || ended.length > 0 }),
     }));
   }
 

@@ -83,8 +83,8 @@ export class NotingWorker {
   #begin(): void {
     const [chance, { pod, liveRuns }] = [this.#chance, this.#options];
     const [run, step, member] = [chance.pick(['', ...liveRuns()]), chance.between(1, 2), pod.attempts.length];
-    const place = { run48: run, round: 0, step, member, attempt: 0, kind: 'Message' } as const;
-    const id = run === '' ? `plain-${member}` : encodeTaskId(place);
+    const idFields = { run48: run, round: 0, step, member, attempt: 0, kind: 'Message' } as const;
+    const id = run === '' ? `plain-${member}` : encodeTaskId(idFields);
     const delivery = { queue: usualQueue } as Delivery;
     const attempt = { run, fromMs: this.#nowMs, untilMs: Infinity, reportedAtMs: Infinity };
     for (const attempts of [this.#attempts, pod.attempts]) attempts.push(attempt);

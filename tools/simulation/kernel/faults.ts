@@ -132,12 +132,12 @@ export class Faults {
   }
 
   /** Returns the key of the fault if it is injected at this occasion. */
-  strike(kind: FaultKind, place: string): string | undefined {
+  strike(kind: FaultKind, target: string): string | undefined {
     const { strengths, seed, only, variant = 0 } = this.#options;
     const strength = this.#isQuiet ? undefined : strengths.get(kind);
     if (strength === undefined) return undefined;
-    const site = `${kind}@${place}`;
-    const nth = (this.#asked.get(site) ?? (place.startsWith('operator') ? variant : 0)) + 1;
+    const site = `${kind}@${target}`;
+    const nth = (this.#asked.get(site) ?? (target.startsWith('operator') ? variant : 0)) + 1;
     this.#asked.set(site, nth);
     const key = `${site}#${nth}`;
     const strikes = only === undefined ? hashOf(key, seed) / 4_294_967_296 < strength : only.has(key);

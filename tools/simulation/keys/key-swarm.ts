@@ -53,7 +53,7 @@ function drawRules(chance: Chance): KeyedSpec {
 
 function withOtherLimits(chance: Chance, rules: KeyedSpec): KeyedSpec {
   if (rules.perKey === undefined) return rules;
-  const places = chance.pick([{}, { maxInFlight: 1 }, { maxInFlight: 1 }, { maxInFlight: 2 }]);
+  const concurrency = chance.pick([{}, { maxInFlight: 1 }, { maxInFlight: 1 }, { maxInFlight: 2 }]);
   const rate = chance.pick([{}, {}, {}, { rateLimit: '150/m' }, { rateLimit: '40/s' }]);
-  return { ...rules, perKey: { key: rules.perKey.key, ...places, ...rate } };
+  return { ...rules, perKey: { key: rules.perKey.key, ...concurrency, ...rate } };
 }

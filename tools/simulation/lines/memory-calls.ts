@@ -2,7 +2,7 @@
 // and its duplicates (`merged`) get its outcome. Change it together with the Lua, which explains the design.
 import type { UniqueRule } from '#core/traffic/key-rules.ts';
 import { dueIn, RANK, type Entry, type LineSurroundings } from './line-state.ts';
-import type { MemoryTurns, Place } from './memory-turns.ts';
+import type { MemoryTurns, Permit } from './memory-turns.ts';
 import { behindHeader, withHeader, type ReadMessage } from './read-message.ts';
 
 const awayMs = 5_000;
@@ -89,7 +89,7 @@ export class MemoryCalls {
     return true;
   }
 
-  noteLeftWorker({ entry, tag }: Place): void {
+  noteLeftWorker({ entry, tag }: Permit): void {
     if (this.#groupOf(entry)?.running?.where.tag !== tag) return;
     this.noteWhere(entry, { awayUntilMs: this.#around.nowMs() + awayMs });
   }

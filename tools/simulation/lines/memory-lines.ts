@@ -6,7 +6,7 @@ import type { KeyRules } from '#core/traffic/key-rules.ts';
 import type { KeyQueuesReading } from '#io/brokers/keyed-queues/key-queues.ts';
 import { inOrder, RANK, type Entry, type LineSurroundings } from './line-state.ts';
 import { MemoryCalls } from './memory-calls.ts';
-import { MemoryTurns, type Place } from './memory-turns.ts';
+import { MemoryTurns, type Permit } from './memory-turns.ts';
 import { readMessage, wayBack, withHeader } from './read-message.ts';
 
 const mergedFirstMs = 1_000;
@@ -18,7 +18,7 @@ export interface LinesOptions extends LineSurroundings {
 }
 
 /** A worker that asks for one message. */
-export interface Taker extends Pick<Place, 'worker' | 'tag'> {
+export interface Taker extends Pick<Permit, 'worker' | 'tag'> {
   /** Whether the limits of the whole queue allow another task to start. */
   readonly mayStart: boolean;
   readonly mayRun: (text: string) => boolean;
@@ -61,7 +61,7 @@ export class MemoryLines {
       const name = queueKey(queue, rank);
       for (const text of list(name).splice(0).reverse()) this.admit(text, { list: name, rank }, rules);
     }
-    this.turns.freePlaces(worker, (place) => this.calls.noteLeftWorker(place));
+    this.turns.releasePermits(worker, (permit) => this.calls.noteLeftWorker(permit));
     this.turns.seatDue();
     this.calls.endTimers();
   }

@@ -8,7 +8,7 @@ import { firstSeat, lower, type Seat, type Seats } from './seats.ts';
 const checkMs = 200;
 
 /** The permit of a message that a worker holds, with the score that the message had in its per-key queue. */
-export interface Place {
+export interface Permit {
   readonly entry: Entry;
   readonly score: number;
   readonly startMs: number;
@@ -26,8 +26,8 @@ export class MemoryTurns {
   readonly #full: Seats = new Map();
   readonly #later: Seats = new Map();
   readonly #startedMs = new Map<string, number>();
-  readonly #places = new Set<Place>();
-  readonly #taken = new Map<string, Place>();
+  readonly #permits = new Set<Permit>();
+  readonly #taken = new Map<string, Permit>();
   readonly #checkedMs = new Map<string, number>();
   readonly #returners = new Set<string>();
   /** The sequence number at which the current round ends, by priority rank. */
@@ -42,7 +42,7 @@ export class MemoryTurns {
   }
 
   get isEmpty(): boolean {
-    return this.#lines.size + this.#places.size + this.#taken.size + this.#full.size === 0;
+    return this.#lines.size + this.#permits.size + this.#taken.size + this.#full.size === 0;
   }
 
   get fullKeys(): number {
@@ -89,11 +89,11 @@ export class MemoryTurns {
   }
 
   /** Returns the former permit of a message that was requeued from a worker. */
-  placeIfBack(message: Pick<Entry, 'id' | 'retries'>): Place | undefined {
-    const place = this.#taken.get(attemptOf(message));
-    if (place === undefined || this.#around.isHeld(place.tag)) return undefined;
-    this.#returners.add(place.worker);
-    return place;
+  placeIfBack(message: Pick<Entry, 'id' | 'retries'>): Permit | undefined {
+    const permit = this.#taken.get(attemptOf(message));
+    if (permit === undefined || this.#around.isHeld(permit.tag)) return undefined;
+    this.#returners.add(permit.worker);
+    return permit;
   }
 
   giveStartBack(key: string, startMs: number): void {
@@ -104,11 +104,11 @@ export class MemoryTurns {
   }
 
   /** Releases the permits whose messages are no longer in flight, and calls `onReleased` for each. */
-  freePlaces(asker: string | undefined, left: (place: Place) => void): void {
+  releasePermits(asker: string | undefined, left: (permit: Permit) => void): void {
     if (asker !== undefined) this.#returners.add(asker);
-    for (const worker of this.#returners) this.#checkPlaces(worker, left);
+    for (const worker of this.#returners) this.#checkPermits(worker, left);
     this.#returners.clear();
-    for (const worker of dueIn(this.#checkedMs, this.#around.nowMs() - checkMs)) this.#checkPlaces(worker, left);
+    for (const worker of dueIn(this.#checkedMs, this.#around.nowMs() - checkMs)) this.#checkPermits(worker, left);
   }
 
   seatDue(): void {
@@ -131,7 +131,7 @@ export class MemoryTurns {
    * Takes the first message of the next key out of its per-key queue, and gives it a permit. Call `finish` after the
    * last one of a claim.
    */
-  takeTurn(taker: Pick<Place, 'worker' | 'tag'>, mayRun: (text: string) => boolean): Entry | undefined {
+  takeTurn(taker: Pick<Permit, 'worker' | 'tag'>, mayRun: (text: string) => boolean): Entry | undefined {
     for (let seat = this.nextSeat(); seat !== undefined; seat = this.nextSeat()) {
       seat.seats.delete(seat.key);
       const [first, second] = this.lineOf(seat.key).slice(seat.key === noKey ? this.#passedWithoutKey : 0);
@@ -174,7 +174,7 @@ export class MemoryTurns {
 
   freePlacesOf(key: string): number {
     const most = key === noKey ? undefined : this.#around.rules()?.maxInFlight;
-    return (most ?? Infinity) - [...this.#places].filter(({ entry }) => entry.key === key).length;
+    return (most ?? Infinity) - [...this.#permits].filter(({ entry }) => entry.key === key).length;
   }
 
   nextStartOf(key: string): number {
@@ -220,26 +220,26 @@ export class MemoryTurns {
     if (first !== undefined && !this.#newcomers.has(key)) this.#seat(this.#turns, key, first[1]);
   }
 
-  #noteStart(place: Place): void {
-    const { key } = place.entry;
-    this.#places.add(place);
-    this.#taken.set(attemptOf(place.entry), place);
-    if (place.startMs > 0) this.#startedMs.set(key, place.startMs);
-    this.#checkedMs.set(place.worker, this.#around.nowMs());
+  #noteStart(permit: Permit): void {
+    const { key } = permit.entry;
+    this.#permits.add(permit);
+    this.#taken.set(attemptOf(permit.entry), permit);
+    if (permit.startMs > 0) this.#startedMs.set(key, permit.startMs);
+    this.#checkedMs.set(permit.worker, this.#around.nowMs());
   }
 
-  #checkPlaces(worker: string, left: (place: Place) => void): void {
+  #checkPermits(worker: string, left: (permit: Permit) => void): void {
     this.#checkedMs.delete(worker);
-    for (const place of [...this.#places].filter((each) => each.worker === worker)) {
-      if (this.#around.isHeld(place.tag)) {
+    for (const permit of [...this.#permits].filter((each) => each.worker === worker)) {
+      if (this.#around.isHeld(permit.tag)) {
         this.#checkedMs.set(worker, this.#around.nowMs());
         continue;
       }
-      this.#places.delete(place);
-      this.#taken.delete(attemptOf(place.entry));
-      if (this.#around.rules()?.maxInFlight !== undefined && this.#full.delete(place.entry.key))
-        this.#seatAgain(place.entry.key);
-      left(place);
+      this.#permits.delete(permit);
+      this.#taken.delete(attemptOf(permit.entry));
+      if (this.#around.rules()?.maxInFlight !== undefined && this.#full.delete(permit.entry.key))
+        this.#seatAgain(permit.entry.key);
+      left(permit);
     }
   }
 }

@@ -14,26 +14,26 @@ export class Chunks {
   constructor(items: readonly string[], size: number, sorted: readonly (readonly number[])[] | undefined) {
     const all = [...items.keys()];
     const inTurn = Array.from({ length: Math.ceil(all.length / size) }, (_, n) => all.slice(n * size, (n + 1) * size));
-    const places = sorted ?? inTurn;
+    const indexes = sorted ?? inTurn;
     same(
       'P4',
       'the items of all chunks',
-      places.flat().toSorted((a, b) => a - b),
+      indexes.flat().toSorted((a, b) => a - b),
       all,
     );
     same(
       'P4',
       'the chunks that are too long',
-      places.filter(({ length }) => length > size),
+      indexes.filter(({ length }) => length > size),
       [],
     );
     same(
       'P4',
       'the short chunks beyond those allowed',
-      places.filter(({ length }) => length < size).slice(mostShort),
+      indexes.filter(({ length }) => length < size).slice(mostShort),
       [],
     );
-    this.items = places.map((own) => own.map((at) => items[at]!));
+    this.items = indexes.map((own) => own.map((at) => items[at]!));
     this.#sorted = sorted?.flat();
   }
 

@@ -73,7 +73,7 @@ export class KeyJudge implements KeyWitness {
       timeline.tell('lines', () => `${take.tag} gets ${attempt} ${outcome ?? ''}`);
       if (outcome !== undefined) judgeMerged(take, history, oracle);
       if (outcome !== undefined || !history.model.hasRules) continue;
-      this.#judgePlaces(take);
+      this.#checkConcurrency(take);
       this.#judgeRate(take.call);
       judgeAlone(take, history, oracle);
       this.#turns.took(take, takes.slice(nth + 1));
@@ -124,7 +124,7 @@ export class KeyJudge implements KeyWitness {
     });
   }
 
-  #judgePlaces({ call }: Take): void {
+  #checkConcurrency({ call }: Take): void {
     const [history, { model }] = [this.#history, this.#history];
     const key = model.keyOf(call);
     if (key === '' || model.maxInFlight === Infinity) return;

@@ -214,8 +214,8 @@ export class Oracle implements StoreWitness {
   #sentOf({ run48, step, member, round, attempt }: TaskIdFields, queue: string): Sent {
     const { nowMs } = this.#surroundings;
     const losses = this.caseOf(run48)?.losses ?? 0;
-    const place = { step, member, round, attempt, queue };
-    return { ...place, losses, change: this.#changes, atMs: nowMs(), isHindered: this.aftermath.lasts(hindering) };
+    const position = { step, member, round, attempt, queue };
+    return { ...position, losses, change: this.#changes, atMs: nowMs(), isHindered: this.aftermath.lasts(hindering) };
   }
 
   /** Called when a message reaches a queue. `byScript` says that the script which recorded it also published it. */

@@ -236,16 +236,16 @@ class Interpreter {
     );
   }
 
-  #inTurn(map: FoldedMap, { member, stride = 1 }: Where, places: readonly Where[]): readonly Outcome[] {
-    const numbers = places.map((_, nth) => member + nth * stride);
+  #inTurn(map: FoldedMap, { member, stride = 1 }: Where, scopes: readonly Where[]): readonly Outcome[] {
+    const numbers = scopes.map((_, nth) => member + nth * stride);
     this.#members.set(keyOf(this.#stepOf(map), member), numbers);
     const outcomes: Outcome[] = [];
-    for (const [nth, where] of places.entries()) {
+    for (const [nth, where] of scopes.entries()) {
       const ended = nth + 1 - (map.maxParallel ?? Infinity);
       const own = ended > 0 ? [{ earlier: outcomes.map(({ called }) => called), ended }] : [];
       const turns = [...(where.turns ?? []), ...own];
       outcomes.push(
-        this.#element(map.each, { ...where, member: numbers[nth]!, stride: stride * places.length, turns }),
+        this.#element(map.each, { ...where, member: numbers[nth]!, stride: stride * scopes.length, turns }),
       );
     }
     return outcomes;
@@ -256,12 +256,12 @@ class Interpreter {
     map: FoldedMap,
     { where, chunks }: { where: Where; chunks: readonly (readonly string[])[] },
   ): readonly Outcome[] {
-    const places = chunks.map((items) =>
+    const scopes = chunks.map((items) =>
       map.batch === undefined
         ? { ...where, input: undefined, items }
         : { ...where, input: `[${items.join(', ')}]`, unpacks: false },
     );
-    return this.#inTurn(map, where, places).map((outcome, member) => {
+    return this.#inTurn(map, where, scopes).map((outcome, member) => {
       const nulls = chunks[member]!.map(() => 'null').join(', ');
       return { ...outcome, listed: outcome.state === 'Succeeded' ? outcome.value.trim().slice(1, -1).trim() : nulls };
     });

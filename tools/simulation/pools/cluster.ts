@@ -15,7 +15,7 @@ import { epochMs } from '../kernel/timeline.ts';
 import { namespace, type Surroundings } from '../surroundings.ts';
 import { busyPod, finished, handedBack } from '../oracle/coverage.ts';
 import type { PoolJudge } from '../oracle/pool-judge.ts';
-import { places, poolName } from './pool-objects.ts';
+import { collectionPaths, poolName } from './pool-objects.ts';
 import type { PoolSwarm } from './pool-swarm.ts';
 import { queuesOf } from './queue-weights.ts';
 import { plannedPods } from './rollout.ts';
@@ -189,7 +189,7 @@ export class SimulatedCluster {
 
   #reconcile(): void {
     const { api, timeline } = this.#options.world;
-    const found = api.objects(places.deployments).find(({ metadata }) => metadata.name === this.#name);
+    const found = api.objects(collectionPaths.deployments).find(({ metadata }) => metadata.name === this.#name);
     const deployment = found as unknown as DeploymentObject | undefined;
     if (deployment === undefined) return;
     const { template, replicas } = deployment.spec;

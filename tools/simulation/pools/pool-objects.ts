@@ -15,7 +15,7 @@ export const homelessName = 'homeless';
 export const besideName = 'beside';
 
 /** The API paths of the objects that belong to a pool. */
-export const places = {
+export const collectionPaths = {
   queues: collectionPath(resources.taskQueues),
   pools: collectionPath(resources.workerPools),
   deployments: collectionPath(resources.deployments),

@@ -14,7 +14,7 @@ export interface SentSwarm {
   readonly workflowAfterMs: number | undefined;
   readonly maxRunning: number | undefined;
   /** Replaces the product's default limit on live Workflows, which no world would reach. */
-  readonly usualPlaces?: number;
+  readonly defaultMaxRunning?: number;
   /** The engine has no capacity until this virtual time, so small canvases that need it wait in the backlog. */
   readonly engineFullUntilMs: number;
   /** Whether the pool does not declare that its workers continue canvases. The engine then drives all of them. */
@@ -47,8 +47,8 @@ export const neverMs = 24 * 3_600_000;
 
 /** Lowers limits of the product that no world would reach. The function that it returns restores them. */
 export function withLowBounds(sent: SentSwarm | undefined): () => void {
-  const { usualPlaces, engineFullUntilMs = 0 } = sent ?? {};
-  const restorePlaces = replaced(canvasDefaults as { maxRunning: number }, 'maxRunning', (real) => usualPlaces ?? real);
+  const { defaultMaxRunning, engineFullUntilMs = 0 } = sent ?? {};
+  const restoreMaxRunning = replaced(canvasDefaults as { maxRunning: number }, 'maxRunning', (real) => defaultMaxRunning ?? real);
   const restoreCapacity = replaced(
     EngineCapacity.prototype,
     'admit',
@@ -58,7 +58,7 @@ export function withLowBounds(sent: SentSwarm | undefined): () => void {
       },
   );
   return () => {
-    restorePlaces();
+    restoreMaxRunning();
     restoreCapacity();
   };
 }
@@ -83,7 +83,7 @@ export function withSentCanvases<Swarm extends Drawn>(chance: Chance, drawn: Swa
     isBurst: false,
     ...(chance.happens(0.85) && { maxRunning: undefined }),
     ...(chance.happens(0.1) && { isBurst: true, canvases: 4, maxRunning: undefined }),
-    ...(chance.happens(0.12) && { usualPlaces: 1, canvases: 4, maxRunning: undefined, workflowAfterMs: undefined }),
+    ...(chance.happens(0.12) && { defaultMaxRunning: 1, canvases: 4, maxRunning: undefined, workflowAfterMs: undefined }),
   };
   // A greedy task fails permanently, and long outages of the broker are checked in other worlds.
   for (const kind of ['TaskGreedy', 'BrokerAway'] as const) drawn.strengths.delete(kind);

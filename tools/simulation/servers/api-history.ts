@@ -1,7 +1,7 @@
 // The event log of the fake Kubernetes API server. It delivers each write to the open watches, and replays earlier
 // writes to a watch that starts from a resource version.
 import { errorLine } from './api-answer.ts';
-import type { Place } from './api-place.ts';
+import type { ApiPath } from './api-place.ts';
 import { isSelected } from './label-selector.ts';
 import type { StoredObject } from './object-rules.ts';
 
@@ -10,7 +10,7 @@ export type ChangeType = 'ADDED' | 'MODIFIED' | 'DELETED';
 /** One write, as watches receive it. */
 export interface Past {
   readonly version: number;
-  readonly at: Place;
+  readonly at: ApiPath;
   readonly type: ChangeType;
   readonly object: StoredObject;
   readonly before: StoredObject | undefined;
@@ -20,7 +20,7 @@ export interface Past {
 
 /** An open watch. */
 export interface Watching {
-  readonly at: Place;
+  readonly at: ApiPath;
   readonly labelSelector: string;
   /** Called with each line: an event, or the error that the version has expired. */
   readonly listener: (line: string) => void;
@@ -79,7 +79,7 @@ function send({ at, labelSelector, listener }: Watching, { type, object, before,
   if (is || was) listener(`{"type":"${toldAs(was, is)}","object":${text}}`);
 }
 
-function isWithin(where: Place, { collection, namespace }: Place): boolean {
+function isWithin(where: ApiPath, { collection, namespace }: ApiPath): boolean {
   return where.collection === collection && (namespace === '' || where.namespace === namespace);
 }
 

@@ -2,7 +2,7 @@
 import { ApiRefusal } from './api-answer.ts';
 
 /** The parts of a path of the Kubernetes API. */
-export interface Place {
+export interface ApiPath {
   /** Group, version and plural. */
   readonly collection: string;
   /** Empty for all namespaces. */
@@ -15,13 +15,13 @@ export interface Place {
 const shape = /^(\/apis?\/.+?)(?:\/namespaces\/([^/]+))?\/([a-z]+)(?:\/([^/]+)(?:\/(status))?)?$/;
 
 /** Throws `ApiRefusal` for a path that the API server would not know. */
-export function placeOf(path: string): Place {
+export function parseApiPath(path: string): ApiPath {
   const [, root, namespace = '', plural = '', name = '', subresource = ''] = shape.exec(path) ?? [];
   if (root === undefined) throw new ApiRefusal(404, 'NotFound', `${path}: the server could not find the resource`);
   return { collection: `${root}/${plural}`, namespace, name: decodeURIComponent(name), subresource };
 }
 
 /** `namespace/name`, as collections are keyed. */
-export function keyAt({ namespace, name }: Pick<Place, 'namespace' | 'name'>): string {
+export function keyAt({ namespace, name }: Pick<ApiPath, 'namespace' | 'name'>): string {
   return `${namespace}/${name}`;
 }

@@ -6,7 +6,7 @@ import { isSameJson } from '#core/base/same-json.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { ApiRefusal, refusal, type ApiAnswer } from './api-answer.ts';
 import { ApiHistory, type ChangeType, type Past, type Watching } from './api-history.ts';
-import { keyAt, placeOf, type Place } from './api-place.ts';
+import { keyAt, parseApiPath, type ApiPath } from './api-place.ts';
 import { isSelected } from './label-selector.ts';
 import { changedObject, checkObject, hasGeneration, newNameOf, type StoredObject } from './object-rules.ts';
 import { ServerSideApply } from './server-side-apply.ts';
@@ -20,7 +20,7 @@ export interface ApiServerOptions {
   readonly nowText: () => string;
   readonly newUid: (collection: string) => string;
   /** Validates a change of an object, as admission does. Throws `ApiRefusal`. */
-  readonly admission?: (before: StoredObject, after: StoredObject, at: Place) => void;
+  readonly admission?: (before: StoredObject, after: StoredObject, at: ApiPath) => void;
 }
 
 /** Maximum size of a request. */
@@ -52,7 +52,7 @@ export class FakeApiServer {
     try {
       const { body = '' } = request;
       if (body.length > mostBytes) throw new ApiRefusal(413, 'RequestEntityTooLarge', `limit is ${mostBytes}`);
-      const at = placeOf(request.path);
+      const at = parseApiPath(request.path);
       const answer = this.#answer(at, request);
       return request.accept?.includes('as=PartialObjectMetadata') === true ? this.#metadataAlone(at, answer) : answer;
     } catch (error) {
@@ -63,13 +63,13 @@ export class FakeApiServer {
     }
   }
 
-  #metadataAlone(at: Place, { status }: ApiAnswer): ApiAnswer {
+  #metadataAlone(at: ApiPath, { status }: ApiAnswer): ApiAnswer {
     const { metadata } = this.#find(at);
     const object = { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
     return { status, body: stringifyJson(object) };
   }
 
-  #answer(at: Place, request: KubeRequest): ApiAnswer {
+  #answer(at: ApiPath, request: KubeRequest): ApiAnswer {
     const { method, query = {}, body = '{}' } = request;
     switch (method) {
       case 'GET':
@@ -91,7 +91,7 @@ export class FakeApiServer {
    */
   watch(request: Pick<KubeRequest, 'path' | 'query'>, watching: Omit<Watching, 'at' | 'labelSelector'>): () => void {
     const { resourceVersion = '', labelSelector = '' } = request.query ?? {};
-    const watch = { ...watching, at: placeOf(request.path), labelSelector: String(labelSelector) };
+    const watch = { ...watching, at: parseApiPath(request.path), labelSelector: String(labelSelector) };
     return this.#history.watch(Number(resourceVersion), watch);
   }
 
@@ -116,7 +116,7 @@ export class FakeApiServer {
     this.#history.cut();
   }
 
-  #list(at: Place, query: NonNullable<KubeRequest['query']>): ApiAnswer {
+  #list(at: ApiPath, query: NonNullable<KubeRequest['query']>): ApiAnswer {
     const token = String(query['continue'] ?? '');
     const begun = token === '' ? this.#begunList(at, String(query['labelSelector'] ?? '')) : this.#pages.get(token);
     if (begun === undefined) return refusal(410, 'Expired', 'The provided continue parameter is too old');
@@ -126,7 +126,7 @@ export class FakeApiServer {
     return { status: 200, body: stringifyJson({ metadata, items: rest.slice(0, most) }) };
   }
 
-  #begunList(at: Place, labelSelector: string) {
+  #begunList(at: ApiPath, labelSelector: string) {
     const rest = this.objects(at.collection)
       .filter(({ metadata }) => at.namespace === '' || metadata.namespace === at.namespace)
       .filter(({ metadata }) => isSelected(metadata.labels, labelSelector))
@@ -142,21 +142,21 @@ export class FakeApiServer {
     return { continue: token };
   }
 
-  #create(at: Place, given: StoredObject): ApiAnswer {
+  #create(at: ApiPath, given: StoredObject): ApiAnswer {
     const { newUid, nowText } = this.#options;
     const name = newNameOf(given, at, () => newUid(at.collection).slice(-5));
-    const place = { ...at, name };
-    if (this.#known(place) !== undefined) return refusal(409, 'AlreadyExists', `"${name}" already exists`);
+    const target = { ...at, name };
+    if (this.#known(target) !== undefined) return refusal(409, 'AlreadyExists', `"${name}" already exists`);
     const { status: _status, ...rest } = given;
     const counted = hasGeneration(at) ? { generation: 1 } : {};
     const metadata = {
       ...{ ...given.metadata, name, namespace: at.namespace, uid: newUid(at.collection) },
       ...{ ...counted, creationTimestamp: nowText() },
     };
-    return { status: 201, body: this.#write(place, { ...rest, metadata }, undefined) };
+    return { status: 201, body: this.#write(target, { ...rest, metadata }, undefined) };
   }
 
-  #patch(at: Place, { body = '[]', contentType }: KubeRequest): ApiAnswer {
+  #patch(at: ApiPath, { body = '[]', contentType }: KubeRequest): ApiAnswer {
     if (contentType === 'application/apply-patch+yaml') return this.#apply(at, parseJson(body) as StoredObject);
     const known = this.#find(at);
     const patch = parseJson(body);
@@ -165,7 +165,7 @@ export class FakeApiServer {
     return this.#change(at, known, wanted as StoredObject);
   }
 
-  #apply(at: Place, stated: StoredObject): ApiAnswer {
+  #apply(at: ApiPath, stated: StoredObject): ApiAnswer {
     const known = this.#known(at);
     // A deleted object is created anew, whatever version the request names.
     const { resourceVersion: _meant, ...metadata } = stated.metadata;
@@ -178,7 +178,7 @@ export class FakeApiServer {
     return answer;
   }
 
-  #replace(at: Place, wanted: StoredObject): ApiAnswer {
+  #replace(at: ApiPath, wanted: StoredObject): ApiAnswer {
     const known = this.#known(at);
     const { resourceVersion = '', uid } = wanted.metadata;
     // A request with a UID means exactly that object, even if it no longer exists.
@@ -188,7 +188,7 @@ export class FakeApiServer {
     return this.#change(at, known, { ...wanted, metadata: { ...wanted.metadata, uid: known.metadata.uid ?? '' } });
   }
 
-  #change(at: Place, known: StoredObject, wanted: StoredObject): ApiAnswer {
+  #change(at: ApiPath, known: StoredObject, wanted: StoredObject): ApiAnswer {
     const next = changedObject(known, wanted, at);
     if (at.subresource === '') this.#options.admission?.(known, next, at);
     // A write that changes nothing creates no new version and no watch event.
@@ -196,7 +196,7 @@ export class FakeApiServer {
     return { status: 200, body: isSame ? stringifyJson(known) : this.#write(at, next, known) };
   }
 
-  #delete(at: Place, { preconditions = {} }: DeleteOptions): ApiAnswer {
+  #delete(at: ApiPath, { preconditions = {} }: DeleteOptions): ApiAnswer {
     const known = this.#find(at);
     const { uid, resourceVersion } = known.metadata;
     const isOther = (preconditions.uid ?? uid) !== uid;
@@ -211,7 +211,7 @@ export class FakeApiServer {
   }
 
   /** Returns the object's text. Throws `ApiRefusal`. */
-  #write(at: Place, object: StoredObject, before: StoredObject | undefined): string {
+  #write(at: ApiPath, object: StoredObject, before: StoredObject | undefined): string {
     checkObject(object, at);
     const written = versioned(object, this.#version + 1);
     const text = stringifyJson(written);
@@ -228,12 +228,12 @@ export class FakeApiServer {
     this.#history.tell({ ...change, type, version: this.#version });
   }
 
-  #known(at: Place): StoredObject | undefined {
+  #known(at: ApiPath): StoredObject | undefined {
     return this.#collections.get(at.collection)?.get(keyAt(at));
   }
 
   /** Throws `ApiRefusal`. */
-  #find(at: Place): StoredObject {
+  #find(at: ApiPath): StoredObject {
     const known = this.#known(at);
     if (known === undefined) throw notFound(at);
     return known;
@@ -248,6 +248,6 @@ function versioned(object: StoredObject, version: number): StoredObject {
   return { ...object, metadata: { ...object.metadata, resourceVersion: String(version) } };
 }
 
-function notFound({ name }: Place): ApiRefusal {
+function notFound({ name }: ApiPath): ApiRefusal {
   return new ApiRefusal(404, 'NotFound', `"${name}" not found`);
 }

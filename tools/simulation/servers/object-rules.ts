@@ -3,7 +3,7 @@
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { ApiRefusal } from './api-answer.ts';
-import type { Place } from './api-place.ts';
+import type { ApiPath } from './api-place.ts';
 
 export type StoredObject = KubeObject & {
   readonly spec?: unknown;
@@ -17,12 +17,12 @@ const microTimePattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z$/;
 /** The resources that have no generation, because they have no spec that a controller reconciles. */
 const withoutGeneration = new Set(['leases', 'events', 'secrets', 'configmaps', 'pods']);
 
-export function hasGeneration({ collection }: Place): boolean {
+export function hasGeneration({ collection }: ApiPath): boolean {
   return !withoutGeneration.has(collection.slice(collection.lastIndexOf('/') + 1));
 }
 
 /** The name of a new object: its own, or `generateName` with a random suffix. Throws `ApiRefusal`. */
-export function newNameOf(given: StoredObject, at: Place, suffix: () => string): string {
+export function newNameOf(given: StoredObject, at: ApiPath, suffix: () => string): string {
   const { name, namespace = at.namespace, resourceVersion } = given.metadata;
   const { generateName } = given.metadata as { readonly generateName?: string };
   if (namespace !== at.namespace) {
@@ -39,7 +39,7 @@ export function newNameOf(given: StoredObject, at: Place, suffix: () => string):
 }
 
 /** Throws `ApiRefusal` if the object is invalid for its kind. */
-export function checkObject(object: StoredObject, { collection }: Place): void {
+export function checkObject(object: StoredObject, { collection }: ApiPath): void {
   if (collection.endsWith('/leases')) checkLease(object);
   if (collection.endsWith('/events')) checkEvent(object);
 }
@@ -79,7 +79,7 @@ function checkMicroTime(time: string | undefined, kind: string): void {
  * Applies an update. Through the `status` subresource only the status changes, and otherwise everything but the status.
  * Fields that the server owns stay, and a changed spec increments the generation. Throws `ApiRefusal`.
  */
-export function changedObject(known: StoredObject, wanted: StoredObject, at: Place): StoredObject {
+export function changedObject(known: StoredObject, wanted: StoredObject, at: ApiPath): StoredObject {
   checkIdentity(known, wanted, at);
   if (at.subresource === 'status') return withStatus(known, wanted.status);
   const { uid = '', creationTimestamp = '', namespace = '' } = known.metadata;
@@ -88,7 +88,7 @@ export function changedObject(known: StoredObject, wanted: StoredObject, at: Pla
   return hasGeneration(at) ? { ...next, metadata: { ...metadata, generation: generationOf(known, next) } } : next;
 }
 
-function checkIdentity({ metadata: known }: StoredObject, { metadata: wanted }: StoredObject, { name }: Place): void {
+function checkIdentity({ metadata: known }: StoredObject, { metadata: wanted }: StoredObject, { name }: ApiPath): void {
   if (wanted.resourceVersion !== known.resourceVersion) {
     throw new ApiRefusal(409, 'Conflict', `Operation cannot be fulfilled on "${name}": the object has been modified`);
   }

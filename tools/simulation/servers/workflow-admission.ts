@@ -3,7 +3,7 @@
 import { isSameJson } from '#core/base/same-json.ts';
 import { mutableSpecKeys } from '#core/resources/workflow.ts';
 import { ApiRefusal } from './api-answer.ts';
-import type { Place } from './api-place.ts';
+import type { ApiPath } from './api-place.ts';
 import type { StoredObject } from './object-rules.ts';
 
 interface SpecLike {
@@ -13,7 +13,7 @@ interface SpecLike {
 }
 
 /** Throws `ApiRefusal` if the change is not allowed. */
-export function checkWorkflowChange(before: StoredObject, after: StoredObject, { collection }: Place): void {
+export function checkWorkflowChange(before: StoredObject, after: StoredObject, { collection }: ApiPath): void {
   if (!collection.endsWith('/workflows')) return;
   const [was, is] = [before.spec as SpecLike, after.spec as SpecLike];
   if (!isSameJson(frozen(was), frozen(is))) {

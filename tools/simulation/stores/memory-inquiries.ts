@@ -32,7 +32,7 @@ export class MemoryInquiries {
   }
 
   answer(answers: readonly TaskLocationReply[]): void {
-    for (const { queue, task, place, atMs } of answers)
-      this.#answers.set(JSON.stringify([queue, task]), { place, atMs });
+    for (const { queue, task, availability: place, atMs } of answers)
+      this.#answers.set(JSON.stringify([queue, task]), { availability: place, atMs });
   }
 }

@@ -72,7 +72,7 @@ export class RedisSearch implements WaitingSearch {
     this.#progress = new Map(trails.map(({ list, cursor, names }) => [list, { cursor, names: new NameCounts(names) }]));
   }
 
-  get place(): SearchPosition {
+  get position(): SearchPosition {
     const characters = MAX_NAME_CHARACTERS / this.#progress.size;
     const trails = [...this.#progress].map(([list, { cursor, names }]) => {
       return { list, cursor, names: names.topWithin(characters) };
