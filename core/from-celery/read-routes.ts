@@ -12,7 +12,7 @@ export interface RouteEntry {
 
 export interface CeleryRoutes {
   /** In Celery's order: the first entry that matches a task wins. Entries that can never match are omitted. */
-  readonly lines: readonly RouteEntry[];
+  readonly entries: readonly RouteEntry[];
   /** The printed form of routers that only Python can call. */
   readonly functions: readonly string[];
   /** Entries whose pattern is a regular expression, or a glob with a character class. */
@@ -26,15 +26,15 @@ export interface CeleryRoutes {
 export function readRoutes(value: unknown): CeleryRoutes {
   const routers: readonly unknown[] = Array.isArray(value) ? value : [value ?? []].flat();
   const tables = routers.map(entriesOf);
-  const lines: RouteEntry[] = [];
+  const entries: RouteEntry[] = [];
   for (const table of tables) {
-    const earlier = [...lines];
+    const earlier = [...entries];
     const isShadowed = (pattern: string): boolean =>
       earlier.some((entry) => (isGlob(pattern) ? entry.pattern === pattern : matchesGlob(entry.pattern, pattern)));
-    lines.push(...(table ?? []).filter(({ pattern }) => !isExpression(pattern) && !isShadowed(pattern)));
+    entries.push(...(table ?? []).filter(({ pattern }) => !isExpression(pattern) && !isShadowed(pattern)));
   }
   return {
-    lines,
+    entries,
     functions: routers
       .filter((_, at) => tables[at] === undefined)
       .map((router) => (typeof router === 'string' ? router : stringifyJson(router))),
@@ -43,7 +43,7 @@ export function readRoutes(value: unknown): CeleryRoutes {
 }
 
 /** The entry that applies to a task. Within one router, an exact name takes precedence over a glob. */
-export function routeEntryFor(task: string, { lines }: CeleryRoutes): RouteEntry | undefined {
+export function routeEntryFor(task: string, { entries: lines }: CeleryRoutes): RouteEntry | undefined {
   return lines.find(({ pattern }) => pattern === task) ?? lines.find(({ pattern }) => matchesGlob(pattern, task));
 }
 

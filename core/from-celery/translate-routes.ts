@@ -33,7 +33,7 @@ export function translateRoutes(value: unknown): Result<TranslatedRoutes, string
     );
   const app = readAppQueues(settings, warnings);
   const read = readRoutes(settingOf(settings, 'task_routes'));
-  const routes = read.lines.flatMap((entry) => routeOf(entry, app, warnings));
+  const routes = read.entries.flatMap((entry) => routeOf(entry, app, warnings));
   const names = new Set([
     ...routes.map(({ queue }) => queue),
     ...queuesOfUnsupportedRoutes(read, warnings),

@@ -14,7 +14,7 @@ export interface KeyQueuesLoad {
 export interface KeyedQueue {
   readonly rules: Pick<KeyRules, 'maxInFlight' | 'everyMs'>;
   /** Undefined until the queue's messages are first sorted by key. */
-  readonly lines: KeyQueuesLoad | undefined;
+  readonly keyQueues: KeyQueuesLoad | undefined;
   /** The lowest value among the pools that serve the queue. */
   readonly tasksPerSlot: number;
 }
@@ -23,7 +23,7 @@ export interface KeyedQueue {
  * Returns the load without the tasks that wait for their key, their debounce or their primary call. Whether a message
  * does is known only after it has been sorted by key.
  */
-export function startableKeyedLoad(load: QueueLoad, { rules, lines, tasksPerSlot }: KeyedQueue): QueueLoad {
+export function startableKeyedLoad(load: QueueLoad, { rules, keyQueues: lines, tasksPerSlot }: KeyedQueue): QueueLoad {
   if (lines === undefined) return { ...load, waiting: 0, held: 0 };
   const inFlight = [...load.inFlight.values()].reduce((sum, count) => sum + count, 0);
   // A key's permit stays taken for a moment after its task has ended, and its pod is needed for the next task.

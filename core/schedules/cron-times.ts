@@ -12,7 +12,7 @@ export const horizonMs = 41 * 366 * dayMs;
 
 /** A cron expression with all the settings that affect its meaning. */
 export interface CronRule {
-  readonly line: CronExpression;
+  readonly expression: CronExpression;
   readonly zone: TimeZone;
   /** Whether a day matches if either its day of the month or its weekday does. Otherwise both must match. */
   readonly isEither: boolean;
@@ -53,7 +53,7 @@ function nextLocalMatch(rule: CronRule, fromMs: number): number | undefined {
   const firstDay = Math.floor(fromMs / dayMs);
   for (let day = firstDay; (day - firstDay) * dayMs < horizonMs; day += 1) {
     if (!matchesDay(rule, day)) continue;
-    const minute = nextInDay(rule.line, Math.ceil((fromMs - day * dayMs) / minuteMs));
+    const minute = nextInDay(rule.expression, Math.ceil((fromMs - day * dayMs) / minuteMs));
     if (minute !== undefined) return day * dayMs + minute * minuteMs;
   }
   return undefined;
@@ -69,7 +69,7 @@ function nextInDay({ hours, minutes }: CronExpression, fromMinute: number): numb
 }
 
 /** `day` counts from January 1, 1970, which was a Thursday. */
-function matchesDay({ line, isEither }: CronRule, day: number): boolean {
+function matchesDay({ expression: line, isEither }: CronRule, day: number): boolean {
   const isWeekday = line.weekdays.includes((((day + 4) % 7) + 7) % 7);
   if (!isWeekday && !isEither) return false;
   const date = isoOf(day * dayMs);

@@ -33,11 +33,11 @@ export function readTimetable(timing: Timing): Parsed<Timetable> {
   if (zone === undefined) return failAt('spec.timeZone', unknownZoneError(timeZone));
   if (cron === undefined) return readInterval(timing, zone);
   const parsedRules = cron.map((text) => readRule(text, timing, zone));
-  const problems = parsedRules.flatMap((line, at) =>
-    line.ok ? [] : [{ path: `spec.cron[${at}]`, message: `${line.error}; it is ${JSON.stringify(cron[at])}` }],
+  const problems = parsedRules.flatMap((expression, at) =>
+    expression.ok ? [] : [{ path: `spec.cron[${at}]`, message: `${expression.error}; it is ${JSON.stringify(cron[at])}` }],
   );
   if (problems.length > 0) return fail(problems);
-  const rules = parsedRules.flatMap((line) => (line.ok ? [memoized(line.value)] : []));
+  const rules = parsedRules.flatMap((expression) => (expression.ok ? [memoized(expression.value)] : []));
   const after = (ms: number): number | undefined => {
     const first = Math.min(...rules.map((next) => next(ms) ?? Infinity));
     return first === Infinity ? undefined : first;
@@ -78,14 +78,14 @@ function unknownZoneError(name: string): string {
 function readRule(text: string, { days, clockChanges }: Timing, zone: TimeZone): Result<CronRule, string> {
   const parsed = parseCronExpression(text);
   if (!parsed.ok) return parsed;
-  const line = parsed.value;
-  if (line.hasTwoKindsOfDays && days === undefined)
+  const expression = parsed.value;
+  if (expression.hasTwoKindsOfDays && days === undefined)
     return fail(
       'restricts both the day of the month and the weekday; set days: Both if a day must match both, as in ' + 'Celery, or days: Either, as in cron',
     );
-  const isEither = line.hasTwoKindsOfDays && days === 'Either';
-  if (!isEither && !hasDate(line)) return fail('never matches, because none of its months has such a day');
-  return ok({ line, zone, isEither, isOnce: clockChanges === undefined ? line.isFixed : clockChanges === 'Once' });
+  const isEither = expression.hasTwoKindsOfDays && days === 'Either';
+  if (!isEither && !hasDate(expression)) return fail('never matches, because none of its months has such a day');
+  return ok({ line: expression, zone, isEither, isOnce: clockChanges === undefined ? expression.isFixed : clockChanges === 'Once' });
 }
 
 const maxDaysInMonth = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];

@@ -25,13 +25,13 @@ interface KeyRulesFacts {
   readonly isServed: boolean;
   /** Whether the operator keeps failing to park the queue's messages by key, or to return them to the queue. */
   readonly isMaintenanceFailing: boolean;
-  readonly lines: { readonly parked: number; readonly keyless?: number } | undefined;
+  readonly keyQueues: { readonly parked: number; readonly keyless?: number } | undefined;
 }
 
 /** Returns the reason why `perKey` or `unique` of a queue does not work, if there is one. */
 export function findKeyRulesProblem(
   spec: KeyedSpec,
-  { isServed, isMaintenanceFailing, lines }: KeyRulesFacts,
+  { isServed, isMaintenanceFailing, keyQueues: lines }: KeyRulesFacts,
 ): KeyRulesProblem | undefined {
   if (isMaintenanceFailing) return sortingFails;
   if (!isKeyed({ spec })) return undefined;
@@ -53,10 +53,10 @@ interface HeaderFacts {
 /** Returns the `unique` tasks whose equal calls repeatedly fail to merge because a header differs. */
 export function separatedTasks(
   unique: NonNullable<KeyedSpec['unique']>,
-  lines: HeaderFacts | undefined,
+  keyQueues: HeaderFacts | undefined,
 ): NonNullable<TaskQueueStatus['separatedByHeader']> {
   return unique.flatMap(({ task }) => {
-    const { header = '', calls = 0 } = lines?.separatedByHeader?.[task] ?? {};
+    const { header = '', calls = 0 } = keyQueues?.separatedByHeader?.[task] ?? {};
     // Header names come from clients, so they are sanitized and truncated.
     return calls < MIN_SEPARATED_CALLS ? [] : [{ task, header: truncateText(plainLine(header), 250), calls }];
   });
@@ -68,7 +68,7 @@ export function separatedTasks(
  */
 export function findHeaderWarnings(
   spec: KeyedSpec,
-  lines: HeaderFacts | undefined,
+  keyQueues: HeaderFacts | undefined,
   outdatedPool: string | undefined,
 ): readonly KeyRulesProblem[] {
   const warnings: KeyRulesProblem[] = [];
@@ -76,7 +76,7 @@ export function findHeaderWarnings(
     const message = `WorkerPool ${outdatedPool} has workers of version 0.4.0, which merge equal calls even if their headers ` + `differ, so a caller may get another tenant's result: rebuild its image FROM the worker image of 0.5.0 or ` + 'later. Pods of a Celery pool are replaced automatically';
     warnings.push({ reason: 'WorkersIgnoreHeaders', message });
   }
-  const [first, ...others] = separatedTasks(spec.unique ?? [], lines);
+  const [first, ...others] = separatedTasks(spec.unique ?? [], keyQueues);
   if (first !== undefined) {
     const more = others.length === 0 ? '' : ' (status.separatedByHeader lists more tasks)';
     const message = `equal calls of ${first.task} are not deduplicated, because their header ${first.header} differs${more}. ` + 'If that header does not affect the result, add it to ignoreHeaders. If it identifies a tenant or user, ' + 'use it as perKey.key instead, which clears this warning';

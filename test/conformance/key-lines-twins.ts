@@ -2,7 +2,7 @@ import type { Redis } from 'ioredis';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
-import { LinedBroker } from '../../tools/simulation/lines/lined-broker.ts';
+import { KeyedMemoryBroker } from '../../tools/simulation/lines/lined-broker.ts';
 import { queue, ScriptedQueue } from './scripted-queue.ts';
 
 const soonMs = 1_000;
@@ -12,7 +12,7 @@ export type Both<T> = readonly [T, T];
 
 /** Does everything to one queue in a Redis and to one in memory. */
 export class Twins {
-  readonly memory = new LinedBroker(() => this.nowMs);
+  readonly memory = new KeyedMemoryBroker(() => this.nowMs);
   readonly #redis: ScriptedQueue;
 
   constructor(client: Redis) {

@@ -8,7 +8,7 @@ import type { KubeApi } from '../cluster/kube-api.ts';
 import { installChart } from '../../test/support/chart.ts';
 import { openTestNamespace, type TestNamespace } from '../../test/support/namespace.ts';
 import { progress } from './progress.ts';
-import { OperatorSeat } from './operator-seat.ts';
+import { OperatorReplicas } from './operator-seat.ts';
 import { bundlePrograms, startWorkerProcess } from './programs.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { WorkflowFeed } from './workflow-feed.ts';
@@ -27,7 +27,7 @@ export type Bench = {
   readonly feed: WorkflowFeed;
   readonly redisUrl: string;
   readonly redis: Redis;
-  readonly operators: OperatorSeat;
+  readonly operators: OperatorReplicas;
   /** The process id of the operator that leads now. */
   readonly operatorPid: number;
   readonly workerPid: number;
@@ -69,7 +69,7 @@ async function start(options: BenchOptions, redisUrl: string, undo: Undo[], stop
   await namespace.create('TaskQueue', 'probe', { queueName: probeQueue });
   await namespace.create('WorkerPool', 'bench', { queues: ['default'], replicas: 0, concurrency: options.concurrency });
   progress('starting the operator and a worker');
-  const operators = await OperatorSeat.open(chart, options);
+  const operators = await OperatorReplicas.open(chart, options);
   undo.push(() => operators.stop());
   const workerTarget = { api: cluster.api, namespace: 'bench', pool: 'bench', redis, redisUrl, queue: benchQueue };
   const worker = await startWorkerProcess(workerTarget, options);

@@ -6,7 +6,7 @@ import type { BenchOptions } from './bench-options.ts';
 import { startOperatorProcess } from './programs.ts';
 
 /** The operator that leads, and a second one on standby where a row needs it. */
-export class OperatorSeat {
+export class OperatorReplicas {
   readonly #start: () => Promise<BoundProcess>;
   #leader: BoundProcess;
   #standBy: BoundProcess | undefined;
@@ -16,13 +16,13 @@ export class OperatorSeat {
     this.#start = start;
   }
 
-  static async open(chart: InstalledChart, options: BenchOptions): Promise<OperatorSeat> {
+  static async open(chart: InstalledChart, options: BenchOptions): Promise<OperatorReplicas> {
     let count = 0;
     const start = (): Promise<BoundProcess> => {
       count += 1;
       return startOperatorProcess(chart, `operator-${count}`, options);
     };
-    return new OperatorSeat(await start(), start);
+    return new OperatorReplicas(await start(), start);
   }
 
   /** The process id of the leader. */

@@ -26,15 +26,15 @@ export async function setRules({ client, redis, options }: Bench, rules: Rules):
   });
   const given = trafficRulesOf(rules);
   const wanted = given === undefined ? null : encodeTrafficRules(given);
-  const hasLines = (rules.perKey ?? rules.unique) !== undefined;
+  const isKeyed = (rules.perKey ?? rules.unique) !== undefined;
   await until(`the queue has the rules ${JSON.stringify(rules)}`, patienceMs(options), async () => {
     const stored = await redis.hget(keys.traffic, benchQueue);
-    return stored === wanted && (await redis.sismember(keys.keyedQueues, benchQueue)) === Number(hasLines);
+    return stored === wanted && (await redis.sismember(keys.keyedQueues, benchQueue)) === Number(isKeyed);
   });
 }
 
 /** The bytes that the per-key queues still use in Redis once no task holds a permit. */
-export async function bytesOfIdleLines({ redis, options }: Bench): Promise<number> {
+export async function bytesOfIdleKeyQueues({ redis, options }: Bench): Promise<number> {
   const base = keys.keyQueues(benchQueue);
   await until('all places are free', patienceMs(options), async () => (await redis.exists(`${base}workers`)) === 0);
   const sizes = await Promise.all((await redis.keys(`${base}*`)).map((key) => redis.memory('USAGE', key)));

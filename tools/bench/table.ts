@@ -20,7 +20,7 @@ export function tableText(measured: readonly Measured[], against?: string): stri
   const shownPeers = peerNames.filter((name) => measured.some(({ peers }) => name in peers));
   const baselineHead = against === undefined ? [] : [against, `ratio to ${against}`];
   const head = ['what', 'Arpeggio', ...baselineHead, ...shownPeers, 'ratio', 'target', ''];
-  const lines = [head, ...measured.map((each) => lineOf(each, shownPeers, against !== undefined))];
+  const lines = [head, ...measured.map((each) => cellsOf(each, shownPeers, against !== undefined))];
   const isText = (column: number): boolean => column === 0 || column === head.length - 1;
   const pad = (text: string, width: number, column: number): string =>
     isText(column) ? text.padEnd(width) : text.padStart(width);
@@ -78,7 +78,7 @@ function timesBetter({ figure, ours }: Measured, other = Number.NaN): number | u
   return Number.isFinite(ratio) ? ratio : undefined;
 }
 
-function lineOf(measured: Measured, shownPeers: readonly PeerName[], hasBaseline: boolean): readonly string[] {
+function cellsOf(measured: Measured, shownPeers: readonly PeerName[], hasBaseline: boolean): readonly string[] {
   const { figure, ours, baseline, peers } = measured;
   const met = isMet(measured);
   const unjudged = figure.ratioTarget === undefined ? '' : 'not judged';

@@ -29,14 +29,14 @@ export interface TurnRules {
  * stop the others.
  */
 export function takeTurns(sides: readonly Side[], rules: TurnRules): Promise<PromiseSettledResult<Values>[]> {
-  let lastInLine: Promise<unknown> = Promise.resolve();
+  let lockTail: Promise<unknown> = Promise.resolve();
   const run = async ({ name, measure }: Side): Promise<Values> => {
     let own = Promise.withResolvers<undefined>();
     const nextTurn = async (): Promise<void> => {
       own.resolve(undefined);
       own = Promise.withResolvers();
-      const before = lastInLine;
-      lastInLine = own.promise;
+      const before = lockTail;
+      lockTail = own.promise;
       await before;
       await rules.settle();
     };

@@ -52,7 +52,7 @@ export async function watchWorkflows(
   for (;;) {
     const lookedAt = performance.now();
     seen = await observe(kubectl, namespace, seen);
-    for (const [subject, line] of linesOf(seen)) {
+    for (const [subject, line] of statusLinesOf(seen)) {
       if (told.get(subject) !== line) options.tell(`${subject.padEnd(24)} ${line}`);
       told.set(subject, line);
     }
@@ -64,7 +64,7 @@ export async function watchWorkflows(
   }
 }
 
-function linesOf(seen: Observation): [subject: string, line: string][] {
+function statusLinesOf(seen: Observation): [subject: string, line: string][] {
   const workflows = [...seen.workflows].map(
     ([name, { state = 'Pending', progress = '', step = '' }]): [string, string] => [
       `workflow ${name}`,

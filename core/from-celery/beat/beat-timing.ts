@@ -28,8 +28,8 @@ export function beatTiming(schedule: unknown): Result<BeatTiming, string> {
 function cronTiming(printed: string): Result<BeatTiming, string> {
   const text = crontabLine(printed);
   if (!text.ok) return text;
-  const line = parseCronExpression(text.value);
-  const days = line.ok && line.value.hasTwoKindsOfDays ? ({ days: 'Both' } as const) : {};
+  const expression = parseCronExpression(text.value);
+  const days = expression.ok && expression.value.hasTwoKindsOfDays ? ({ days: 'Both' } as const) : {};
   return ok({ timing: { cron: [text.value], ...days }, isRounded: false });
 }
 

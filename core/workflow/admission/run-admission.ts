@@ -27,7 +27,7 @@ export function runMemoryBudgetOf(memoryBytes: number, copiesBytes: number): Run
 
 export interface AdmissionRequest {
   /** The admission queue of the run. The runs of one queue start in the order of their requests. */
-  readonly line: string;
+  readonly queue: string;
   readonly bytes: number;
 }
 
@@ -49,25 +49,25 @@ export class RunAdmission {
 
   isAdmitted(key: string): boolean {
     const request = this.#requests.get(key);
-    return request !== undefined && this.#waiting.get(request.line)?.has(key) !== true;
+    return request !== undefined && this.#waiting.get(request.queue)?.has(key) !== true;
   }
 
   /** Appends a run to its queue, unless it is already waiting there or was admitted. */
   enqueue(key: string, request: AdmissionRequest): void {
-    if (this.isAdmitted(key) || this.#requests.get(key)?.line === request.line) return;
+    if (this.isAdmitted(key) || this.#requests.get(key)?.queue === request.queue) return;
     this.release(key);
     this.#requests.set(key, request);
     this.#waiting.set(
-      request.line,
-      (this.#waiting.get(request.line) ?? new Map<string, AdmissionRequest>()).set(key, request),
+      request.queue,
+      (this.#waiting.get(request.queue) ?? new Map<string, AdmissionRequest>()).set(key, request),
     );
   }
 
   /** Charges a run at its current size, even if that exceeds the budget. It stays in the queue that admitted it. */
   hold(key: string, request: AdmissionRequest): void {
-    const { line } = (this.isAdmitted(key) ? this.#requests.get(key) : undefined) ?? request;
+    const { queue: line } = (this.isAdmitted(key) ? this.#requests.get(key) : undefined) ?? request;
     this.release(key);
-    this.#requests.set(key, { line, bytes: request.bytes });
+    this.#requests.set(key, { queue: line, bytes: request.bytes });
     this.#charge(line, request.bytes);
   }
 
@@ -76,9 +76,9 @@ export class RunAdmission {
     const request = this.#requests.get(key);
     if (request === undefined) return;
     this.#requests.delete(key);
-    const waiting = this.#waiting.get(request.line);
-    if (waiting?.delete(key) !== true) this.#charge(request.line, -request.bytes);
-    else if (waiting.size === 0) this.#waiting.delete(request.line);
+    const waiting = this.#waiting.get(request.queue);
+    if (waiting?.delete(key) !== true) this.#charge(request.queue, -request.bytes);
+    else if (waiting.size === 0) this.#waiting.delete(request.queue);
   }
 
   /** Admits as many runs as the budget allows, and returns their keys. */
@@ -94,8 +94,8 @@ export class RunAdmission {
   /** Returns the first run of the queue that uses the least memory, if the budget allows it. */
   #next(): readonly [string, AdmissionRequest] | undefined {
     let smallest: { readonly bytes: number; readonly runs: ReadonlyMap<string, AdmissionRequest> } | undefined;
-    for (const [line, runs] of this.#waiting) {
-      const bytes = this.#usedBytesByQueue.get(line) ?? 0;
+    for (const [queue, runs] of this.#waiting) {
+      const bytes = this.#usedBytesByQueue.get(queue) ?? 0;
       if (smallest === undefined || bytes < smallest.bytes) smallest = { bytes, runs };
     }
     if (smallest === undefined) return undefined;
@@ -107,13 +107,13 @@ export class RunAdmission {
     return hasBudget || smallest.bytes === 0 ? smallest.runs.entries().next().value : undefined;
   }
 
-  #charge(line: string, bytes: number): void {
+  #charge(queue: string, bytes: number): void {
     const { guaranteedBytesPerQueue } = this.#budget();
-    const before = this.#usedBytesByQueue.get(line) ?? 0;
+    const before = this.#usedBytesByQueue.get(queue) ?? 0;
     this.#usedBytes += bytes;
     this.#usedGuaranteedBytes +=
       Math.min(before + bytes, guaranteedBytesPerQueue) - Math.min(before, guaranteedBytesPerQueue);
-    if (before + bytes > 0) this.#usedBytesByQueue.set(line, before + bytes);
-    else this.#usedBytesByQueue.delete(line);
+    if (before + bytes > 0) this.#usedBytesByQueue.set(queue, before + bytes);
+    else this.#usedBytesByQueue.delete(queue);
   }
 }

@@ -72,7 +72,7 @@ function Failure({ failure, reload }: { readonly failure: TaskFailure; readonly 
         <h2>Latest attempts</h2>
         <a href={pageHref('tasks', {}, { task, q: errorType })}>All recorded attempts</a>
       </div>
-      <AttemptList namespace={namespace} lines={examples} />
+      <AttemptList namespace={namespace} attempts={examples} />
     </section>
   );
 }

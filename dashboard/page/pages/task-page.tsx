@@ -129,7 +129,7 @@ function OtherAttempts({ attempt: { metadata, taskId, state } }: { readonly atte
       <h2>Its other attempts</h2>
       <AttemptList
         namespace={metadata.namespace}
-        lines={others.map((other) => ({ ...other, attempt: other.metadata.name }))}
+        attempts={others.map((other) => ({ ...other, attempt: other.metadata.name }))}
       />
     </>
   );

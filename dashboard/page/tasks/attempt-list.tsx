@@ -13,10 +13,10 @@ interface AttemptListItem extends Pick<TaskAttemptFields, 'taskId' | 'error' | '
 /** Shows the time, state, error and pod of each attempt, with a link to its page. */
 export function AttemptList({
   namespace,
-  lines,
+  attempts: lines,
 }: {
   readonly namespace: string;
-  readonly lines: readonly AttemptListItem[];
+  readonly attempts: readonly AttemptListItem[];
 }) {
   return (
     <ol className="lines">

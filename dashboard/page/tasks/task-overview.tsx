@@ -50,7 +50,7 @@ function RecentFailuresCard({ list }: ListOf<'taskfailures'>) {
       list={list}
       count={groups.reduce((sum, { recentCount = 0 }) => sum + recentCount, 0)}
       none="No failure is recorded."
-      lines={groups.map(({ metadata, task, error, recentCount, count, retried }) => ({
+      entries={groups.map(({ metadata, task, error, recentCount, count, retried }) => ({
         ...{ task, href: pageHref('failure', metadata), detail: error },
         figure: (
           <strong className={retried === count ? 'tone-held' : 'tone-bad'}>
@@ -74,7 +74,7 @@ function RunningTasksCard({ list }: ListOf<'taskworkers'>) {
       list={list}
       count={running.length}
       none="No task has run for more than a second."
-      lines={running.map(({ task, attempt, pod, startTime }) => ({
+      entries={running.map(({ task, attempt, pod, startTime }) => ({
         ...{ task, href: pageHref('task', { namespace: pod.namespace, name: attempt }), detail: `in ${pod.name}` },
         figure: <ElapsedTime from={startTime} to={undefined} />,
       }))}
@@ -92,7 +92,7 @@ function SlowerTasksCard({ list }: ListOf<'tasksummaries'>) {
       list={list}
       count={compared.length === 0 ? undefined : slower.length}
       none={compared.length === 0 ? 'There is nothing to compare yet: no task has run in two releases of its pool.' : 'No task got slower.'}
-      lines={slower.map((summary) => ({
+      entries={slower.map((summary) => ({
         task: summary.task,
         href: pageHref('taskName', { namespace: summary.metadata.namespace, task: summary.task }, { since: '168h' }),
         detail: `${formatSeconds(summary.sinceRelease?.beforeSeconds)} before, ${formatSeconds(summary.sinceRelease?.afterSeconds)} now`,
@@ -110,10 +110,10 @@ interface OverviewCardProps {
   readonly count: number | undefined;
   /** The text to show if there are no entries. */
   readonly none: string;
-  readonly lines: readonly { task: string; href: string; detail: string; figure: ReactNode }[];
+  readonly entries: readonly { task: string; href: string; detail: string; figure: ReactNode }[];
 }
 
-function OverviewCard({ title, href, list: { value, problem }, count, none, lines }: OverviewCardProps) {
+function OverviewCard({ title, href, list: { value, problem }, count, none, entries: lines }: OverviewCardProps) {
   const isKnown = value !== undefined && problem === undefined;
   return (
     <section className="answer" aria-label={title}>
@@ -129,13 +129,13 @@ function OverviewCard({ title, href, list: { value, problem }, count, none, line
         <p className="faint">{none}</p>
       ) : (
         <ul>
-          {lines.slice(0, MAX_CARD_ENTRIES).map((line) => (
-            <li key={line.href}>
-              <a className="row-link" href={line.href}>
-                <TruncateStart name={line.task} />
+          {lines.slice(0, MAX_CARD_ENTRIES).map((entry) => (
+            <li key={entry.href}>
+              <a className="row-link" href={entry.href}>
+                <TruncateStart name={entry.task} />
               </a>
-              {line.figure}
-              <span className="faint">{line.detail}</span>
+              {entry.figure}
+              <span className="faint">{entry.detail}</span>
             </li>
           ))}
         </ul>

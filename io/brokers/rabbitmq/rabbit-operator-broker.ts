@@ -140,12 +140,12 @@ async function readDepths(ports: DepthsPorts, request: DepthsRequest): Promise<B
     queuesToUnpark(ports),
   ]);
   const counts = new Map([...counted].map(([queue, each]) => [queue, parking.countsOf(queue, each)]));
-  const linedQueues = new Set([...(read.linedQueues ?? []), ...toUnpark]);
-  const returned = [...read.waiting].flatMap(([queue, count]) => (count > 0 && !linedQueues.has(queue) ? [queue] : []));
+  const keyedQueues = new Set([...(read.linedQueues ?? []), ...toUnpark]);
+  const returned = [...read.waiting].flatMap(([queue, count]) => (count > 0 && !keyedQueues.has(queue) ? [queue] : []));
   // A missing queue has no count: its depth is unknown, not zero.
   const sums = [...counts].map(([queue, { waiting }]) => [queue, waiting + (read.waiting.get(queue) ?? 0)] as const);
   const listeners = new Map([...counts].map((each) => [each[0], each[1].listeners]));
-  const keyQueueDepths = { lines: parking.keyQueueDepthsOf(read, counts), linedQueues };
+  const keyQueueDepths = { lines: parking.keyQueueDepthsOf(read, counts), linedQueues: keyedQueues };
   return {
     ...read,
     ...keyQueueDepths,

@@ -188,7 +188,7 @@ function readFactsOf(
   const keyRulesProblem = findKeyRulesProblem(queue.spec, {
     isServed,
     isMaintenanceFailing,
-    lines: lines?.get(queueName),
+    keyQueues: lines?.get(queueName),
   });
   return {
     isFull: full?.has(queueName) ?? false,

@@ -141,7 +141,7 @@ export class Backpressure {
   setKeyedQueues(keyedFacts: ReadonlyMap<string, KeyedQueueLoad>): void {
     for (const name of new Set([...this.#keyedFacts.keys(), ...keyedFacts.keys()])) {
       const queue = this.#queues.get(name);
-      if (queue !== undefined) queue.lines = keyedFacts.get(name);
+      if (queue !== undefined) queue.keyedLoad = keyedFacts.get(name);
     }
     this.#keyedFacts = keyedFacts;
   }

@@ -56,7 +56,7 @@ export class QueueLimiter {
   /** How many tasks were running at the last reading, if messages were waiting then. */
   #runningAtLastReading = Infinity;
   /** Present for a queue with `perKey` or `unique`. */
-  lines: KeyedQueueLoad | undefined;
+  keyedLoad: KeyedQueueLoad | undefined;
 
   /** Attempts of all runs that are due and not granted. */
   get held(): number {
@@ -112,7 +112,7 @@ export class QueueLimiter {
   /** How many of the `count` messages that were just granted go to the front of the queue. */
   grantAhead(part: RunUsage, count: number, { slots, nowMs }: Now): number {
     // In a keyed queue, an expedited message would overtake earlier messages with the same key.
-    if (this.lines !== undefined) return 0;
+    if (this.keyedLoad !== undefined) return 0;
     const facts = this.#facts({ slots, nowMs });
     const hasForeignMessages = (this.#waiting ?? 0) > this.#inFlight + facts.recentlyEnded + MAX_FOREIGN_MESSAGES;
     const mayGo = !hasForeignMessages && this.#mayExpedite(part, { slots, nowMs });
@@ -163,7 +163,7 @@ export class QueueLimiter {
     const open = priorities
       .flatMap((priority) => this.#schedulers.get(priority) ?? [])
       .filter((scheduler) => !scheduler.isEmpty);
-    if (this.lines !== undefined) return this.#allocateKeyed(open, this.lines, { slots, nowMs });
+    if (this.keyedLoad !== undefined) return this.#allocateKeyed(open, this.keyedLoad, { slots, nowMs });
     for (const scheduler of open) {
       const permits = capacity();
       if (permits <= 0) break;

@@ -29,8 +29,8 @@ export function keyedQueues({ rules }: Pick<DepthReading, 'rules'>): ReadonlyMap
  * for their primary call.
  */
 export function waitingForWorkers(reading: Pick<DepthReading, 'waiting' | 'lines' | 'rules'>, queue: string): number {
-  const [waiting = 0, lines] = [reading.waiting.get(queue), reading.lines?.get(queue)];
-  return lines === undefined || !keyedQueues(reading).has(queue) ? waiting : waiting - lines.parked + lines.startable;
+  const [waiting = 0, keyQueues] = [reading.waiting.get(queue), reading.lines?.get(queue)];
+  return keyQueues === undefined || !keyedQueues(reading).has(queue) ? waiting : waiting - keyQueues.parked + keyQueues.startable;
 }
 
 /** Collects what backpressure needs to know about each keyed queue. */

@@ -7,7 +7,7 @@ import { estimateWorkflowMemory } from '#core/workflow/admission/memory-estimate
 function admission(allBytes: number, maxGuaranteedBytes = 0) {
   const runs = new RunAdmission(() => ({ allBytes, guaranteedBytesPerQueue: 10, maxGuaranteedBytes }));
   const ask = (keys: string, bytes = 10) => {
-    for (const key of keys.split(' ')) runs.enqueue(key, { line: key.charAt(0), bytes });
+    for (const key of keys.split(' ')) runs.enqueue(key, { queue: key.charAt(0), bytes });
     return runs.admit().join(' ');
   };
   const end = (key: string) => {
@@ -30,7 +30,7 @@ test('a run that leaves its line frees no room', () => {
 test('a run stays in the line that admitted it, and so keeps no other line from beginning', () => {
   const { runs, ask } = admission(10);
   ask('a1');
-  runs.hold('a1', { line: 'b', bytes: 10 });
+  runs.hold('a1', { queue: 'b', bytes: 10 });
   expect([ask('a2'), ask('b1')]).toEqual(['', 'b1']);
 });
 
@@ -51,9 +51,9 @@ test('runs go on one by one when copies take all the room, however large they ar
 
 test('a run that has begun counts once, with its latest size', () => {
   const { runs, ask } = admission(30);
-  runs.hold('a1', { line: 'a', bytes: 100 });
+  runs.hold('a1', { queue: 'a', bytes: 100 });
   expect(ask('a2 a3')).toBe('');
-  runs.hold('a1', { line: 'a', bytes: 20 });
+  runs.hold('a1', { queue: 'a', bytes: 20 });
   expect(runs.admit()).toEqual(['a2']);
 });
 

@@ -6,7 +6,7 @@ import type { TenantCalls } from '../bullmq-peer.ts';
 import { timedDrain } from '../drained.ts';
 import { besideLoudTenant, LOUD_TASK_MS } from '../loud-tenant.ts';
 import type { Figure, Row, Values } from '../row.ts';
-import { bytesOfIdleLines, setRules, type Rules } from '../ruled-queue.ts';
+import { bytesOfIdleKeyQueues, setRules, type Rules } from '../ruled-queue.ts';
 import { counted, repeats, sized } from '../size.ts';
 
 const [tasks, keys, fewKeys, backlog, warmUps] = [20_000, 10_000, 100, 100_000, 5_000];
@@ -135,7 +135,7 @@ async function ourSpeeds(bench: Bench): Promise<Values> {
     redisPlain: ofPlain.redisUs,
     redisTurns: ofTurns.redisUs,
     redisUnique: ofDistinct.redisUs,
-    idleBytes: await bytesOfIdleLines(bench),
+    idleBytes: await bytesOfIdleKeyQueues(bench),
   };
 }
 

@@ -49,14 +49,14 @@ async function startRedisBroker(): Promise<EnduredBroker> {
 
 async function startRabbitBroker(): Promise<EnduredBroker> {
   const [rabbit, redis] = await Promise.all([startRabbit(), startRedis({ appendOnly: true })]);
-  const line = await openTcpSwitch(rabbit.port);
+  const proxy = await openTcpSwitch(rabbit.port);
   return {
-    secret: { broker: `amqp://guest:guest@127.0.0.1:${line.port}//`, results: redis.url },
+    secret: { broker: `amqp://guest:guest@127.0.0.1:${proxy.port}//`, results: redis.url },
     isSentTwice: true,
     interrupt: (server, forMs) => interrupt(server === 'broker' ? rabbit : redis, forMs),
-    cut: () => line.pointAt(rabbit.port),
+    cut: () => proxy.pointAt(rabbit.port),
     stop: async () => {
-      line.close();
+      proxy.close();
       await Promise.all([rabbit.stop(), redis.stop()]);
     },
   };

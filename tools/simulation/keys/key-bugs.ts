@@ -3,7 +3,7 @@
 import type { KeyRules } from '#core/traffic/key-rules.ts';
 import type { DepthReader } from '#operator/maintenance/depths/depth-reader.ts';
 import { MemoryCalls } from '../lines/memory-calls.ts';
-import { MemoryLines } from '../lines/memory-lines.ts';
+import { MemoryKeyQueues } from '../lines/memory-lines.ts';
 import { MemoryTurns } from '../lines/memory-turns.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import type { QueueLimits } from '../pools/queue-limits.ts';
@@ -63,7 +63,7 @@ export const keyBugs: Readonly<Record<string, PlantedBug>> = {
   parkedDropped: bug(
     'parked messages are not returned when the rule is removed',
     worlds({ perKey: { key, maxInFlight: 1 } }, {}, { later: {} }),
-    () => replaced(MemoryLines.prototype, 'returnAll', () => () => undefined),
+    () => replaced(MemoryKeyQueues.prototype, 'returnAll', () => () => undefined),
   ),
   podsForParked: {
     what: 'pods are started for tasks that wait for their key',
@@ -104,8 +104,8 @@ function worlds(
 }
 
 function admitting(change: (rules: KeyRules) => KeyRules): () => void {
-  return replaced(MemoryLines.prototype, 'admit', (real) => {
-    return function (this: MemoryLines, text, from, rules) {
+  return replaced(MemoryKeyQueues.prototype, 'admit', (real) => {
+    return function (this: MemoryKeyQueues, text, from, rules) {
       real.call(this, text, from, change(rules));
     };
   });

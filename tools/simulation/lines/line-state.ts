@@ -19,7 +19,7 @@ export interface Entry extends ReadMessage {
 }
 
 /** What the per-key queues need from their Redis. */
-export interface LineSurroundings {
+export interface KeyQueueContext {
   readonly nowMs: () => number;
   readonly rules: () => KeyRules | undefined;
   /** Whether the in-flight record of a worker has this tag. */

@@ -4,16 +4,16 @@ import type { Delivery } from '#io/brokers/broker.ts';
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { claimMessages, type ClaimRequest } from '#io/brokers/memory/memory-claim.ts';
-import { MemoryLines } from './memory-lines.ts';
+import { MemoryKeyQueues } from './memory-lines.ts';
 import { noKey } from './read-message.ts';
 
 /**
  * Extends the product's in-memory broker with keyed queues (`perKey`, `unique`), which the Redis broker implements in
  * Lua. The simulation uses it as its broker.
  */
-export class LinedBroker extends MemoryBroker {
+export class KeyedMemoryBroker extends MemoryBroker {
   /** The per-key queues of each keyed queue, by its name. */
-  readonly lines = new Map<string, MemoryLines>();
+  readonly lines = new Map<string, MemoryKeyQueues>();
   readonly #nowMs: () => number;
   /** The tags of claimed duplicates. They do not count towards the limits of a queue. */
   readonly #mergedTags = new Set<string>();
@@ -49,7 +49,7 @@ export class LinedBroker extends MemoryBroker {
       [...this.lines].map(([queue, lines]) => {
         const { parked, startable, merged } = lines.reading(soonMs);
         const hasMerged = lines.calls.ended.size > 0 && this.traffic.rulesOf(queue)?.isPaused !== true;
-        const ofKeys = { fullKeys: lines.turns.fullKeys, keyless: lines.turns.lineOf(noKey).length };
+        const ofKeys = { fullKeys: lines.turns.fullKeys, keyless: lines.turns.entriesOf(noKey).length };
         return [queue, { parked, startable, merged, hasMerged, unsorted: super.count(queue), ...ofKeys }];
       }),
     );
@@ -59,10 +59,10 @@ export class LinedBroker extends MemoryBroker {
    * Runs maintenance on a queue, and returns its per-key queues. Returns undefined if it has no key rules, in which
    * case its parked messages are back in its lists.
    */
-  tend(queue: string, worker?: string): MemoryLines | undefined {
+  tend(queue: string, worker?: string): MemoryKeyQueues | undefined {
     const rules = () => this.traffic.rulesOf(queue)?.byKey;
     const [list, isHeld] = [(name: string) => this.list(name), (tag: string) => this.isHeld(tag)];
-    const lines = this.lines.get(queue) ?? new MemoryLines({ queue, rules, list, isHeld, nowMs: this.#nowMs });
+    const lines = this.lines.get(queue) ?? new MemoryKeyQueues({ queue, rules, list, isHeld, nowMs: this.#nowMs });
     lines.tend(worker);
     if (rules() === undefined) this.lines.delete(queue);
     else this.lines.set(queue, lines);
@@ -82,11 +82,11 @@ export class LinedBroker extends MemoryBroker {
     if (rules?.byKey === undefined) return claimMessages(this, request);
     const lines = this.tend(queue, request.incarnation)!;
     // The script skips per-key queues that have no round-robin entry and no duplicate with an outcome.
-    const isEmpty = lines.calls.ended.size === 0 && lines.turns.nextSeat() === undefined;
+    const isEmpty = lines.calls.ended.size === 0 && lines.turns.nextKey() === undefined;
     return rules.isPaused === true || isEmpty ? [] : this.#claimFrom(lines, queue, request);
   }
 
-  #claimFrom(lines: MemoryLines, queue: string, { incarnation, most, firstTag }: ClaimRequest): readonly Delivery[] {
+  #claimFrom(lines: MemoryKeyQueues, queue: string, { incarnation, most, firstTag }: ClaimRequest): readonly Delivery[] {
     const deliveries: Delivery[] = [];
     const atOnceWith = (text = ''): number => this.deaths.suspicionOf(text)?.atOnce ?? Infinity;
     const mayRun = (text: string): boolean => deliveries.length < atOnceWith(text);

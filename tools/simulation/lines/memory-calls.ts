@@ -1,7 +1,7 @@
 // An in-memory port of `unique.lua` for the simulation. It groups equal calls of a keyed queue: the primary call runs,
 // and its duplicates (`merged`) get its outcome. Change it together with the Lua, which explains the design.
 import type { UniqueRule } from '#core/traffic/key-rules.ts';
-import { dueIn, RANK, type Entry, type LineSurroundings } from './line-state.ts';
+import { dueIn, RANK, type Entry, type KeyQueueContext } from './line-state.ts';
 import type { MemoryTurns, Permit } from './memory-turns.ts';
 import { behindHeader, withHeader, type ReadMessage } from './read-message.ts';
 
@@ -32,7 +32,7 @@ interface Group {
 
 export class MemoryCalls {
   mergedEver = 0;
-  readonly #around: LineSurroundings;
+  readonly #around: KeyQueueContext;
   readonly #turns: MemoryTurns;
   readonly #groups = new Map<string, Group>();
   readonly #timers = new Map<string, number>();
@@ -42,7 +42,7 @@ export class MemoryCalls {
    */
   readonly ended = new Map<Entry, string>();
 
-  constructor(around: LineSurroundings, turns: MemoryTurns) {
+  constructor(around: KeyQueueContext, turns: MemoryTurns) {
     [this.#around, this.#turns] = [around, turns];
   }
 
@@ -126,7 +126,7 @@ export class MemoryCalls {
     if (group?.running?.id !== id) return;
     const copy = group.running.where.entry;
     if (copy !== undefined) {
-      this.#turns.leaveLine(copy);
+      this.#turns.dequeue(copy);
       this.#merge(group.running, copy);
     }
     if (outcome !== undefined && (group.keepsLast || !isUnshared)) {
@@ -155,7 +155,7 @@ export class MemoryCalls {
     const { waiting } = group;
     group.keepsLast = keepsLast === true;
     if (waiting !== undefined) {
-      this.#turns.leaveLine(waiting.entry);
+      this.#turns.dequeue(waiting.entry);
       const [stays, goes] = group.keepsLast ? [entry, waiting.entry] : [waiting.entry, entry];
       this.#merge(waiting, goes);
       Object.assign(waiting, { entry: stays, isLined: false, score: Math.min(waiting.score, entry.score) });
@@ -176,7 +176,7 @@ export class MemoryCalls {
 
   #settle(group: Group): void {
     const { name, waiting, running } = group;
-    const atMs = running === undefined ? waiting && this.#lineUpIfDue(waiting) : running.where.awayUntilMs;
+    const atMs = running === undefined ? waiting && this.#enqueueIfDue(waiting) : running.where.awayUntilMs;
     if (atMs === undefined) this.#timers.delete(name);
     else this.#timers.set(name, atMs);
     if (waiting === undefined && running === undefined) this.#groups.delete(name);
@@ -184,10 +184,10 @@ export class MemoryCalls {
   }
 
   /** Adds the call to its per-key queue if its debounce is over. Otherwise returns when that will be. */
-  #lineUpIfDue(waiting: Waiting): number | undefined {
+  #enqueueIfDue(waiting: Waiting): number | undefined {
     if (waiting.isLined) return undefined;
     if (waiting.dueAtMs > this.#around.nowMs()) return waiting.dueAtMs;
-    this.#turns.lineUp(waiting.entry, waiting.score);
+    this.#turns.enqueue(waiting.entry, waiting.score);
     waiting.isLined = true;
     return undefined;
   }

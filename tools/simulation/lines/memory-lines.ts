@@ -4,14 +4,14 @@ import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
 import type { KeyRules } from '#core/traffic/key-rules.ts';
 import type { KeyQueuesReading } from '#io/brokers/keyed-queues/key-queues.ts';
-import { inOrder, RANK, type Entry, type LineSurroundings } from './line-state.ts';
+import { inOrder, RANK, type Entry, type KeyQueueContext } from './line-state.ts';
 import { MemoryCalls } from './memory-calls.ts';
 import { MemoryTurns, type Permit } from './memory-turns.ts';
 import { readMessage, wayBack, withHeader } from './read-message.ts';
 
 const mergedFirstMs = 1_000;
 
-export interface LinesOptions extends LineSurroundings {
+export interface KeyQueuesOptions extends KeyQueueContext {
   readonly queue: string;
   /** Returns a Redis list by name. Its last element is the next message. */
   readonly list: (name: string) => string[];
@@ -25,17 +25,17 @@ export interface Taker extends Pick<Permit, 'worker' | 'tag'> {
 }
 
 /** Unlike the Lua, it has no schedule, batched parking, exclusion groups or alternative encodings of keys. */
-export class MemoryLines {
+export class MemoryKeyQueues {
   readonly turns: MemoryTurns;
   readonly calls: MemoryCalls;
   /** The parked messages by entry id (`mark`). */
   readonly entries = new Map<string, Entry>();
-  readonly #options: LinesOptions;
+  readonly #options: KeyQueuesOptions;
   #sorting = '';
   #mergedSinceMs = 0;
   #refusesMerged = false;
 
-  constructor(options: LinesOptions) {
+  constructor(options: KeyQueuesOptions) {
     this.#options = options;
     this.turns = new MemoryTurns(options);
     this.calls = new MemoryCalls(options, this.turns);
@@ -62,7 +62,7 @@ export class MemoryLines {
       for (const text of list(name).splice(0).reverse()) this.admit(text, { list: name, rank }, rules);
     }
     this.turns.releasePermits(worker, (permit) => this.calls.noteLeftWorker(permit));
-    this.turns.seatDue();
+    this.turns.scheduleDueKeys();
     this.calls.endTimers();
   }
 
@@ -81,7 +81,7 @@ export class MemoryLines {
     if (entry.hasOutcome) this.calls.ended.set(entry, '');
     else if (entry.call !== undefined && !isSurvivor) this.calls.admit(entry, entry.call);
     else {
-      this.turns.lineUp(entry, score, back.isFirst);
+      this.turns.enqueue(entry, score, back.isFirst);
       if (isSurvivor) this.calls.noteWhere(entry, { entry });
     }
   }
@@ -111,7 +111,7 @@ export class MemoryLines {
   }
 
   #remove(entry: Entry): void {
-    this.turns.leaveLine(entry);
+    this.turns.dequeue(entry);
     this.calls.leave(entry);
     this.entries.delete(entry.mark);
     this.turns.unseatIfEmpty(entry.key);

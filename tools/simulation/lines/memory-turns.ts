@@ -1,9 +1,9 @@
 // An in-memory port of `round-robin.lua` for the simulation. It serves the keys of a keyed queue round-robin, and
 // enforces the concurrency and rate limit of each key. Change it together with the Lua, which explains the design.
 import { burstOf } from '#core/traffic/traffic-rules.ts';
-import { dueIn, RANK, rankOf, type Entry, type LineSurroundings } from './line-state.ts';
+import { dueIn, RANK, rankOf, type Entry, type KeyQueueContext } from './line-state.ts';
 import { noKey } from './read-message.ts';
-import { firstSeat, lower, type Seat, type Seats } from './seats.ts';
+import { firstEntry, lower, type RoundRobinEntry, type RoundRobinSet } from './seats.ts';
 
 const checkMs = 200;
 
@@ -19,12 +19,12 @@ export interface Permit {
 const attemptOf = ({ id, retries }: Pick<Entry, 'id' | 'retries'>): string => `${id}.${retries}`;
 
 export class MemoryTurns {
-  readonly #around: LineSurroundings;
-  readonly #lines = new Map<string, Map<Entry, number>>();
-  readonly #newcomers: Seats = new Map();
-  readonly #turns: Seats = new Map();
-  readonly #full: Seats = new Map();
-  readonly #later: Seats = new Map();
+  readonly #around: KeyQueueContext;
+  readonly #keyQueues = new Map<string, Map<Entry, number>>();
+  readonly #newcomers: RoundRobinSet = new Map();
+  readonly #turns: RoundRobinSet = new Map();
+  readonly #full: RoundRobinSet = new Map();
+  readonly #later: RoundRobinSet = new Map();
   readonly #startedMs = new Map<string, number>();
   readonly #permits = new Set<Permit>();
   readonly #taken = new Map<string, Permit>();
@@ -32,17 +32,17 @@ export class MemoryTurns {
   readonly #returners = new Set<string>();
   /** The sequence number at which the current round ends, by priority rank. */
   readonly #roundEnds = new Map<number, number>();
-  #passed: Seat[] = [];
+  #passed: RoundRobinEntry[] = [];
   #passedWithoutKey = 0;
   #limits = '';
   #number = 0;
 
-  constructor(around: LineSurroundings) {
+  constructor(around: KeyQueueContext) {
     this.#around = around;
   }
 
   get isEmpty(): boolean {
-    return this.#lines.size + this.#permits.size + this.#taken.size + this.#full.size === 0;
+    return this.#keyQueues.size + this.#permits.size + this.#taken.size + this.#full.size === 0;
   }
 
   get fullKeys(): number {
@@ -54,38 +54,38 @@ export class MemoryTurns {
   }
 
   get nextEntry(): Entry | undefined {
-    const seat = this.nextSeat();
-    return seat && this.lineOf(seat.key)[0]?.[0];
+    const next = this.nextKey();
+    return next && this.entriesOf(next.key)[0]?.[0];
   }
 
   nextNumber(): number {
     return (this.#number += 1);
   }
 
-  lineOf(key: string): readonly (readonly [Entry, number])[] {
-    const line = [...(this.#lines.get(key) ?? [])];
-    return line.sort(([one, first], [other, second]) => first - second || (one.mark < other.mark ? -1 : 1));
+  entriesOf(key: string): readonly (readonly [Entry, number])[] {
+    const keyQueue = [...(this.#keyQueues.get(key) ?? [])];
+    return keyQueue.sort(([one, first], [other, second]) => first - second || (one.mark < other.mark ? -1 : 1));
   }
 
-  lineUp(entry: Entry, score: number, isBack = false): void {
+  enqueue(entry: Entry, score: number, isBack = false): void {
     const { key } = entry;
-    const first = this.lineOf(key)[0]?.[1] ?? Infinity;
-    this.#lines.set(key, (this.#lines.get(key) ?? new Map<Entry, number>()).set(entry, score));
+    const first = this.entriesOf(key)[0]?.[1] ?? Infinity;
+    this.#keyQueues.set(key, (this.#keyQueues.get(key) ?? new Map<Entry, number>()).set(entry, score));
     if (isBack) {
       this.#turns.delete(key);
       lower(this.#newcomers, key, rankOf(Math.min(score, first)) * RANK);
     } else if (rankOf(score) < rankOf(first))
-      this.#seat(this.#turns.has(key) ? this.#turns : this.#newcomers, key, score);
+      this.#scheduleKey(this.#turns.has(key) ? this.#turns : this.#newcomers, key, score);
   }
 
-  leaveLine(entry: Entry): void {
-    const line = this.#lines.get(entry.key);
-    if (line?.delete(entry) === true && line.size === 0) this.#lines.delete(entry.key);
+  dequeue(entry: Entry): void {
+    const keyQueue = this.#keyQueues.get(entry.key);
+    if (keyQueue?.delete(entry) === true && keyQueue.size === 0) this.#keyQueues.delete(entry.key);
   }
 
   unseatIfEmpty(key: string): void {
-    if (this.#lines.has(key)) return;
-    for (const seats of [this.#newcomers, this.#turns, this.#full, this.#later]) seats.delete(key);
+    if (this.#keyQueues.has(key)) return;
+    for (const keys of [this.#newcomers, this.#turns, this.#full, this.#later]) keys.delete(key);
   }
 
   /** Returns the former permit of a message that was requeued from a worker. */
@@ -111,7 +111,7 @@ export class MemoryTurns {
     for (const worker of dueIn(this.#checkedMs, this.#around.nowMs() - checkMs)) this.#checkPermits(worker, left);
   }
 
-  seatDue(): void {
+  scheduleDueKeys(): void {
     const { maxInFlight, everyMs } = this.#around.rules() ?? {};
     const nowMs = this.#around.nowMs();
     if (this.#limits !== `${maxInFlight} ${everyMs}`) {
@@ -121,7 +121,7 @@ export class MemoryTurns {
     }
     for (const key of dueIn(this.#later, nowMs)) {
       this.#later.delete(key);
-      this.#seatAgain(key);
+      this.#rescheduleKey(key);
     }
     const forgottenMs = everyMs === undefined ? Infinity : nowMs - burstOf(everyMs) * everyMs;
     for (const key of dueIn(this.#startedMs, forgottenMs)) this.#startedMs.delete(key);
@@ -132,19 +132,19 @@ export class MemoryTurns {
    * last one of a claim.
    */
   takeTurn(taker: Pick<Permit, 'worker' | 'tag'>, mayRun: (text: string) => boolean): Entry | undefined {
-    for (let seat = this.nextSeat(); seat !== undefined; seat = this.nextSeat()) {
-      seat.seats.delete(seat.key);
-      const [first, second] = this.lineOf(seat.key).slice(seat.key === noKey ? this.#passedWithoutKey : 0);
-      if (first === undefined || this.#isHeldBack(seat.key)) continue;
+    for (let next = this.nextKey(); next !== undefined; next = this.nextKey()) {
+      next.seats.delete(next.key);
+      const [first, second] = this.entriesOf(next.key).slice(next.key === noKey ? this.#passedWithoutKey : 0);
+      if (first === undefined || this.#isHeldBack(next.key)) continue;
       const [entry, score] = first;
       if (!mayRun(entry.text)) {
-        this.#pass(seat, second?.[1]);
+        this.#pass(next, second?.[1]);
         continue;
       }
-      if (!this.#isInRound(seat)) this.#roundEnds.set(rankOf(seat.score), this.#number);
-      this.leaveLine(entry);
-      this.#noteStart({ ...taker, entry, score, startMs: this.nextStartOf(seat.key) });
-      if (second !== undefined) this.#seat(this.#turns, seat.key, second[1]);
+      if (!this.#isInRound(next)) this.#roundEnds.set(rankOf(next.score), this.#number);
+      this.dequeue(entry);
+      this.#noteStart({ ...taker, entry, score, startMs: this.nextStartOf(next.key) });
+      if (second !== undefined) this.#scheduleKey(this.#turns, next.key, second[1]);
       return entry;
     }
     return undefined;
@@ -158,16 +158,16 @@ export class MemoryTurns {
 
   startsWithin(withinMs: number): number {
     const { maxInFlight, everyMs } = this.#around.rules() ?? {};
-    const lined = [...this.#lines.values()].reduce((sum, { size }) => sum + size, 0);
-    if (maxInFlight === undefined && everyMs === undefined) return lined;
+    const queued = [...this.#keyQueues.values()].reduce((sum, { size }) => sum + size, 0);
+    if (maxInFlight === undefined && everyMs === undefined) return queued;
     const untilMs = this.#around.nowMs() + withinMs;
     const seated = [...this.#newcomers.keys(), ...this.#turns.keys(), ...dueIn(this.#later, untilMs)];
     const starts = [noKey, ...seated.filter((key) => key !== noKey)].map((key) => {
       const byRate = key === noKey ? Infinity : Math.floor((untilMs - this.nextStartOf(key)) / (everyMs ?? 0)) + 1;
-      return Math.max(0, Math.min(this.#lines.get(key)?.size ?? 0, this.freePlacesOf(key), byRate));
+      return Math.max(0, Math.min(this.#keyQueues.get(key)?.size ?? 0, this.freePlacesOf(key), byRate));
     });
     return Math.min(
-      lined,
+      queued,
       starts.reduce((sum, each) => sum + each),
     );
   }
@@ -184,23 +184,23 @@ export class MemoryTurns {
     return Math.max((this.#startedMs.get(key) ?? 0) + everyMs, earliestMs);
   }
 
-  nextSeat(): Seat | undefined {
-    const [fresh, old] = [firstSeat(this.#newcomers), firstSeat(this.#turns)];
+  nextKey(): RoundRobinEntry | undefined {
+    const [fresh, old] = [firstEntry(this.#newcomers), firstEntry(this.#turns)];
     if (fresh === undefined || old === undefined) return fresh ?? old;
     const ahead = rankOf(fresh.score) - rankOf(old.score);
     const onlyOldIsDue = !this.#isInRound(fresh) && this.#isInRound(old);
     return ahead > 0 || (ahead === 0 && onlyOldIsDue) ? old : fresh;
   }
 
-  #isInRound({ score }: Seat): boolean {
+  #isInRound({ score }: RoundRobinEntry): boolean {
     return score % RANK <= (this.#roundEnds.get(rankOf(score)) ?? 0);
   }
 
-  #pass(seat: Seat, nextScore: number | undefined): void {
-    if (seat.key !== noKey || this.#passedWithoutKey === 0) this.#passed.push(seat);
-    if (seat.key !== noKey || nextScore === undefined) return;
+  #pass(keyEntry: RoundRobinEntry, nextScore: number | undefined): void {
+    if (keyEntry.key !== noKey || this.#passedWithoutKey === 0) this.#passed.push(keyEntry);
+    if (keyEntry.key !== noKey || nextScore === undefined) return;
     this.#passedWithoutKey += 1;
-    this.#seat(this.#turns, noKey, nextScore);
+    this.#scheduleKey(this.#turns, noKey, nextScore);
   }
 
   #isHeldBack(key: string): boolean {
@@ -211,13 +211,13 @@ export class MemoryTurns {
     return isFull || isEarly;
   }
 
-  #seat(seats: Seats, key: string, score: number): void {
-    if (!this.#isHeldBack(key)) lower(seats, key, rankOf(score) * RANK + this.nextNumber());
+  #scheduleKey(keys: RoundRobinSet, key: string, score: number): void {
+    if (!this.#isHeldBack(key)) lower(keys, key, rankOf(score) * RANK + this.nextNumber());
   }
 
-  #seatAgain(key: string): void {
-    const [first] = this.lineOf(key);
-    if (first !== undefined && !this.#newcomers.has(key)) this.#seat(this.#turns, key, first[1]);
+  #rescheduleKey(key: string): void {
+    const [first] = this.entriesOf(key);
+    if (first !== undefined && !this.#newcomers.has(key)) this.#scheduleKey(this.#turns, key, first[1]);
   }
 
   #noteStart(permit: Permit): void {
@@ -238,7 +238,7 @@ export class MemoryTurns {
       this.#permits.delete(permit);
       this.#taken.delete(attemptOf(permit.entry));
       if (this.#around.rules()?.maxInFlight !== undefined && this.#full.delete(permit.entry.key))
-        this.#seatAgain(permit.entry.key);
+        this.#rescheduleKey(permit.entry.key);
       left(permit);
     }
   }

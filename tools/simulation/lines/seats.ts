@@ -3,19 +3,19 @@
 import { inOrder } from './line-state.ts';
 
 /** The scores of keys in one of the sorted sets of `round-robin.lua`. */
-export type Seats = Map<string, number>;
+export type RoundRobinSet = Map<string, number>;
 
-export interface Seat {
-  readonly seats: Seats;
+export interface RoundRobinEntry {
+  readonly seats: RoundRobinSet;
   readonly key: string;
   readonly score: number;
 }
 
-export function lower(seats: Seats, key: string, score: number): void {
-  seats.set(key, Math.min(score, seats.get(key) ?? Infinity));
+export function lower(set: RoundRobinSet, key: string, score: number): void {
+  set.set(key, Math.min(score, set.get(key) ?? Infinity));
 }
 
-export function firstSeat(seats: Seats): Seat | undefined {
+export function firstEntry(seats: RoundRobinSet): RoundRobinEntry | undefined {
   const [first] = inOrder(seats);
   return first && { seats, key: first[0], score: first[1] };
 }

@@ -27,7 +27,7 @@ export class KeyJudge implements KeyWitness {
   readonly #history: KeyHistory;
   readonly #turns: KeyTurnJudge;
   readonly #paces = new Map<string, Pace>();
-  readonly #sentToLines = new Set<string>();
+  readonly #sentWhileKeyed = new Set<string>();
   #stored: TrafficRules | undefined;
   #storedAtMs = 0;
 
@@ -46,10 +46,10 @@ export class KeyJudge implements KeyWitness {
    * were sent while the queue had key rules (`parked`).
    */
   besideWindow(text: string): { readonly plain: number; readonly parked: number } {
-    if (this.limits?.mayHaveKeys === true) this.#sentToLines.add(messageId(text) ?? '');
+    if (this.limits?.mayHaveKeys === true) this.#sentWhileKeyed.add(messageId(text) ?? '');
     const ids = this.#history.waiting.map(({ id }) => id);
     const plain = ids.filter((id) => decodeTaskId(id) === undefined).length;
-    return { plain, parked: ids.filter((id) => this.#sentToLines.has(id)).length };
+    return { plain, parked: ids.filter((id) => this.#sentWhileKeyed.has(id)).length };
   }
 
   /** Detects changed rules. Call it after each event. */

@@ -32,20 +32,20 @@ export class KeyTurnJudge {
     const { model } = this.#history;
     const waiting = [...this.#history.waiting, ...next.map(({ call }) => call)];
     const isPlain = (call: Call): boolean => call.outcome === undefined && model.likenessOf(call) === undefined;
-    const lines = Map.groupBy(waiting.filter(isPlain), (each) => model.keyOf(each));
+    const keyQueues = Map.groupBy(waiting.filter(isPlain), (each) => model.keyOf(each));
     const key = model.keyOf(take.call);
-    if (isPlain(take.call) && !this.#isCopied(take.call)) this.#judgeOrder(take.call, lines.get(key) ?? []);
-    lines.delete(key);
-    const ready = [...lines].filter(([other]) => this.#mayBegin(other));
-    this.#ready = new Map(ready.map(([other, line]) => [other, this.#judgeTurn(take, other, line)]));
+    if (isPlain(take.call) && !this.#isCopied(take.call)) this.#judgeOrder(take.call, keyQueues.get(key) ?? []);
+    keyQueues.delete(key);
+    const ready = [...keyQueues].filter(([other]) => this.#mayBegin(other));
+    this.#ready = new Map(ready.map(([other, keyQueue]) => [other, this.#judgeTurn(take, other, keyQueue)]));
   }
 
-  #judgeOrder(call: Call, line: readonly Call[]): void {
+  #judgeOrder(call: Call, keyQueue: readonly Call[]): void {
     const history = this.#history;
     const sent = history.sendingOf(call)?.first ?? -1;
     const isBefore = (other: Call): boolean =>
       other.urgency === call.urgency && (history.sendingOf(other)?.last ?? Infinity) < sent;
-    const overtaken = line.find(isBefore);
+    const overtaken = keyQueue.find(isBefore);
     const [earlier] = overtaken === undefined ? [] : history.takesOf(overtaken);
     const why = (): string =>
       `${call.attempt} was taken before ${overtaken?.attempt}, which has its key and was sent first`;
@@ -70,12 +70,12 @@ export class KeyTurnJudge {
     return isDue && booked.filter((call) => model.keyOf(call) === key).length < model.maxInFlight;
   }
 
-  #judgeTurn(take: Take, key: string, line: readonly Call[]): Ready {
+  #judgeTurn(take: Take, key: string, keyQueue: readonly Call[]): Ready {
     const [{ oracle, timeline, broker }, history] = [this.#world, this.#history];
     const known = this.#ready.get(key);
-    const stays = line.find(({ attempt }) => attempt === known?.attempt);
+    const stays = keyQueue.find(({ attempt }) => attempt === known?.attempt);
     if (known === undefined || stays === undefined || known.sinceMs <= history.sortedSinceMs)
-      return { attempt: line[0]!.attempt, sinceMs: timeline.nowMs, turns: new Map() };
+      return { attempt: keyQueue[0]!.attempt, sinceMs: timeline.nowMs, turns: new Map() };
     // A more urgent task bypasses the round-robin, and so does one that a worker has had before.
     const goesFirst =
       take.call.urgency < stays.urgency || history.takesOf(take.call).length > 1 || this.#isCopied(take.call);

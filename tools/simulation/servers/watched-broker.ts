@@ -1,13 +1,13 @@
 import { canvasHeader } from '#core/sent-canvases/step-claim.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { epochMs } from '../kernel/timeline.ts';
-import { LinedBroker } from '../lines/lined-broker.ts';
+import { KeyedMemoryBroker } from '../lines/lined-broker.ts';
 
 /**
  * The broker of a simulated Redis. It extends the in-memory broker to record every message that is published or
  * requeued, for the checkers.
  */
-export class WatchedBroker extends LinedBroker {
+export class WatchedBroker extends KeyedMemoryBroker {
   /** All published messages, with their virtual times. */
   readonly published: { readonly text: string; readonly atMs: number }[] = [];
   /** How many times a fault has removed a message. */
@@ -45,7 +45,7 @@ export class WatchedBroker extends LinedBroker {
     this.#noting(() => super.requeue(delivery));
   }
 
-  override requeueFromDeadWorkers(...given: Parameters<LinedBroker['requeueFromDeadWorkers']>): Promise<number> {
+  override requeueFromDeadWorkers(...given: Parameters<KeyedMemoryBroker['requeueFromDeadWorkers']>): Promise<number> {
     return this.#noting(() => super.requeueFromDeadWorkers(...given));
   }
 

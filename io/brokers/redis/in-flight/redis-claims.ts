@@ -158,8 +158,8 @@ function claimResultOf(deliveries: Delivery[], facts: ClaimFacts): ClaimResult {
   };
   for (const at of facts.withdrawn ?? []) add(at, { isWithdrawn: true });
   facts.lined?.forEach((at, index) => {
-    const line = facts.keys?.[index];
-    add(at, typeof line === 'string' ? { isLined: true, line } : { isLined: true });
+    const keyQueue = facts.keys?.[index];
+    add(at, typeof keyQueue === 'string' ? { isLined: true, line: keyQueue } : { isLined: true });
   });
   for (const { at, ...suspicion } of facts.suspects ?? []) add(at, { suspicion });
   return {
