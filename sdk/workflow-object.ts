@@ -46,7 +46,7 @@ export function workflowOf(node: CanvasNode, options: WorkflowOptions, taskQueue
 
 /** Throws `TypeError` for a canvas that cannot be a Workflow. */
 export function yamlOf(node: CanvasNode, options: WorkflowOptions): string {
-  const { spec, notes } = translateToSpec(node, options, { isForYaml: true });
+  const { spec, warnings: notes } = translateToSpec(node, options, { isForYaml: true });
   return notes.map((warning) => `# ${plainLine(warning)}\n`).join('') + formatYaml(objectOf(options, spec));
 }
 

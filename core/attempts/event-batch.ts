@@ -47,12 +47,12 @@ const maxTimeMs = 95_617_584_000_000;
 export function decodeEventBatch(text: string): AttemptEventBatch | undefined {
   const parsed = jsonIn(text);
   const fields = Array.isArray(parsed) ? { notes: parsed } : fieldsOf(parsed);
-  const notes = parseEvents(fields['notes']);
-  const worker = textOf(fields['worker']) || notes?.[0]?.worker;
-  if (notes === undefined || worker === undefined) return undefined;
+  const events = parseEvents(fields['notes']);
+  const worker = textOf(fields['worker']) || events?.[0]?.worker;
+  if (events === undefined || worker === undefined) return undefined;
   const number = (key: string): number => integerOf(fields[key]) ?? 0;
   return {
-    ...{ worker, namespace: textOf(fields['namespace']), podUid: textOf(fields['podUid']), notes },
+    ...{ worker, namespace: textOf(fields['namespace']), podUid: textOf(fields['podUid']), notes: events },
     ...{ atMs: number('atMs'), startedAtMs: number('startedAtMs'), serial: number('serial') },
     ...defined({ lostSinceMs: integerOf(fields['lostSinceMs']), running: parseEvents(fields['running']) }),
     tracebacks: Object.fromEntries(

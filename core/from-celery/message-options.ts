@@ -28,7 +28,7 @@ export const messageOptions: readonly string[] = [
 ];
 
 export interface MessageOptionsContext {
-  readonly notes: TranslationWarnings;
+  readonly warnings: TranslationWarnings;
   /** Throws `Untranslatable` if no message can carry these headers of a task. */
   readonly checkHeaders: (headers: ReadonlyMap<string, JsonText>, path: string) => void;
 }
@@ -56,7 +56,7 @@ export function headerSizeCheck(
 export function readMessageOptions(
   options: RawFields,
   path: string,
-  { notes, checkHeaders }: MessageOptionsContext,
+  { warnings: notes, checkHeaders }: MessageOptionsContext,
 ): SentMessage {
   const headers = new Map<string, JsonText>();
   for (const [option, header] of asHeaders) {

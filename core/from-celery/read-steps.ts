@@ -12,7 +12,7 @@ import { translateFinally } from './translate-finally.ts';
 import { nothingInherited, type TranslationContext } from './translate-task.ts';
 import { noRawFields } from './wire-signature.ts';
 
-export interface ReadStepsOptions extends Partial<Omit<TranslationContext, 'notes' | 'copyLimit'>> {
+export interface ReadStepsOptions extends Partial<Omit<TranslationContext, 'warnings' | 'copyLimit'>> {
   /** Options of the call that sent the canvas, as the text of an object: `eta`, `link`, `link_error`. */
   readonly options?: JsonText;
   /** The signatures that run after everything else has ended. */
@@ -20,7 +20,7 @@ export interface ReadStepsOptions extends Partial<Omit<TranslationContext, 'note
 }
 
 /** Throws `Untranslatable`. */
-export function readSteps(canvas: JsonPart, surroundings: ReadStepsOptions, notes: TranslationWarnings): Steps {
+export function readSteps(canvas: JsonPart, surroundings: ReadStepsOptions, warnings: TranslationWarnings): Steps {
   const {
     taskQueueOf = taskQueueName,
     declaredOf = () => ({}),
@@ -30,7 +30,7 @@ export function readSteps(canvas: JsonPart, surroundings: ReadStepsOptions, note
   const { checkHeaders = () => undefined } = surroundings;
   const reading: TranslationContext = {
     checkHeaders,
-    notes,
+    warnings,
     copyLimit: new CopyLimit(),
     taskQueueOf,
     declaredOf,

@@ -51,21 +51,21 @@ export function translateSignatureOptions(
   path: string,
   context: OptionContext,
 ): TaskOptions {
-  warnAboutUnsupported(given, path, context.notes);
+  warnAboutUnsupported(given, path, context.warnings);
   const { routeNote, ...declared } = context.declaredOf(task);
   const explicit = explicitOptions(given);
-  if (typeof routeNote === 'string' && !('queue' in explicit)) context.notes.add(`route ${task}`, routeNote);
+  if (typeof routeNote === 'string' && !('queue' in explicit)) context.warnings.add(`route ${task}`, routeNote);
   const options = { ...declared, ...explicit };
   const { priority, above } = priorityOf(numberIn(options, 'priority', path), context);
   const sent = { ...readMessageOptions(given, path, context), ...defined({ priority: above }) };
   return defined({
     queue: queueOf(options, path, context),
     priority,
-    ...startOf(options, path, context.notes),
-    expires: expiryOf(options['expires'], path, context.notes),
+    ...startOf(options, path, context.warnings),
+    expires: expiryOf(options['expires'], path, context.warnings),
     ...limitsOf(options, path),
     retry: retryIn(options, path, context),
-    cache: cacheOf(options, sent, path, context.notes),
+    cache: cacheOf(options, sent, path, context.warnings),
     sent: Object.keys(sent).length === 0 ? undefined : sent,
   });
 }
@@ -137,21 +137,21 @@ function explicitQueue(value: unknown, path: string): string | undefined {
 }
 
 /** As in Celery, `countdown` takes precedence over `eta`. */
-function startOf(options: Fields, path: string, notes: TranslationWarnings): TaskOptions {
+function startOf(options: Fields, path: string, warnings: TranslationWarnings): TaskOptions {
   const { eta } = options;
   const countdown = numberIn(options, 'countdown', path) ?? 0;
   if (countdown > 0) return { countdownMs: secondsToMs(countdown) };
   return countdown === 0 && isPresent(eta)
-    ? { etaMs: parseKombuDatetime(eta, { path: `${path}.options.eta`, notes }) }
+    ? { etaMs: parseKombuDatetime(eta, { path: `${path}.options.eta`, warnings }) }
     : {};
 }
 
-function expiryOf(expires: unknown, path: string, notes: TranslationWarnings): Expiry | undefined {
+function expiryOf(expires: unknown, path: string, warnings: TranslationWarnings): Expiry | undefined {
   const after = numberOf(expires);
   // A zero or negative duration, as `deadline - now` may give, expires the task. A spec cannot express such a duration.
   if (after !== undefined) return secondsToMs(after) > 0 ? { afterMs: secondsToMs(after) } : { atMs: 0 };
   return isPresent(expires)
-    ? { atMs: parseKombuDatetime(expires, { path: `${path}.options.expires`, notes }) }
+    ? { atMs: parseKombuDatetime(expires, { path: `${path}.options.expires`, warnings }) }
     : undefined;
 }
 

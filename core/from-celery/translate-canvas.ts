@@ -27,7 +27,7 @@ export interface Translation extends Steps {
   /** The spec that displays the canvas. */
   readonly spec: WorkflowSpec;
   /** Warnings: one for each kind of thing that was omitted or ambiguous. */
-  readonly notes: readonly string[];
+  readonly warnings: readonly string[];
   /** The stamps of the canvas, by name. Absent if it has none. */
   readonly stamps?: JsonText;
 }

@@ -12,7 +12,7 @@ import { isFields, excerpt, type Fields } from './wire-signature.ts';
 
 export interface TranslatedRoutes {
   readonly queues: readonly TranslatedQueue[];
-  readonly notes: readonly string[];
+  readonly warnings: readonly string[];
 }
 
 /** A task name or a glob, and the Celery queue that it is routed to. */

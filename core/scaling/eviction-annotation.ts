@@ -29,8 +29,8 @@ export function decideEvictionState(
   annotated: EvictionState | undefined,
   nowMs: number,
 ): { readonly note?: EvictionState; readonly atMs?: number } {
-  const note = isBusy ? 'Busy' : 'Idle';
-  if (note === annotated) return {};
+  const wantedState = isBusy ? 'Busy' : 'Idle';
+  if (wantedState === annotated) return {};
   const atMs = sinceMs + (isBusy ? busyAfterMs : idleAfterMs);
-  return atMs <= nowMs ? { note } : { atMs };
+  return atMs <= nowMs ? { note: wantedState } : { atMs };
 }

@@ -36,7 +36,7 @@ function auditCompleteRecord({ owner, isCancelled }: RunRecord): RecordVerdict {
 
 /** What the result store holds for a step in flight. */
 export interface StepEvidence {
-  readonly note: AttemptEvent | undefined;
+  readonly event: AttemptEvent | undefined;
   readonly hasEnded: boolean;
   /**
    * A worker has just claimed the end of a preceding step and not yet stored its result, so it may still be publishing
@@ -59,7 +59,7 @@ export type StepVerdict = 'Running' | 'Sending' | 'Silent' | 'Unclaimed' | 'Over
 const OVERDUE_GRACE_MS = 2_000;
 
 export function auditStep(record: RunRecord, step: RecordedStep, evidence: StepEvidence, nowMs: number): StepVerdict {
-  const { note, hasEnded, isBeingSent } = evidence;
+  const { event: note, hasEnded, isBeingSent } = evidence;
   const { timeLimitMs = Infinity } = step;
   if (hasEnded || endsStep(note)) return 'Unclaimed';
   if (note?.attempt === 'Begun') return nowMs - note.beganAtMs > timeLimitMs + OVERDUE_GRACE_MS ? 'Overdue' : 'Running';

@@ -40,7 +40,7 @@ export const findUnresponsiveWorkers: Job = (deps) => ({
     const watches = new Map<string, Watch>();
     const report = (): void => {
       const shown = [...watches.values()].flatMap((watch) => watch.shown ?? []);
-      scope.note(silent, shown.length === 0 ? undefined : shown);
+      scope.report(silent, shown.length === 0 ? undefined : shown);
     };
     const check = (uid: string, pod: Pod, nowMs: number): void => {
       const watch = watches.get(uid) ?? {

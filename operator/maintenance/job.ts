@@ -62,7 +62,7 @@ export interface JobScope {
   /** Schedules the next pass to run after this delay at the latest. */
   readonly runWithin: (delayMs: number) => void;
   /** Publishes a finding of the job to the controllers. It is cleared when the connection closes. */
-  readonly note: <T>(sink: FindingSink<T>, finding: T | undefined) => void;
+  readonly report: <T>(sink: FindingSink<T>, finding: T | undefined) => void;
   /** Runs an action and logs its failure. Does nothing while an action with the same `key` is under way. */
   readonly attempt: (failure: Failure & { readonly key?: string }, action: () => Promise<unknown>) => Promise<void>;
 }

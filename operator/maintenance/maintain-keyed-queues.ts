@@ -92,7 +92,7 @@ class KeyedQueueMaintainer {
     for (const queue of wanted) this.#schedule(queue, reading.lines?.get(queue)?.unsorted);
     if (this.#queues.size > 0) this.#scope.runWithin(this.#nextInMs());
     const failing = [...this.#queues].flatMap(([queue, { failed }]) => (failed >= FAILURE_THRESHOLD ? queue : []));
-    this.#scope.note(this.#deps.depths.untended, failing.length === 0 ? undefined : new Set(failing));
+    this.#scope.report(this.#deps.depths.untended, failing.length === 0 ? undefined : new Set(failing));
   }
 
   async run(): Promise<number> {

@@ -31,7 +31,7 @@ export const readDepths: Job = (deps) => {
   const { depths, timers, log, ports } = deps;
   let open = 0;
   return {
-    onConnection: ({ connection, note }) => {
+    onConnection: ({ connection, report: note }) => {
       const { ref } = connection;
       let changedAtMs = timers.nowMs();
       let readAtMs = -Infinity;
@@ -92,5 +92,5 @@ async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthRea
 }
 
 export const findStalledQueues: Job = ({ stalled }) => ({
-  onConnection: ({ note }) => ({ see: ({ reading }) => note(stalled, reading) }),
+  onConnection: ({ report: note }) => ({ see: ({ reading }) => note(stalled, reading) }),
 });

@@ -108,7 +108,7 @@ class JobRunner {
       queues: () => queuesOf(reflectors, ref),
       takesWrites: () => failureOf(connections.get(ref)) === undefined,
       runWithin: (delayMs) => timer.within(delayMs),
-      note: (sink, finding) => {
+      report: (sink, finding) => {
         if (hasEnded()) return;
         boards.add(sink);
         sink.record(ref, finding);

@@ -15,7 +15,7 @@ const POLL_INTERVAL_MS = 10_000;
  * TaskQueue of the connection.
  */
 export const watchRedisMemory: Job = ({ depths, timers, ports: { readMemory }, redisMemory, redisMemoryVerdicts }) => ({
-  onConnection: ({ connection, note }) => {
+  onConnection: ({ connection, report: note }) => {
     if (readMemory === undefined) return undefined;
     let servers: readonly ServerMemory[] = [];
     let reported: ReportedMemory | undefined;

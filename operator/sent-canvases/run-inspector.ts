@@ -154,7 +154,7 @@ export class RunInspector {
       case 'Unclaimed':
         return this.#suspect(watch, this.#scope.timers.nowMs());
       case 'Running':
-        this.#countWork(record, watch, [evidence.note?.beganAtMs ?? nowMs, nowMs]);
+        this.#countWork(record, watch, [evidence.event?.beganAtMs ?? nowMs, nowMs]);
         return false;
       case 'Silent': {
         const steps = this.#unreported.get(step.queue) ?? new Map<string, readonly [TrackedRun, number]>();
@@ -201,7 +201,7 @@ export class RunInspector {
     return (record, step) => {
       const id = encodedIdOf(record.uid, step.step);
       const isBeingSent = recentNeeds(record, step).some((each) => !ended.has(each));
-      return { note: decodeAttemptEvent(eventTextById.get(id)), hasEnded: ended.has(id), isBeingSent };
+      return { event: decodeAttemptEvent(eventTextById.get(id)), hasEnded: ended.has(id), isBeingSent };
     };
   }
 }

@@ -10,7 +10,7 @@ function after(struck: readonly Fault[], nowSeconds: number): Aftermath {
   const faults = new Faults({ seed: 1, strengths: new Map(), nowMs: () => nowMs });
   for (const [nth, [kind, fromSeconds, forSeconds]] of struck.entries()) {
     nowMs = fromSeconds * 1_000;
-    faults.note(`${kind}!${nth}`);
+    faults.record(`${kind}!${nth}`);
     faults.lasts(`${kind}!${nth}`, forSeconds * 1_000);
   }
   return new Aftermath(faults.spells, () => nowSeconds * 1_000);

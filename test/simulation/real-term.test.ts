@@ -66,7 +66,7 @@ test('every job works in a simulated leader, except those for servers that no wo
   const { world, at, busyPod } = worldWith({ pool, taskMs: 60_000 });
   // One job has work only when a pod has ended.
   at(2_000, () => {
-    world.faults.note(`PodVanishes@${busyPod()!.name}`);
+    world.faults.record(`PodVanishes@${busyPod()!.name}`);
     world.pool!.cluster.loseNodeOf(busyPod()!, { noticedAfterMs: 40_000, removedAfterMs: 60_000 });
   });
   await world.run();
@@ -86,7 +86,7 @@ test('the task of a lost node runs again a minute after Kubernetes has noticed, 
   const { world, at, secondsUntil, busyPod } = worldWith({ pool, taskMs: 60_000 });
   at(2_000, () => {
     const pod = busyPod()!;
-    world.faults.note(`PodVanishes@${pod.name}`);
+    world.faults.record(`PodVanishes@${pod.name}`);
     world.pool!.cluster.loseNodeOf(pod, { noticedAfterMs: 40_000, removedAfterMs: 340_000 });
   });
   let shown: unknown;

@@ -45,7 +45,7 @@ function worldWithStaleStandby(heard: number, { atMs: lostAtMs, remains, lagMs, 
     const call: KubeClient['call'] = (request) => {
       const isRefused = restartsAtMs !== undefined && world.timeline.nowMs < caughtUpAtMs;
       if (!isRefused || !request.path.includes('/workflows/')) return answered(request);
-      world.faults.note(`ApiFails!${world.timeline.nowMs}`);
+      world.faults.record(`ApiFails!${world.timeline.nowMs}`);
       return Promise.reject(new KubeError('Unreachable', 'the API server is away'));
     };
     return Object.assign(client, { watch, call });
@@ -53,7 +53,7 @@ function worldWithStaleStandby(heard: number, { atMs: lostAtMs, remains, lagMs, 
   const kube = (client: KubeClient): KubeClient => ((clients += 1) === 2 ? lagging(client) : client);
   const world: World = new World({ seed: 1, swarm, canvases: [looseChain(8)], kube });
   world.timeline.at(lostAtMs, fate, 'loss', () => {
-    world.faults.note('OperatorCrash!0');
+    world.faults.record('OperatorCrash!0');
     world.leadership.crash(world.operators[0]!, world.faults.lasts('OperatorCrash!0', 30_000));
     world.home.stop();
     world.home.start(remains, lagMs);
@@ -62,7 +62,7 @@ function worldWithStaleStandby(heard: number, { atMs: lostAtMs, remains, lagMs, 
   });
   if (restartsAtMs !== undefined)
     world.timeline.at(restartsAtMs, fate, 'restart', () => {
-      world.faults.note('RedisRestart!0');
+      world.faults.record('RedisRestart!0');
       world.home.stop();
       world.home.start('All', 0);
     });

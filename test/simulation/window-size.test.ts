@@ -4,11 +4,11 @@ import { mostWaiting } from '../../tools/simulation/oracle/window-size.ts';
 
 describe('the slots that an operator may know of', () => {
   const known = new KnownSlots();
-  known.noteReady(1_000, 6);
-  known.noteTold(1_200, 18);
-  known.noteReady(1_500, 12);
-  known.noteTold(1_700, 0);
-  known.noteReady(1_800, 0);
+  known.recordReady(1_000, 6);
+  known.recordReported(1_200, 18);
+  known.recordReady(1_500, 12);
+  known.recordReported(1_700, 0);
+  known.recordReady(1_800, 0);
 
   test.each([
     { sinceMs: 900, range: { least: 0, most: 18 }, why: 'all that was told since' },
@@ -21,7 +21,7 @@ describe('the slots that an operator may know of', () => {
 
   test('are never none while some were ready all the time', () => {
     const steady = new KnownSlots();
-    steady.noteReady(1_000, 3);
+    steady.recordReady(1_000, 3);
     expect(steady.since(2_000)).toEqual({ least: 3, most: 3 });
   });
 });

@@ -19,13 +19,13 @@ export async function describeAwaitedTasks(driver: DrivenRun, servers: Servers):
 }
 
 async function describeStep({ driver, slot, step, attempt, id, messageId }: Outstanding, servers: Servers) {
-  const [note] = await readAttemptEvents(servers, [id]);
+  const [event] = await readAttemptEvents(servers, [id]);
   const [fields = new Map<string, string>()] = (await servers.results.openParts?.([id])) ?? [];
   const own = await describeMessage(messageId, driver.run.queueOf(slot) ?? '', servers.broker);
   const parts = (decodeOpenParts(fields) ?? []).map(async (part) => {
     return `  a task of its replacement: ${await describeMessage(part.id, part.queue, servers.broker)}`;
   });
-  const head = `step ${step}, attempt ${attempt}, last noted as ${note?.attempt ?? 'nothing'}: ${own}`;
+  const head = `step ${step}, attempt ${attempt}, last noted as ${event?.attempt ?? 'nothing'}: ${own}`;
   return [head, ...(await Promise.all(parts))].join('\n');
 }
 

@@ -47,22 +47,22 @@ export async function fillTasks(options: FillOptions): Promise<void> {
   const folded = { kept: new AttemptStatsStore(options), cluster };
   const nowMs = Date.now();
   let serial = 0;
-  const write = async (worker: string, notes: readonly AttemptEvent[]): Promise<void> => {
+  const write = async (worker: string, events: readonly AttemptEvent[]): Promise<void> => {
     serial += 1;
-    const failures = notes.filter(({ error }) => error !== undefined).slice(-eventLimits.tracebacksOfKind);
-    const tracebacks = Object.fromEntries(failures.map((note) => [note.id, tracebackOf(note)]));
-    const head = { atMs: notes[0]?.beganAtMs ?? nowMs, worker, namespace, podUid: worker, startedAtMs: nowMs, serial };
-    await record.write({ batch: { ...head, tracebacks, notes }, latest: new Map() });
+    const failures = events.filter(({ error }) => error !== undefined).slice(-eventLimits.tracebacksOfKind);
+    const tracebacks = Object.fromEntries(failures.map((event) => [event.id, tracebackOf(event)]));
+    const head = { atMs: events[0]?.beganAtMs ?? nowMs, worker, namespace, podUid: worker, startedAtMs: nowMs, serial };
+    await record.write({ batch: { ...head, tracebacks, notes: events }, latest: new Map() });
   };
   const surroundings = { namespaceOf: () => namespace, open: () => Promise.resolve(folded), nowMs };
   const fold = async (): Promise<void> => {
     while ((await runAggregationPass(turns, surroundings)).hasMore);
   };
   for (let first = 0; first < count; first += eventLimits.inBatch) {
-    const notes = Array.from({ length: Math.min(eventLimits.inBatch, count - first) }, (_, at) =>
-      endedNote(first + at, { count, queue, nowMs }),
+    const events = Array.from({ length: Math.min(eventLimits.inBatch, count - first) }, (_, at) =>
+      endedEvent(first + at, { count, queue, nowMs }),
     );
-    for (const [worker, own] of Map.groupBy(notes, (note) => note.worker)) await write(worker, own);
+    for (const [worker, own] of Map.groupBy(events, (event) => event.worker)) await write(worker, own);
     if (first % (10 * eventLimits.inBatch) === 0) await fold();
   }
   const running = { attempt: 'Begun', queue, worker: workerOf(1, 0), retries: 0 } as const;
@@ -90,12 +90,12 @@ function workerOf(release: 0 | 1, n: number): string {
   return `celery@shop-${releases[release].revision}-${['x2k4q', 'm9wzt', 'b7hnc'][n % 3] ?? ''}`;
 }
 
-function endedNote(n: number, { count, queue, nowMs }: { count: number; queue: string; nowMs: number }): AttemptEvent {
+function endedEvent(n: number, { count, queue, nowMs }: { count: number; queue: string; nowMs: number }): AttemptEvent {
   const [task = '', usualMs = 0, errorOf] = tasks[n % tasks.length] ?? [];
   const endedAtMs = Math.round(nowMs - (2 * dayMs * (count - 1 - n)) / count);
   const release = endedAtMs > nowMs - dayMs ? 1 : 0;
   const ranMs = Math.round(usualMs * (0.5 + hashFraction(`ran ${n}`)) * (release === 1 && task === slowerTask ? 3 : 1));
-  const note = {
+  const event = {
     id: randomUUID(),
     task,
     queue,
@@ -106,11 +106,11 @@ function endedNote(n: number, { count, queue, nowMs }: { count: number; queue: s
   };
   // Counted from the end, so each error is among the latest attempts.
   const isFailing = errorOf !== undefined && Math.floor((count - 1 - n) / tasks.length) % 50 === 0;
-  if (!isFailing) return { attempt: 'Returned', ...note };
+  if (!isFailing) return { attempt: 'Returned', ...event };
   const error = errorOf(n);
   return task === 'shop.send_email'
-    ? { attempt: 'Retrying', ...note, error, untilMs: endedAtMs + 60_000 }
-    : { attempt: 'Raised', ...note, error };
+    ? { attempt: 'Retrying', ...event, error, untilMs: endedAtMs + 60_000 }
+    : { attempt: 'Raised', ...event, error };
 }
 
 function tracebackOf({ task, error = '' }: AttemptEvent): string {

@@ -111,7 +111,7 @@ export class WorkflowFeed {
   async #list(): Promise<string> {
     const scope = { resource: resources.workflows, namespace: this.#namespace };
     const { objects, resourceVersion } = await listObjects<Workflow>(this.#client, scope, this.#stop.signal);
-    for (const object of objects) this.#note(object);
+    for (const object of objects) this.#recordIfEnded(object);
     return resourceVersion;
   }
 
@@ -121,10 +121,10 @@ export class WorkflowFeed {
 
   #hear(line: string): void {
     // Most of a large Workflow's events consist of its spec, so only the final one is worth parsing.
-    if (line.includes('"finishedAt"')) this.#note((JSON.parse(line) as WatchLine).object);
+    if (line.includes('"finishedAt"')) this.#recordIfEnded((JSON.parse(line) as WatchLine).object);
   }
 
-  #note(object: WatchLine['object']): void {
+  #recordIfEnded(object: WatchLine['object']): void {
     const { name } = object.metadata;
     if (object.status?.finishedAt === undefined || this.#ended.has(name)) return;
     const ended = { status: object.status, atMs: performance.now() };

@@ -117,11 +117,11 @@ async function fullCluster(folder: string): Promise<Cluster> {
  * with an empty folder.
  */
 async function loadOnce(folder: string, archive: string, load: () => Promise<unknown>): Promise<void> {
-  const note = join(folder, 'loaded', basename(archive));
-  if (existsSync(note)) return;
+  const marker = join(folder, 'loaded', basename(archive));
+  if (existsSync(marker)) return;
   await load();
-  mkdirSync(dirname(note), { recursive: true });
-  writeFileSync(note, '');
+  mkdirSync(dirname(marker), { recursive: true });
+  writeFileSync(marker, '');
 }
 
 /** Runs kubectl against this cluster and returns what it prints. */

@@ -79,7 +79,7 @@ export class Watched implements Disturber {
     const ends = ({ metadata, status }: Pod): boolean =>
       metadata.deletionTimestamp !== undefined || (status?.containerStatuses?.[0]?.restartCount ?? 0) > 0;
     for (const pod of pods.filter(ends)) this.#endedPods.add(pod.metadata.name);
-    for (const { metadata } of pods) this.#note(metadata);
+    for (const { metadata } of pods) this.#recordTermination(metadata);
     this.#live = pods
       .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
       .map(({ metadata }) => metadata.name);
@@ -89,7 +89,7 @@ export class Watched implements Disturber {
     }
   }
 
-  #note({ name, deletionTimestamp, deletionGracePeriodSeconds = 0 }: Pod['metadata']): void {
+  #recordTermination({ name, deletionTimestamp, deletionGracePeriodSeconds = 0 }: Pod['metadata']): void {
     if (deletionTimestamp === undefined || this.#asked.has(name)) return;
     const atMs = Date.parse(deletionTimestamp) - deletionGracePeriodSeconds * 1_000;
     this.#asked.set(name, { name, atMs, why: this.#why });

@@ -60,7 +60,7 @@ export class Disasters {
     const atMs = Math.exp(Math.log(disastersFromMs) + share * Math.log(faultsEndMs / disastersFromMs));
     timeline.at(atMs, this.#actor, key, () => {
       if (faults.isQuiet) return;
-      faults.note(key);
+      faults.record(key);
       this.#strike(kind, key);
     });
   }

@@ -4,7 +4,7 @@ import { withBoundedCanvases } from './canvas/random-bounds.ts';
 import { CostWorld } from './cost/cost-world.ts';
 import { Chance } from './kernel/chance.ts';
 import type { FaultKind, Struck } from './kernel/faults.ts';
-import { noteJoinedSignals } from './kernel/joined-signals.ts';
+import { trackJoinedSignals } from './kernel/joined-signals.ts';
 import { withKeys } from './keys/key-swarm.ts';
 import { drivenRun } from './oracle/coverage.ts';
 import type { Findings } from './oracle/findings.ts';
@@ -115,7 +115,7 @@ async function runWorld(seed: number, options: SeedOptions): Promise<SeedResult>
   const world = worldOf(seed, options);
   const mend = options.spoil?.();
   const restoreBound = withLowBounds(world instanceof World ? world.swarm.sent : undefined);
-  const letSignalsGo = noteJoinedSignals();
+  const letSignalsGo = trackJoinedSignals();
   const violation = await world
     .run()
     .then(

@@ -220,7 +220,7 @@ export class World implements Surroundings {
       began: () => this.leadership.began(operator),
       ended: () => this.leadership.ended?.(operator),
       lease: this.options.lease ?? ((lease) => lease),
-      noted: (note) => oracle.noted(note),
+      onKubeEvent: (event) => oracle.onKubeEvent(event),
       capacityOf: (queue) => this.fleet.capacityOf(queue),
       revoke: (ids) => this.fleet.revoke(ids),
       ask: (ids) => this.fleet.ask(ids),
@@ -252,7 +252,7 @@ export class World implements Surroundings {
       const operator = this.operators.find(({ actor }) => actor === client);
       if (operator === undefined) return;
       const key = `OperatorCrash!${when} ${what}`;
-      this.faults.note(key);
+      this.faults.record(key);
       this.leadership.crash(operator, this.faults.lasts(key, 500));
     });
   }

@@ -18,7 +18,7 @@ export function readLastRuns(file = join(ROOT, LAST_RUNS)): readonly LastRun[] {
 }
 
 /** Entries of files that did not run are preserved, so a failure is remembered until the file passes. */
-export function noteLastRuns(runs: readonly LastRun[], file = join(ROOT, LAST_RUNS)): void {
+export function recordLastRuns(runs: readonly LastRun[], file = join(ROOT, LAST_RUNS)): void {
   const byPath = new Map([...readLastRuns(file), ...runs].map((run) => [run.path, run]));
   mkdirSync(dirname(file), { recursive: true });
   // Write and rename, so that a run that is killed here leaves no partial file.

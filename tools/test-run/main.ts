@@ -4,7 +4,7 @@ import { errorText } from '#core/base/error-text.ts';
 import { durationText, exitOnSignals } from '../../scripts/command.ts';
 import { dearestFiles, keepAsUsual } from './file-times.ts';
 import { stagesOf, type Batch } from './lanes.ts';
-import { LAST_RUNS, noteLastRuns } from './last-runs.ts';
+import { LAST_RUNS, recordLastRuns } from './last-runs.ts';
 import { installPrerequisites } from './prerequisites.ts';
 import { beginProvisions } from './provisions.ts';
 import { requestOf, SUITES, type Request } from './request.mjs';
@@ -39,7 +39,7 @@ async function runAll({ suites, files }: Selection): Promise<BatchResult[]> {
 
 function remember(paths: readonly string[], { failures, times }: BatchResult): void {
   const isRed = (path: string): boolean => failures.some(({ file }) => file === path);
-  noteLastRuns(paths.map((path) => ({ ...times.find((time) => time.path === path), path, isRed: isRed(path) })));
+  recordLastRuns(paths.map((path) => ({ ...times.find((time) => time.path === path), path, isRed: isRed(path) })));
 }
 
 function conclude(request: Request, results: readonly BatchResult[]): void {

@@ -7,7 +7,7 @@ import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 
 export interface ReportedAttempt {
-  readonly note: AttemptEvent;
+  readonly event: AttemptEvent;
   readonly traceback: string | undefined;
 }
 
@@ -37,7 +37,7 @@ export class AttemptEventBatcher {
     for (let at = 0; at < Math.max(changed.length, Number(isRollCall)); at += eventLimits.inBatch) {
       const listsRunning =
         isRollCall && at + eventLimits.inBatch >= changed.length && running.size <= eventLimits.inRollCall;
-      const runningEvents = listsRunning ? [...running.values()].map(({ note }) => note) : undefined;
+      const runningEvents = listsRunning ? [...running.values()].map(({ event: note }) => note) : undefined;
       batches.push(this.#batchOf(changed.slice(at, at + eventLimits.inBatch), runningEvents, atMs));
     }
     return batches;
@@ -56,13 +56,13 @@ export class AttemptEventBatcher {
   ): AttemptEventBatch {
     const tracebacks = Object.fromEntries(
       attempts
-        .filter(({ note, traceback }) => traceback !== undefined && this.#takeTracebackQuota(note))
-        .map(({ note, traceback = '' }) => [note.id, truncateText(traceback, eventLimits.tracebackCharacters)]),
+        .filter(({ event: note, traceback }) => traceback !== undefined && this.#takeTracebackQuota(note))
+        .map(({ event: note, traceback = '' }) => [note.id, truncateText(traceback, eventLimits.tracebackCharacters)]),
     );
     const lostSinceMs = this.#lostSinceMs;
     this.#lostSinceMs = undefined;
     this.#serial += 1;
-    const events = attempts.map(({ note }) => note);
+    const events = attempts.map(({ event: note }) => note);
     return {
       atMs,
       ...this.#writer,

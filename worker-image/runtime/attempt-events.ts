@@ -24,7 +24,7 @@ export interface AttemptEventReporterOptions extends WorkerClock {
 }
 
 interface Attempt {
-  readonly note: { -readonly [Key in keyof AttemptEvent]: AttemptEvent[Key] };
+  readonly event: { -readonly [Key in keyof AttemptEvent]: AttemptEvent[Key] };
   readonly stepId: string;
   traceback: string | undefined;
   /** Whether it is among the changed attempts. */
@@ -57,7 +57,7 @@ export class AttemptEventReporter {
     const { worker, nowMs } = this.#options;
     const beganAtMs = Math.floor(nowMs());
     const attempt: Attempt = {
-      note: { attempt: 'Begun', id, task, queue: delivery.queue, worker, retries, beganAtMs },
+      event: { attempt: 'Begun', id, task, queue: delivery.queue, worker, retries, beganAtMs },
       stepId: stepIdOf(message),
       traceback: undefined,
       isChanged: false,
@@ -65,9 +65,9 @@ export class AttemptEventReporter {
     };
     const replaced = message.headers.get(replacesHeader);
     const stepId = (replaced && decodeString(replaced)) ?? attempt.stepId;
-    if (stepId !== id) attempt.note.stepId = stepId;
-    if (mergedInto !== undefined) attempt.note.mergedInto = mergedInto;
-    if (message.eta !== null) attempt.note.dueAtMs = Math.floor(msOf(message.eta));
+    if (stepId !== id) attempt.event.stepId = stepId;
+    if (mergedInto !== undefined) attempt.event.mergedInto = mergedInto;
+    if (message.eta !== null) attempt.event.dueAtMs = Math.floor(msOf(message.eta));
     this.#running.set(delivery, attempt);
     this.#markChanged(attempt);
     // A suspect may kill this worker before the next batch is due.
@@ -83,10 +83,10 @@ export class AttemptEventReporter {
       this.#batches.needsRollCall = true;
       return;
     }
-    if (attempt.note.mergedInto === undefined) attempt.traceback = traceback ?? undefined;
-    if (end.attempt === 'Returned') attempt.note.attempt = end.attempt;
-    else Object.assign(attempt.note, end);
-    attempt.note.endedAtMs = Math.floor(this.#options.nowMs());
+    if (attempt.event.mergedInto === undefined) attempt.traceback = traceback ?? undefined;
+    if (end.attempt === 'Returned') attempt.event.attempt = end.attempt;
+    else Object.assign(attempt.event, end);
+    attempt.event.endedAtMs = Math.floor(this.#options.nowMs());
     this.#markChanged(attempt);
   }
 
@@ -106,7 +106,7 @@ export class AttemptEventReporter {
       attempt.isChanged = true;
       this.#changed.push(attempt);
     }
-    if (!attempt.isChanged) this.#batches.recordLoss(attempt.note.beganAtMs);
+    if (!attempt.isChanged) this.#batches.recordLoss(attempt.event.beganAtMs);
     this.#scheduleWrite();
   }
 
@@ -145,15 +145,15 @@ export class AttemptEventReporter {
 
   #latestOf(changed: readonly Attempt[]): ReadonlyMap<string, AttemptEvent> {
     const nowMs = this.#options.nowMs();
-    const ended = changed.filter(({ note, reportedAtMs }) => note.attempt !== 'Begun' && reportedAtMs !== undefined);
-    const due = [...this.#running.values()].filter(({ note, reportedAtMs }) =>
+    const ended = changed.filter(({ event: note, reportedAtMs }) => note.attempt !== 'Begun' && reportedAtMs !== undefined);
+    const due = [...this.#running.values()].filter(({ event: note, reportedAtMs }) =>
       reportedAtMs === undefined
         ? nowMs - note.beganAtMs >= eventTimes.reportBegunAfterMs
         : nowMs - reportedAtMs >= eventTimes.repeatBegunMs,
     );
     for (const attempt of due) attempt.reportedAtMs = nowMs;
     const latest = new Map<string, AttemptEvent>();
-    for (const { note, stepId } of [...ended, ...due]) {
+    for (const { event: note, stepId } of [...ended, ...due]) {
       const id = latestAttemptEventIdOf(stepId);
       if (id !== undefined) latest.set(id, note);
     }

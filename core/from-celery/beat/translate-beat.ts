@@ -17,31 +17,31 @@ import { beatTiming } from './beat-timing.ts';
 
 export interface TranslatedBeat {
   readonly schedules: readonly { readonly name: string; readonly spec: CronWorkflowSpec }[];
-  readonly notes: readonly string[];
+  readonly warnings: readonly string[];
   /** An explanation for each entry that could not be translated. */
   readonly leftOut: readonly string[];
 }
 
 interface BeatContext {
   readonly settings: Fields;
-  readonly notes: TranslationWarnings;
+  readonly warnings: TranslationWarnings;
   readonly servesHighestFirst: boolean;
 }
 
 /** Accepts the output of `celery inspect conf --json`, the app's settings, or the bare `beat_schedule`. */
 export function translateBeat(value: unknown, servesHighestFirst: boolean): Result<TranslatedBeat, string> {
-  const notes = new TranslationWarnings();
-  const settings = settingsIn(value, notes);
+  const warnings = new TranslationWarnings();
+  const settings = settingsIn(value, warnings);
   const entries = settings && entriesIn(settings);
   if (settings === undefined || !isFields(entries) || Object.keys(entries).length === 0)
     return fail(
       'has no beat_schedule entries; use the output of celery -A app inspect conf --json. For entries in a ' + 'database, set celery.beat in a WorkerPool',
     );
   if (/django|redbeat/i.test(textSettingOf(settings, 'beat_scheduler') ?? ''))
-    notes.add('stored', 'the app stores more schedule entries outside its settings; to run them, set celery.beat in a WorkerPool');
+    warnings.add('stored', 'the app stores more schedule entries outside its settings; to run them, set celery.beat in a WorkerPool');
   const names = new Set<string>();
   const each = Object.entries(entries).map(([key, entry]) => {
-    const spec = specOf(key, isFields(entry) ? entry : {}, { settings, notes, servesHighestFirst });
+    const spec = specOf(key, isFields(entry) ? entry : {}, { settings, warnings, servesHighestFirst });
     if (spec.ok) return ok({ name: uniqueName(key, names), spec: spec.value });
     return fail(
       `the entry ${excerpt(key)} is skipped, because ${spec.error}; to run it unchanged, set celery.beat in a ` + 'WorkerPool',
@@ -50,7 +50,7 @@ export function translateBeat(value: unknown, servesHighestFirst: boolean): Resu
   return ok({
     schedules: each.flatMap((one) => (one.ok ? [one.value] : [])),
     leftOut: each.flatMap((one) => (one.ok ? [] : [one.error])),
-    notes: notes.messages,
+    notes: warnings.messages,
   });
 }
 
@@ -58,12 +58,12 @@ function entriesIn(settings: Fields): unknown {
   return settingOf(settings, 'beat_schedule') ?? settings['CELERYBEAT_SCHEDULE'];
 }
 
-function settingsIn(value: unknown, notes: TranslationWarnings): Fields | undefined {
+function settingsIn(value: unknown, warnings: TranslationWarnings): Fields | undefined {
   if (!isFields(value)) return undefined;
   if (entriesIn(value) !== undefined) return value;
   const inner = Object.values(value).filter(isFields);
   if (inner.some((entry) => 'task' in entry && 'schedule' in entry)) {
-    notes.add(
+    warnings.add(
       'zone',
       'the file has no settings, so crontabs are interpreted in UTC; set timeZone if the app has another timezone',
     );
@@ -72,7 +72,7 @@ function settingsIn(value: unknown, notes: TranslationWarnings): Fields | undefi
   // Each worker's reply to `inspect conf` is under its own name.
   const replies = inner.filter((reply) => entriesIn(reply) !== undefined);
   if (new Set(replies.map((reply) => Object.keys(entriesIn(reply) ?? {}).join())).size > 1)
-    notes.add('workers', "the workers have different schedule entries, and only the first worker's are used; query a single worker " + "with -d");
+    warnings.add('workers', "the workers have different schedule entries, and only the first worker's are used; query a single worker " + "with -d");
   return replies[0];
 }
 
@@ -82,7 +82,7 @@ function specOf(key: string, entry: Fields, context: BeatContext): Result<CronWo
   const workflow = workflowOf(key, entry, context);
   if (!workflow.ok) return workflow;
   const { timing, isRounded } = read.value;
-  const { notes } = context;
+  const { warnings: notes } = context;
   if (isRounded)
     notes.add(`round ${key}`, `Celery rounds the interval of ${excerpt(key)} when printing it; verify that every: ${timing.every} is ` + 'correct');
   if (timing.cron === undefined)
@@ -95,7 +95,7 @@ function specOf(key: string, entry: Fields, context: BeatContext): Result<CronWo
   return problems.length === 0 ? ok(spec) : fail(summariseProblems(problems));
 }
 
-function cronSettings({ settings, notes }: BeatContext): Pick<CronWorkflowSpec, 'timeZone' | 'startingDeadline'> {
+function cronSettings({ settings, warnings: notes }: BeatContext): Pick<CronWorkflowSpec, 'timeZone' | 'startingDeadline'> {
   const zone = textSettingOf(settings, 'timezone') ?? textSettingOf(settings, 'time_zone');
   if (zone === undefined && hasSetting(settings, 'enable_utc') && settingOf(settings, 'enable_utc') === false)
     notes.add(
@@ -115,7 +115,7 @@ function workflowOf(
   { task, args, kwargs, options }: Fields,
   context: BeatContext,
 ): Result<Fields, string> {
-  const { settings, notes, servesHighestFirst } = context;
+  const { settings, warnings: notes, servesHighestFirst } = context;
   const call = stringifyJson({ task, args: args ?? [], kwargs: kwargs ?? {}, options: options ?? {} });
   if (call.includes(`"${hiddenValue}"`)) return fail('celery inspect conf has hidden one of its values');
   if (/"<[^"]*(BeatLazyFunc| at 0x)[^"]*>"/.test(call) || call.includes(`"${scheduleKey}":`))
@@ -124,7 +124,7 @@ function workflowOf(
   const taskQueueOf = (queue: string) => taskQueueName(queue, defaultQueue);
   const translated = translateCanvas(call, { isForYaml: true, servesHighestFirst, taskQueueOf });
   if (!translated.ok) return fail(translated.error);
-  for (const warning of translated.value.notes)
+  for (const warning of translated.value.warnings)
     notes.add(`${key} ${warning}`, `in the entry ${excerpt(key)}, ${warning}`);
   return ok({ ...translated.value.spec });
 }

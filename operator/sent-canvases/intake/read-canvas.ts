@@ -182,7 +182,7 @@ function translateMessage(
   if ('status' in embedded) return embedded;
   const { spec, bytes, ...apart } = embedded;
   const wanted = buildWorkflow(message, { ...judged.translation, spec, bytes }, queue);
-  const reading = { wanted, notes: judged.translation.notes, tasks: [...tasks], ...apart };
+  const reading = { wanted, notes: judged.translation.warnings, tasks: [...tasks], ...apart };
   if (!isSmallCanvas(judged.canvas, spec, text.length)) return reading;
   const sent = { message: text, bytes: message.argsText.length, ignoredResults: ignoredResultsIn(message.headers) };
   return { ...reading, small: { canvas: judged.canvas, declared: declaredOptionsFor(tasks, optionsOf), ...sent } };

@@ -6,7 +6,7 @@ import { addressed, tasksOf, type Canvas, type Json } from './canvas.ts';
 import type { CanvasCall, CanvasOutcome, CanvasState } from './reference.ts';
 
 /** A call as the task recorded it. */
-interface NotedCall extends CanvasCall {
+interface RecordedCall extends CanvasCall {
   readonly id?: string;
 }
 
@@ -34,16 +34,16 @@ export async function applyNatively(options: CeleryOptions, canvases: ReadonlyMa
 /** The outcome as far as it is known now. Tasks that have not ended are Pending. */
 export async function nativeOutcome(redis: Redis, run: string, canvas: Canvas): Promise<NativeOutcome> {
   const { result, refused } = JSON.parse((await redis.get(`test:applied:${run}`)) ?? '{}') as Applied;
-  const noted = await callsOf(redis, run);
-  const states = await statesOf(redis, canvas, noted);
-  const calls = noted.map(({ id: _id, ...call }) => call);
+  const recorded = await callsOf(redis, run);
+  const states = await statesOf(redis, canvas, recorded);
+  const calls = recorded.map(({ id: _id, ...call }) => call);
   const ended = result === undefined ? ({ state: 'Pending', value: null } as const) : await endOf(redis, result);
   return { ...ended, calls, states, ...(refused === undefined ? {} : { refused }) };
 }
 
 /** Every call that the tasks of a run recorded. */
-export async function callsOf(redis: Redis, run: string): Promise<readonly NotedCall[]> {
-  return (await redis.lrange(`test:calls:${run}`, 0, -1)).map((text) => JSON.parse(text) as NotedCall);
+export async function callsOf(redis: Redis, run: string): Promise<readonly RecordedCall[]> {
+  return (await redis.lrange(`test:calls:${run}`, 0, -1)).map((text) => JSON.parse(text) as RecordedCall);
 }
 
 /** Returns what `GroupResult.get` and `AsyncResult.get` would: nested lists where a result is a list of results. */
@@ -62,7 +62,7 @@ async function endOf(
   return { state: 'Succeeded', value: inner.map(({ value }) => value) };
 }
 
-async function statesOf(redis: Redis, canvas: Canvas, calls: readonly NotedCall[]): Promise<Map<string, CanvasState>> {
+async function statesOf(redis: Redis, canvas: Canvas, calls: readonly RecordedCall[]): Promise<Map<string, CanvasState>> {
   const states = new Map<string, CanvasState>(tasksOf(canvas).map(({ kwargs }) => [kwargs.at, 'Skipped']));
   for (const { at, id } of calls) {
     // An errback that a worker calls directly stores no result of its own.

@@ -4,7 +4,7 @@ import { AttemptEventBatcher, type ReportedAttempt } from '../../../worker-image
 
 const writer = { worker: 'w', namespace: 'ml', podUid: 'u', startedAtMs: 0 };
 const noted = (id: string, error = 'E()'): ReportedAttempt => ({
-  note: { attempt: 'Raised', id, task: 't', queue: 'q', worker: 'w', retries: 0, beganAtMs: 0, error },
+  event: { attempt: 'Raised', id, task: 't', queue: 'q', worker: 'w', retries: 0, beganAtMs: 0, error },
   traceback: 'at t',
 });
 

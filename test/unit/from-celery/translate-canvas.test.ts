@@ -107,7 +107,7 @@ describe('the options of a signature', () => {
 
   test('that a Workflow leaves out are told, once each, with their first place', () => {
     const odd = { colour: 'red', shadow: 'x', task_id: 'mine', eta: '2030-01-01T00:00:00' };
-    expect(translated(chain([sig('a', [1.5], { options: odd }), sig('b', [], { options: odd })])).notes).toEqual([
+    expect(translated(chain([sig('a', [1.5], { options: odd }), sig('b', [], { options: odd })])).warnings).toEqual([
       expect.stringContaining('canvas.tasks[0] has the option colour'),
       expect.stringContaining('canvas.tasks[0].options.eta has no time zone and counts as UTC'),
       expect.stringContaining('a has a task_id, which YAML leaves out'),
@@ -117,7 +117,7 @@ describe('the options of a signature', () => {
 
   test('stamps are told apart from them', () => {
     const options = { user: 'u1', stamped_headers: ['user'] };
-    const { spec, stamps, notes } = translated(chain([sig('a', [], { options }), sig('b', [], { options })]));
+    const { spec, stamps, warnings: notes } = translated(chain([sig('a', [], { options }), sig('b', [], { options })]));
     expect({ spec, stamps, notes }).toEqual({
       spec: { chain: [{ task: 'a' }, { task: 'b' }] },
       stamps: '{"user":"u1"}',
@@ -266,7 +266,7 @@ describe('what has no counterpart', () => {
   });
 
   test('numbers keep their text, and a whole float is told', () => {
-    const { spec, notes } = translateCanvasText('{"task": "a", "args": [1.50, 1.0, 9007199254740993]}');
+    const { spec, warnings: notes } = translateCanvasText('{"task": "a", "args": [1.50, 1.0, 9007199254740993]}');
     expect(JSON.stringify(spec)).toBe('{"task":"a","args":[1.50,1.0,9007199254740993]}');
     expect(notes).toEqual(['the arguments of a hold 1.0, which YAML gives to the task as an integer']);
   });
@@ -277,7 +277,7 @@ describe('what has no counterpart', () => {
     { sent: '1180591620717411303424', shown: '1180591620717411303424', says: 'hold a number of more than 64 bits' },
     { sent: '{"b": 1, "a": 2}', shown: { b: 1, a: 2 }, says: 'a dictionary whose keys Kubernetes will sort' },
   ])('YAML has the nearest value for $sent, and says so', ({ sent, shown, says }) => {
-    const { spec, notes } = translateCanvasText(`{"task": "a", "args": [${sent}]}`);
+    const { spec, warnings: notes } = translateCanvasText(`{"task": "a", "args": [${sent}]}`);
     expect({ args: spec.args, notes }).toEqual({ args: [shown], notes: [expect.stringContaining(says)] });
   });
 });

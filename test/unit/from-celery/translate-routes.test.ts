@@ -52,7 +52,7 @@ describe('TaskQueues from the settings of an app', () => {
     { routes: { a: { queue: 'a,b' } }, says: 'has a name that no TaskQueue can have' },
     { routes: { 'a.*': 'one', 'a.b*': 'other' }, says: 'Celery sends what both a.* and a.b* match to one' },
   ])('a note says: $says', ({ routes, says }) => {
-    expect(translated({ task_routes: routes }).notes).toEqual([expect.stringContaining(says)]);
+    expect(translated({ task_routes: routes }).warnings).toEqual([expect.stringContaining(says)]);
   });
 
   test.each([
@@ -69,7 +69,7 @@ describe('TaskQueues from the settings of an app', () => {
   });
 
   test('each router that is given by its name is in a note, and the table beside it is read', () => {
-    const { queues, notes } = translated({ task_routes: ['shop.by_size', 'shop.by_app'] });
+    const { queues, warnings: notes } = translated({ task_routes: ['shop.by_size', 'shop.by_app'] });
     expect(queues).toEqual([rest]);
     expect(notes).toEqual([expect.stringContaining('shop.by_size'), expect.stringContaining('shop.by_app')]);
     expect(translated(['shop.by_size', { 'feed.*': 'feeds', 'web.load': 'feeds' }]).queues).toEqual([feeds, rest]);
@@ -113,7 +113,7 @@ describe('TaskQueues from the settings of an app', () => {
     const printed = ['a_b', 'a-b', 'default'].map(
       (name) => `<unbound Queue ${name} -> <unbound Exchange ''(direct)> -> >`,
     );
-    const { queues, notes } = translated({ task_queues: printed });
+    const { queues, warnings: notes } = translated({ task_queues: printed });
     expect(queues.map(({ name, spec }) => `${name} ${String(spec['queueName'])}`)).toEqual([
       'a-b a_b',
       'a-b-2 a-b',
@@ -124,7 +124,7 @@ describe('TaskQueues from the settings of an app', () => {
   });
 
   test('globs in the order in which TaskQueues ask them need no note', () => {
-    expect(translated({ 'a.b*': 'other', 'a.*': 'one', 'c.*': 'one' }).notes).toEqual([]);
+    expect(translated({ 'a.b*': 'other', 'a.*': 'one', 'c.*': 'one' }).warnings).toEqual([]);
   });
 
   test.each([3, 'text', { a: 1 }])('%j is no settings', (value) => {

@@ -81,12 +81,12 @@ test('what a job has found goes with its connection, and a late answer does not 
   const [board, scopes] = [new ConnectionFindings<string>(), [] as JobScope[]];
   const bench = benchOf({ job: onEach((scope) => (scopes.push(scope), {})) });
   bench.open({ ref });
-  scopes[0]?.note(board, 'old');
+  scopes[0]?.report(board, 'old');
   expect(board.get(ref)).toBe('old');
   bench.open({ ref });
-  scopes[0]?.note(board, 'late');
+  scopes[0]?.report(board, 'late');
   expect(board.in('ml')).toEqual([]);
-  scopes[1]?.note(board, 'new');
+  scopes[1]?.report(board, 'new');
   bench.end();
   expect(board.get(ref), 'a controller may be in the middle of a pass').toBe('new');
 });

@@ -18,7 +18,7 @@ test('an entry keeps its arguments, its options, and the zone and deadline of th
     options: { queue: 'Slow', expires: 60 },
   };
   const settings = { TIME_ZONE: 'Europe/Berlin', CELERY_BEAT_CRON_STARTING_DEADLINE: 300 };
-  const { schedules, notes } = translated({
+  const { schedules, warnings: notes } = translated({
     ...settings,
     CELERY_BEAT_SCHEDULE: { 'Daily report': entry, daily_report: entry },
   });
@@ -31,7 +31,7 @@ test('an entry keeps its arguments, its options, and the zone and deadline of th
 });
 
 test('it says that an interval shifts, and that entries alone have no zone', () => {
-  const { notes } = translated({ ping: { task: 'ping', schedule: 30 } });
+  const { warnings: notes } = translated({ ping: { task: 'ping', schedule: 30 } });
   expect(notes).toEqual([expect.stringContaining('count in UTC'), expect.stringContaining('at other moments')]);
 });
 

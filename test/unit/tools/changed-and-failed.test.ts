@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../../scripts/command.ts';
 import { changesIn } from '../../../tools/test-run/changes.ts';
-import { noteLastRuns, readLastRuns } from '../../../tools/test-run/last-runs.ts';
+import { recordLastRuns, readLastRuns } from '../../../tools/test-run/last-runs.ts';
 import { reachOf } from '../../../tools/test-run/reach.ts';
 import { SUITES } from '../../../tools/test-run/request.mjs';
 import { testFilesOf } from '../../../tools/test-run/test-files.ts';
@@ -106,11 +106,11 @@ test('the changes of a branch are its commits, its edits, and its new and delete
 
 test('a file stays red until it has passed', () => {
   const file = join(newFolder(), 'cache', 'runs.json');
-  noteLastRuns(
+  recordLastRuns(
     ['a', 'b'].map((path) => ({ path, isRed: true })),
     file,
   );
-  noteLastRuns(
+  recordLastRuns(
     ['b', 'c'].map((path) => ({ path, isRed: false })),
     file,
   );

@@ -71,7 +71,7 @@ export async function endureCelery(options: EnduranceOptions): Promise<Endured> 
     const sends = canvases.filter(({ sender }) => sender === 'Client').map((canvas) => JSON.stringify(canvas));
     const client = environment.startClient(sends.join('\n'));
     const sent = new Map<string, Span>();
-    createInterface({ input: client.child.stdout! }).on('line', (line) => noteSent(line, sent));
+    createInterface({ input: client.child.stdout! }).on('line', (line) => recordSent(line, sent));
     const began = performance.now();
     const [outages, created] = await Promise.all([
       disturb(environment, options, chance.split('faults')),
@@ -118,7 +118,7 @@ async function untilWorking({ runner }: EnduranceEnvironment, { prefork, threads
 }
 
 /** Parses a line of the client's output: `NAME FROM TO TRIES`. */
-function noteSent(line: string, sent: Map<string, Span>): void {
+function recordSent(line: string, sent: Map<string, Span>): void {
   const [name = '', from, to] = line.split(' ');
   sent.set(name, { fromMs: Number(from), toMs: Number(to) });
 }

@@ -35,7 +35,7 @@ export interface OperatorSurroundings {
   readonly effects: LinkOptions['witness'];
   readonly store: StoreWitness;
   readonly log: Log;
-  readonly noted: (note: KubeEventInput) => void;
+  readonly onKubeEvent: (event: KubeEventInput) => void;
   /** Called when a term begins or gains namespaces. The next hook is called before it ends. */
   readonly began: () => void;
   readonly ended: () => void;

@@ -53,7 +53,7 @@ export class SimulatedOperator {
   #isCertain: () => boolean = () => true;
 
   constructor(name: string, around: OperatorSurroundings) {
-    const { timeline, faults, chance, api, apiServer, latencyMs, clockOffsetMs, log, noted } = around;
+    const { timeline, faults, chance, api, apiServer, latencyMs, clockOffsetMs, log, onKubeEvent: noted } = around;
     this.actor = new Actor(name);
     this.#around = around;
     this.#ports = new SimulatedPorts(this.actor, around);
@@ -69,9 +69,9 @@ export class SimulatedOperator {
     const newId = (): string => chance.between(0, 1e15).toString(36).padStart(13, '0');
     this.#events = new EventRecorder({ client: this.#client, instance: name, log, nowMs: this.#nowMs, newId });
     const record = this.#events.recordEvent.bind(this.#events);
-    this.#events.recordEvent = (note) => {
-      noted(note);
-      record(note);
+    this.#events.recordEvent = (event) => {
+      noted(event);
+      record(event);
     };
   }
 

@@ -172,10 +172,10 @@ export class SimulatedUser {
     workflow.uid = uid;
     if (type === 'DELETED' || object.status === undefined) return;
     oracle.shown(workflow, object.status, swarm.showResults);
-    this.#note(workflow, object.status);
+    this.#recordStatus(workflow, object.status);
   }
 
-  #note(workflow: WorkflowCase, status: NonNullable<Shown['status']>): void {
+  #recordStatus(workflow: WorkflowCase, status: NonNullable<Shown['status']>): void {
     const { timeline } = this.#world;
     const { finishedAt, state = '', progress, observedGeneration = 0 } = status;
     timeline.tell('user', () => `sees ${workflow.key}: ${state} ${progress ?? ''}`);
@@ -183,7 +183,7 @@ export class SimulatedUser {
     if (finishedAt === undefined || !isOfLater) workflow.finished = undefined;
     else if (workflow.finished === undefined) {
       workflow.finished = { state, atMs: timeline.nowMs, losses: workflow.losses };
-      noteEnd(workflow);
+      recordEnd(workflow);
       if (state !== 'Succeeded') this.#maybeRetry(workflow);
     }
   }
@@ -193,7 +193,7 @@ export class SimulatedUser {
  * Remembers the stored run at the time of its end. If a further round is cancelled before it begins, the status shows
  * the same end again, and the first record remains valid.
  */
-function noteEnd(workflow: WorkflowCase): void {
+function recordEnd(workflow: WorkflowCase): void {
   const { stored, storedAtEnd } = workflow;
   const isEnd = stored !== undefined && stageOf(workflow, stored) === 'Ended';
   if (storedAtEnd === undefined || isEnd) workflow.storedAtEnd = stored;

@@ -287,16 +287,16 @@ export class SimulatedWorker {
     if (this.settings.tellsStart && given === undefined)
       await this.#store({ id: message.id, status: 'STARTED', text: 'null' });
     if (faults.strike('WorkerThoughtDead', this.actor.name) !== undefined) this.#around.thoughtDead(this);
-    const stopNotes = isDriven(message) ? this.#steps.noteRunning(message, delivery.queue) : undefined;
+    const stopMarking = isDriven(message) ? this.#steps.reportRunning(message, delivery.queue) : undefined;
     const result = await this.#performed(taken, delivery.tag);
-    stopNotes?.();
+    stopMarking?.();
     const report = reportOf(message, result);
-    this.#noteEnd(delivery.tag, report);
+    this.#recordEnd(delivery.tag, report);
     if (report !== undefined) await this.#report(message.id, report);
     await this.#settle(delivery, message, result);
   }
 
-  #noteEnd(tag: string, report: Report | undefined): void {
+  #recordEnd(tag: string, report: Report | undefined): void {
     this.workingTags.delete(tag);
     this.#around.keys?.witness.performed(tag, report?.outcome);
   }

@@ -15,7 +15,7 @@ function bug(what: string, kinds: readonly FaultKind[], spoil: () => () => void)
 /** All but the last show only after a fault. */
 export const costBugs: Readonly<Record<string, PlantedBug>> = {
   bookedAgain: bug('a new operator books the last five seconds of each pod again', ['OperatorCrash'], bookedAgain),
-  notesDropped: bug('the notes of a turn that failed are not read again', ['RequestLost'], notesDropped),
+  notesDropped: bug('the notes of a turn that failed are not read again', ['RequestLost'], dropEventsOfFailedPass),
   accountsLost: bug(
     'a turn that is repeated writes its sums, and not how far they reach',
     ['RedisFull', 'AnswerLost'],
@@ -43,7 +43,7 @@ function bookedAgain(): () => void {
   });
 }
 
-function notesDropped(): () => void {
+function dropEventsOfFailedPass(): () => void {
   return replaced(AttemptEventReader.prototype, 'take', (real) => {
     return async function (this: AttemptEventReader) {
       const turn = await real.call(this);

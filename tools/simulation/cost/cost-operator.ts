@@ -59,11 +59,11 @@ export class CostOperator {
       latencyMs,
       lagMs: latencyMs,
     });
-    const note = ({ err }: { readonly err?: unknown }): void => {
+    const checkLogEntry = ({ err }: { readonly err?: unknown }): void => {
       const isFailedCall = err instanceof LinkFailure || (err as Error | undefined)?.cause instanceof LinkFailure;
       if (err !== undefined && !isFailedCall && !isKubeError(err)) options.failed(err);
     };
-    const log: Log = { debug: note, info: note, warn: note, error: note };
+    const log: Log = { debug: checkLogEntry, info: checkLogEntry, warn: checkLogEntry, error: checkLogEntry };
     const { reflectors, synced } = openReflectors(client, {
       ...{ config: { watchNamespaces: [] }, log, signal: new AbortController().signal, followsOptional: false },
       timers: timeline.timersOf(this.actor, chance),

@@ -6,7 +6,7 @@ import type { Chance } from '../kernel/chance.ts';
 import type { RealPod } from '../oracle/real-costs.ts';
 import type { CostObjects } from './cost-objects.ts';
 import type { CostSurroundings } from './cost-surroundings.ts';
-import { NotingWorker } from './noting-worker.ts';
+import { CostWorker } from './noting-worker.ts';
 
 export interface CostPodOptions {
   readonly name: string;
@@ -23,7 +23,7 @@ export class CostPod {
   readonly #kubelet: Actor;
   readonly #heldFor: string;
   #uid = '';
-  #worker: NotingWorker | undefined;
+  #worker: CostWorker | undefined;
   #starts = 0;
   #isDraining = false;
 
@@ -45,7 +45,7 @@ export class CostPod {
     this.#heldFor = chance.happens(0.3) ? chance.pick(liveRuns()) : '';
     this.real = {
       ...{ pool: name, slots, gpus, gpusPerTask, isHeld: this.#heldFor !== '', fromMs: Infinity, untilMs: Infinity },
-      ...{ attempts: [], hasLostNotes: false, openWrites: 0, bookings: [] },
+      ...{ attempts: [], hasLostEvents: false, openWrites: 0, bookings: [] },
     };
     objects.createPool(this.real);
     this.#later(chance.between(1_000, 30_000), 'gets a node', () => this.#start());
@@ -92,7 +92,7 @@ export class CostPod {
     this.#later(this.#chance.between(500, 10_000), 'starts its worker', () => {
       if (this.#isDraining) return;
       const name = `${this.real.pool}.${(this.#starts += 1)}`;
-      this.#worker = new NotingWorker(this.#around, { ...this.#options, name, pod: this.real, podUid: this.#uid });
+      this.#worker = new CostWorker(this.#around, { ...this.#options, name, pod: this.real, podUid: this.#uid });
     });
   }
 

@@ -77,7 +77,7 @@ export class CostWorld implements CostSurroundings {
     const liveRuns = (): string[] => runs.filter((run) => timeline.nowMs < (this.#open.get(run) ?? 0));
     const names = ['a', 'b', 'c'].slice(0, chance.between(1, 3));
     this.#pods = names.map((name) => new CostPod(this, { name: `pod-${name}`, objects, liveRuns }));
-    this.redis.onField = (key, field) => this.#noteBooking(key, field);
+    this.redis.onField = (key, field) => this.#recordCharge(key, field);
     this.#operator = this.#newOperator();
   }
 
@@ -137,7 +137,7 @@ export class CostWorld implements CostSurroundings {
     return operator;
   }
 
-  #noteBooking(key: string, pod: string): void {
+  #recordCharge(key: string, pod: string): void {
     if (key !== this.#kept.keyOf('pods')) return;
     const { watchesSinceMs, lookedAtMs } = this.#operator;
     const booking = { atMs: this.timeline.nowMs, watchesSinceMs, lookedAtMs };

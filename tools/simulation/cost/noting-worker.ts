@@ -14,7 +14,7 @@ import { usualQueue } from '../queues.ts';
 import { namespace } from '../surroundings.ts';
 import { linkToRedis, type CostSurroundings } from './cost-surroundings.ts';
 
-export interface NotingWorkerOptions {
+export interface CostWorkerOptions {
   readonly pod: RealPod;
   readonly podUid: string;
   readonly name: string;
@@ -24,22 +24,22 @@ export interface NotingWorkerOptions {
 
 const quiet = (): void => undefined;
 
-export class NotingWorker {
+export class CostWorker {
   readonly #around: CostSurroundings;
-  readonly #options: NotingWorkerOptions;
+  readonly #options: CostWorkerOptions;
   readonly #actor: Actor;
   readonly #chance: Chance;
   readonly #link: Link;
-  readonly #notes: AttemptEventReporter;
+  readonly #reporter: AttemptEventReporter;
   readonly #attempts: RealAttempt[] = [];
   #drained: (() => void) | undefined;
 
-  constructor(around: CostSurroundings, options: NotingWorkerOptions) {
+  constructor(around: CostSurroundings, options: CostWorkerOptions) {
     const { name, podUid, pod } = options;
     [this.#around, this.#options, this.#actor] = [around, options, new Actor(name)];
     this.#chance = around.chance.split(`tasks of ${name}`);
     this.#link = linkToRedis(around, this.#actor);
-    this.#notes = new AttemptEventReporter({
+    this.#reporter = new AttemptEventReporter({
       ...around.timeline.clockOf(this.#actor),
       ...{ worker: `worker@${pod.pool}`, pod: { namespace, podUid }, write: (write) => this.#write(write) },
       log: { debug: quiet, info: quiet, warn: quiet, error: quiet },
@@ -61,7 +61,7 @@ export class NotingWorker {
 
   kill(): void {
     for (const attempt of this.#running) attempt.untilMs = this.#nowMs;
-    this.#options.pod.hasLostNotes = true;
+    this.#options.pod.hasLostEvents = true;
     this.#actor.kill();
   }
 
@@ -88,7 +88,7 @@ export class NotingWorker {
     const delivery = { queue: usualQueue } as Delivery;
     const attempt = { run, fromMs: this.#nowMs, untilMs: Infinity, reportedAtMs: Infinity };
     for (const attempts of [this.#attempts, pod.attempts]) attempts.push(attempt);
-    this.#notes.began(delivery, {
+    this.#reporter.began(delivery, {
       id,
       task: 'train',
       retries: 0,
@@ -98,7 +98,7 @@ export class NotingWorker {
     const forMs = chance.between(1, chance.pick([20, 1_000, 8_000, 30_000]));
     this.#around.timeline.timer(forMs, this.#actor, `ends ${id}`, () => {
       attempt.untilMs = this.#nowMs;
-      this.#notes.ended(delivery, { attempt: chance.pick(['Returned', 'Returned', 'Raised', 'Retrying']) });
+      this.#reporter.ended(delivery, { attempt: chance.pick(['Returned', 'Returned', 'Raised', 'Retrying']) });
       this.#beginLater();
       this.#exitIfDrained();
     });
@@ -106,7 +106,7 @@ export class NotingWorker {
 
   #exitIfDrained(): void {
     if (this.#drained === undefined || this.#running.length > 0) return;
-    this.#notes.close();
+    this.#reporter.close();
     this.#actor.kill();
     this.#drained();
   }
@@ -137,7 +137,7 @@ export class NotingWorker {
   }
 
   readonly #fail = (error: unknown): never => {
-    this.#options.pod.hasLostNotes = true;
+    this.#options.pod.hasLostEvents = true;
     throw error;
   };
 }

@@ -142,12 +142,12 @@ export class Faults {
     const key = `${site}#${nth}`;
     const strikes = only === undefined ? hashOf(key, seed) / 4_294_967_296 < strength : only.has(key);
     if (!strikes) return undefined;
-    this.note(key);
+    this.record(key);
     return key;
   }
 
   /** Records that the fault with this key occurs now. It has no duration unless `lasts` sets one. */
-  note(key: string): void {
+  record(key: string): void {
     const atMs = this.#options.nowMs();
     const spell = { key, kind: kindOf(key), fromMs: atMs, untilMs: atMs };
     this.struck.push({ key, atMs });

@@ -7,7 +7,7 @@ import { getEventListeners } from 'node:events';
  * Node keeps such a signal for as long as it has a listener. A world ends while its operators still listen, so each
  * world would stay in memory, and every full garbage collection would walk through all of them.
  */
-export function noteJoinedSignals(): () => void {
+export function trackJoinedSignals(): () => void {
   const before = Object.getOwnPropertyDescriptor(AbortSignal, 'any')!;
   const join = AbortSignal.any.bind(AbortSignal);
   const joined: AbortSignal[] = [];

@@ -103,7 +103,7 @@ export class Timeline {
         return;
       }
       this.nowMs = Math.max(this.nowMs, next.atMs);
-      this.#note(next);
+      this.#record(next);
       this.#watchSpinning(next);
       next.run();
       await nextTurn();
@@ -141,7 +141,7 @@ export class Timeline {
     if (this.#spins > mostAtOnce) throw new Spinning(`${actor.name} spins: ${what} for ever, and no time passes`);
   }
 
-  #note({ actor, what }: Happening): void {
+  #record({ actor, what }: Happening): void {
     this.count += 1;
     let hash = Math.imul(this.hash ^ Math.round(this.nowMs * 1000), 0x01000193);
     for (let i = 0; i < what.length; i += 1) hash = Math.imul(hash ^ what.charCodeAt(i), 0x01000193);

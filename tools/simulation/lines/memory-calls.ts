@@ -60,7 +60,7 @@ export class MemoryCalls {
     return message.retries > survivor.retries || !this.#around.isHeld(survivor.where.tag ?? '');
   }
 
-  noteWhere(message: ReadMessage, where: Running['where']): void {
+  recordLocation(message: ReadMessage, where: Running['where']): void {
     const group = this.#groupOf(message)!;
     group.running!.where = where;
     this.#settle(group);
@@ -85,13 +85,13 @@ export class MemoryCalls {
     }
     if (group?.running?.where.entry !== entry) return false;
     group.running.retries = entry.retries;
-    this.noteWhere(entry, { tag });
+    this.recordLocation(entry, { tag });
     return true;
   }
 
-  noteLeftWorker({ entry, tag }: Permit): void {
+  recordLeftWorker({ entry, tag }: Permit): void {
     if (this.#groupOf(entry)?.running?.where.tag !== tag) return;
-    this.noteWhere(entry, { awayUntilMs: this.#around.nowMs() + awayMs });
+    this.recordLocation(entry, { awayUntilMs: this.#around.nowMs() + awayMs });
   }
 
   /** Removes a message that leaves the queue without being claimed. */
@@ -108,7 +108,7 @@ export class MemoryCalls {
   textToSortAnew(entry: Entry): string {
     const { keepsLast, running } = this.#groupOf(entry) ?? {};
     if (keepsLast !== true || running === undefined) return entry.text;
-    if (running.where.entry === entry) this.noteWhere(entry, { awayUntilMs: this.#around.nowMs() + awayMs });
+    if (running.where.entry === entry) this.recordLocation(entry, { awayUntilMs: this.#around.nowMs() + awayMs });
     return running.merged.has(entry) ? withHeader(entry.text, behindHeader, running.id) : entry.text;
   }
 

@@ -61,7 +61,7 @@ export class MemoryKeyQueues {
       const name = queueKey(queue, rank);
       for (const text of list(name).splice(0).reverse()) this.admit(text, { list: name, rank }, rules);
     }
-    this.turns.releasePermits(worker, (permit) => this.calls.noteLeftWorker(permit));
+    this.turns.releasePermits(worker, (permit) => this.calls.recordLeftWorker(permit));
     this.turns.scheduleDueKeys();
     this.calls.endTimers();
   }
@@ -82,7 +82,7 @@ export class MemoryKeyQueues {
     else if (entry.call !== undefined && !isSurvivor) this.calls.admit(entry, entry.call);
     else {
       this.turns.enqueue(entry, score, back.isFirst);
-      if (isSurvivor) this.calls.noteWhere(entry, { entry });
+      if (isSurvivor) this.calls.recordLocation(entry, { entry });
     }
   }
 

@@ -143,7 +143,7 @@ export class MemoryTurns {
       }
       if (!this.#isInRound(next)) this.#roundEnds.set(rankOf(next.score), this.#number);
       this.dequeue(entry);
-      this.#noteStart({ ...taker, entry, score, startMs: this.nextStartOf(next.key) });
+      this.#recordStart({ ...taker, entry, score, startMs: this.nextStartOf(next.key) });
       if (second !== undefined) this.#scheduleKey(this.#turns, next.key, second[1]);
       return entry;
     }
@@ -220,7 +220,7 @@ export class MemoryTurns {
     if (first !== undefined && !this.#newcomers.has(key)) this.#scheduleKey(this.#turns, key, first[1]);
   }
 
-  #noteStart(permit: Permit): void {
+  #recordStart(permit: Permit): void {
     const { key } = permit.entry;
     this.#permits.add(permit);
     this.#taken.set(attemptOf(permit.entry), permit);

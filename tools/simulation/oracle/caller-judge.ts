@@ -56,7 +56,7 @@ export class CallerJudge {
   look(lastClaimAtMs: number): void {
     const { oracle, faults, timeline, broker } = this.#world;
     const losses = `${oracle.brokerLosses} ${broker.data.broker.vanished}`;
-    if (losses !== this.#losses) this.#noteLost();
+    if (losses !== this.#losses) this.#markLostCalls();
     this.#losses = losses;
     if (!faults.isQuiet) this.#troubledAtMs = timeline.nowMs;
     if (timeline.nowMs > Math.max(this.#troubledAtMs, lastClaimAtMs) + quietMs) this.judgeEnd();
@@ -71,7 +71,7 @@ export class CallerJudge {
     oracle.findings.hold('P43', left === 0, () => `${left} messages wait, and nobody takes them`);
   }
 
-  #noteLost(): void {
+  #markLostCalls(): void {
     const { broker } = this.#world.broker.data;
     const ids = new Set(
       [...broker.textsOf(usualQueue), ...broker.heldWithTagPrefix('').map(({ text }) => text)].map(messageId),

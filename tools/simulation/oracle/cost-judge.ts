@@ -61,7 +61,7 @@ function judgePod(pod: RealPod, use: PoolUsage, findings: Findings): void {
     const lacksMs = pod[kind] * (lifeMs - lagMs) - bookedMs;
     findings.hold('P38', bookedMs <= pod[kind] * mostMs + 1, why);
     findings.hold('P38', lacksMs <= 0, why, { PodUnwatched: lacksMs > 0 && lacksMs <= pod[kind] * unwatchedMsOf(pod) });
-    findings.hold('P38', use[kind].unknown === 0 || !hasAllNotes(pod), () => `${why()}, though no note was lost`);
+    findings.hold('P38', use[kind].unknown === 0 || !hasAllEvents(pod), () => `${why()}, though no note was lost`);
   }
 }
 
@@ -71,7 +71,7 @@ function judgeRun(costs: JudgedCosts, { run, kept, shown }: BookedRun, findings:
   judgeRunning(costs, { name: `run ${run}`, bookedMs: slotMs, isOwn }, findings);
   // A task's fraction of the GPUs depends on the other tasks in its pod, so it is exact only if all of them are known.
   const isKnown = (pod: RealPod): boolean =>
-    hasAllNotes(pod) && unwatchedMsOf(pod) === 0 && unreportedMsOf(pod, () => true) === 0;
+    hasAllEvents(pod) && unwatchedMsOf(pod) === 0 && unreportedMsOf(pod, () => true) === 0;
   const usedMs = sumOf(costs.pods, (pod) => gpuMsOf(pod, run));
   if (costs.pods.every((pod) => isKnown(pod) || !pod.attempts.some(isOwn)))
     findings.hold(
@@ -108,8 +108,8 @@ function judgeRunning({ pods, pools }: JudgedCosts, { name, bookedMs, isOwn }: R
   });
 }
 
-function hasAllNotes({ hasLostNotes, openWrites }: RealPod): boolean {
-  return !hasLostNotes && openWrites === 0;
+function hasAllEvents({ hasLostEvents, openWrites }: RealPod): boolean {
+  return !hasLostEvents && openWrites === 0;
 }
 
 /**

@@ -58,7 +58,7 @@ export class KeyHistory {
     return this.takes.filter(({ tag, call }) => tags.has(tag) && call.outcome === undefined);
   }
 
-  noteTake({ tag, text }: Delivery): Take {
+  recordClaim({ tag, text }: Delivery): Take {
     const { broker, oracle, timeline } = this.#world;
     const booked = new Set(broker.data.broker.heldWithTagPrefix('').map((each) => each.tag));
     for (const each of this.working)

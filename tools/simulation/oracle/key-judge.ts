@@ -67,7 +67,7 @@ export class KeyJudge implements KeyWitness {
   claimed(deliveries: readonly Delivery[]): void {
     const [{ oracle, timeline }, history] = [this.#world, this.#history];
     if (deliveries.length > 0) this.#judgeKnown();
-    const takes = deliveries.map((each) => history.noteTake(each));
+    const takes = deliveries.map((each) => history.recordClaim(each));
     for (const [nth, take] of takes.entries()) {
       const { attempt, outcome } = take.call;
       timeline.tell('lines', () => `${take.tag} gets ${attempt} ${outcome ?? ''}`);

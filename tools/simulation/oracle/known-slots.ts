@@ -11,7 +11,7 @@ export interface SlotRange {
 class Course {
   #values: { readonly atMs: number; readonly value: number }[] = [{ atMs: -Infinity, value: 0 }];
 
-  note(atMs: number, value: number): void {
+  record(atMs: number, value: number): void {
     if (this.#values.at(-1)?.value !== value) this.#values.push({ atMs, value });
   }
 
@@ -32,13 +32,13 @@ export class KnownSlots {
   readonly #ready = new Course();
 
   /** Records the slots that the workers reported. */
-  noteTold(atMs: number, slots: number): void {
-    this.#told.note(atMs, slots);
+  recordReported(atMs: number, slots: number): void {
+    this.#told.record(atMs, slots);
   }
 
   /** Records the slots of the Deployment's ready replicas. */
-  noteReady(atMs: number, slots: number): void {
-    this.#ready.note(atMs, slots);
+  recordReady(atMs: number, slots: number): void {
+    this.#ready.record(atMs, slots);
   }
 
   /**

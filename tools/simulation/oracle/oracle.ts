@@ -276,8 +276,8 @@ export class Oracle implements StoreWitness {
     this.#hides(`a log line "${message}"`, () => textOf(fields) + message);
   }
 
-  noted(note: KubeEventInput): void {
-    this.#hides(`an event ${note.reason}`, () => note.message);
+  onKubeEvent(event: KubeEventInput): void {
+    this.#hides(`an event ${event.reason}`, () => event.message);
   }
 
   /** Called for every write at the API server. */
@@ -334,7 +334,7 @@ export class Oracle implements StoreWitness {
 
   #judgeOf(workflow: WorkflowCase, { number, client, request }: Change, { before, after }: Runs): void {
     workflow.stored = after;
-    workflow.noteKept(request);
+    workflow.recordRetained(request);
     const { nowMs, latencyMs } = this.#surroundings;
     const suspendedAtMs = this.#suspended.get(`${client}/${workflow.uid}`);
     const change = { workflow, request, after, nowMs: nowMs(), latencyMs };
@@ -368,7 +368,7 @@ export class Oracle implements StoreWitness {
       const was = slotStateAt(before.slots, at);
       const is = slotStateAt(after.slots, at);
       if (!hasSameBytes(at, before, after))
-        this.#noteAttempt(workflow, at, [readSlot(before.slots, at), readSlot(after.slots, at)]);
+        this.#recordAttempt(workflow, at, [readSlot(before.slots, at), readSlot(after.slots, at)]);
       if (was === is) continue;
       this.coverage.add(was, is);
       // If Redis lost an end and it is recorded again, the time of the first one counts.
@@ -378,7 +378,7 @@ export class Oracle implements StoreWitness {
     }
   }
 
-  #noteAttempt(workflow: WorkflowCase, at: number, [was, is]: readonly [Slot, Slot]): void {
+  #recordAttempt(workflow: WorkflowCase, at: number, [was, is]: readonly [Slot, Slot]): void {
     const { again, stored } = workflow;
     if (is.attempt < was.attempt) throw new Violation('P3', `step ${at}: its attempt went down`);
     if (isInFlight(was.state) && (hasEnded(is.state) || is.attempt > was.attempt))

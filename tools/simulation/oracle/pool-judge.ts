@@ -136,8 +136,8 @@ export class PoolJudge {
     if (object.kind !== 'WorkerPool') return;
     this.#generation = object.metadata.generation ?? 0;
     const { autoscaling, paused = false } = object.spec as PoolSpec;
-    this.#noteBounds(autoscaling);
-    this.#notePause(paused);
+    this.#recordReplicaLimits(autoscaling);
+    this.#recordPause(paused);
     this.#judgePool(object.status as WorkerPoolStatus | undefined);
   }
 
@@ -225,13 +225,13 @@ export class PoolJudge {
     return this.#bounds.at(-1)!.bounds;
   }
 
-  #noteBounds({ minReplicas, maxReplicas }: Bounds): void {
+  #recordReplicaLimits({ minReplicas, maxReplicas }: Bounds): void {
     const last = this.#bounds.at(-1)?.bounds;
     if (last?.minReplicas === minReplicas && last.maxReplicas === maxReplicas) return;
     this.#bounds.push({ atMs: this.#nowMs, bounds: { minReplicas, maxReplicas } });
   }
 
-  #notePause(isPaused: boolean): void {
+  #recordPause(isPaused: boolean): void {
     const wasPaused = this.#pausedAtMs !== Infinity;
     if (isPaused && !wasPaused) {
       this.#pausedAtMs = this.#nowMs;

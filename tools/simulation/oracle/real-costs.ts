@@ -24,7 +24,7 @@ export interface RealPod extends PodSize {
   readonly isHeld: boolean;
   readonly attempts: RealAttempt[];
   /** Whether a worker in it died, or learned that a write had failed. */
-  hasLostNotes: boolean;
+  hasLostEvents: boolean;
   /** The number of writes of its workers that Redis has not performed. */
   openWrites: number;
   /**

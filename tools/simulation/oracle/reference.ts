@@ -95,7 +95,7 @@ class Interpreter {
     const everything = [...this.#calls.keys()];
     for (const task of this.#canvas.finally) {
       const where = { member: 0, input: undefined, after: everything };
-      this.#noteState(task, 0, this.#call(task, where, { isFinally: true }).state);
+      this.#recordState(task, 0, this.#call(task, where, { isFinally: true }).state);
     }
     const failed = [...this.#states]
       .filter(([key, state]) => state === 'Failed' && (this.#isMemberTask(key) || this.#hasNoItems(key)))
@@ -126,13 +126,13 @@ class Interpreter {
     return this.#steps.get(element)!;
   }
 
-  #noteState(element: Element, member: number, state: ReferenceState): void {
+  #recordState(element: Element, member: number, state: ReferenceState): void {
     this.#states.set(keyOf(this.#stepOf(element), member), state);
   }
 
   #element(element: Element, where: Where): Outcome {
     const outcome = this.#outcomeOf(element, where);
-    this.#noteState(element, where.member, outcome.state);
+    this.#recordState(element, where.member, outcome.state);
     if (element.name !== undefined) this.#named.set(element.name, outcome);
     this.#handlers(element, where, outcome);
     return outcome;
@@ -328,17 +328,17 @@ class Interpreter {
     const { member, after = [], isStopped: mayFollowStop } = where;
     const told = { member, after: [...after, ...outcome.called], turns: where.turns };
     for (const task of element.link) {
-      if (outcome.state !== 'Succeeded') this.#noteState(task, member, 'Skipped');
+      if (outcome.state !== 'Succeeded') this.#recordState(task, member, 'Skipped');
       else {
-        this.#noteState(task, member, this.#call(task, { ...told, input: outcome.value }, { mayFollowStop }).state);
+        this.#recordState(task, member, this.#call(task, { ...told, input: outcome.value }, { mayFollowStop }).state);
         this.#links.add(keyOf(this.#stepOf(task), member));
       }
     }
     for (const task of element.linkError) {
       const failed = isTold(outcome.state) ? this.#failedWithin(element, member) : undefined;
-      if (failed === undefined) this.#noteState(task, member, 'Skipped');
+      if (failed === undefined) this.#recordState(task, member, 'Skipped');
       else
-        this.#noteState(task, member, this.#call(task, { ...told, input: undefined }, { failed, mayFollowStop }).state);
+        this.#recordState(task, member, this.#call(task, { ...told, input: undefined }, { failed, mayFollowStop }).state);
     }
   }
 

@@ -74,7 +74,7 @@ export class TurnJudge {
     if (taken.isCalm && !this.#wasCalm)
       for (const pair of this.#stretches.keys()) this.#beginStretch(pair, taken.nowMs);
     this.#wasCalm = taken.isCalm;
-    this.#note(taken);
+    this.#trackWaiting(taken);
     if (this.#waiting.size === 0) return;
     const { workflow } = taken;
     for (const other of this.#waiting.values()) {
@@ -83,7 +83,7 @@ export class TurnJudge {
     }
   }
 
-  #note({ workflow, after, nowMs, isCalm }: TurnTaken): void {
+  #trackWaiting({ workflow, after, nowMs, isCalm }: TurnTaken): void {
     if (!isHeld(workflow, after, this.#queue)) {
       this.#waiting.delete(workflow.uid);
       for (const other of this.#waiting.values()) this.#stretches.delete(pairOf(workflow, other));
@@ -114,7 +114,7 @@ function judgeTurn(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): v
   const publishes = request.publishes.filter((each) => !each.isCleanUp && queueOf(each) === queue);
   const count = publishes.length;
   sent.set(workflow.uid, (sent.get(workflow.uid) ?? 0) + count);
-  noteExpired(stretch, taken);
+  recordExpired(stretch, taken);
   for (const { at } of publishes) stretch.sentAtMs.set(`${workflow.uid} ${at}`, taken.nowMs);
   const urgency = priorityOf(workflow) - priorityOf(other);
   if (urgency === 0) judgeAlike(taken, other, stretch);
@@ -125,7 +125,7 @@ function judgeTurn(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): v
 }
 
 /** Counts the messages that this change records as expired right after they were sent. */
-function noteExpired(
+function recordExpired(
   { sentAtMs, expired }: Stretch,
   { workflow: { uid }, request, nowMs, latencyMs }: TurnTaken,
 ): void {

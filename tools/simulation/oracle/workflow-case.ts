@@ -143,7 +143,7 @@ export class WorkflowCase {
   }
 
   /** Records the results that a change retains or discards. */
-  noteKept({ records, publishes }: Pick<AdvanceRequest, 'records' | 'publishes'>): void {
+  recordRetained({ records, publishes }: Pick<AdvanceRequest, 'records' | 'publishes'>): void {
     for (const { at } of [...records, ...publishes]) this.keptEver.delete(at);
     for (const { at, keep } of records) if (keep !== undefined) this.keptEver.set(at, keep);
   }

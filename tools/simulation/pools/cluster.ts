@@ -118,7 +118,7 @@ export class SimulatedCluster {
   lose(podUid: string): void {
     const pod = this.#pods.get(podUid);
     if (pod === undefined || !pod.exists) return;
-    this.#note(pod, 'on a node that vanished');
+    this.#recordStopReason(pod, 'on a node that vanished');
     this.#take(pod, () => {
       this.#later(this.#chance.between(1_000, 20_000), 'the lost node is off', () => this.#kill(pod));
     });
@@ -280,7 +280,7 @@ export class SimulatedCluster {
   #evict(pod: SimulatedPod): void {
     if (!pod.isActive) return;
     pod.hasEnded = true;
-    this.#note(pod, 'evicted');
+    this.#recordStopReason(pod, 'evicted');
     this.#kill(pod);
     this.#tell(pod);
   }
@@ -298,7 +298,7 @@ export class SimulatedCluster {
 
   /** Stops a pod as a ReplicaSet and a kubelet do: it is asked first, and killed after its grace period. */
   #stop(pod: SimulatedPod, why: PodEnd): void {
-    this.#note(pod, why);
+    this.#recordStopReason(pod, why);
     const { timeline, oracle } = this.#options.world;
     pod.askedAtMs = timeline.nowMs;
     this.#call(pod.deletionPatch(this.#nowText));
@@ -315,7 +315,7 @@ export class SimulatedCluster {
     });
   }
 
-  #note(pod: SimulatedPod, why: PodEnd): void {
+  #recordStopReason(pod: SimulatedPod, why: PodEnd): void {
     if ((pod.worker?.busy ?? 0) > 0) pod.wentBusy ??= why;
   }
 

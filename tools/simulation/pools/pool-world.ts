@@ -179,7 +179,7 @@ export class PoolWorld implements PoolPorts {
   #deploymentChanged({ metadata, spec, status }: DeploymentObject): void {
     this.#ready.set(metadata.name, status?.readyReplicas ?? 0);
     const ready = [...this.#ready.values()].reduce((sum, count) => sum + count, 0);
-    this.#slots.noteReady(this.#world.timeline.nowMs, ready * this.#swarm.concurrency);
+    this.#slots.recordReady(this.#world.timeline.nowMs, ready * this.#swarm.concurrency);
     this.#preference.changed(metadata.name, spec.replicas);
   }
 
@@ -269,7 +269,7 @@ export class PoolWorld implements PoolPorts {
     const reading = { ...depths, held: new Map(question.queues.map((queue) => [queue, held.get(queue) ?? 0])) };
     this.judge.read(client, reading, mostByKey?.(held.get(usualQueue) ?? 0));
     const told = reading.leases.reduce((sum, { slots }) => sum + slots, 0);
-    this.#slots.noteTold(this.#world.timeline.nowMs, told);
+    this.#slots.recordReported(this.#world.timeline.nowMs, told);
     return reading;
   }
 

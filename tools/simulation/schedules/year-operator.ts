@@ -28,10 +28,10 @@ export function startYearOperator(options: YearOperatorOptions): void {
   const { timeline, client: actor, chance, clockOffsetMs, failed } = options;
   const timers = timeline.timersOf(actor, chance);
   const { signal } = new AbortController();
-  const note = ({ err }: { readonly err?: unknown }): void => {
+  const checkLogEntry = ({ err }: { readonly err?: unknown }): void => {
     if (!isKubeError(err)) failed(err);
   };
-  const log: Log = { debug: () => undefined, info: () => undefined, warn: note, error: note };
+  const log: Log = { debug: () => undefined, info: () => undefined, warn: checkLogEntry, error: checkLogEntry };
   const client = Object.assign(linkedKubeClient(options), { watch: (request: KubeRequest) => watch(request, options) });
   const copyOf = <T extends KubeObject>(resource: Resource) =>
     new Reflector<T>({ client, scope: { resource }, namespaces: [], log, timers, inactivityMs: 1e11 });

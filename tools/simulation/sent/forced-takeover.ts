@@ -67,7 +67,7 @@ export async function courseOf(setting: Setting, forcing?: Forcing): Promise<Cou
     effects: (when, _client, what, crash) => {
       if (when === 'After' && watch.diesAfter(what)) crash();
     },
-    spoil: () => watch.noteAudits(),
+    spoil: () => watch.captureAudits(),
   });
   const { home, api, faults, client } = watch.world!;
   const { name, sentAtMs, endedAtMs } = client!.judge.cases[0]!;
@@ -122,7 +122,7 @@ class Watch {
     this.#forcing = forcing;
   }
 
-  noteAudits(): () => void {
+  captureAudits(): () => void {
     const audits = this.#audits;
     return replaced(
       RunAudit.prototype,
@@ -159,30 +159,30 @@ class Watch {
     broker.onPushed = (message, ...rest) => onPushed((this.#lastMessage = message), ...rest);
     if (this.#forcing?.fault !== 'TwoLeaders') return;
     timeline.in(100, new Actor('fate'), 'a second leader', () => {
-      faults.note('TwoLeaders!forced');
+      faults.record('TwoLeaders!forced');
       leadership.second(faults.lasts('TwoLeaders!forced', 5_000));
     });
   }
 
   #force(fault: Fault, name: string, { broker, timeline, faults, fleet, leadership, operators }: World): void {
-    const note = (kind: string, ms = 0): number => {
-      faults.note(`${kind}!forced`);
+    const recordFault = (kind: string, ms = 0): number => {
+      faults.record(`${kind}!forced`);
       return faults.lasts(`${kind}!forced`, ms);
     };
     const [workers, text] = [[...fleet.workers], this.#lastMessage];
     if (fault === 'NoOperator') {
-      leadership.crash(operators[0]!, note('OperatorCrash', OPERATOR_AWAY_MS));
+      leadership.crash(operators[0]!, recordFault('OperatorCrash', OPERATOR_AWAY_MS));
       return;
     }
     if (fault === 'WorkersDie') {
-      note('WorkerDiesBeforeResult');
+      recordFault('WorkerDiesBeforeResult');
       for (const worker of workers) worker.kill();
     } else if (fault === 'WorkersStall') {
       for (const { actor } of workers) actor.pause();
       const resume = (): void => workers.forEach(({ actor }) => timeline.resume(actor));
-      timeline.in(note('Slow', STALL_MS), new Actor('fate'), 'workers go on', resume);
+      timeline.in(recordFault('Slow', STALL_MS), new Actor('fate'), 'workers go on', resume);
     } else if (fault === 'Duplicate' && text !== undefined) {
-      note('MessageRepeated');
+      recordFault('MessageRepeated');
       broker.change(({ broker: queues }) => void queues.publish([{ queue: usualQueue, priority: 0, text }]));
       for (const worker of workers) worker.ring();
     }

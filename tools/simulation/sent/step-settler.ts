@@ -48,11 +48,11 @@ export class StepSettler {
   }
 
   /** Reports to the operator that a long task is still running. Call the returned function when it has ended. */
-  noteRunning(message: TaskMessage, queue: string): () => void {
+  reportRunning(message: TaskMessage, queue: string): () => void {
     const { timeline, results: redis } = this.#around;
     const [{ actor }, { task, retries }, id] = [this.#worker, message, latestAttemptEventIdOf(stepIdOf(message)) ?? ''];
     const beganAtMs = Math.floor(epochMs + timeline.nowMs);
-    const note: AttemptEvent = {
+    const event: AttemptEvent = {
       attempt: 'Begun',
       id: message.id,
       task,
@@ -67,7 +67,7 @@ export class StepSettler {
     const tell = (): void => {
       keep?.();
       keep = expireIn(eventTtlMs.Begun);
-      if (redis.isUp) redis.change(({ results }) => void results.store([{ id, text: JSON.stringify(note) }]));
+      if (redis.isUp) redis.change(({ results }) => void results.store([{ id, text: JSON.stringify(event) }]));
       stop = timeline.timer(eventTimes.repeatBegunMs, actor, 'notes an attempt', tell);
     };
     let stop = timeline.timer(eventTimes.reportBegunAfterMs, actor, 'notes an attempt', tell);

@@ -174,7 +174,7 @@ export class FakeApiServer {
         ? this.#create(at, { ...stated, metadata })
         : this.#change(at, known, this.#applies.appliedTo(known, stated));
     const { uid = '' } = this.#find(at).metadata;
-    this.#applies.note(uid, stated);
+    this.#applies.recordApplied(uid, stated);
     return answer;
   }
 

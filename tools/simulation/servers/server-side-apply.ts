@@ -18,7 +18,7 @@ export class ServerSideApply {
   }
 
   /** Records the last applied configuration. */
-  note(uid: string, stated: StoredObject): void {
+  recordApplied(uid: string, stated: StoredObject): void {
     this.#stated.set(uid, stated);
   }
 }

@@ -42,18 +42,18 @@ export class WatchedBroker extends KeyedMemoryBroker {
   }
 
   override requeue(delivery: Delivery): void {
-    this.#noting(() => super.requeue(delivery));
+    this.#recordingRequeues(() => super.requeue(delivery));
   }
 
   override requeueFromDeadWorkers(...given: Parameters<KeyedMemoryBroker['requeueFromDeadWorkers']>): Promise<number> {
-    return this.#noting(() => super.requeueFromDeadWorkers(...given));
+    return this.#recordingRequeues(() => super.requeueFromDeadWorkers(...given));
   }
 
   override requeueFromUnresponsive(podUid: string): Promise<number> {
-    return this.#noting(() => super.requeueFromUnresponsive(podUid));
+    return this.#recordingRequeues(() => super.requeueFromUnresponsive(podUid));
   }
 
-  #noting<T>(requeue: () => T): T {
+  #recordingRequeues<T>(requeue: () => T): T {
     const before = this.heldWithTagPrefix('');
     const answer = requeue();
     const after = new Set(this.heldWithTagPrefix(''));

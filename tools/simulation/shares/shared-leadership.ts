@@ -66,7 +66,7 @@ export class SharedLeadership extends LeaseLeadership {
   /** For a run, a handover is a restart of its operator, and gets the same allowances. */
   ended(operator: SimulatedOperator): void {
     this.#handOvers += 1;
-    if (operator.isLeading) this.#world.faults.note(`OperatorHandsOver!${this.#handOvers}`);
+    if (operator.isLeading) this.#world.faults.record(`OperatorHandsOver!${this.#handOvers}`);
   }
 
   override calm(): void {

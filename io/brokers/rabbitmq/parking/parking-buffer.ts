@@ -138,10 +138,10 @@ export class ParkingBuffer {
     const messages = part.map(({ call, id, sending, delivery, isAgain, knownCopies, knowsLoss }) => {
       return { call, id, sending, priority: delivery.priority, isAgain, knownCopies, knowsLoss };
     });
-    const notes = { acknowledged: this.#acknowledged, doubted: this.#doubted };
+    const acknowledgements = { acknowledged: this.#acknowledged, doubted: this.#doubted };
     // The prefetch enforces the size limit. Requeueing a message would cost it its position, and quorum queues count
     // redeliveries.
-    const request = JSON.stringify({ queue, parker, ...presence, ...notes, exceeds: true, messages });
+    const request = JSON.stringify({ queue, parker, ...presence, ...acknowledgements, exceeds: true, messages });
     const args = [this.#worker, request, ...part.map(({ text }) => text)];
     const reply = await withBrokerErrors(park.run(client, [], args)).catch((error: unknown) => {
       this.failure = error as Error;

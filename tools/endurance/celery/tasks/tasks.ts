@@ -11,15 +11,15 @@ interface Named {
 
 const { ENDURANCE_JOURNAL = '', ENDURANCE_START = '-' } = process.env;
 
-function note(what: string, key: string): void {
+function appendToJournal(what: string, key: string): void {
   appendFileSync(ENDURANCE_JOURNAL, `${what} ${key} ${ENDURANCE_START} ${Date.now()}\n`);
 }
 
 async function run(given: readonly unknown[], { key, hold = 0 }: Named): Promise<string> {
   const whole = key.endsWith('/') ? `${key}${String(given.at(-1))}` : key;
-  note('began', whole);
+  appendToJournal('began', whole);
   await sleep(hold);
-  note('ended', whole);
+  appendToJournal('ended', whole);
   return whole;
 }
 
