@@ -38,7 +38,7 @@ export function chargeWork(before: PodAccount, work: PodWork, context: WorkCharg
   const { batches, gapEndMs, sureAtMs, ...heard } = checkBatchSequence(work.before, work.batches, before.doubtedAtMs);
   const last = batches.at(-1);
   const shiftMs = clockCorrectionOf(before, last, nowMs);
-  const { heardUntilMs, mostMs } = knownRangeOf(last);
+  const { reportedUntilMs, mostMs } = knownRangeOf(last);
   const spans: AttemptSpan[] = [];
   const add = ({ id, stepId = id, task, beganAtMs }: BegunAttempt, endMs: number): void => {
     const fromMs = Math.max(before.bookedUntilMs, beganAtMs + shiftMs);
@@ -48,7 +48,7 @@ export function chargeWork(before: PodAccount, work: PodWork, context: WorkCharg
       spans.push({ charge: charges.ofAttempt(stepId, task), fromMs, untilMs, slotMark: 0, gpuMark: 0 });
   };
   let unknownUntilMs = Math.max(before.unknownUntilMs, Math.min(nowMs, gapEndMs + shiftMs));
-  let lastMs = heardUntilMs;
+  let lastMs = reportedUntilMs;
   for (const attempt of ended) {
     const { state, endedAtMs } = attempt;
     if (state === 'Lost' || state === 'Unknown') {
@@ -81,11 +81,11 @@ function lastBefore(times: readonly number[], beforeMs: number): number {
  * Returns the time up to which all attempts are known. After a full batch, the next pass may read more events of the
  * same write. Those attempts began after the batch's last event, so nothing later than that is charged.
  */
-function knownRangeOf(last: AttemptEventBatch | undefined): { readonly heardUntilMs: number; readonly mostMs: number } {
+function knownRangeOf(last: AttemptEventBatch | undefined): { readonly reportedUntilMs: number; readonly mostMs: number } {
   if (last === undefined || last.notes.length < eventLimits.inBatch)
-    return { heardUntilMs: last?.atMs ?? 0, mostMs: Infinity };
+    return { reportedUntilMs: last?.atMs ?? 0, mostMs: Infinity };
   const mostMs = last.notes.reduce((latest, { beganAtMs }) => Math.max(latest, beganAtMs), 0);
-  return { heardUntilMs: mostMs, mostMs };
+  return { reportedUntilMs: mostMs, mostMs };
 }
 
 /**

@@ -4,7 +4,7 @@ import type { ControlReply, ControlRequest } from '#core/celery/control-message.
 
 /** The replies to each command, in the order of the commands. `heard` is the number of workers that received them. */
 export interface WorkerReplies {
-  readonly heard: number;
+  readonly recipients: number;
   readonly replies: readonly (readonly ControlReply[])[];
 }
 

@@ -50,14 +50,14 @@ class BrokerTransport implements Transport {
   readonly #reads = new CallBatcher((ids) => this.#resultsRedis.withErrorDetail(this.#store.read(ids)));
 
   constructor(connection: Connection, canvasQueue: string) {
-    const { broker, results, amqp, ca, keyPrefix, resultKeyPrefix: prefix, priorityLists: told } = connection;
+    const { broker, results, amqp, ca, keyPrefix, resultKeyPrefix: prefix, priorityLists: priorityLists } = connection;
     const openSubscriber = () => new ClientRedis(results, ca).client;
     this.#resultPrefix = resultKeyPrefixesOf(prefix)[0] + resultKeyPrefix;
     this.#canvasQueue = canvasQueue;
     this.#resultsRedis = new ClientRedis(results, ca);
     this.#brokerRedis = amqp === undefined ? new ClientRedis(broker, ca) : this.#resultsRedis;
     const redis = { client: this.#brokerRedis.client, prefix: keyPrefix };
-    const lists = new QueueLists({ ...redis, told });
+    const lists = new QueueLists({ ...redis, told: priorityLists });
     this.#broker = new RedisBroker({ ...redis, lists });
     this.#keyQueues = new RedisKeyQueues({ ...redis, lists });
     this.#store = new RedisResultStore({ client: this.#resultsRedis.client, openSubscriber, prefix });

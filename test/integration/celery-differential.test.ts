@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { startCeleryWorker, type CeleryWorker } from '../support/celery.ts';
-import { compareCanvases, told, unexplained, type Compared } from '../support/celery-canvas/compare.ts';
+import { compareCanvases, formatDifferences, unexplained, type Compared } from '../support/celery-canvas/compare.ts';
 import { nothingGoesOn } from '../support/celery-canvas/idle.ts';
 import { defectsIn, nativeDefects } from '../support/celery-canvas/native-defects.ts';
 import { canvasOf } from '../support/celery-canvas/notation.ts';
@@ -46,7 +46,7 @@ afterAll(async () => {
 
 describe(`${count} random canvases (seed ${seed}), natively and as Workflows over the same Celery 5.7 worker`, () => {
   test('as Workflows give the results, states and calls that the user guide promises', () => {
-    expect(told(random, ({ workflow }) => workflow)).toEqual([]);
+    expect(formatDifferences(random, ({ workflow }) => workflow)).toEqual([]);
   });
 
   test('natively do the same, or a named defect says why not', () => {
@@ -59,13 +59,13 @@ describe(`${count} random canvases (seed ${seed}), natively and as Workflows ove
       return `${String(shownBy.length).padStart(5)}  ${defect.name}`;
     });
     console.log([`${differing.length} of ${random.length} canvases end otherwise natively:`, ...rows].join('\n'));
-    expect(told(random, unexplained)).toEqual([]);
+    expect(formatDifferences(random, unexplained)).toEqual([]);
   });
 
   test('agree where there is no defect to name, so that the names do not explain everything', () => {
     const plain = random.filter(({ canvas }) => defectsIn(canvas).length === 0);
     expect(plain.length).toBeGreaterThan(count / 3);
-    expect(told(plain, ({ native }) => native)).toEqual([]);
+    expect(formatDifferences(plain, ({ native }) => native)).toEqual([]);
   });
 });
 

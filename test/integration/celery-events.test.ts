@@ -74,7 +74,7 @@ describe("a reader of Celery's events", () => {
   beforeAll(async () => {
     const options = { app, redisUrl: harness.redis.url };
     celery = await startCeleryWorker({ ...options, queues: ['theirs'], concurrency: 1 });
-    await harness.untilHeardBy(2);
+    await harness.untilWorkersReply(2);
     events = JSON.parse(await runPython(options, capture)) as readonly CeleryEvent[];
   });
   afterAll(() => celery.stop());

@@ -66,7 +66,7 @@ describe.each(['5.7.0', '5.2.7'] as const)('celery inspect of %s', (release) => 
   beforeAll(async () => {
     const options = { release, app, redisUrl: harness.redis.url };
     celery = await startCeleryWorker({ ...options, queues: ['python'], concurrency: 1 });
-    await harness.untilHeardBy(2);
+    await harness.untilWorkersReply(2);
     theirName = /test-\w+@localhost/.exec(celery.output())?.[0] ?? '';
     const gate = newGate();
     const [running, waiting] = [{ id: `running-${release}` }, { id: `waiting-${release}`, eta: later }];

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { startCeleryWorker, type CeleryWorker } from '../support/celery.ts';
-import { compareCanvases, told, unexplained } from '../support/celery-canvas/compare.ts';
+import { compareCanvases, formatDifferences, unexplained } from '../support/celery-canvas/compare.ts';
 import { randomCanvases } from '../support/celery-canvas/random-canvas.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
@@ -39,6 +39,6 @@ async function untilQuiet(): Promise<void> {
 test(`${count} random canvases (seed ${seed}) over RabbitMQ give what the user guide promises`, async () => {
   const client = { app, redisUrl: redis.url(), amqpUrl: rabbit.url };
   const compared = await compareCanvases(randomCanvases(seed, count), { workflows, client, untilQuiet });
-  expect(told(compared, ({ workflow }) => workflow)).toEqual([]);
-  expect(told(compared, unexplained)).toEqual([]);
+  expect(formatDifferences(compared, ({ workflow }) => workflow)).toEqual([]);
+  expect(formatDifferences(compared, unexplained)).toEqual([]);
 }, 900_000);

@@ -187,7 +187,7 @@ describe('the queues of a worker', () => {
     await harness.work({ concurrency: 1, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
     const options = { app: `${folder}long.py`, redisUrl: harness.redis.url, queues: ['celery-only'] };
     const celery = await startCeleryWorker({ ...options, concurrency: 1 });
-    await harness.untilHeardBy(2);
+    await harness.untilWorkersReply(2);
     const steps = [
       ['add_consumer', 'more'],
       ['add_consumer', 'more'],
@@ -257,7 +257,7 @@ describe('hello', () => {
     { by: 'a list', revokedIds: '["greeted-2"]', id: 'greeted-2' },
   ])('tells our worker what is revoked, by $by', async ({ revokedIds, id }) => {
     await harness.work();
-    await harness.untilHeardBy(1);
+    await harness.untilWorkersReply(1);
     await python(`print(app.control.inspect(timeout=40, limit=1).hello("celery@else", ${revokedIds}))`);
     await harness.send('add', [1, 1], { id });
     expect(await harness.meta(id)).toMatchObject(revoked('revoked'));

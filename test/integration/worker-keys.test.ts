@@ -90,7 +90,7 @@ describe('equal calls of a Celery client', () => {
     monitor.on('monitor', (_time, args: string[]) => commands.push(args.join(' ')));
     await setRules(true);
     await work('pod', 'celery');
-    await harness.untilHeardBy(1);
+    await harness.untilWorkersReply(1);
     await python(`
 call('first', 'shared-1', 'open', ignore_result=True).delay()
 call('first', 'shared-2', 'open').delay()

@@ -44,5 +44,5 @@ test.for([
   [110, 98],
 ] as const)('at %i s, news that take 2 s must have arrived if they are from before %i s', ([nowSeconds, seconds]) => {
   const struck = twoAndOne.filter(([, fromSeconds]) => fromSeconds <= nowSeconds);
-  expect(after(struck, nowSeconds).heardUpToMs(anyFault, 2_000)).toBe(seconds * 1_000);
+  expect(after(struck, nowSeconds).deliveredUpToMs(anyFault, 2_000)).toBe(seconds * 1_000);
 });

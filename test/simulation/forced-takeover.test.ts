@@ -7,7 +7,7 @@ const crashes: readonly Fault[] = ['CrashAfterFreeze', 'CrashAfterRestore', 'Cra
 const rows: readonly (readonly [name: string, setting: Setting, ...faults: Fault[]])[] = [
   ['a chain', { shape: 'chain', sender: 'Client' }, 'None', ...always, ...crashes],
   ['a chord', { shape: 'chord', sender: 'SendTask', givesIds: true, isElsewhere: true }, ...always, 'WorkersStall'],
-  ['a group that fails', { shape: 'group', sender: 'Client', fails: true, tellsStart: true }, 'WorkersDie'],
+  ['a group that fails', { shape: 'group', sender: 'Client', fails: true, reportsStarted: true }, 'WorkersDie'],
   ['a chain with a callback', { shape: 'handlers', sender: 'Client' }, 'None'],
   ['a chain whose errback the engine calls', { shape: 'handlers', sender: 'SendTask', fails: true }, 'WorkersDie'],
   [

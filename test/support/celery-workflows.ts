@@ -69,7 +69,7 @@ interface CeleryWorkflowsOptions {
   readonly sentBy: 'Store' | 'Outbox';
   readonly valuesAbove: number | undefined;
   readonly hasOwnResults: true | undefined;
-  readonly hearsShutdowns: Promise<void>;
+  readonly shutdownsSubscribed: Promise<void>;
   readonly closeBroker: () => Promise<void>;
   readonly router?: Router;
 }
@@ -124,7 +124,7 @@ export class CeleryWorkflows {
     const rabbit = amqp === undefined ? undefined : onRabbit(amqp, { books, client: redis, prefix, settleMs: 0 });
     const broker = rabbit ?? books;
     const results = new RedisResultStore({ client: redis, openSubscriber, prefix: resultKeyPrefix });
-    const hearsShutdowns = Promise.withResolvers<undefined>();
+    const shutdownsSubscribed = Promise.withResolvers<undefined>();
     const engine = new RunEngine({
       store: new RedisRunStore({ client: redis, prefix: resultKeyPrefix, addressOf: broker.addressOf }),
       results,
@@ -139,7 +139,7 @@ export class CeleryWorkflows {
         subscribeToShutdowns: (listener) => {
           const missed = (): void => {
             listener.missed();
-            hearsShutdowns.resolve(undefined);
+            shutdownsSubscribed.resolve(undefined);
           };
           return broker.subscribeToShutdowns({ ...listener, missed, refused: (message) => console.warn(message) });
         },
@@ -155,7 +155,7 @@ export class CeleryWorkflows {
     return new CeleryWorkflows(engine, results, redis, {
       ...{ redisUrl, queue, broker, valuesAbove, hasOwnResults },
       sentBy: amqp === undefined ? 'Store' : 'Outbox',
-      hearsShutdowns: hearsShutdowns.promise,
+      shutdownsSubscribed: shutdownsSubscribed.promise,
       closeBroker: async () => rabbit?.close(),
     });
   }
@@ -171,7 +171,7 @@ export class CeleryWorkflows {
       ...{ redisUrl, queue: 'celery', sentBy: 'Store', valuesAbove: undefined, hasOwnResults: undefined },
       broker: operatorBrokerOnRedis({ client: redis, db, prefix: '', openSubscriber, settleMs: 0 }),
       router: new LocalQueues([], ['nobody'], 'celery', () => true).router,
-      hearsShutdowns: Promise.resolve(),
+      shutdownsSubscribed: Promise.resolve(),
       closeBroker: () => Promise.resolve(),
     });
   }
@@ -189,7 +189,7 @@ export class CeleryWorkflows {
   async listenBy(spec: object): Promise<void> {
     const first = await this.start(spec);
     await first.endedWithin(LISTENS_WITHIN_MS);
-    await within(LISTENS_WITHIN_MS, this.#options.hearsShutdowns, () => 'the engine does not hear which workers leave');
+    await within(LISTENS_WITHIN_MS, this.#options.shutdownsSubscribed, () => 'the engine does not hear which workers leave');
   }
 
   /** Starts a Workflow. With the UID of an existing run, resumes that run. */

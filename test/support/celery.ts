@@ -248,7 +248,7 @@ async function announcement(listener: Redis, name: string): Promise<{ readonly h
   return { heard };
 }
 
-function within(heard: Promise<void>, worker: BoundProcess): Promise<void> {
+function within(announced: Promise<void>, worker: BoundProcess): Promise<void> {
   return new Promise((resolve, reject) => {
     const fail = (what: string): void => {
       clearTimeout(timer);
@@ -259,7 +259,7 @@ function within(heard: Promise<void>, worker: BoundProcess): Promise<void> {
     const ended = (code: number | null): void => fail(`ended with code ${String(code)}`);
     const timer = setTimeout(() => fail(`did not announce itself within ${READY_WITHIN_MS} ms`), READY_WITHIN_MS);
     worker.child.once('exit', ended);
-    void heard.then(() => {
+    void announced.then(() => {
       clearTimeout(timer);
       worker.child.off('exit', ended);
       resolve();

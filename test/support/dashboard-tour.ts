@@ -34,8 +34,8 @@ export async function tourDashboard(
   const main = page.getByRole('main');
   const problems = main.locator('.notice').filter({ has: page.getByRole('button', { name: 'Try again' }) });
   const thrown: string[] = [];
-  const hear = ({ message }: Error): void => void thrown.push(message);
-  page.on('pageerror', hear);
+  const onPageError = ({ message }: Error): void => void thrown.push(message);
+  page.on('pageerror', onPageError);
   for (const [address, title, shown = main] of [...stopsOf(main, sights), ...(sights.more ?? [])]) {
     await page.goto(new URL(`#/${address}`, page.url()).href);
     try {
@@ -50,7 +50,7 @@ export async function tourDashboard(
     expect([...(await problems.allInnerTexts()), ...thrown], `errors on #/${address}`).toEqual([]);
     await look?.(address);
   }
-  page.off('pageerror', hear);
+  page.off('pageerror', onPageError);
 }
 
 function stopsOf(main: Locator, { namespace, workflow, queue, pool, task, taskId }: Sights): readonly Stop[] {

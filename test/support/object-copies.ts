@@ -39,14 +39,14 @@ export class CountingCopy<T extends KubeObject> {
   }
 
   put(object: T): void {
-    this.#tell(this.#store.put(object));
+    this.#notify(this.#store.put(object));
   }
 
   remove(object: T): void {
-    this.#tell(this.#store.remove(object));
+    this.#notify(this.#store.remove(object));
   }
 
-  #tell(changes: readonly Change<T>[]): void {
+  #notify(changes: readonly Change<T>[]): void {
     for (const change of changes) for (const listener of this.#listeners) listener(change);
   }
 

@@ -31,10 +31,10 @@ export function reportForPods(
       const { body } = await api.call('GET', `/api/v1/namespaces/${namespace}/pods`);
       for (const { metadata, spec, status } of (body as PodList).items ?? []) {
         if (status?.phase !== 'Running' || spec.containers[0].image === except) continue;
-        const told = new Map(spec.containers[0].env?.map(({ name, value }) => [name, value]));
-        const queues = told.get('ARPEGGIO_QUEUES')?.split(',');
-        const slots = Number(told.get('ARPEGGIO_CONCURRENCY'));
-        const lease = { pool: told.get('ARPEGGIO_POOL'), slots, busy: 0, queues, canRest: true };
+        const podEnv = new Map(spec.containers[0].env?.map(({ name, value }) => [name, value]));
+        const queues = podEnv.get('ARPEGGIO_QUEUES')?.split(',');
+        const slots = Number(podEnv.get('ARPEGGIO_CONCURRENCY'));
+        const lease = { pool: podEnv.get('ARPEGGIO_POOL'), slots, busy: 0, queues, canRest: true };
         for (const prefix of prefixes) {
           await redis.set(`${prefix}arp:i:${metadata.uid}`, '1', 'NX');
           await redis.set(`${prefix}arp:w:${metadata.uid}.1`, JSON.stringify(lease), 'EX', 10, 'NX');

@@ -80,7 +80,7 @@ export class WorkerHarness {
    * Resolves when this number of workers reply to a remote control ping. A worker announces itself before it subscribes
    * to remote control, and a request is sent only once, so tests must wait for this.
    */
-  async untilHeardBy(workers: number): Promise<void> {
+  async untilWorkersReply(workers: number): Promise<void> {
     const questions = new RedisInspector({ client: this.queues, prefix: '' });
     await this.until(async () => {
       const [answers = []] = (await questions.ask([{ method: 'ping', arguments: {} }])).replies;

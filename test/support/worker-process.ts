@@ -63,12 +63,12 @@ export async function startWorker(options: WorkerOptions): Promise<WorkerProcess
   child.once('exit', endWithFile({ end: () => child.kill('SIGKILL') }));
   const said: string[] = [];
   const connected = Promise.withResolvers<undefined>();
-  const hear = (chunk: Buffer): void => {
+  const onOutput = (chunk: Buffer): void => {
     said.push(chunk.toString());
     if (said.join('').includes('the worker is connected')) connected.resolve(undefined);
   };
-  child.stdout.on('data', hear);
-  child.stderr.on('data', hear);
+  child.stdout.on('data', onOutput);
+  child.stderr.on('data', onOutput);
   child.once('exit', (code) => connected.reject(new Error(`the worker ended with ${String(code)}: ${said.join('')}`)));
   const output = (): string => said.join('');
   await connected.promise;

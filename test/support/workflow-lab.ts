@@ -155,13 +155,13 @@ export async function openLabOnRedis(name: string, redis: RedisOfLab, main?: str
     untilState: (workflow, state, withinMs) => untilStatus(workflow, (status) => status.state === state, withinMs),
     isThere: async (workflow) => (await cluster.api.call('GET', pathOf(workflow))).status === 200,
     untilEvents: async (workflow, wanted) => {
-      let told: readonly string[] = [];
+      let events: readonly string[] = [];
       await until(`events of ${workflow} are told`, 90_000, async () => {
-        told = await eventsOf(workflow);
-        return told.length >= wanted.length;
+        events = await eventsOf(workflow);
+        return events.length >= wanted.length;
       }).catch(() => undefined);
-      if (told.join() !== wanted.toSorted().join())
-        throw new Error(`of ${workflow} was told ${told.join(', ')} and not ${wanted.join(', ')}`);
+      if (events.join() !== wanted.toSorted().join())
+        throw new Error(`of ${workflow} was told ${events.join(', ')} and not ${wanted.join(', ')}`);
     },
     stop: async () => {
       await worker.stop('SIGKILL');

@@ -96,7 +96,7 @@ export class WorkflowFeed {
       try {
         resourceVersion ??= await this.#list();
         const query = { watch: true, timeoutSeconds: 3600, resourceVersion };
-        for await (last of this.#client.watch({ path, query, signal: this.#stop.signal })) this.#hear(last);
+        for await (last of this.#client.watch({ path, query, signal: this.#stop.signal })) this.#onWatchEvent(last);
       } catch (error) {
         if (!this.#isOpen()) return;
         console.error(`  the watch broke: ${String(error)}`);
@@ -119,7 +119,7 @@ export class WorkflowFeed {
     return !this.#stop.signal.aborted;
   }
 
-  #hear(line: string): void {
+  #onWatchEvent(line: string): void {
     // Most of a large Workflow's events consist of its spec, so only the final one is worth parsing.
     if (line.includes('"finishedAt"')) this.#recordIfEnded((JSON.parse(line) as WatchLine).object);
   }

@@ -20,15 +20,15 @@ export async function withLock<T>(path: string, work: () => Promise<T>): Promise
 }
 
 async function acquire(path: string): Promise<void> {
-  let told = false;
+  let hasReported = false;
   while (!take(path)) {
     const holder = holderOf(path);
     if (holder !== undefined && identityOf(Number.parseInt(holder, 10)) !== holder) {
       rmSync(path, { recursive: true, force: true });
       continue;
     }
-    if (!told) say(`waiting for process ${holder?.split(' ')[0] ?? '(starting)'}, which holds ${path}`);
-    told = true;
+    if (!hasReported) say(`waiting for process ${holder?.split(' ')[0] ?? '(starting)'}, which holds ${path}`);
+    hasReported = true;
     await sleep(LOOK_AGAIN_MS);
   }
 }

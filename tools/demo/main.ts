@@ -92,7 +92,7 @@ async function show(kubectl: Kubectl, namespace: string): Promise<void> {
   console.log(await kubectl.run(['get', 'pods', '-n', namespace, '-o', 'wide']));
 }
 
-function tellWayOn(cluster: Cluster): void {
+function printNextSteps(cluster: Cluster): void {
   const kubectl = findProgram('kubectl') === cluster.kubectl ? '' : `\n  alias kubectl=${cluster.kubectl}`;
   const helm = findProgram('helm') === cluster.helm ? 'helm' : cluster.helm;
   console.log(`
@@ -122,7 +122,7 @@ async function main(args: readonly string[]): Promise<boolean> {
   const again = 'run the ML pipeline again: the cache has its features, and its GPU pod starts ahead';
   verdicts.push(await step(again, () => runPipelineAgain(kubectl, NAMESPACE, teller())));
   for (const { workflow, says, kept } of verdicts) console.log(`  ${kept ? '✔' : '✘'} ${workflow}: ${says}`);
-  tellWayOn(cluster);
+  printNextSteps(cluster);
   const broken = verdicts.filter(({ kept }) => !kept).length;
   const summary =
     broken === 0 ? 'All examples did what they promise' : `Not all examples did what they promise: ${broken} ✘`;

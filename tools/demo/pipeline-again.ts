@@ -16,7 +16,7 @@ const WITHIN_MS = 180_000;
 export async function runPipelineAgain(
   kubectl: Kubectl,
   namespace: string,
-  tell: (line: string) => void,
+  print: (line: string) => void,
 ): Promise<Verdict> {
   await until('every pool at zero', WITHIN_MS, async () => isAllAtZero(await observe(kubectl, namespace, nothingSeen)));
   const first = readFileSync(join(ROOT, 'examples/ml-pipeline/workflow.yaml'), 'utf8');
@@ -24,7 +24,7 @@ export async function runPipelineAgain(
   const seen = await watchWorkflows(kubectl, namespace, {
     withinMs: WITHIN_MS,
     tell: (line) => {
-      if (line.startsWith(`workflow ${workflow} `) || line.startsWith('pool gpu ')) tell(line);
+      if (line.startsWith(`workflow ${workflow} `) || line.startsWith('pool gpu ')) print(line);
     },
   });
   // The workers' last attempt events arrive after the run has ended. Until then the cost may show no GPU time.
@@ -33,7 +33,7 @@ export async function runPipelineAgain(
     () => true,
     () => false,
   );
-  tell(`\n${await kubectl.run(['get', 'workflows', 'ml-pipeline', workflow, '-n', namespace, '-o', 'wide'])}`);
+  print(`\n${await kubectl.run(['get', 'workflows', 'ml-pipeline', workflow, '-n', namespace, '-o', 'wide'])}`);
   const { state, cached } = seen.workflows.get(workflow) ?? {};
   return {
     workflow,

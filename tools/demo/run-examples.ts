@@ -48,13 +48,13 @@ export async function watchWorkflows(
 ): Promise<Observation> {
   const endMs = performance.now() + options.withinMs;
   let seen = nothingSeen;
-  const told = new Map<string, string>();
+  const printed = new Map<string, string>();
   for (;;) {
     const lookedAt = performance.now();
     seen = await observe(kubectl, namespace, seen);
     for (const [subject, line] of statusLinesOf(seen)) {
-      if (told.get(subject) !== line) options.tell(`${subject.padEnd(24)} ${line}`);
-      told.set(subject, line);
+      if (printed.get(subject) !== line) options.tell(`${subject.padEnd(24)} ${line}`);
+      printed.set(subject, line);
     }
     const steered = await options.steering?.attend(seen);
     if (steered !== undefined) options.tell(`workflow ${steeredWorkflow}`.padEnd(24) + ` ${steered}`);

@@ -20,7 +20,7 @@ export async function endureCluster(lengthMs: number): Promise<boolean> {
   const watched = new Watched(await setUp(clusterFolder()));
   const began = performance.now();
   const atMs = (): number => performance.now() - began;
-  const tell = (text: string): void => console.log(`${durationText(atMs()).padStart(10)}  ${text}`);
+  const print = (text: string): void => console.log(`${durationText(atMs()).padStart(10)}  ${text}`);
   let [submitted, disturbed] = [0, 0];
   let disturbing: Promise<void> = Promise.resolve();
   while (atMs() < lengthMs) {
@@ -31,20 +31,20 @@ export async function endureCluster(lengthMs: number): Promise<boolean> {
       // One disturbance at a time, so that the cause of each repeated execution is known.
       disturbing = disturbing.then(async () => {
         const [what, act] = disturbances[number % disturbances.length] ?? ['nothing', () => Promise.resolve()];
-        tell(`${what}; ${watched.summary}`);
-        await act(watched, number).catch((error: unknown) => tell(`  failed: ${String(error)}`));
+        print(`${what}; ${watched.summary}`);
+        await act(watched, number).catch((error: unknown) => print(`  failed: ${String(error)}`));
       });
     }
     await sleep(LOOK_EVERY_MS);
   }
-  tell(`nothing more is begun; ${watched.summary}`);
+  print(`nothing more is begun; ${watched.summary}`);
   const endMs = atMs() + END_WITHIN_MS;
   while (watched.open > 0 && atMs() < endMs) {
     await watched.look();
     await sleep(LOOK_EVERY_MS);
   }
   const { workflows, tasks, explainedRuns, faults } = judge(await watched.seen());
-  tell(`${workflows} workflows, ${tasks} tasks; ${explainedRuns} further runs, each since its pod had ended`);
+  print(`${workflows} workflows, ${tasks} tasks; ${explainedRuns} further runs, each since its pod had ended`);
   for (const fault of faults) console.log(`  ✘ ${fault}`);
   console.log(faults.length === 0 ? '✔ nothing was lost' : `${faults.length} faults`);
   return faults.length === 0;

@@ -43,12 +43,12 @@ export async function interruptPods(count: number): Promise<boolean> {
   const watched = new Watched(await setUp(clusterFolder()));
   await apply(watched.kubectl, steadyPool());
   const began = performance.now();
-  const tell = (text: string): void => console.log(`${durationText(performance.now() - began).padStart(10)}  ${text}`);
+  const print = (text: string): void => console.log(`${durationText(performance.now() - began).padStart(10)}  ${text}`);
   const end = new AbortController();
   const working = keepBusy(watched, end.signal);
-  await interrupt(watched, { count, tell }).finally(() => end.abort());
+  await interrupt(watched, { count, tell: print }).finally(() => end.abort());
   await working;
-  tell(`nothing more is begun; ${watched.summary}`);
+  print(`nothing more is begun; ${watched.summary}`);
   for (const endMs = performance.now() + END_WITHIN_MS; watched.open > 0 && performance.now() < endMs;) {
     await watched.look();
     await sleep(LOOK_EVERY_MS);
@@ -59,7 +59,7 @@ export async function interruptPods(count: number): Promise<boolean> {
   for (const line of tableOf(gone)) console.log(line);
   const faults = [...verdict.faults, ...endedTwice(lines)];
   if (sizeOf(gone) < count) faults.push(`only ${sizeOf(gone)} busy pods had to go`);
-  tell(`${verdict.tasks} tasks; ${verdict.explainedRuns} ran again, each since its pod had ended`);
+  print(`${verdict.tasks} tasks; ${verdict.explainedRuns} ran again, each since its pod had ended`);
   for (const fault of faults) console.log(`  ✘ ${fault}`);
   console.log(faults.length === 0 ? '✔ each task ended once' : `${faults.length} faults`);
   return faults.length === 0;

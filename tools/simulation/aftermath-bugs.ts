@@ -29,18 +29,18 @@ function troubledAtFirst(kind: FaultKind): SeedOptions {
 }
 
 function deafAfterReconnect(ports: RunPorts): RunPorts {
-  const hear: ResultStore['subscribe'] = (listener, options) => {
+  const subscribe: ResultStore['subscribe'] = (listener, options) => {
     let connects = 0;
-    const heard = (id: string, text: string): void => {
+    const onResult = (id: string, text: string): void => {
       if (connects === 1) listener.onResult(id, text);
     };
     const missed = (): void => {
       connects += 1;
       listener.missed();
     };
-    return ports.results.subscribe({ onResult: heard, missed }, options);
+    return ports.results.subscribe({ onResult: onResult, missed }, options);
   };
-  return { ...ports, results: { ...ports.results, subscribe: hear } };
+  return { ...ports, results: { ...ports.results, subscribe: subscribe } };
 }
 
 function waryAfterFailure(ports: RunPorts): RunPorts {

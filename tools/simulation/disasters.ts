@@ -121,7 +121,7 @@ export class Disasters {
     apiServer.incarnation += 1;
     api.cut();
     this.#later(ms, 'the API server is back', () => (apiServer.isUp = true));
-    timeline.tell('fate', () => 'the API server is away');
+    timeline.trace('fate', () => 'the API server is away');
   }
 
   #redisAway(ms: number, remains: Remains, key: string): void {
@@ -170,7 +170,7 @@ export class Disasters {
   #broken(redis: FakeRedis, how: 'Full' | 'FullWithReserve' | 'Readonly' | 'Hangs', ms: number): void {
     if (how === 'Hangs') redis.isHanging = true;
     else redis.refused = ({ Full: 'Growth', FullWithReserve: 'NewWork', Readonly: 'Writes' } as const)[how];
-    this.#world.timeline.tell('fate', () => `${redis.actor.name}: ${how}`);
+    this.#world.timeline.trace('fate', () => `${redis.actor.name}: ${how}`);
     this.#later(ms, `${redis.actor.name} is well`, () => {
       redis.isHanging = false;
       redis.refused = undefined;

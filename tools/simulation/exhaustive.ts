@@ -7,7 +7,7 @@ import { runSeed, type SeedOptions, type SeedResult } from './seed-run.ts';
 import type { Swarm } from './swarm.ts';
 
 export const calmSwarm: Partial<Swarm> = {
-  ...{ operators: 2, workers: 2, workflows: 1, prefetch: 1, taskMs: 20, latencyMs: 1, tellsStart: false },
+  ...{ operators: 2, workers: 2, workflows: 1, prefetch: 1, taskMs: 20, latencyMs: 1, reportsStarted: false },
   ...{ isCelery: false, isElsewhere: false, showResults: false, knowsSlots: true, queueComesLate: false },
   ...{
     deletes: 0,

@@ -64,22 +64,22 @@ interface Shown extends KubeObject {
 }
 
 function eventPerTask(client: KubeClient): KubeClient {
-  const told = new Map<string, number>();
-  const tellOf = async (name: string): Promise<void> => {
+  const reported = new Map<string, number>();
+  const writeEventsFor = async (name: string): Promise<void> => {
     const path = objectPath(resources.workflows, { namespace, name });
     const { metadata, status } = JSON.parse(await client.call({ method: 'GET', path })) as Shown;
     const { uid = '' } = metadata;
     const done = status?.done ?? 0;
-    for (let nth = told.get(uid) ?? 0; nth < done; nth += 1) {
+    for (let nth = reported.get(uid) ?? 0; nth < done; nth += 1) {
       const body = JSON.stringify(anEvent(`${name}.${uid}.${String(nth)}`, { name, uid }));
       await client.call({ method: 'POST', path: collectionPath(resources.events, namespace), body });
     }
-    told.set(uid, done);
+    reported.set(uid, done);
   };
   const call = async (request: KubeRequest): Promise<string> => {
     const answer = await client.call(request);
     const [, name] = /\/workflows\/([^/]+)\/status$/.exec(request.path) ?? [];
-    if (name !== undefined) void tellOf(name).catch(() => undefined);
+    if (name !== undefined) void writeEventsFor(name).catch(() => undefined);
     return answer;
   };
   return replaced(client, { call });

@@ -121,7 +121,7 @@ async function runMany(count: number, from: number, threads: number): Promise<vo
   const again = `the same worlds again: npm run simulate -- --from ${from} --seeds ${count}${worldFlags}`;
   console.log(again);
   const begunMs = performance.now();
-  let toldMs = begunMs;
+  let printedAtMs = begunMs;
   let shown = 0;
   const tally = await runSeeds({
     from,
@@ -141,8 +141,8 @@ async function runMany(count: number, from: number, threads: number): Promise<vo
     told: ({ seeds, failures }) => {
       for (const { seed, violation } of failures.slice(shown)) console.log(`seed ${seed}: ${violation}`);
       shown = failures.length;
-      if (performance.now() - toldMs < 10_000) return;
-      toldMs = performance.now();
+      if (performance.now() - printedAtMs < 10_000) return;
+      printedAtMs = performance.now();
       console.log(`${seeds} of ${count} seeds, ${failures.length} failed, ${rateOf(seeds, begunMs)} seeds/s`);
     },
   });

@@ -131,13 +131,13 @@ function resultsWith(ports: RunPorts, changes: Partial<ResultStore>): RunPorts {
 
 /** Wraps a listener, and calls `repeated` for each result that it has received before. */
 function hearing(listener: ResultListener, repeated: (id: string, text: string) => void): ResultListener {
-  const heard = new Set<string>();
+  const received = new Set<string>();
   return {
     missed: () => listener.missed(),
     onResult: (id, text) => {
       listener.onResult(id, text);
-      if (heard.has(id)) repeated(id, text);
-      heard.add(id);
+      if (received.has(id)) repeated(id, text);
+      received.add(id);
     },
   };
 }
@@ -166,12 +166,12 @@ function missingDedupe(ports: RunPorts): RunPorts {
     return answer;
   };
   const { results, store } = ports;
-  const hear: ResultStore['subscribe'] = (listener, options) =>
+  const subscribe: ResultStore['subscribe'] = (listener, options) =>
     results.subscribe(
       hearing(listener, () => void ports.broker.publish(last).catch(() => undefined)),
       options,
     );
-  return { ...resultsWith(ports, { subscribe: hear }), store: storeWith(store, { advance }) };
+  return { ...resultsWith(ports, { subscribe: subscribe }), store: storeWith(store, { advance }) };
 }
 
 function messagesOf({ publishes }: AdvanceRequest): readonly OutboxEntry[] {

@@ -22,7 +22,7 @@ export function reporting(drawn: Swarm): Swarm {
   return {
     ...drawn,
     ...calm,
-    ...{ reports: true, tellsStart: true, showResults: true, taskMs: 40_000, prefetch: 1, workers: 4, workflows: 1 },
+    ...{ reports: true, reportsStarted: true, showResults: true, taskMs: 40_000, prefetch: 1, workers: 4, workflows: 1 },
     ...{ pool: undefined, escalation: undefined, crowd: undefined },
     size: { ...size, ...few, bounds: 0, timers: 0, escalated: 0 },
   };

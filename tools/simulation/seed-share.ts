@@ -46,10 +46,10 @@ export interface SeedShare {
 }
 
 /** A thread reports its progress after this many seeds. */
-const tellEvery = 100;
+const seedsPerReport = 100;
 
 /** Runs this thread's part of the seeds. Resolves to the results since its last call of `report`. */
-export async function runShare(share: SeedShare, tell: (tally: Tally) => void): Promise<Tally> {
+export async function runShare(share: SeedShare, report: (tally: Tally) => void): Promise<Tally> {
   const options = optionsOf(share);
   const take = (): number => Atomics.add(share.taken, 0, 1);
   let tally = emptyTally();
@@ -61,8 +61,8 @@ export async function runShare(share: SeedShare, tell: (tally: Tally) => void): 
       tally.failures.push({ seed, violation: 'two runs of the seed went different ways', faults: [] });
     }
     if (tally.failures.length > 0 && share.endsAtFailure) Atomics.store(share.taken, 0, share.count);
-    if (tally.seeds < tellEvery) continue;
-    tell(tally);
+    if (tally.seeds < seedsPerReport) continue;
+    report(tally);
     tally = emptyTally();
   }
   return tally;

@@ -23,7 +23,7 @@ export interface Swarm {
   readonly slots: number;
   readonly taskMs: number;
   readonly latencyMs: number;
-  readonly tellsStart: boolean;
+  readonly reportsStarted: boolean;
   /**
    * Whether the workers are unmodified Celery workers. Errbacks then travel in carriers, and the operator has to ask
    * the workers to find lost tasks.
@@ -202,7 +202,7 @@ export function drawSwarm(chance: Chance, { kinds, forgets = false, pools = fals
     slots: slotsIn(strengths, chance.split('slots')),
     ...ofTasks(chance.pick([1, 20, 300, 3_000]), pool),
     latencyMs: chance.pick([0.2, 1, 10]),
-    tellsStart: chance.happens(0.3),
+    reportsStarted: chance.happens(0.3),
     isCelery,
     isElsewhere: chance.happens(0.25),
     showResults: chance.happens(0.5),

@@ -9,7 +9,7 @@ import { runShare, type SeedShare } from './seed-share.ts';
 
 export type Job = SeedShare | OrderShare;
 
-export interface Told<J extends Job = Job> {
+export interface ThreadMessage<J extends Job = Job> {
   /** The results since the thread's previous message. */
   readonly found: J extends OrderShare ? OrdersTried : Tally;
   /** Whether the job is finished, and the thread waits for another. */
@@ -17,12 +17,12 @@ export interface Told<J extends Job = Job> {
 }
 
 const port = parentPort!;
-const tell = (told: Told): void => port.postMessage(told);
+const post = (message: ThreadMessage): void => port.postMessage(message);
 
 setTraps();
 Error.stackTraceLimit = 4;
 for await (const [job] of on(port, 'message') as AsyncIterable<[Job]>) {
   const found =
-    'canvas' in job ? await tryOrders(job) : await runShare(job, (part) => tell({ found: part, isDone: false }));
-  tell({ found, isDone: true });
+    'canvas' in job ? await tryOrders(job) : await runShare(job, (part) => post({ found: part, isDone: false }));
+  post({ found, isDone: true });
 }

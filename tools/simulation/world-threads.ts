@@ -1,7 +1,7 @@
 // A pool of worker threads in which simulated worlds run.
 import { on } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import type { Job, Told } from './world-thread.ts';
+import type { Job, ThreadMessage } from './world-thread.ts';
 
 /**
  * Threads that have finished their job. They are reused, because a new one takes a second to load the code, and
@@ -15,12 +15,12 @@ export function newCounter(): Int32Array {
 }
 
 /** Runs a job in a thread in which real time and randomness throw. Yields its results as they arrive. */
-export async function* inThread<J extends Job>(job: J): AsyncGenerator<Told<J>['found']> {
+export async function* inThread<J extends Job>(job: J): AsyncGenerator<ThreadMessage<J>['found']> {
   const worker = idle.pop() ?? newThread();
   worker.ref();
   worker.postMessage(job);
-  for await (const [told] of on(worker, 'message', { close: ['exit'] })) {
-    const { found, isDone } = told as Told<J>;
+  for await (const [message] of on(worker, 'message', { close: ['exit'] })) {
+    const { found, isDone } = message as ThreadMessage<J>;
     yield found;
     if (!isDone) continue;
     worker.unref();

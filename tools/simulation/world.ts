@@ -241,7 +241,7 @@ export class World implements Surroundings {
       },
     });
     this.operators.push(operator);
-    this.#tellQueues(operator);
+    this.#injectQueues(operator);
     operator.start();
     this.leadership.joined(operator);
     return operator;
@@ -257,17 +257,17 @@ export class World implements Surroundings {
     });
   }
 
-  #tellQueues({ actor, told }: SimulatedOperator): void {
+  #injectQueues({ actor, injected: told }: SimulatedOperator): void {
     if (told === undefined) return;
     const { isCelery, queueComesLate, escalation, sent } = this.swarm;
-    const tellLater = (name: string, delayMs: number): void => {
+    const addLater = (name: string, delayMs: number): void => {
       this.timeline.in(delayMs, actor, 'queues known', () =>
-        told.tellQueue(name, isCelery, sent?.hasOldWorkers === false),
+        told.addQueue(name, isCelery, sent?.hasOldWorkers === false),
       );
     };
-    tellLater(usualQueue, queueComesLate ? lateQueueMs : 0);
-    if (sent !== undefined) told.tellCanvasQueue(sent);
-    if (escalation !== undefined) tellLater(retryQueue, Math.max(0, escalation.comesAtMs - this.timeline.nowMs));
+    addLater(usualQueue, queueComesLate ? lateQueueMs : 0);
+    if (sent !== undefined) told.addCanvasQueue(sent);
+    if (escalation !== undefined) addLater(retryQueue, Math.max(0, escalation.comesAtMs - this.timeline.nowMs));
   }
 
   /** Draws the clock skew of an operator, once for each name. */
@@ -288,7 +288,7 @@ export class World implements Surroundings {
         if (isBug(err)) this.oracle.fail(new Violation('P13', `${message}: ${err.stack ?? ''}`));
         if (level === 'debug') return;
         this.oracle.logged(fields, message);
-        this.timeline.tell(name, () => `${level}: ${message} ${errorIn(fields)}`);
+        this.timeline.trace(name, () => `${level}: ${message} ${errorIn(fields)}`);
       };
     return { debug: write('debug'), info: write('info'), warn: write('warn'), error: write('error') };
   }
@@ -314,7 +314,7 @@ export class World implements Surroundings {
   /** Injects no more faults, and restores everything that is down. */
   #calm(): void {
     this.faults.quieten();
-    this.timeline.tell('world', () => 'no more faults');
+    this.timeline.trace('world', () => 'no more faults');
     this.disasters.end();
     this.leadership.calm();
     this.fleet.calm();

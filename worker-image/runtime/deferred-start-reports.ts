@@ -6,7 +6,7 @@ const reportAfterMs = 1_000;
 
 interface PendingReport {
   readonly atMs: number;
-  readonly tell: () => void;
+  readonly report: () => void;
 }
 
 /**
@@ -24,8 +24,8 @@ export class DeferredStartReports {
   }
 
   /** Calls `tell` once, unless the task of this delivery ends within a second. */
-  began(tag: string, tell: () => void): void {
-    this.#starts.set(tag, { atMs: this.#clock.nowMs(), tell });
+  began(tag: string, report: () => void): void {
+    this.#starts.set(tag, { atMs: this.#clock.nowMs(), report });
     if (!this.#isScheduled) this.#schedule(reportAfterMs);
   }
 
@@ -43,7 +43,7 @@ export class DeferredStartReports {
 
   #reportDue(): void {
     const now = this.#clock.nowMs();
-    for (const [tag, { atMs, tell }] of this.#starts) {
+    for (const [tag, { atMs, report: tell }] of this.#starts) {
       if (now - atMs < reportAfterMs) {
         this.#schedule(reportAfterMs - (now - atMs));
         return;

@@ -129,7 +129,7 @@ export class ThreadSlot {
   /** Throws `TasksUnusable` when the modules cannot be loaded. */
   static async open(options: ThreadOptions, terminator: ThreadTerminator): Promise<ThreadSlot> {
     const { url, tasksPath, onBackgroundError, limits, ownProcess = false, logsOutput = false } = options;
-    const [gate, settings] = [new BatchGate(), { tasksPath, tellsMemory: Number.isFinite(limits?.kibibytes) }];
+    const [gate, settings] = [new BatchGate(), { tasksPath, reportsMemory: Number.isFinite(limits?.kibibytes) }];
     const results = new SharedResults();
     const worker: TaskChannel = ownProcess
       ? new TaskProcess({ url, settings, gate, logsOutput })

@@ -16,7 +16,7 @@ import { routeUncaughtErrors } from './uncaught.ts';
 import { openThreadLink } from './worker-link.ts';
 
 const worker = parentPort === null ? (await import('./process-link.ts')).openProcessLink() : openThreadLink(parentPort);
-const { tasksPath, tellsMemory, send: tell, gate, results } = worker;
+const { tasksPath, reportsMemory, send: send, gate, results } = worker;
 const withinTrace = traceContextFor(tasksPath);
 
 let current: { readonly n: number; readonly link: ThreadHost } | undefined;
@@ -27,7 +27,7 @@ let wantsExit = false;
 async function runBatch(registry: Registry, first: number, calls: readonly PackedCall[]): Promise<void> {
   for (const [at, packed] of calls.entries()) {
     const [n, call, beganMs] = [first + at, unpackCall(packed), performance.now()];
-    const link = openThreadHost(n, tell);
+    const link = openThreadHost(n, send);
     current = { n, link };
     exposedCall = call;
     const outcome = await withinTrace(call.request, () => runCall(registry, call, link.host));
@@ -39,13 +39,13 @@ async function runBatch(registry: Registry, first: number, calls: readonly Packe
     // The claim comes first: when the main thread learns of this end, it knows whether the next call has started.
     const hasNext = wantsNext && gate?.claim(n + 1) === true;
     if (isShared && hasNext) continue;
-    tell({ kind: 'Ended', n, outcome, goesOn, kibibytes: kibibytesInUse(), tookMs });
+    send({ kind: 'Ended', n, outcome, goesOn, kibibytes: kibibytesInUse(), tookMs });
     if (!hasNext) return;
   }
 }
 
 function kibibytesInUse(): number {
-  return tellsMemory ? Math.round(worker.bytesInUse() / 1_024) : 0;
+  return reportsMemory ? Math.round(worker.bytesInUse() / 1_024) : 0;
 }
 
 /** Writes a plain result to shared memory. Returns false if the outcome needs a message. */
@@ -63,7 +63,7 @@ function shareResult(
 function claimBatch(registry: Registry, n: number, calls: readonly PackedCall[]): void {
   const isClaimed = n === 1 || gate === undefined;
   const mayRun = isClaimed || gate.claim(n);
-  if (!isClaimed) tell(mayRun ? { kind: 'Began', n } : { kind: 'Free' });
+  if (!isClaimed) send(mayRun ? { kind: 'Began', n } : { kind: 'Free' });
   if (!mayRun) return;
   results?.clear();
   void runBatch(registry, n, calls);
@@ -73,7 +73,7 @@ function handleMessage(registry: Registry, message: ToTaskThread): void {
   if (message.kind === 'Line') claimBatch(registry, message.n, message.calls);
   else if (message.kind === 'Knock') {
     exposedCall = 'Coming';
-    tell({ kind: 'Here' });
+    send({ kind: 'Here' });
   } else if (current?.n !== message.n) return;
   else if (message.kind === 'Abort') current.link.abort(message.reason);
   else if (message.kind === 'Answer') current.link.onReply(message.question, message.answer);
@@ -88,9 +88,9 @@ guardExit((caller) => {
   return losesAnother;
 });
 try {
-  const registry = await loadTasks(tasksPath, (error) => tell({ kind: 'Left', error }));
+  const registry = await loadTasks(tasksPath, (error) => send({ kind: 'Left', error }));
   worker.listen((message) => handleMessage(registry, message));
-  tell({ kind: 'Ready', tasks: [...registry.values()].map(({ info }) => info) });
+  send({ kind: 'Ready', tasks: [...registry.values()].map(({ info }) => info) });
 } catch (error) {
-  tell({ kind: 'Unusable', message: errorText(error) });
+  send({ kind: 'Unusable', message: errorText(error) });
 }

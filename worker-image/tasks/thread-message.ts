@@ -12,7 +12,7 @@ import type { ValueResponse, ValueRequest } from './value-request.ts';
 export interface TaskSettings {
   readonly tasksPath: string;
   /** Whether the thread reports how much memory it uses. */
-  readonly tellsMemory: boolean;
+  readonly reportsMemory: boolean;
 }
 
 /**

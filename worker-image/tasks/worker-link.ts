@@ -18,11 +18,11 @@ export interface WorkerLink extends TaskSettings {
 }
 
 export function openThreadLink(port: MessagePort): WorkerLink {
-  const { tasksPath, tellsMemory, gate, results, prints } = workerData as TaskThreadData;
+  const { tasksPath, reportsMemory, gate, results, prints } = workerData as TaskThreadData;
   const backlog = new PrintBacklog(prints);
   return {
     tasksPath,
-    tellsMemory,
+    reportsMemory,
     gate: new BatchGate(gate),
     results: new SharedResults(results),
     send(message) {

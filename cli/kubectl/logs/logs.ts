@@ -28,7 +28,7 @@ export async function showLogs(call: Invocation): Promise<number> {
   const lines = await readLogs(call.cluster, pods, scope);
   const printed = new PrintedTasks();
   for (const line of lines) print(call, choice, line, printed);
-  await printMissingLogs(call, { workflow, choice, pods: pods.map(({ name: pod }) => pod), heard: printed });
+  await printMissingLogs(call, { workflow, choice, pods: pods.map(({ name: pod }) => pod), printed: printed });
   return pluginExitCodes.Succeeded;
 }
 
@@ -68,7 +68,7 @@ async function followFailed(call: Invocation, workflow: Workflow, first: LogSele
     call.terminal.err('warning: early lines may be missing; logs --failed without -f reads them all\n');
   if (call.signal.aborted) return finishWatching(call, last);
   const pods = await listWorkerPods(call.cluster, workflow.metadata.namespace);
-  await printMissingLogs(call, { workflow: last, choice, pods: pods.map(({ name }) => name), heard: printed });
+  await printMissingLogs(call, { workflow: last, choice, pods: pods.map(({ name }) => name), printed: printed });
   return finishWatching(call, last);
 }
 
@@ -95,12 +95,12 @@ interface FollowOptions {
 async function followUntilEnded(
   call: Invocation,
   workflow: Workflow,
-  { wanted, onLine: hear, see }: FollowOptions,
+  { wanted, onLine: onLine, see }: FollowOptions,
 ): Promise<Workflow> {
   const stopping = new AbortController();
   const signal = AbortSignal.any([call.signal, stopping.signal]);
   const scope = scopeOf(workflow, wanted, { isFollowing: true, signal });
-  const follower = new PodFollower(call.cluster, scope, hear);
+  const follower = new PodFollower(call.cluster, scope, onLine);
   let last = workflow;
   try {
     for await (const seen of followRun(call, workflow)) {

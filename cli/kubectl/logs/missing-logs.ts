@@ -26,12 +26,12 @@ export interface PrintedLogs {
   readonly choice: LogSelection;
   /** The pods that still exist. */
   readonly pods: readonly string[];
-  readonly heard: PrintedTasks;
+  readonly printed: PrintedTasks;
 }
 
 export async function printMissingLogs(call: Invocation, seen: PrintedLogs): Promise<void> {
   const { terminal } = call;
-  const { workflow, choice, heard } = seen;
+  const { workflow, choice, printed: heard } = seen;
   const stored = await storedLogsOf(call, workflow.metadata.namespace, choice);
   for (const log of stored.logs.filter((each) => heard.lacks(each)))
     printStoredLog(call, log, choice.pathOf(log.taskId));

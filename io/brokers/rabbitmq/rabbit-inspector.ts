@@ -65,7 +65,7 @@ export class RabbitInspector implements WorkerInspector {
       const replies = tickets.map((ticket) => this.#replies.get(ticket) ?? []);
       const responders = new Set(replies.flat().map(({ nodename }) => nodename));
       const connected = await Promise.all(unresponsive.map((nodename) => this.#workers.isConnected(nodename)));
-      return { heard: responders.size + connected.filter((is) => is).length, replies };
+      return { recipients: responders.size + connected.filter((is) => is).length, replies };
     } finally {
       for (const ticket of tickets) this.#replies.delete(ticket);
     }

@@ -58,12 +58,12 @@ export class RedisInspector implements WorkerInspector {
     const keys = [binding, this.#keys.bindingDeadlines, list, this.#keys.declared];
     const args = [member, replyExchange, Date.now() + BINDING_MS, REPLY_TTL_SECONDS, channel, ...messages];
     try {
-      const heard = Number(await withBrokerErrors(broadcast.run(this.#client, keys, args)));
-      const replies = (await this.#awaitReplies(list, heard * questions.length)).flatMap(
+      const recipients = Number(await withBrokerErrors(broadcast.run(this.#client, keys, args)));
+      const replies = (await this.#awaitReplies(list, recipients * questions.length)).flatMap(
         (text) => decodeControlReply(text) ?? [],
       );
       return withoutOperators({
-        heard,
+        recipients,
         replies: tickets.map((expected) => replies.filter(({ ticket }) => ticket === expected)),
       });
     } finally {
@@ -100,8 +100,8 @@ export class RedisInspector implements WorkerInspector {
 }
 
 /** Leaves out operators, which subscribe only to receive revokes. */
-function withoutOperators({ heard, replies }: WorkerReplies): WorkerReplies {
+function withoutOperators({ recipients: heard, replies }: WorkerReplies): WorkerReplies {
   const listeners = (replies[0] ?? []).filter(({ nodename }) => nodename === revokeListenerNodename).length;
   const workerReplies = replies.map((all) => all.filter(({ nodename }) => nodename !== revokeListenerNodename));
-  return { heard: heard - listeners, replies: workerReplies };
+  return { recipients: heard - listeners, replies: workerReplies };
 }

@@ -241,8 +241,8 @@ export class WorkflowController implements Controller {
   #statusOf(key: string, workflow: Workflow, driver: RunDriver): WorkflowStatus {
     const status = runStatus(workflow, driver, this.#activeRuns.lostBefore(key), this.#deps);
     const { history, runCosts } = this.#deps;
-    const { plan, taskReports: told } = driver.run;
-    const cost = runCosts.statusCostOf(workflow, status, { plan, heardTasks: told.workers.size });
+    const { plan, taskReports: taskReports } = driver.run;
+    const cost = runCosts.statusCostOf(workflow, status, { plan, reportedTasks: taskReports.workers.size });
     return { ...status, ...defined({ expectedEnd: history.expectedEnd(driver), cost }) };
   }
 }

@@ -22,7 +22,7 @@ interface Sorting {
   /** How many items have been assigned a group. */
   sorted: number;
   /** Prefixes of the keys of the map's new items. If two collide by chance, an item merely runs later. */
-  readonly news: Set<number>;
+  readonly newKeyPrefixes: Set<number>;
 }
 
 /** The items of one chunk or batch, as the map would have them without groups. */
@@ -129,7 +129,7 @@ export class ItemSorter {
       if (failureOfValue(error) === undefined) throw error;
     }
     // The map's items have no entries of their own. It proceeds without groups, and runs or fails like any other map.
-    this.#maps.set(slot, { groups: new Uint16Array(), sorted: 0, news: new Set() });
+    this.#maps.set(slot, { groups: new Uint16Array(), sorted: 0, newKeyPrefixes: new Set() });
   }
 
   /** Adds the next items of a map to this pass's lookups. Returns false if they have no entries of their own. */
@@ -141,7 +141,7 @@ export class ItemSorter {
     const task = { at: step.index, step, policy, member: stepMemberOfSlot(view.state.maps, slot).member };
     const all = itemsOfMap(view.plan, view.state, map, task.member);
     if (itemsExceedCache(memberCount(map, all), map.chunk ?? 1, this.#ports.cache.bounds)) return false;
-    const of = this.#maps.get(slot) ?? { groups: new Uint16Array(all.count), sorted: 0, news: new Set<number>() };
+    const of = this.#maps.get(slot) ?? { groups: new Uint16Array(all.count), sorted: 0, newKeyPrefixes: new Set<number>() };
     this.#maps.set(slot, of);
     const wants = entryRequirementsOf(this.#run, task, this.#ports);
     for (let next = of.sorted; next < of.groups.length && hasCapacity(batch);) {
@@ -156,7 +156,7 @@ export class ItemSorter {
     return true;
   }
 
-  #groupOfMiss({ news }: Sorting, key: string): number {
+  #groupOfMiss({ newKeyPrefixes: news }: Sorting, key: string): number {
     const start = Number.parseInt(key.slice(0, 13), 16);
     if (news.has(start) || this.#ports.sharedCalls.senderOf(key) !== undefined) return itemGroups.Repeated;
     news.add(start);

@@ -9,7 +9,7 @@ import type { RunDriver } from './run-driver.ts';
  * to read it.
  */
 export function reportOf({ run, stopped, error }: RunDriver): Omit<RunReport, 'lost'> {
-  const { identity, view, rev, begunAtMs, taskReports: told, settings, remembered } = run;
+  const { identity, view, rev, begunAtMs, taskReports: taskReports, settings, remembered } = run;
   return {
     ...{
       identity,
@@ -17,9 +17,9 @@ export function reportOf({ run, stopped, error }: RunDriver): Omit<RunReport, 'l
       rev,
       begunAtMs,
       error,
-      reports: told.bySlot,
-      lastErrors: told.lastErrors,
-      workers: told.workers,
+      reports: taskReports.bySlot,
+      lastErrors: taskReports.lastErrors,
+      workers: taskReports.workers,
       cache: run.cache,
       queueOf: (slot: number) => taskQueueOf(run.routeOf(slot)),
       retried: remembered.head.retried,

@@ -40,7 +40,7 @@ export interface CostedRun {
 export interface EngineRunFacts {
   readonly plan: Plan;
   /** How many tasks have reported their worker. A task does so when it fails, or has run for a second. */
-  readonly heardTasks: number;
+  readonly reportedTasks: number;
 }
 
 export interface RunCostsDeps {
@@ -157,7 +157,7 @@ export class RunCosts {
    */
   #mayGetNumbers(namespace: string, { crowd }: CostedRun, end: WorkflowStatus, facts?: EngineRunFacts): boolean {
     if (!this.#isCounted(namespace) || !mayShowCost(end)) return false;
-    const hasLongTask = (facts?.heardTasks ?? 0) > (end.failed ?? 0);
+    const hasLongTask = (facts?.reportedTasks ?? 0) > (end.failed ?? 0);
     return hasLongTask || crowd === undefined || !isCheapBurst(crowd, this.#deps.nowMs());
   }
 

@@ -59,7 +59,7 @@ export function unexplained({ canvas, native }: Compared): readonly Difference[]
 }
 
 /** One line for each canvas that differs, the shortest first. */
-export function told(compared: readonly Compared[], of: (each: Compared) => Iterable<Difference>): readonly string[] {
+export function formatDifferences(compared: readonly Compared[], of: (each: Compared) => Iterable<Difference>): readonly string[] {
   return compared
     .map((each) => ({ line: shown(each.canvas), found: [...of(each)] }))
     .filter(({ found }) => found.length > 0)

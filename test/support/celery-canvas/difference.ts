@@ -48,7 +48,7 @@ function callDifferences(calls: readonly CanvasCall[], expected: readonly Canvas
     if (own.length < theirs.length) found.push('MissingCall');
     if (own.length === 0 || theirs.length === 0) continue;
     if (!isWithin(own.map(argumentsOf), theirs.map(argumentsOf))) found.push('OtherArguments');
-    if (!isWithin(own.map(toldOf), theirs.map(toldOf))) found.push('OtherFailureTold');
+    if (!isWithin(own.map(failedTaskOf), theirs.map(failedTaskOf))) found.push('OtherFailureTold');
   }
   return found;
 }
@@ -57,7 +57,7 @@ function argumentsOf({ args }: CanvasCall): string {
   return text(args);
 }
 
-function toldOf({ failed }: CanvasCall): string {
+function failedTaskOf({ failed }: CanvasCall): string {
   return text(failed ?? null);
 }
 

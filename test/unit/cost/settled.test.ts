@@ -24,7 +24,7 @@ function openCosts(hasPods = true) {
     costs.statusCostOf(
       workflow,
       { finishedAt: 'now', duration: '9s', ...more },
-      { plan: noop, heardTasks: 0, ...facts },
+      { plan: noop, reportedTasks: 0, ...facts },
     );
   return {
     ...{ costs, begin, lastCost },
@@ -66,8 +66,8 @@ test('a flood does not speak for other steps, for a task that was seen running, 
   const { flood, lastCost, pass } = openCosts();
   flood(200);
   expect(lastCost({}, { plan: other })).toEqual({ settled: false });
-  expect(lastCost({}, { heardTasks: 1 })).toEqual({ settled: false });
-  expect(lastCost({ failed: 1 }, { heardTasks: 1 })).toEqual({ settled: true });
+  expect(lastCost({}, { reportedTasks: 1 })).toEqual({ settled: false });
+  expect(lastCost({ failed: 1 }, { reportedTasks: 1 })).toEqual({ settled: true });
   pass(20_000);
   expect(lastCost()).toEqual({ settled: false });
 });

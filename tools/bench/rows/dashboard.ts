@@ -84,9 +84,9 @@ async function measure(cluster: ApiCluster, { pid, url }: DashboardProcess, opti
   opened.push(await openPage());
   const open = performance.now() - startedMs;
   while (opened.length < pages) opened.push(await openPage());
-  let heard = 0;
+  let receivedRows = 0;
   const reading = opened.map(async (changes) => {
-    for await (const { rows } of changes) heard += rows.length;
+    for await (const { rows } of changes) receivedRows += rows.length;
   });
   const share = async (act: () => Promise<unknown>): Promise<number> => {
     const [beganMs, before] = [performance.now(), cpuSeconds(pid)];
@@ -98,7 +98,7 @@ async function measure(cluster: ApiCluster, { pid, url }: DashboardProcess, opti
     const changes = Math.min(workflows, Math.ceil((forMs / 1000) * changesPerSecond));
     await changeWorkflows(cluster.api, changes);
     await until('every page has heard of every change', patienceMs(options), () =>
-      Promise.resolve(heard >= changes * pages),
+      Promise.resolve(receivedRows >= changes * pages),
     );
   });
   const rss = residentMb(pid);

@@ -94,13 +94,13 @@ function momentAfter(ms: number, { size }: BenchOptions): { readonly dueMs: numb
  * Reports how many CronWorkflows show a success. Reopens the watch, because the API server ends one that is read too
  * slowly.
  */
-async function watchSuccesses({ client, namespace }: Bench, signal: AbortSignal, tell: (count: number) => void) {
+async function watchSuccesses({ client, namespace }: Bench, signal: AbortSignal, onCount: (count: number) => void) {
   const names = new Set<string>();
   const request = { path: collectionPath(resources.cronWorkflows, namespace.name), query: { watch: true }, signal };
   const read = async (): Promise<void> => {
     for await (const line of client.watch(request))
       if (line.includes('"lastSuccess":"'))
-        tell(names.add((JSON.parse(line) as { object: CronWorkflow }).object.metadata.name).size);
+        onCount(names.add((JSON.parse(line) as { object: CronWorkflow }).object.metadata.name).size);
   };
   while (!signal.aborted) await read().catch((error: unknown) => signal.aborted || progress(String(error)));
 }

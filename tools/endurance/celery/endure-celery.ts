@@ -148,7 +148,7 @@ async function createAll(
  */
 async function disturb(environment: EnduranceEnvironment, options: EnduranceOptions, chance: Chance): Promise<readonly Span[]> {
   const { lengthMs, faultEveryMs, interruptions, interrupted = 'broker', faults = 'All', tell } = options;
-  const tellNone = (error: unknown): void => tell(`no fault: ${String(error)}`);
+  const reportFailedFault = (error: unknown): void => tell(`no fault: ${String(error)}`);
   const endMs = performance.now() + lengthMs;
   const outages: Span[] = [];
   let left = interruptions;
@@ -160,7 +160,7 @@ async function disturb(environment: EnduranceEnvironment, options: EnduranceOpti
       left -= 1;
       outages.push(await environment.broker.interrupt(interrupted, OUTAGE_MS));
       tell(`the server of the ${interrupted} was killed and has started again`);
-    } else if ((await causeFault(environment, faults, chance).catch(tellNone)) === 'cut')
+    } else if ((await causeFault(environment, faults, chance).catch(reportFailedFault)) === 'cut')
       outages.push({ fromMs, toMs: Date.now() });
   }
   return outages;

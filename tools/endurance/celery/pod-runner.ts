@@ -143,14 +143,14 @@ export class PodRunner {
 
   async #startAgain(pod: WorkerPod, running: RunningPod, exitCode: number): Promise<void> {
     const terminated = { exitCode, reason: 'Error', finishedAt: new Date().toISOString() };
-    await this.#tell(running, { state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated } });
+    await this.#reportStatus(running, { state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated } });
     await sleep(RESTART_AFTER_MS);
     if (running.isGoing || this.#ended.signal.aborted) return;
     this.#start(pod, running);
-    await this.#tell(running, { state: { running: { startedAt: terminated.finishedAt } }, lastState: { terminated } });
+    await this.#reportStatus(running, { state: { running: { startedAt: terminated.finishedAt } }, lastState: { terminated } });
   }
 
-  async #tell({ name, starts }: RunningPod, container: object): Promise<void> {
+  async #reportStatus({ name, starts }: RunningPod, container: object): Promise<void> {
     const worker = { name: 'worker', image: 'process', imageID: '', ready: true, restartCount: starts, ...container };
     await this.#patch(`${name}/status`, { status: { containerStatuses: [worker] } });
   }

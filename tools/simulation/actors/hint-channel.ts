@@ -12,7 +12,7 @@ interface Subscriber {
   readonly client: Actor;
   readonly listener: ResultListener;
   /** Whether it also receives results that are stored under client ids, and not only under encoded ids. */
-  readonly hearsAll: boolean;
+  readonly receivesAllIds: boolean;
   incarnation: number;
   isConnected: boolean;
 }
@@ -50,8 +50,8 @@ export class HintChannel {
     for (const subscriber of this.#subscribers) this.#reconnect(subscriber);
   }
 
-  #subscribe(client: Actor, listener: ResultListener, hearsAll: boolean): ResultSubscription {
-    const subscriber = { client, listener, hearsAll, incarnation: this.#redis.incarnation, isConnected: false };
+  #subscribe(client: Actor, listener: ResultListener, receivesAllIds: boolean): ResultSubscription {
+    const subscriber = { client, listener, receivesAllIds, incarnation: this.#redis.incarnation, isConnected: false };
     this.#subscribers.add(subscriber);
     this.#connect(subscriber, this.#latencyMs);
     return { close: () => void this.#subscribers.delete(subscriber) };
@@ -78,7 +78,7 @@ export class HintChannel {
   #announce(id: string, text: string): void {
     for (const subscriber of this.#subscribers) {
       if (subscriber.client.isDead) this.#subscribers.delete(subscriber);
-      else if (subscriber.isConnected && (subscriber.hearsAll || decodeTaskId(id) !== undefined))
+      else if (subscriber.isConnected && (subscriber.receivesAllIds || decodeTaskId(id) !== undefined))
         this.#send(subscriber, id, text);
     }
   }

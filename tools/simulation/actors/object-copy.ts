@@ -10,7 +10,7 @@ export class ObjectCopy<T extends KubeObject> {
   readonly #store: ObjectStore<T>;
   readonly #listeners = new Set<(change: Change<T>) => void>();
   readonly #listenersToAll = new Set<(change: Change<T>) => void>();
-  #isHeard: (namespace: string) => boolean = () => true;
+  #isInScope: (namespace: string) => boolean = () => true;
 
   constructor(indexKeysOf: (object: T) => readonly string[]) {
     this.#store = new ObjectStore(indexKeysOf);
@@ -30,12 +30,12 @@ export class ObjectCopy<T extends KubeObject> {
 
   subscribe(listener: (change: Change<T>) => void): () => void {
     this.#listeners.add(listener);
-    for (const object of this.list()) if (this.#isHeard(namespaceOf(object))) listener({ key: keyOf(object), object });
+    for (const object of this.list()) if (this.#isInScope(namespaceOf(object))) listener({ key: keyOf(object), object });
     return () => this.#listeners.delete(listener);
   }
 
-  limitListeners(isHeard: (namespace: string) => boolean): void {
-    this.#isHeard = isHeard;
+  limitListeners(isInScope: (namespace: string) => boolean): void {
+    this.#isInScope = isInScope;
   }
 
   subscribeToAll(listener: (change: Change<T>) => void): void {
@@ -49,7 +49,7 @@ export class ObjectCopy<T extends KubeObject> {
   }
 
   put(object: T): void {
-    const listeners = [...this.#listenersToAll, ...(this.#isHeard(namespaceOf(object)) ? this.#listeners : [])];
+    const listeners = [...this.#listenersToAll, ...(this.#isInScope(namespaceOf(object)) ? this.#listeners : [])];
     for (const change of this.#store.put(object)) for (const listener of listeners) listener(change);
   }
 }

@@ -28,12 +28,12 @@ export class ReportingTasks {
       const { home } = this.#world;
       const ids = [...home.data.results.texts].flatMap(([id, text]) => (running.has(statusOf(text)) ? [id] : []));
       this.#judge.look(ids);
-      if (home.isUp) for (const id of ids) this.#tell(id);
+      if (home.isUp) for (const id of ids) this.#reportProgress(id);
       this.begin();
     });
   }
 
-  #tell(id: string): void {
+  #reportProgress(id: string): void {
     const done = (this.#done.get(id) ?? 0) + 1;
     this.#done.set(id, done);
     const resultText = `{"done": ${done}, "total": 100}` as JsonText;

@@ -9,7 +9,7 @@ import { statusOf } from '#core/celery/result-meta.ts';
 import { stepIdOf } from '#core/celery/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { Violation } from '../oracle/violation.ts';
-import type { Chunk, Execution, Told } from '../oracle/workflow-case.ts';
+import type { Chunk, Execution, CarriedFailure } from '../oracle/workflow-case.ts';
 
 /** How the body of a task ends. The simulation decides that. */
 export interface BodyEnd {
@@ -82,7 +82,7 @@ function runCarrier(message: TaskMessage, { execute, storedText, hasFailed }: Ru
   const carrier = decodeCarrier(message.argsText);
   if (!carrier.ok) throw new Violation('P5', `a carrier that no worker can read: ${carrier.error.message}`);
   const { failed, handlerId: id, errbacks } = carrier.value;
-  const told: Told = { task: failed.task, args: elements(failed.argsText) ?? [], kwargs: failed.kwargsText };
+  const told: CarriedFailure = { task: failed.task, args: elements(failed.argsText) ?? [], kwargs: failed.kwargsText };
   // If two copies of a message had different outcomes, the broker caused that. What Celery does then is not simulated.
   if (statusOf(storedText(failed.id)) === 'SUCCESS' && !hasFailed(failed.id))
     throw new Violation('P5', `a carrier for ${failed.task} finds a SUCCESS: it would run again`);

@@ -19,7 +19,7 @@ import type { Gate, GateParts } from '../shares/operator-gate.ts';
 import { secretHosts, secretName } from './connection-secret.ts';
 import type { OperatorSurroundings } from './operator-surroundings.ts';
 import { SimulatedPorts } from './simulated-ports.ts';
-import { silentOnToldKinds, ToldObjects } from './told-objects.ts';
+import { ignoringInjectedKinds, InjectedObjects } from './told-objects.ts';
 
 const config = parseConfig({
   ARPEGGIO_NAMESPACE: secretName.namespace,
@@ -34,7 +34,7 @@ export class SimulatedOperator {
   /**
    * The queues and pools that the world gives it directly. Undefined if it scales a pool, and so watches them itself.
    */
-  readonly told: ToldObjects | undefined;
+  readonly injected: InjectedObjects | undefined;
   /** Undefined while it does not lead. */
   term: TermFacts | undefined;
   readonly #around: OperatorSurroundings;
@@ -48,7 +48,7 @@ export class SimulatedOperator {
   #gate: Promise<void> | undefined;
   readonly #stopping = new AbortController();
   /** Ends the term that `lead` began. */
-  #toldTerm: AbortController | undefined;
+  #scriptedTerm: AbortController | undefined;
   /** Whether no other operator can hold the Lease. Always true without real leader election. */
   #isCertain: () => boolean = () => true;
 
@@ -64,7 +64,7 @@ export class SimulatedOperator {
       ...{ timeline, faults, chance, api, latencyMs },
       ...{ client: this.actor, server: apiServer, lagMs: latencyMs * 2, witness: around.effects },
     });
-    this.told = around.pool === undefined ? new ToldObjects() : undefined;
+    this.injected = around.pool === undefined ? new InjectedObjects() : undefined;
     this.#client = around.kube(linked);
     const newId = (): string => chance.between(0, 1e15).toString(36).padStart(13, '0');
     this.#events = new EventRecorder({ client: this.#client, instance: name, log, nowMs: this.#nowMs, newId });
@@ -78,7 +78,7 @@ export class SimulatedOperator {
   start(): void {
     const around = { log: this.#around.log, timers: this.#timers };
     const { signal } = new AbortController();
-    if (this.told === undefined) {
+    if (this.injected === undefined) {
       this.#copies = openReflectors(this.#client, { ...around, config, signal, followsOptional: false });
       return;
     }
@@ -87,7 +87,7 @@ export class SimulatedOperator {
       indexKeysOf: workflowGroups,
     });
     this.#copies = {
-      reflectors: { workflows, ...this.told.copies } as unknown as Reflectors,
+      reflectors: { workflows, ...this.injected.copies } as unknown as Reflectors,
       synced: workflows.synced,
     };
     void workflows.run(signal);
@@ -147,15 +147,15 @@ export class SimulatedOperator {
 
   /** Begins a term without an election, once the watch caches have synced. */
   lead(): void {
-    if (this.#toldTerm !== undefined) return;
-    const { signal } = (this.#toldTerm = new AbortController());
+    if (this.#scriptedTerm !== undefined) return;
+    const { signal } = (this.#scriptedTerm = new AbortController());
     void this.#copies?.synced.then(() => (signal.aborted ? undefined : this.#runTerm(signal, allNamespaces)));
   }
 
   /** Ends that term, because it has noticed that another operator leads. */
   resign(): void {
-    this.#toldTerm?.abort(new Error('the term is over'));
-    this.#toldTerm = undefined;
+    this.#scriptedTerm?.abort(new Error('the term is over'));
+    this.#scriptedTerm = undefined;
   }
 
   connectionBroke(): void {
@@ -164,12 +164,12 @@ export class SimulatedOperator {
 
   #runTerm(term: AbortSignal, share: Partition, ending?: () => void): Promise<void> {
     const { timeline, log, namespace, showResults } = this.#around;
-    if (share.has(namespace)) timeline.tell(this.actor.name, () => `leads in ${namespace}`);
+    if (share.has(namespace)) timeline.trace(this.actor.name, () => `leads in ${namespace}`);
     const onTerm = (facts: TermFacts | undefined): void => {
       if (facts === undefined) ending?.();
       this.term = facts;
     };
-    const client = this.told === undefined ? this.#client : silentOnToldKinds(this.#client, term);
+    const client = this.injected === undefined ? this.#client : ignoringInjectedKinds(this.#client, term);
     const options = {
       ...{ term, share, onTerm, log, config: { ...config, showResults }, isCertain: () => this.#isCertain() },
       ...{ client, reflectors: this.#copies!.reflectors, events: this.#events },

@@ -78,7 +78,7 @@ export class SimulatedUser {
     oracle.add(workflow);
     const answer = api.handle({ method: 'POST', path: collectionPath(resources.workflows, namespace), body });
     if (answer.status !== 201) throw new Error(`the Workflow was refused: ${answer.body}`);
-    timeline.tell('user', () => `${name}: ${workflow.spec}`);
+    timeline.trace('user', () => `${name}: ${workflow.spec}`);
     this.#left -= 1;
     if (this.#chance.happens(swarm.deletes)) this.#deleteLater(name, workflow);
     if (this.#chance.happens(swarm.cancels)) this.#cancelLater(workflow);
@@ -178,7 +178,7 @@ export class SimulatedUser {
   #recordStatus(workflow: WorkflowCase, status: NonNullable<Shown['status']>): void {
     const { timeline } = this.#world;
     const { finishedAt, state = '', progress, observedGeneration = 0 } = status;
-    timeline.tell('user', () => `sees ${workflow.key}: ${state} ${progress ?? ''}`);
+    timeline.trace('user', () => `sees ${workflow.key}: ${state} ${progress ?? ''}`);
     const isOfLater = state === 'Succeeded' || observedGeneration >= workflow.retriedAtGeneration;
     if (finishedAt === undefined || !isOfLater) workflow.finished = undefined;
     else if (workflow.finished === undefined) {

@@ -284,7 +284,7 @@ export class SimulatedWorker {
     const { message, given } = taken;
     begins(delivery.text, taken);
     if (this.#diesHere('WorkerDiesBeforeTask')) return this.#never();
-    if (this.settings.tellsStart && given === undefined)
+    if (this.settings.reportsStarted && given === undefined)
       await this.#store({ id: message.id, status: 'STARTED', text: 'null' });
     if (faults.strike('WorkerThoughtDead', this.actor.name) !== undefined) this.#around.thoughtDead(this);
     const stopMarking = isDriven(message) ? this.#steps.reportRunning(message, delivery.queue) : undefined;
@@ -315,10 +315,10 @@ export class SimulatedWorker {
 
   async #report(id: string, { header, outcome }: Report): Promise<void> {
     if (this.#diesHere('WorkerDiesBeforeResult')) return this.#never();
-    const tell = (): void => this.#around.broker.change(({ broker }) => broker.endSurvivor(header, id, outcome));
+    const send = (): void => this.#around.broker.change(({ broker }) => broker.endSurvivor(header, id, outcome));
     for (const waitMs of reportsAgainMs) {
       try {
-        await this.#toBroker.call('end survivor', tell);
+        await this.#toBroker.call('end survivor', send);
         return;
       } catch {
         await this.#rest(waitMs, 'again');

@@ -11,11 +11,11 @@ import type { SentSwarm } from '../sent/sent-swarm.ts';
 import { secretName } from './connection-secret.ts';
 import { ObjectCopy } from './object-copy.ts';
 
-const toldKinds = /\/(taskqueues|workerpools|deployments|pods|configmaps)(\/|$)/;
+const injectedKinds = /\/(taskqueues|workerpools|deployments|pods|configmaps)(\/|$)/;
 const termIsOver = new KubeError('TimedOut', 'no answer came before the term was over');
 
 /** One operator's caches of queues and pools, which the world fills. */
-export class ToldObjects {
+export class InjectedObjects {
   readonly copies = {
     taskQueues: new ObjectCopy<TaskQueue>(queueGroups),
     workerPools: new ObjectCopy<WorkerPool>(poolGroups),
@@ -26,14 +26,14 @@ export class ToldObjects {
   };
 
   /** Adds a TaskQueue, and also a WorkerPool unless unmodified Celery workers serve the queue. */
-  tellQueue(name: string, isCelery: boolean, continuesCanvases: boolean): void {
+  addQueue(name: string, isCelery: boolean, continuesCanvases: boolean): void {
     this.copies.taskQueues.put(objectOf(name, { connection: secretName.name }) as TaskQueue);
     const status = continuesCanvases && { status: { continuesCanvases, observedGeneration: 1 } };
     const pool = { ...objectOf(`pool-${name}`, { queues: [name] }), ...status };
     if (!isCelery) this.copies.workerPools.put(pool as WorkerPool);
   }
 
-  tellCanvasQueue({ workflowAfterMs, maxRunning }: SentSwarm): void {
+  addCanvasQueue({ workflowAfterMs, maxRunning }: SentSwarm): void {
     const after = workflowAfterMs === undefined ? {} : { workflowAfter: `${workflowAfterMs / 1_000}s` };
     const spec = { connection: secretName.name, canvases: { ...defined({ maxRunning }), ...after } };
     this.copies.taskQueues.put(objectOf(canvasQueue, spec) as TaskQueue);
@@ -44,10 +44,10 @@ export class ToldObjects {
  * Wraps the client of one term, so that calls about queues, pools and their child objects get no response. Their
  * controllers then wait, which costs no processor time.
  */
-export function silentOnToldKinds(client: KubeClient, term: AbortSignal): KubeClient {
+export function ignoringInjectedKinds(client: KubeClient, term: AbortSignal): KubeClient {
   const silence = new Promise<never>((_, reject) => term.addEventListener('abort', () => reject(termIsOver)));
   const silent: Pick<KubeClient, 'call' | 'watch'> = {
-    call: (request) => (toldKinds.test(request.path) ? silence : client.call(request)),
+    call: (request) => (injectedKinds.test(request.path) ? silence : client.call(request)),
     watch: (request) => client.watch(request),
   };
   return silent as KubeClient;

@@ -137,7 +137,7 @@ export class WorkerFleet {
     const { timeline } = this.#world;
     const worker = this.#workers[which % Math.max(1, this.#workers.length)];
     if (worker === undefined || worker.isDraining) return;
-    timeline.tell('fate', () => `${worker.settings.podUid} is asked to go`);
+    timeline.trace('fate', () => `${worker.settings.podUid} is asked to go`);
     worker.drain(graceMs, () => undefined);
     timeline.in(graceMs + killedAfterMs, this.#actor, `the grace of ${worker.settings.podUid} is over`, () =>
       worker.kill(),
@@ -175,7 +175,7 @@ export class WorkerFleet {
     const { slowness = 1, pausedUntilMs = 0 } = (queues.includes(retryQueue) ? swarm.escalation : undefined) ?? {};
     const taskMs = swarm.taskMs * slowness;
     const worker = new SimulatedWorker(
-      { ...placement, taskMs, pausedUntilMs, tellsStart: swarm.tellsStart, isCelery: swarm.isCelery },
+      { ...placement, taskMs, pausedUntilMs, reportsStarted: swarm.reportsStarted, isCelery: swarm.isCelery },
       {
         ...{ timeline, faults, broker, results: home, values, latencyMs: swarm.latencyMs },
         chance: this.#chance.split(`${podUid}/${(this.#started += 1)}`),
@@ -268,7 +268,7 @@ export class WorkerFleet {
     if (workflow === undefined || task === undefined) throw new Error(`nobody wrote a task ${called.task}`);
     const { end, text } = given ?? this.#endOf(task, { ...called, retries, isTooLong });
     workflow.executions.push({ ...called, succeeded: end === 'Succeeds', text: end === 'Retries' ? '' : text });
-    timeline.tell('task', () => `${called.task} of ${workflow.key} ${end.toLowerCase()} (${run48})`);
+    timeline.trace('task', () => `${called.task} of ${workflow.key} ${end.toLowerCase()} (${run48})`);
     return { end, text };
   }
 

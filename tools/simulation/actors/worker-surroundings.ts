@@ -26,7 +26,7 @@ export interface WorkerSettings {
   /** How long a task usually takes. */
   readonly taskMs: number;
   /** Whether it stores the state STARTED before it runs a task. */
-  readonly tellsStart: boolean;
+  readonly reportsStarted: boolean;
   /** Whether it is an unmodified Celery worker. */
   readonly isCelery: boolean;
   /** Whether it has the old image, which lacks the tasks that a rollout adds. Default false. */

@@ -48,7 +48,7 @@ export class Timeline {
     this.#agenda = options.agenda ?? new TimedAgenda();
   }
 
-  get isTold(): boolean {
+  get isTracing(): boolean {
     return this.#options.tell !== undefined;
   }
 
@@ -74,7 +74,7 @@ export class Timeline {
   }
 
   /** Adds a line to the trace, without changing the hash. */
-  tell(who: string, what: () => string): void {
+  trace(who: string, what: () => string): void {
     this.#options.tell?.(this.nowMs, who, what());
   }
 

@@ -38,7 +38,7 @@ export class KeyWorld {
     const { home } = this.#world;
     const { onAnnounced } = home;
     home.onAnnounced = (id, text) => {
-      this.#callers.heard(id, text);
+      this.#callers.onResult(id, text);
       onAnnounced(id, text);
     };
     this.#client.begin();

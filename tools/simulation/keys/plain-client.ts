@@ -79,7 +79,7 @@ export class PlainClient {
     const kwargsText = `{"tenant": ${chance.weighed(tenants)}}` as JsonText;
     const expires = trouble === 'Expires' ? new Date(epochMs + timeline.nowMs + afterMs).toISOString() : null;
     const text = encodeTaskMessage({ id, task, argsText, kwargsText, queue, priority, expires, deliveryTag: id });
-    timeline.tell('client', () => `${id}: ${task} ${argsText} ${kwargsText} ${priority} ${trouble ?? ''}`);
+    timeline.trace('client', () => `${id}: ${task} ${argsText} ${kwargsText} ${priority} ${trouble ?? ''}`);
     broker.change(({ broker: queues }) => void queues.publish([{ queue, priority, text }]));
     this.#judge.sent(id, trouble === 'Expires' || trouble === 'Revoked');
     this.#fleet.pushed(text, queue);

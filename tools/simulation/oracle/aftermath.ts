@@ -62,10 +62,10 @@ export class Aftermath {
   }
 
   /** The time up to which all updates must have arrived by now, if they take `normalDelayMs` without a fault. */
-  heardUpToMs(kinds: RegExp, usualMs: number): number {
+  deliveredUpToMs(kinds: RegExp, usualMs: number): number {
     return this.#spells.reduceRight(
-      (heardMs, spell) =>
-        isExcuse(spell, kinds, heardMs, Infinity) ? Math.min(heardMs, spell.fromMs - usualMs) : heardMs,
+      (deliveredMs, spell) =>
+        isExcuse(spell, kinds, deliveredMs, Infinity) ? Math.min(deliveredMs, spell.fromMs - usualMs) : deliveredMs,
       this.#nowMs() - usualMs,
     );
   }

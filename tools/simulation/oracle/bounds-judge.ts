@@ -11,7 +11,7 @@ import type { WorkflowCase } from './workflow-case.ts';
 
 const checkIntervalMs = 5_000;
 /** How long the operator may take to react: a call times out and is repeated, and both may happen twice. */
-const heardMs = 25_000;
+const reactionMs = 25_000;
 /** How long the operator waits for a task that it has asked to stop. */
 const graceMs = 30_000;
 
@@ -56,12 +56,12 @@ export class BoundsJudge {
     const endMs = Math.min(workflow.cancelAskedAtMs, head.begunAtMs - epochMs + (workflow.deadlineMs ?? Infinity));
     const afterMs = nowMs - Math.max(endMs, this.#drivenSinceMs);
     const isActive = head.cancelled === '' && stageOf(workflow, workflow.stored!) === 'Running';
-    if (afterMs > heardMs && isActive) return `was to end ${afterMs.toFixed(0)} ms ago, and goes on`;
+    if (afterMs > reactionMs && isActive) return `was to end ${afterMs.toFixed(0)} ms ago, and goes on`;
     let late: string | undefined;
     forEachTaskSlot(workflow.plan, maps, ({ index, path, role }, _member, at) => {
       const slot = readSlot(slots, at);
       if (role !== 'Member' || !isInFlight(slot.state)) return;
-      if (afterMs > heardMs + graceMs) late ??= `${path} is ${slot.state} ${afterMs.toFixed(0)} ms after the end`;
+      if (afterMs > reactionMs + graceMs) late ??= `${path} is ${slot.state} ${afterMs.toFixed(0)} ms after the end`;
       const element = workflow.elements[index];
       if (element?.kind === 'task' && this.#waitedTooLong(workflow, at, element, slot))
         late ??= `${path} waits for a worker for longer than it may`;
@@ -77,6 +77,6 @@ export class BoundsJudge {
     if (at >= plan.steps.length || sent.some(({ step, attempt }) => step === at && attempt === slot.attempt))
       return false;
     const sinceMs = stored!.head.begunAtMs - epochMs + slot.atTicks * tickMs;
-    return this.#world.timeline.nowMs > Math.max(sinceMs + task.waitLimitMs, this.#drivenSinceMs) + heardMs;
+    return this.#world.timeline.nowMs > Math.max(sinceMs + task.waitLimitMs, this.#drivenSinceMs) + reactionMs;
   }
 }

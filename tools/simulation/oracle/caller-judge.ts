@@ -20,7 +20,7 @@ export class CallerJudge {
   readonly #world: Surroundings;
   /** The callers that have no outcome yet, by the id of their call. */
   readonly #waiting = new Map<string, Caller>();
-  readonly #told = new Map<string, Caller>();
+  readonly #answered = new Map<string, Caller>();
   #losses = '';
   #troubledAtMs = 0;
 
@@ -44,11 +44,11 @@ export class CallerJudge {
     this.#waiting.delete(id);
   }
 
-  heard(id: string, text: string): void {
-    const [caller, status] = [this.#waiting.get(id) ?? this.#told.get(id), statusOf(text)];
+  onResult(id: string, text: string): void {
+    const [caller, status] = [this.#waiting.get(id) ?? this.#answered.get(id), statusOf(text)];
     if (caller === undefined || status === 'STARTED' || status === 'RETRY') return;
     this.#waiting.delete(id);
-    this.#told.set(id, caller);
+    this.#answered.set(id, caller);
     const why = (): string => `${id} has ended as REVOKED, though nobody revoked it and it cannot expire`;
     this.#world.oracle.hold('P43', status !== 'REVOKED' || caller.mayBeRevoked, why);
   }

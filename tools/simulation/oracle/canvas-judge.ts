@@ -53,7 +53,7 @@ export class CanvasJudge implements SentSurroundings {
   readonly #times: SentTimes;
   readonly #world: Surroundings;
   readonly #sent: SentSwarm;
-  #heardAtMs = 0;
+  #lastResultAtMs = 0;
   #countedSpells = 0;
 
   constructor(world: Surroundings, sent: SentSwarm, cases: readonly CanvasCase[]) {
@@ -73,7 +73,7 @@ export class CanvasJudge implements SentSurroundings {
     const { onAnnounced } = home;
     home.onAnnounced = (id, text) => {
       onAnnounced(id, text);
-      this.#heardAtMs = timeline.nowMs;
+      this.#lastResultAtMs = timeline.nowMs;
       this.#times.stored(id, text);
       const sent = this.cases.find((each) => each.id === id || each.canvas.tasks.some((task) => task.id === id));
       sent?.heard.set(id, text);
@@ -120,7 +120,7 @@ export class CanvasJudge implements SentSurroundings {
   /** Whether there is nothing left to wait for. */
   get isOver(): boolean {
     const { timeline } = this.#world;
-    const isQuiet = timeline.nowMs - this.#heardAtMs >= quietMs;
+    const isQuiet = timeline.nowMs - this.#lastResultAtMs >= quietMs;
     const isEnded = (each: CanvasCase): boolean => this.isGivenUp(each) || this.#faultOf(each) === undefined;
     return isQuiet && this.cases.every(isEnded);
   }
@@ -200,7 +200,7 @@ export class CanvasJudge implements SentSurroundings {
         this.#faultOfObject(sent),
       ];
       findings.hold('P34', end === undefined, () => `${sent.label} ${end ?? ''}`, {
-        LostAfterEnd: sent.isToldWithoutResult,
+        LostAfterEnd: sent.isReportedWithoutResult,
         ...lost,
       });
       const handlers = this.#faultOfHandlers(sent);
@@ -293,7 +293,7 @@ export class CanvasJudge implements SentSurroundings {
   }
 
   #faultOf(sent: CanvasCase): string | undefined {
-    const end = sent.isToldWithoutResult ? undefined : this.#faultOfEnd(sent);
+    const end = sent.isReportedWithoutResult ? undefined : this.#faultOfEnd(sent);
     const isLate = this.#world.timeline.nowMs > this.#world.swarm.faultsEndMs + unrecordedPatienceMs;
     const handlers = isLate && this.#mayHaveLostErrback(sent) ? undefined : this.#faultOfHandlers(sent);
     return end ?? this.#leftOf(sent) ?? this.#faultOfIds(sent) ?? handlers ?? this.#faultOfObject(sent);

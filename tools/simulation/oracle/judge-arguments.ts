@@ -25,14 +25,14 @@ export function judgeAllArguments(ended: EndedRun, reference: Reference): void {
   }
 }
 
-function judgeArguments(each: Execution, call: ExpectedCall | undefined, { ended, reference }: Told): void {
+function judgeArguments(each: Execution, call: ExpectedCall | undefined, { ended, reference }: CheckContext): void {
   if (call === undefined) throw new Violation('P5', `${each.task} ran and should not`);
   const { items = [] } = call;
   same('P4', `the items of ${each.task}`, each.chunk?.items ?? [], wire(items));
   if (items.length === 0) judgeOwnArguments(each, call, { ended, reference });
 }
 
-function judgeOwnArguments(each: Execution, call: ExpectedCall, { ended, reference }: Told): void {
+function judgeOwnArguments(each: Execution, call: ExpectedCall, { ended, reference }: CheckContext): void {
   same('P4', `the kwargs of ${each.task}`, each.kwargs, wire([call.kwargs])[0]);
   const step = ended.workflow.plan.steps[each.step];
   const isTold = step?.kind === 'Task' && !step.immutable;
@@ -41,12 +41,12 @@ function judgeOwnArguments(each: Execution, call: ExpectedCall, { ended, referen
   else same('P4', `the arguments of ${each.task}`, each.args, wire(call.args));
 }
 
-interface Told {
+interface CheckContext {
   readonly ended: EndedRun;
   readonly reference: Reference;
 }
 
-function judgeFinally(each: Execution, call: ExpectedCall, { ended, reference }: Told): void {
+function judgeFinally(each: Execution, call: ExpectedCall, { ended, reference }: CheckContext): void {
   const [outcome = '', ...own] = each.args;
   same('P4', `the arguments of ${each.task}`, own, wire(call.args));
   const root = reference.states.get(keyOf(0, 0));
@@ -69,7 +69,7 @@ function judgeFinally(each: Execution, call: ExpectedCall, { ended, reference }:
 function judgeErrback(
   each: Execution,
   call: ExpectedCall,
-  { ended, reference, isTold }: Told & { readonly isTold: boolean },
+  { ended, reference, isTold }: CheckContext & { readonly isTold: boolean },
 ): void {
   const at = call.failed!;
   const failedCall = reference.calls.get(keyOf(at.step, at.member));

@@ -70,7 +70,7 @@ export class KeyJudge implements KeyWitness {
     const takes = deliveries.map((each) => history.recordClaim(each));
     for (const [nth, take] of takes.entries()) {
       const { attempt, outcome } = take.call;
-      timeline.tell('lines', () => `${take.tag} gets ${attempt} ${outcome ?? ''}`);
+      timeline.trace('lines', () => `${take.tag} gets ${attempt} ${outcome ?? ''}`);
       if (outcome !== undefined) judgeMerged(take, history, oracle);
       if (outcome !== undefined || !history.model.hasRules) continue;
       this.#checkConcurrency(take);
@@ -117,9 +117,9 @@ export class KeyJudge implements KeyWitness {
   #judgeKnown(): void {
     const { oracle, timeline } = this.#world;
     const isKnown = this.limits?.isStoredAsOf(timeline.nowMs - knownWithinMs) === true;
-    const heardUpToMs = oracle.aftermath.heardUpToMs(anyFault, knownWithinMs);
+    const deliveredUpToMs = oracle.aftermath.deliveredUpToMs(anyFault, knownWithinMs);
     oracle.hold('P40', isKnown, () => 'a task was taken under rules that the queue does not have', {
-      LateAfterFault: this.limits?.isStoredAsOf(heardUpToMs) === true && heardUpToMs < timeline.nowMs - knownWithinMs,
+      LateAfterFault: this.limits?.isStoredAsOf(deliveredUpToMs) === true && deliveredUpToMs < timeline.nowMs - knownWithinMs,
       RulesForgotten: this.limits?.mayBeForgotten === true,
     });
   }

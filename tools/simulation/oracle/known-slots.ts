@@ -28,12 +28,12 @@ class Course {
  * Deployment. The greater number counts.
  */
 export class KnownSlots {
-  readonly #told = new Course();
+  readonly #reported = new Course();
   readonly #ready = new Course();
 
   /** Records the slots that the workers reported. */
   recordReported(atMs: number, slots: number): void {
-    this.#told.record(atMs, slots);
+    this.#reported.record(atMs, slots);
   }
 
   /** Records the slots of the Deployment's ready replicas. */
@@ -47,6 +47,6 @@ export class KnownSlots {
   since(atMs: number): SlotRange {
     const ready = this.#ready.since(atMs);
     // Workers whose pods are deleted no longer count, however recently they reported.
-    return { least: Math.min(...ready), most: Math.max(...ready, ...this.#told.since(atMs)) };
+    return { least: Math.min(...ready), most: Math.max(...ready, ...this.#reported.since(atMs)) };
   }
 }

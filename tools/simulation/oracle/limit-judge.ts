@@ -106,7 +106,7 @@ export class LimitJudge {
   get mayBeForgotten(): boolean {
     const { oracle, swarm } = this.#world;
     const hasLost = swarm.keys !== undefined && oracle.brokerLosses > 0 && !this.#isStored;
-    return hasLost && oracle.aftermath.touches(losing, oracle.aftermath.heardUpToMs(anyFault, 0));
+    return hasLost && oracle.aftermath.touches(losing, oracle.aftermath.deliveredUpToMs(anyFault, 0));
   }
 
   /** Whether workers read what the TaskQueue had at that time, or something newer. */
@@ -117,7 +117,7 @@ export class LimitJudge {
 
   /** Whether some operator may believe that the queue has key rules. */
   get mayHaveKeys(): boolean {
-    const sinceMs = this.#world.oracle.aftermath.heardUpToMs(anyFault, knownWithinMs + soonMs);
+    const sinceMs = this.#world.oracle.aftermath.deliveredUpToMs(anyFault, knownWithinMs + soonMs);
     const then = this.#changes.findLastIndex((change) => change.atMs <= sinceMs);
     return this.#changes.slice(then).some(({ spec }) => (spec.perKey ?? spec.unique) !== undefined);
   }
@@ -132,7 +132,7 @@ export class LimitJudge {
 
   /** The limits that workers may believe to be current. Once they can read the newest, they use no others. */
   #limitsOfLate(isStored: boolean): readonly Limits[] {
-    return this.#limitsSince(this.#world.oracle.aftermath.heardUpToMs(anyFault, knownWithinMs), isStored);
+    return this.#limitsSince(this.#world.oracle.aftermath.deliveredUpToMs(anyFault, knownWithinMs), isStored);
   }
 
   #limitsSince(sinceMs: number, isStored: boolean): readonly Limits[] {

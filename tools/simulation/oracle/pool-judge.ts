@@ -114,8 +114,8 @@ export class PoolJudge {
       return [queue, { waiting, held, inFlight: inFlightOf(reading, queue) }] as const;
     });
     // A late reply to an operator whose term is over shows a task that may have ended long ago, and nobody acts on it.
-    const isHeard = this.#world.operators.some(({ actor, isLeading }) => actor === by && isLeading);
-    if (isHeard && queues.some(([, { inFlight = 1 }]) => inFlight > 0)) this.#workedAtMs = atMs;
+    const isByLeader = this.#world.operators.some(({ actor, isLeading }) => actor === by && isLeading);
+    if (isByLeader && queues.some(([, { inFlight = 1 }]) => inFlight > 0)) this.#workedAtMs = atMs;
     if (queues.some(([, queue]) => allOf(queue) > 0) || (reading.unknown ?? []).length > 0) this.#ahead.sawDemand();
     this.#reads.push({
       atMs,
@@ -247,7 +247,7 @@ export class PoolJudge {
 
   /** Whether some operator may believe that the pool is paused. */
   get #mayBePaused(): boolean {
-    return this.#pausedAtMs !== Infinity || this.#resumedAtMs > this.#heardUpToMs;
+    return this.#pausedAtMs !== Infinity || this.#resumedAtMs > this.#editsAppliedUpToMs;
   }
 
   #judgeReplicas({ replicas: is }: { readonly replicas: number }): void {
@@ -256,7 +256,7 @@ export class PoolJudge {
     if (was === is) return;
     this.#changes += 1;
     if (was !== undefined) this.#judgeTurns(Math.sign(is - was));
-    this.#world.timeline.tell(poolName, () => `${was ?? 'no'} replicas become ${is}`);
+    this.#world.timeline.trace(poolName, () => `${was ?? 'no'} replicas become ${is}`);
     this.#judgeBounds(was ?? 0, is);
     if (was === undefined) return;
     if (is > was && !this.#hasNewBounds() && this.#podsAhead === 0) this.#raisedAtMs = this.#nowMs;
@@ -267,7 +267,7 @@ export class PoolJudge {
 
   /** The pods that some operator may have for expected work. */
   get #podsAhead(): number {
-    return this.#ahead.podsSince(this.#heardUpToMs);
+    return this.#ahead.podsSince(this.#editsAppliedUpToMs);
   }
 
   get #excusesOfGuesses(): Allowed<'P28'> {
@@ -347,12 +347,12 @@ export class PoolJudge {
 
   /** The limits that some operator may still use. They count until every operator must know their successors. */
   get #boundsOfLate(): readonly Bounds[] {
-    const since = this.#heardUpToMs;
+    const since = this.#editsAppliedUpToMs;
     return this.#bounds.filter((_, at) => (this.#bounds[at + 1]?.atMs ?? Infinity) > since).map(({ bounds }) => bounds);
   }
 
   #hasNewBounds(): boolean {
-    return this.#bounds.length > 1 && this.#bounds.at(-1)!.atMs > this.#heardUpToMs;
+    return this.#bounds.length > 1 && this.#bounds.at(-1)!.atMs > this.#editsAppliedUpToMs;
   }
 
   /** Pods that were added are kept for `scaleDownDelay`, whichever operator leads. */
@@ -393,7 +393,7 @@ export class PoolJudge {
     this.#ahead.shown(status?.ahead, this.#excusesOfGuesses);
     const decision = JSON.stringify(status?.lastDecision);
     if (decision !== JSON.stringify(before?.lastDecision))
-      this.#world.timeline.tell(poolName, () => `decided ${decision}`);
+      this.#world.timeline.trace(poolName, () => `decided ${decision}`);
     if (status?.slots === undefined || JSON.stringify(before) === JSON.stringify(status)) return;
     const { busy, free } = status.slots;
     const why = (): string => `status.slots of the pool shows ${busy} busy and ${free} free, which nobody has read`;
@@ -410,8 +410,8 @@ export class PoolJudge {
    * The time up to which operators must have acted on all edits. Pods are removed only after a reading has shown that
    * they claim nothing more.
    */
-  get #heardUpToMs(): number {
-    return this.#world.oracle.aftermath.heardUpToMs(anyFault, 1_000 + 2 * this.#swarm.pollIntervalMs);
+  get #editsAppliedUpToMs(): number {
+    return this.#world.oracle.aftermath.deliveredUpToMs(anyFault, 1_000 + 2 * this.#swarm.pollIntervalMs);
   }
 
   #hold<P extends PromiseName>(promise: P, isKept: boolean, why: () => string, allowed: Allowed<P> = {}): void {

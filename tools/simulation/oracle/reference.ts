@@ -326,19 +326,19 @@ class Interpreter {
 
   #handlers(element: Element, where: Where, outcome: Outcome): void {
     const { member, after = [], isStopped: mayFollowStop } = where;
-    const told = { member, after: [...after, ...outcome.called], turns: where.turns };
+    const base = { member, after: [...after, ...outcome.called], turns: where.turns };
     for (const task of element.link) {
       if (outcome.state !== 'Succeeded') this.#recordState(task, member, 'Skipped');
       else {
-        this.#recordState(task, member, this.#call(task, { ...told, input: outcome.value }, { mayFollowStop }).state);
+        this.#recordState(task, member, this.#call(task, { ...base, input: outcome.value }, { mayFollowStop }).state);
         this.#links.add(keyOf(this.#stepOf(task), member));
       }
     }
     for (const task of element.linkError) {
-      const failed = isTold(outcome.state) ? this.#failedWithin(element, member) : undefined;
+      const failed = triggersErrbacks(outcome.state) ? this.#failedWithin(element, member) : undefined;
       if (failed === undefined) this.#recordState(task, member, 'Skipped');
       else
-        this.#recordState(task, member, this.#call(task, { ...told, input: undefined }, { failed, mayFollowStop }).state);
+        this.#recordState(task, member, this.#call(task, { ...base, input: undefined }, { failed, mayFollowStop }).state);
     }
   }
 
@@ -467,7 +467,7 @@ function hasRun({ state, text }: RecordedEnd): boolean {
   return isEnd && !text.includes('"exc_module":"arpeggio"');
 }
 
-function isTold(state: ReferenceState): boolean {
+function triggersErrbacks(state: ReferenceState): boolean {
   return state === 'Failed' || state === 'Continued' || state === 'Cancelled';
 }
 

@@ -13,7 +13,7 @@ import { usualQueue } from '../queues.ts';
 import { specText } from '../canvas/spec-text.ts';
 
 /** The failed task, as a carrier describes it to an unmodified Celery worker. */
-export interface Told {
+export interface CarriedFailure {
   readonly task: string;
   readonly args: readonly string[];
   readonly kwargs: string;
@@ -37,7 +37,7 @@ export interface Execution {
   readonly succeeded: boolean;
   /** The text of the result or the exception. Empty if the task retried itself. */
   readonly text: string;
-  readonly told?: Told;
+  readonly told?: CarriedFailure;
   readonly chunk?: Chunk;
 }
 

@@ -172,16 +172,16 @@ export class SimulatedCluster {
     pod.worker = undefined;
     pod.readyAtMs = undefined;
     this.#count(pod, worker);
-    const wasTold = pod.askedAtMs !== undefined;
-    pod.lease = wasTold ? undefined : { busy: worker.busy, n: worker.n, untilMs: nowMs + leaseMs };
+    const wasAskedToStop = pod.askedAtMs !== undefined;
+    pod.lease = wasAskedToStop ? undefined : { busy: worker.busy, n: worker.n, untilMs: nowMs + leaseMs };
     if (!pod.exists) return;
-    if (wasTold) this.#remove(pod);
+    if (wasAskedToStop) this.#remove(pod);
     else this.#restart(pod);
   }
 
   #restart(pod: SimulatedPod): void {
     pod.restarts += 1;
-    this.#tell(pod);
+    this.#writePodStatus(pod);
     // A container that keeps dying backs off, so other workers may get its tasks meanwhile.
     const afterMs = this.#chance.between(50, 3_000) * (pod.restarts > 1 ? 10 : 1);
     this.#later(afterMs, 'a container starts again', () => this.#run(pod));
@@ -203,10 +203,10 @@ export class SimulatedCluster {
       this.#stop(pod, isRollout ? 'replaced by a rollout' : 'scaled in');
     }
     for (let i = 0; i < plan.coming; i += 1) this.#create(template, hash);
-    this.#tellStatus(deployment, hash);
+    this.#writeDeploymentStatus(deployment, hash);
   }
 
-  #tellStatus({ metadata }: DeploymentObject, hash: string): void {
+  #writeDeploymentStatus({ metadata }: DeploymentObject, hash: string): void {
     const active = this.pods.filter(({ isActive }) => isActive);
     const status = {
       observedGeneration: metadata.generation,
@@ -282,7 +282,7 @@ export class SimulatedCluster {
     pod.hasEnded = true;
     this.#recordStopReason(pod, 'evicted');
     this.#kill(pod);
-    this.#tell(pod);
+    this.#writePodStatus(pod);
   }
 
   #run(pod: SimulatedPod): void {
@@ -293,7 +293,7 @@ export class SimulatedCluster {
     const queues = [...queuesOf(swarm).keys()];
     pod.worker = fleet.startWorker({ podUid: pod.uid, queues, slots, prefetch: slots, canRest, isOld }, this);
     pod.readyAtMs = world.timeline.nowMs;
-    this.#tell(pod);
+    this.#writePodStatus(pod);
   }
 
   /** Stops a pod as a ReplicaSet and a kubelet do: it is asked first, and killed after its grace period. */
@@ -307,7 +307,7 @@ export class SimulatedCluster {
       return;
     }
     oracle.coverage.add(pod.worker.busy > 0 ? 'Busy pod' : 'Idle pod', 'Asked to stop');
-    timeline.tell('kubelet', () => `asks ${pod.name} to stop, which has ${pod.worker?.busy ?? 0} tasks`);
+    timeline.trace('kubelet', () => `asks ${pod.name} to stop, which has ${pod.worker?.busy ?? 0} tasks`);
     pod.worker.drain(pod.drainMs, () => this.#judgeEnd(pod));
     this.#later(pod.graceMs, `the grace of ${pod.name} is over`, () => {
       this.#judgeEnd(pod);
@@ -360,10 +360,10 @@ export class SimulatedCluster {
   }
 
   /** Writes the status that the pod has when the API server is reachable, which may be long after it changed. */
-  #tell(pod: SimulatedPod): void {
+  #writePodStatus(pod: SimulatedPod): void {
     const { apiServer } = this.#options.world;
     if (apiServer.isUp) this.#call(pod.statusPatch, () => this.wake());
-    else this.#later(apiAgainMs, 'calls the API server again', () => this.#tell(pod));
+    else this.#later(apiAgainMs, 'calls the API server again', () => this.#writePodStatus(pod));
   }
 
   /**

@@ -268,8 +268,8 @@ export class PoolWorld implements PoolPorts {
     ]);
     const reading = { ...depths, held: new Map(question.queues.map((queue) => [queue, held.get(queue) ?? 0])) };
     this.judge.read(client, reading, mostByKey?.(held.get(usualQueue) ?? 0));
-    const told = reading.leases.reduce((sum, { slots }) => sum + slots, 0);
-    this.#slots.recordReported(this.#world.timeline.nowMs, told);
+    const reportedSlots = reading.leases.reduce((sum, { slots }) => sum + slots, 0);
+    this.#slots.recordReported(this.#world.timeline.nowMs, reportedSlots);
     return reading;
   }
 

@@ -98,7 +98,7 @@ export class CanvasCase {
   }
 
   /** Whether Redis lost data after its end, and the operator has reported that end again from its status alone. */
-  get isToldWithoutResult(): boolean {
+  get isReportedWithoutResult(): boolean {
     const isFromStatus = /"exc_module": ?"arpeggio"/.test(this.heard.get(this.id) ?? '');
     return isFromStatus && this.lossesAtMs.some((atMs) => atMs >= this.endedAtMs);
   }

@@ -97,7 +97,7 @@ export class CeleryClient {
     };
     const draft = { id, task: 'arpeggio.run', queue: canvasQueue, deliveryTag: id, ...texts };
     sent.sentAtMs = timeline.nowMs;
-    timeline.tell('client', () => `${sent.name} ${JSON.stringify({ ...fate, asCelery })}: ${canvas.text}`);
+    timeline.trace('client', () => `${sent.name} ${JSON.stringify({ ...fate, asCelery })}: ${canvas.text}`);
     const sender = { world: this.#world, client: this.#actor, chance };
     if (!chance.happens(this.#sent.direct) || !(await sendDirectly(draft, sender))) await this.#enqueue(draft);
     const soonMs = (): number => this.#chance.next() * (swarm.taskMs * 6 + 1_500);

@@ -14,7 +14,7 @@ import type { World } from '../world.ts';
 import { neverMs, type SentSwarm } from './sent-swarm.ts';
 import { writtenCanvas, type Writing } from './written-canvases.ts';
 
-export interface Setting extends Writing, Partial<Pick<Swarm, 'isElsewhere' | 'tellsStart'>> {
+export interface Setting extends Writing, Partial<Pick<Swarm, 'isElsewhere' | 'reportsStarted'>> {
   /** `Client` sends directly. The operator starts the canvases of the others. */
   readonly sender: 'Client' | 'SendTask' | 'ArpeggioCelery';
 }
@@ -87,7 +87,7 @@ export async function courseOf(setting: Setting, forcing?: Forcing): Promise<Cou
 }
 
 function worldOf(
-  { isElsewhere = false, tellsStart = false, sender, ...writing }: Setting,
+  { isElsewhere = false, reportsStarted = false, sender, ...writing }: Setting,
   operators: number,
 ): SeedOptions {
   const sent: Partial<SentSwarm> = {
@@ -101,7 +101,7 @@ function worldOf(
     direct: Number(sender === 'Client'),
     isBurst: false,
   };
-  const change = { ...calmSwarm, isElsewhere, tellsStart, operators, workflows: 0 };
+  const change = { ...calmSwarm, isElsewhere, reportsStarted, operators, workflows: 0 };
   return {
     kinds: [],
     canvasesSent: true,

@@ -64,13 +64,13 @@ export class StepSettler {
     const expireIn = (ms: number): (() => void) =>
       timeline.in(ms, redis.actor, 'a note expires', () => redis.change(({ results }) => results.texts.delete(id)));
     let keep: (() => void) | undefined;
-    const tell = (): void => {
+    const storeEvent = (): void => {
       keep?.();
       keep = expireIn(eventTtlMs.Begun);
       if (redis.isUp) redis.change(({ results }) => void results.store([{ id, text: JSON.stringify(event) }]));
-      stop = timeline.timer(eventTimes.repeatBegunMs, actor, 'notes an attempt', tell);
+      stop = timeline.timer(eventTimes.repeatBegunMs, actor, 'notes an attempt', storeEvent);
     };
-    let stop = timeline.timer(eventTimes.reportBegunAfterMs, actor, 'notes an attempt', tell);
+    let stop = timeline.timer(eventTimes.reportBegunAfterMs, actor, 'notes an attempt', storeEvent);
     return () => {
       stop();
       keep?.();

@@ -35,7 +35,7 @@ export class ApiHistory {
   #forgotten = 0;
 
   /** Records a write, and sends it to all watches. */
-  tell(past: Past): void {
+  publish(past: Past): void {
     this.#past.push(past);
     for (const watch of [...this.#watches]) send(watch, past);
   }
@@ -76,14 +76,14 @@ function send({ at, labelSelector, listener }: Watching, { type, object, before,
   if (!isWithin(where, at)) return;
   const was = type !== 'ADDED' && isSelected(before?.metadata.labels, labelSelector);
   const is = type !== 'DELETED' && isSelected(object.metadata.labels, labelSelector);
-  if (is || was) listener(`{"type":"${toldAs(was, is)}","object":${text}}`);
+  if (is || was) listener(`{"type":"${eventTypeOf(was, is)}","object":${text}}`);
 }
 
 function isWithin(where: ApiPath, { collection, namespace }: ApiPath): boolean {
   return where.collection === collection && (namespace === '' || where.namespace === namespace);
 }
 
-function toldAs(was: boolean, is: boolean): ChangeType {
+function eventTypeOf(was: boolean, is: boolean): ChangeType {
   if (was && is) return 'MODIFIED';
   return is ? 'ADDED' : 'DELETED';
 }

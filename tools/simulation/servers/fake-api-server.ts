@@ -206,7 +206,7 @@ export class FakeApiServer {
     this.#version += 1;
     this.#collections.get(at.collection)?.delete(keyAt(at));
     const object = versioned(known, this.#version);
-    this.#tell('DELETED', { at, object, before: known, text: stringifyJson(object) });
+    this.#publish('DELETED', { at, object, before: known, text: stringifyJson(object) });
     return { status: 200, body: '{"kind":"Status","status":"Success"}' };
   }
 
@@ -219,13 +219,13 @@ export class FakeApiServer {
     this.#version += 1;
     const collection = this.#collections.get(at.collection) ?? new Map<string, StoredObject>();
     this.#collections.set(at.collection, collection.set(keyAt(at), written));
-    this.#tell(before === undefined ? 'ADDED' : 'MODIFIED', { at, object: written, before, text });
+    this.#publish(before === undefined ? 'ADDED' : 'MODIFIED', { at, object: written, before, text });
     return text;
   }
 
-  #tell(type: ChangeType, change: Omit<Past, 'type' | 'version'>): void {
+  #publish(type: ChangeType, change: Omit<Past, 'type' | 'version'>): void {
     this.onChanged(type, change.object, change.before);
-    this.#history.tell({ ...change, type, version: this.#version });
+    this.#history.publish({ ...change, type, version: this.#version });
   }
 
   #known(at: ApiPath): StoredObject | undefined {
