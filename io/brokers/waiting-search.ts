@@ -38,7 +38,7 @@ export interface FoundMessage {
 
 export interface SearchStep {
   readonly found: readonly FoundMessage[];
-  readonly looked: number;
+  readonly scanned: number;
   /** How many matches were not dropped, because a chord may wait for them and only a worker can read their bodies. */
   readonly stayed: number;
   /** Contains the messages of `found`, if they were dropped. */

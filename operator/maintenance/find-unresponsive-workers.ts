@@ -24,7 +24,7 @@ const checkIntervalMs = 5_000;
 interface Watch {
   readonly sinceMs: number;
   readonly sinceClockMs: number;
-  lookedAtMs: number;
+  polledAtMs: number;
   lostSinceMs?: number | undefined;
   shown?: UnresponsiveWorker;
 }
@@ -46,11 +46,11 @@ export const findUnresponsiveWorkers: Job = (deps) => ({
       const watch = watches.get(uid) ?? {
         sinceMs: nowMs - leaseMs,
         sinceClockMs: clockMs() - leaseMs,
-        lookedAtMs: -Infinity,
+        polledAtMs: -Infinity,
       };
       watches.set(uid, watch);
-      if (nowMs - watch.sinceMs < reportAfterMs || nowMs - watch.lookedAtMs < checkIntervalMs) return;
-      watch.lookedAtMs = nowMs;
+      if (nowMs - watch.sinceMs < reportAfterMs || nowMs - watch.polledAtMs < checkIntervalMs) return;
+      watch.polledAtMs = nowMs;
       const message = 'could not check an unresponsive worker; trying again';
       void scope.attempt({ message, about: podLocationOf(pod) }, async () => {
         if (await examine(pod, watch, scope, deps)) report();

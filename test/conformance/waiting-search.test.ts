@@ -48,7 +48,7 @@ describe('a search', () => {
       const search = waiting.search({ matches: ({ id }) => id === 'urgent' }, from);
       const step = await search.next(1);
       if (step === undefined) break;
-      expect(step.looked).toBeLessThanOrEqual(1_000);
+      expect(step.scanned).toBeLessThanOrEqual(1_000);
       found.push(...step.found);
       from = JSON.parse(JSON.stringify(search.position)) as SearchPosition;
     }

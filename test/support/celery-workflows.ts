@@ -202,18 +202,18 @@ export class CeleryWorkflows {
   async startPlan(plan: Plan, uid: string = randomUUID()): Promise<RunningWorkflow> {
     await this.#broker.readDepths({ queues: [this.#queue], podUids: [] });
     const settings = { suspended: false, cancel: false, retryFailed: 0, run: { name: 'test', namespace: 'test', uid } };
-    let look = (): void => undefined;
+    let checkDriver = (): void => undefined;
     const driver = await this.#engine.begin({
       uid,
       plan,
       digest: '',
       settings,
       router: this.#options.router ?? ((_task, queue) => this.#route(queue ?? this.#queue)),
-      onChange: () => look(),
+      onChange: () => checkDriver(),
     });
     if (driver === undefined) throw new Error('the run is not in its Redis');
     const concluded = new Promise<void>((resolve, reject) => {
-      look = () => {
+      checkDriver = () => {
         if (driver.stopped !== undefined) reject(new Error(`the run stopped: ${driver.stopped.message}`));
         if (driver.isConcluded) resolve();
       };

@@ -29,7 +29,7 @@ type Stop = readonly [address: string, title: string, shown?: Locator];
 export async function tourDashboard(
   page: Page,
   sights: Sights,
-  look?: (address: string) => Promise<void>,
+  onPage?: (address: string) => Promise<void>,
 ): Promise<void> {
   const main = page.getByRole('main');
   const problems = main.locator('.notice').filter({ has: page.getByRole('button', { name: 'Try again' }) });
@@ -48,7 +48,7 @@ export async function tourDashboard(
       throw new Error(`#/${address} lacks something. It shows:\n${[text, ...thrown].join('\n')}`, { cause });
     }
     expect([...(await problems.allInnerTexts()), ...thrown], `errors on #/${address}`).toEqual([]);
-    await look?.(address);
+    await onPage?.(address);
   }
   page.off('pageerror', onPageError);
 }

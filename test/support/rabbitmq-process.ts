@@ -102,12 +102,12 @@ async function launch({ program, folder, env }: Node): Promise<BoundProcess> {
   await new Promise<void>((resolve, reject) => {
     const fail = (what: string): void => reject(new Error(`rabbitmq-server ${what}. It said: ${server.output()}`));
     const timer = setTimeout(() => fail(`was not ready within ${READY_WITHIN_MS} ms`), READY_WITHIN_MS);
-    const look = (): void => {
+    const checkOutput = (): void => {
       if (!server.output().includes('Server startup complete')) return;
       clearTimeout(timer);
       resolve();
     };
-    server.child.stdout?.on('data', look);
+    server.child.stdout?.on('data', checkOutput);
     server.child.once('error', () => fail('could not be started'));
     server.child.once('exit', () => fail('ended'));
   }).catch(async (error: unknown) => {

@@ -65,10 +65,10 @@ export class WorkerHarness {
     }, `the result of ${id}`);
   }
 
-  async until<T>(look: () => Promise<T | undefined>, what: string): Promise<T> {
+  async until<T>(poll: () => Promise<T | undefined>, what: string): Promise<T> {
     const end = Date.now() + WITHIN_MS;
     while (Date.now() < end) {
-      const found = await look().catch(() => undefined);
+      const found = await poll().catch(() => undefined);
       if (found !== undefined) return found;
       await new Promise((resolve) => setTimeout(resolve, 20));
     }

@@ -15,7 +15,7 @@ import { patienceMs } from './size.ts';
 const sources = join(import.meta.dirname, 'bullmq');
 const queueName = 'bench';
 const A_CALL = 1000;
-const LOOK_AGAIN_MS = 5;
+const POLL_INTERVAL_MS = 5;
 
 /**
  * One BullMQ worker process with the same concurrency as Arpeggio's. Like Arpeggio's client, its client runs in this
@@ -106,7 +106,7 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
     while ((await completed()) < wanted) {
       if (performance.now() - startedMs > patienceMs(options))
         throw new Error(`${wanted - (await completed())} of ${jobs} jobs did not succeed: ${worker.output()}`);
-      await sleep(LOOK_AGAIN_MS);
+      await sleep(POLL_INTERVAL_MS);
     }
     await each(ids, async (id) => {
       const job = await queue.getJob(id);

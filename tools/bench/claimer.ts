@@ -8,7 +8,7 @@ import { probeQueue } from './bench.ts';
 import { successOf } from './success-of.ts';
 
 const A_CALL = 500;
-const LOOK_AGAIN_MS = 5;
+const POLL_INTERVAL_MS = 5;
 /** Kombu's hash of claimed messages. The operator considers a message lost if it is neither there nor in its queue. */
 const UNACKED = 'unacked';
 
@@ -31,7 +31,7 @@ export class Claimer {
       const entries = popped.map((text) => [idOf(text), `[${text},"","${probeQueue}"]`] as const);
       if (entries.length > 0) await this.#redis.hset(UNACKED, new Map(entries));
       ids.push(...entries.map(([id]) => id));
-      if (popped.length === 0) await sleep(LOOK_AGAIN_MS);
+      if (popped.length === 0) await sleep(POLL_INTERVAL_MS);
       if (performance.now() > endMs) throw new Error(`${ids.length} of ${count} messages came within ${withinMs} ms`);
     }
     return ids;

@@ -11,7 +11,7 @@ import { stagedQueue, type StagedQueue, type WorkerQueue } from './staged-queue.
 import { Standstill } from './standstill.ts';
 
 const A_CALL = 500;
-const LOOK_AGAIN_MS = 5;
+const POLL_INTERVAL_MS = 5;
 /** A worker may be slow on a busy machine, so a measurement fails only after this long without progress. */
 const MOST_STILL_MS = 60_000;
 
@@ -76,7 +76,7 @@ async function untilStored(redis: Redis, queue: StagedQueue, ids: readonly strin
     if (stored === some.length) left = left.slice(0, -A_CALL);
     else if (standstill.holds(`${waiting} ${left.length} ${stored}`, performance.now()))
       throw new Error(await stillText(redis, queue, ids));
-    else await sleep(LOOK_AGAIN_MS);
+    else await sleep(POLL_INTERVAL_MS);
   }
 }
 

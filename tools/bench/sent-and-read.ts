@@ -5,7 +5,7 @@ import type { BenchOptions } from './bench-options.ts';
 import { each } from './each.ts';
 import { patienceMs } from './size.ts';
 
-const LOOK_AGAIN_MS = 5;
+const POLL_INTERVAL_MS = 5;
 
 /** A client that sends chains of three tasks. With `fails`, the second task throws. */
 export interface ChainClient {
@@ -29,7 +29,7 @@ export async function sentAndRead(client: ChainClient, chains: Chains, options: 
     let hasFailed: boolean | undefined;
     while ((hasFailed = await client.hasFailed(id)) === undefined) {
       if (performance.now() - startedMs > patienceMs(options)) throw new Error(`the chain ${id} has not ended`);
-      await sleep(LOOK_AGAIN_MS);
+      await sleep(POLL_INTERVAL_MS);
     }
     if (hasFailed !== fails) throw new Error(`the chain ${id} has ${hasFailed ? 'failed' : 'not failed'}`);
   };

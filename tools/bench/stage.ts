@@ -12,7 +12,7 @@ import { progress } from './progress.ts';
 import type { PeerName, Peers } from './row.ts';
 import { waitMs } from './size.ts';
 
-const LOOK_MS = 200;
+const SAMPLE_INTERVAL_MS = 200;
 /** When idle, the operator, the worker and Kubernetes together use about half of this fraction of a core. */
 const QUIET_SHARE = 0.2;
 const SETTLE_WITHIN_MS = 10_000;
@@ -61,10 +61,10 @@ export class Stage {
       ...ourProcesses(cluster.folder).map(({ pid }) => pid),
     ]);
     const used = (): number => pids.reduce((sum, pid) => sum + cpuSeconds(pid), 0);
-    for (let leftMs = waitMs(this.#options, SETTLE_WITHIN_MS); leftMs > LOOK_MS; leftMs -= LOOK_MS) {
+    for (let leftMs = waitMs(this.#options, SETTLE_WITHIN_MS); leftMs > SAMPLE_INTERVAL_MS; leftMs -= SAMPLE_INTERVAL_MS) {
       const before = used();
-      await sleep(LOOK_MS);
-      if (used() - before < (benches.length * QUIET_SHARE * LOOK_MS) / 1000) return;
+      await sleep(SAMPLE_INTERVAL_MS);
+      if (used() - before < (benches.length * QUIET_SHARE * SAMPLE_INTERVAL_MS) / 1000) return;
     }
   }
 

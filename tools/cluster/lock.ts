@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { identityOf } from './processes.ts';
 import { say } from './progress.ts';
 
-const LOOK_AGAIN_MS = 200;
+const POLL_INTERVAL_MS = 200;
 
 /** Runs `work` while holding the lock at `path`. The lock of a dead process is taken over. */
 export async function withLock<T>(path: string, work: () => Promise<T>): Promise<T> {
@@ -29,7 +29,7 @@ async function acquire(path: string): Promise<void> {
     }
     if (!hasReported) say(`waiting for process ${holder?.split(' ')[0] ?? '(starting)'}, which holds ${path}`);
     hasReported = true;
-    await sleep(LOOK_AGAIN_MS);
+    await sleep(POLL_INTERVAL_MS);
   }
 }
 

@@ -7,7 +7,7 @@ import type { Kubectl } from './kubectl.ts';
 import { isAllAtZero, isOver, nothingSeen, observe, type Observation } from './observation.ts';
 import { steeredWorkflow, type Steering } from './steering.ts';
 
-const LOOK_EVERY_MS = 1_000;
+const POLL_INTERVAL_MS = 1_000;
 
 /** The workflows of the examples that share `examples/pools.yaml`: one file in each folder. */
 function workflowFiles(): string[] {
@@ -50,7 +50,7 @@ export async function watchWorkflows(
   let seen = nothingSeen;
   const printed = new Map<string, string>();
   for (;;) {
-    const lookedAt = performance.now();
+    const polledAtMs = performance.now();
     seen = await observe(kubectl, namespace, seen);
     for (const [subject, line] of statusLinesOf(seen)) {
       if (printed.get(subject) !== line) options.tell(`${subject.padEnd(24)} ${line}`);
@@ -60,7 +60,7 @@ export async function watchWorkflows(
     if (steered !== undefined) options.tell(`workflow ${steeredWorkflow}`.padEnd(24) + ` ${steered}`);
     const states = [...seen.workflows.values()];
     if ((options.steering?.isDone !== false && states.every(isOver)) || performance.now() > endMs) return seen;
-    await new Promise((resolve) => setTimeout(resolve, Math.max(0, lookedAt + LOOK_EVERY_MS - performance.now())));
+    await new Promise((resolve) => setTimeout(resolve, Math.max(0, polledAtMs + POLL_INTERVAL_MS - performance.now())));
   }
 }
 

@@ -12,7 +12,7 @@ import { unlessForbidden } from './cluster-needs.ts';
 import { troubleOf, type Pod } from './pod-trouble.ts';
 import { isWorkload, readRollout, type Rollout } from './workloads.ts';
 
-const LOOK_EVERY_MS = 500;
+const POLL_INTERVAL_MS = 500;
 
 export interface Waiting {
   readonly namespace: string;
@@ -28,13 +28,13 @@ export interface Waiting {
  */
 export async function awaitPods(client: KubeClient, { namespace, objects, timeoutMs, say }: Waiting): Promise<void> {
   const untilMs = Date.now() + timeoutMs;
-  const look = (): Promise<Rollout[]> =>
+  const readRollouts = (): Promise<Rollout[]> =>
     Promise.all(objects.filter(isWorkload).map((each) => readRollout(client, each)));
-  await replaceStuck(client, await look());
+  await replaceStuck(client, await readRollouts());
   const said = new Set<string>();
   for (;;) {
-    await sleep(LOOK_EVERY_MS);
-    const rollouts = await look().catch(unlessPassing);
+    await sleep(POLL_INTERVAL_MS);
+    const rollouts = await readRollouts().catch(unlessPassing);
     const open = (rollouts ?? []).filter(({ isDone }) => !isDone);
     if (rollouts !== undefined && open.length === 0) return;
     await Promise.all(open.flatMap(({ newPods }) => newPods).map((pod) => assertHopeful(client, pod)));

@@ -11,7 +11,7 @@ import { Watched } from './watched.ts';
 
 const SUBMIT_EVERY_MS = 10_000;
 const DISTURB_EVERY_MS = 35_000;
-const LOOK_EVERY_MS = 2_000;
+const POLL_INTERVAL_MS = 2_000;
 /** How long the last Workflows may take to end. */
 const END_WITHIN_MS = 900_000;
 
@@ -24,7 +24,7 @@ export async function endureCluster(lengthMs: number): Promise<boolean> {
   let [submitted, disturbed] = [0, 0];
   let disturbing: Promise<void> = Promise.resolve();
   while (atMs() < lengthMs) {
-    await watched.look();
+    await watched.poll();
     if (atMs() >= submitted * SUBMIT_EVERY_MS) await watched.create(workOf(submitted++));
     if (atMs() >= (disturbed + 1) * DISTURB_EVERY_MS) {
       const number = disturbed++;
@@ -35,13 +35,13 @@ export async function endureCluster(lengthMs: number): Promise<boolean> {
         await act(watched, number).catch((error: unknown) => print(`  failed: ${String(error)}`));
       });
     }
-    await sleep(LOOK_EVERY_MS);
+    await sleep(POLL_INTERVAL_MS);
   }
   print(`nothing more is begun; ${watched.summary}`);
   const endMs = atMs() + END_WITHIN_MS;
   while (watched.open > 0 && atMs() < endMs) {
-    await watched.look();
-    await sleep(LOOK_EVERY_MS);
+    await watched.poll();
+    await sleep(POLL_INTERVAL_MS);
   }
   const { workflows, tasks, explainedRuns, faults } = judge(await watched.seen());
   print(`${workflows} workflows, ${tasks} tasks; ${explainedRuns} further runs, each since its pod had ended`);

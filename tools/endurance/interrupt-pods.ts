@@ -11,7 +11,7 @@ import { preempt } from './preemption.ts';
 import { apply, NAMESPACE, POOL, setUp, steadyPool } from './setup.ts';
 import { Watched } from './watched.ts';
 
-const LOOK_EVERY_MS = 1_000;
+const POLL_INTERVAL_MS = 1_000;
 /** The number of Workflows that are kept running, which is more work than all pods can do. */
 const OPEN_WORKFLOWS = 4;
 /** How long to wait for all pods to be busy again before the next interruption. */
@@ -50,8 +50,8 @@ export async function interruptPods(count: number): Promise<boolean> {
   await working;
   print(`nothing more is begun; ${watched.summary}`);
   for (const endMs = performance.now() + END_WITHIN_MS; watched.open > 0 && performance.now() < endMs;) {
-    await watched.look();
-    await sleep(LOOK_EVERY_MS);
+    await watched.poll();
+    await sleep(POLL_INTERVAL_MS);
   }
   const verdict = judge(await watched.seen());
   const lines = await watched.lines();
@@ -68,9 +68,9 @@ export async function interruptPods(count: number): Promise<boolean> {
 /** Keeps submitting more work than the pods can do, and polls the cluster every second. */
 async function keepBusy(watched: Watched, end: AbortSignal): Promise<void> {
   for (let made = 0; !end.aborted;) {
-    await watched.look();
+    await watched.poll();
     if (watched.open < OPEN_WORKFLOWS) await watched.create(steadyWork(made++));
-    else await sleep(LOOK_EVERY_MS);
+    else await sleep(POLL_INTERVAL_MS);
   }
 }
 
@@ -98,7 +98,7 @@ async function untilBusy(watched: Watched): Promise<void> {
     const isBusy = (pod: string): boolean =>
       lines.some((line) => line.startsWith('began ') && line.includes(` ${pod} `));
     if (pods.length >= steadyPool().spec.replicas && pods.every(isBusy)) return;
-    await sleep(LOOK_EVERY_MS);
+    await sleep(POLL_INTERVAL_MS);
   }
 }
 

@@ -70,7 +70,7 @@ export class Watched implements Disturber {
     return `${this.#works.size} workflows made, ${this.open} open, ${this.#live.length} pods`;
   }
 
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     const label = `arpeggio.dev/pool=${POOL}`;
     const { items: pods } = await this.kubectl.read<{ items: Pod[] }>(['get', 'pods', '-l', label, '-n', NAMESPACE]);
     const { items } = await this.kubectl.read<{ items: Workflow[] }>(['get', 'workflows', '-n', NAMESPACE]);
@@ -101,7 +101,7 @@ export class Watched implements Disturber {
   }
 
   async seen(): Promise<Seen> {
-    await this.look();
+    await this.poll();
     const workflows = [...this.#works.values()].map(({ name, isHealthy, tasks }): SeenWorkflow => {
       const status = this.#statuses.get(name);
       const { message = '' } = status?.conditions?.find(({ type }) => type === 'Succeeded') ?? {};

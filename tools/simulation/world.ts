@@ -121,8 +121,8 @@ export class World implements Surroundings {
       tell: options.tell,
       ...(isLong(swarm) ? { mostInAll: 300_000 } : {}),
       afterEach: () => {
-        this.keys?.look();
-        this.client?.judge.look();
+        this.keys?.afterEvent();
+        this.client?.judge.afterEvent();
         if (this.oracle.violation !== undefined) throw this.oracle.violation;
         options.afterEach?.(this);
       },

@@ -93,7 +93,7 @@ export class RedisResultStore implements ResultStore {
 
   read(ids: readonly string[]): Promise<readonly (string | undefined)[]> {
     return this.#readWithFallback(ids, {
-      look: async (keyPrefix, some) => {
+      readAt: async (keyPrefix, some) => {
         const found = await this.#inBatches(some, (part) =>
           this.#options.client.mgetBuffer(part.map((id) => keyPrefix + id)),
         );
@@ -105,7 +105,7 @@ export class RedisResultStore implements ResultStore {
 
   preview(ids: readonly string[]): Promise<readonly (ResultPreview | undefined)[]> {
     return this.#readWithFallback(ids, {
-      look: (keyPrefix, some) => this.#previewAt(keyPrefix, some),
+      readAt: (keyPrefix, some) => this.#previewAt(keyPrefix, some),
       headOf: ({ head }: ResultPreview) => head,
     });
   }
@@ -171,7 +171,7 @@ export class RedisResultStore implements ResultStore {
    */
   async #readWithFallback<Found>(
     ids: readonly string[],
-    { look, headOf }: { readonly look: ReadAtPrefix<Found>; readonly headOf: (found: Found) => string },
+    { readAt: look, headOf }: { readonly readAt: ReadAtPrefix<Found>; readonly headOf: (found: Found) => string },
   ): Promise<readonly (Found | undefined)[]> {
     const hasEnded = (found: Found | undefined): boolean => found !== undefined && mayHaveEnded(headOf(found));
     let all = await look(this.#keyPrefix, ids);

@@ -139,7 +139,7 @@ async function countNames({ contents }: OpenQueue): Promise<Pick<Backlog, 'tasks
     const step = await search.next(1);
     // Only the first stage is counted. The schedule comes after it.
     if (step === undefined || search.position.stage > 0) break;
-    counted += step.looked;
+    counted += step.scanned;
   }
   return counted === 0 ? {} : { tasks: [...search.names.topNames(counted)], counted };
 }

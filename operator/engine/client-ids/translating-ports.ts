@@ -19,19 +19,19 @@ function translatingResults(ports: RunPorts, ids: ClientIdRegistry): ResultStore
     forget: (encodedIds, options) => results.forget(encodedIds, options),
     read: (encodedIds) =>
       underEitherId(encodedIds, ids, {
-        look: async (part) => (await results.read(part)).map((text) => (text && isResultCopy(text) ? undefined : text)),
+        read: async (part) => (await results.read(part)).map((text) => (text && isResultCopy(text) ? undefined : text)),
         headOf: (text) => text,
       }),
     // No translation is needed: workers name the step by its encoded id there.
     openParts: async (encodedIds) => (await results.openParts?.(encodedIds)) ?? [],
     preview: (encodedIds) =>
-      underEitherId(encodedIds, ids, { look: (part) => results.preview(part), headOf: ({ head }) => head }),
+      underEitherId(encodedIds, ids, { read: (part) => results.preview(part), headOf: ({ head }) => head }),
     subscribe: (listener) => subscribeTranslating(listener, ports, ids),
   };
 }
 
 interface ResultReader<Found> {
-  readonly look: (ids: readonly string[]) => Promise<readonly (Found | undefined)[]>;
+  readonly read: (ids: readonly string[]) => Promise<readonly (Found | undefined)[]>;
   readonly headOf: (found: Found) => string;
 }
 
@@ -42,7 +42,7 @@ interface ResultReader<Found> {
 function underEitherId<Found>(
   encodedIds: readonly string[],
   ids: ClientIdRegistry,
-  { look, headOf }: ResultReader<Found>,
+  { read: look, headOf }: ResultReader<Found>,
 ): Promise<readonly (Found | undefined)[]> {
   if (ids.isEmpty) return look(encodedIds);
   return look(encodedIds).then(async (byEncodedId) => {

@@ -10,7 +10,7 @@ import { steady } from '../steady.ts';
 
 const usual = 10_000;
 const cap = { most: 20_000, why: 'with the 1 GiB of the chart, the operator begins few more runs' };
-const LOOK_MS = 1000;
+const STEADY_WINDOW_MS = 1000;
 
 /** The Workflows are left behind, so this row must be measured last. */
 export const liveRow: Row = {
@@ -45,14 +45,14 @@ export const liveRow: Row = {
       patienceMs(options),
       async () => (await dueIn(bench, 'nobody')) === workflows,
     );
-    await steady(bench, LOOK_MS);
+    await steady(bench, STEADY_WINDOW_MS);
     const rss = residentMb(bench.operatorPid);
     await operators.end('SIGTERM');
     const startedMs = performance.now();
     await operators.begin();
     await feed.run('live-after', { task: 'noop' }, patienceMs(options));
-    await steady(bench, LOOK_MS);
+    await steady(bench, STEADY_WINDOW_MS);
     // Subtract the last second, in which the operator was already steady.
-    return { rss, restart: (performance.now() - startedMs - LOOK_MS) / 1000 };
+    return { rss, restart: (performance.now() - startedMs - STEADY_WINDOW_MS) / 1000 };
   },
 };

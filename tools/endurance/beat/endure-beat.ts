@@ -9,7 +9,7 @@ import { killPodProcesses } from '../../cluster/pod-process.ts';
 import { keys, openBeatStage, type BeatStage } from './beat-stage.ts';
 import { entries, gapsOf, judgeEntry, sentTasksIn } from './judge-beat.ts';
 
-const LOOK_EVERY_MS = 300;
+const POLL_INTERVAL_MS = 300;
 const WITHIN_MS = 180_000;
 
 /** One start of the beat's container. */
@@ -83,7 +83,7 @@ async function judge({ redis }: BeatStage, span: { readonly from: number; readon
 async function nextSender(stage: BeatStage, before?: Sender): Promise<Sender> {
   let sender: Sender = { name: '', restarts: 0 };
   await until('another container has the lease', WITHIN_MS, async () => {
-    await sleep(LOOK_EVERY_MS);
+    await sleep(POLL_INTERVAL_MS);
     const [only, ...others] = (await stage.pods()).filter(isLivePod).map(podFactsOf);
     if (only?.isReady !== true || others.length > 0) return false;
     sender = only;

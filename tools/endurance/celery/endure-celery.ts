@@ -46,7 +46,7 @@ export interface Endured extends JudgedCalls {
   readonly returns: ReadonlyMap<string, number>;
 }
 
-const LOOK_EVERY_MS = 1_000;
+const POLL_INTERVAL_MS = 1_000;
 const OUTAGE_MS = 2_000;
 /** Long, because a restarted operator concludes only after ten minutes that a message is lost. */
 const END_WITHIN_MS = 900_000;
@@ -183,7 +183,7 @@ async function untilQuiet(
     const isComplete = keys.every((key) => calls.get(key)?.some(({ endedMs }) => endedMs !== undefined));
     if (open === 0 && (isComplete || Date.now() - changedMs > QUIET_MS + longestWaitMs)) return statuses;
     if (Date.now() > endMs) return statuses;
-    await sleep(LOOK_EVERY_MS);
+    await sleep(POLL_INTERVAL_MS);
   }
 }
 
@@ -193,7 +193,7 @@ async function untilAnswered<T>(ask: () => Promise<T>, tries = 10): Promise<T> {
     return await ask();
   } catch (error) {
     if (tries === 1) throw error;
-    await sleep(LOOK_EVERY_MS);
+    await sleep(POLL_INTERVAL_MS);
     return untilAnswered(ask, tries - 1);
   }
 }

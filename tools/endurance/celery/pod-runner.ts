@@ -8,7 +8,7 @@ import type { KubeApi } from '../../cluster/kube-api.ts';
 import { keepOutput } from './process-output.ts';
 import { podProgram, type PodSurroundings, type WorkerPod } from './pod-program.ts';
 
-const LOOK_EVERY_MS = 200;
+const POLL_INTERVAL_MS = 200;
 const RESTART_AFTER_MS = 1_000;
 /** Keeps a deleted pod in the API until its process has exited, as a kubelet does. */
 const finalizer = 'test.arpeggio.dev/process';
@@ -43,7 +43,7 @@ export class PodRunner {
   readonly #ending = new Set<string>();
   readonly #deaths = new Map<string, number>();
   readonly #ended = new AbortController();
-  readonly #looking: Promise<void>;
+  readonly #polling: Promise<void>;
 
   constructor(options: PodRunnerOptions) {
     this.#options = options;
@@ -51,7 +51,7 @@ export class PodRunner {
     mkdirSync(options.connectionFolder, { recursive: true });
     for (const [key, value] of Object.entries(options.secret))
       writeFileSync(join(options.connectionFolder, key), value);
-    this.#looking = this.#lookForEver();
+    this.#polling = this.#pollPods();
   }
 
   get deaths(): Deaths {
@@ -92,11 +92,11 @@ export class PodRunner {
 
   async close(): Promise<void> {
     this.#ended.abort();
-    await this.#looking;
+    await this.#polling;
     for (const { process } of this.#pods.values()) killGroup(process);
   }
 
-  async #lookForEver(): Promise<void> {
+  async #pollPods(): Promise<void> {
     while (!this.#ended.signal.aborted) {
       try {
         const { items } = (await this.#options.api.expect('GET', this.#path)) as {
@@ -106,7 +106,7 @@ export class PodRunner {
       } catch (error) {
         console.error(`the pods could not be read: ${String(error)}`);
       }
-      await sleep(LOOK_EVERY_MS);
+      await sleep(POLL_INTERVAL_MS);
     }
   }
 

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { EnduranceEnvironment } from './place.ts';
 import type { PoolSize } from './returns-from-zero.ts';
 
-const LOOK_EVERY_MS = 500;
+const POLL_INTERVAL_MS = 500;
 
 interface Deployment {
   readonly metadata: { readonly labels: Readonly<Record<string, string>> };
@@ -26,7 +26,7 @@ export async function watchPoolSizes(
       const pool = metadata.labels['arpeggio.dev/pool'] ?? '';
       sizes.get(pool)?.push({ wanted: spec.replicas, running: runner.countOf(pool) });
     }
-    await sleep(LOOK_EVERY_MS);
+    await sleep(POLL_INTERVAL_MS);
   }
   return sizes;
 }

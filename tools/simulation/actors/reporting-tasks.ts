@@ -27,7 +27,7 @@ export class ReportingTasks {
     this.#world.timeline.timer(everyMs, this.#actor, 'tasks tell how far they are', () => {
       const { home } = this.#world;
       const ids = [...home.data.results.texts].flatMap(([id, text]) => (running.has(statusOf(text)) ? [id] : []));
-      this.#judge.look(ids);
+      this.#judge.beforeReports(ids);
       if (home.isUp) for (const id of ids) this.#reportProgress(id);
       this.begin();
     });

@@ -231,7 +231,7 @@ export class SimulatedWorker {
 
   #taken(): readonly Delivery[] {
     const { podUid, prefetch, canRest = true } = this.settings;
-    const { broker: redis, chance, looks } = this.#around;
+    const { broker: redis, chance, onPoll: looks } = this.#around;
     this.#handBackUnknown();
     if (canRest && redis.data.broker.cordonMsOf(podUid) > 0) return [];
     // A poll of empty queues changes nothing, so it stays out of the fake Redis's log of changes.

@@ -182,7 +182,7 @@ export class WorkerFleet {
         witness: undefined,
         keys: this.keys,
         sent: this.sent,
-        looks: () => this.#world.oracle.onLook(),
+        onPoll: () => this.#world.oracle.onPoll(),
         claimed: (delivery) => this.#world.oracle.claimed(delivery),
         execute: (called) => this.#executeAny(called),
         hasFailed: (id) => this.sent?.hasFailed(id) ?? this.#hasFailed(id),

@@ -79,7 +79,7 @@ export interface WorkerSurroundings<Worker> {
   /** Called when the worker starts a task, or ends it without running it. */
   readonly begins: (text: string, taken: TakenUp) => void;
   /** Called before the worker claims messages. */
-  readonly looks: () => void;
+  readonly onPoll: () => void;
   /** Called for each message that it has claimed. */
   readonly claimed: (delivery: Delivery) => void;
   /** Called when it receives a message that no worker should receive. */

@@ -36,7 +36,7 @@ export class CostOperator {
   /** When it began to watch the pods. */
   watchesSinceMs = Infinity;
   /** When its latest poll of the attempt record began. */
-  lookedAtMs = 0;
+  polledAtMs = 0;
   readonly #around: CostSurroundings;
   readonly #options: CostOperatorOptions;
   readonly #listeners = new Set<(change: DepthChange) => void>();
@@ -103,7 +103,7 @@ export class CostOperator {
     poll();
     this.watchesSinceMs = timeline.nowMs;
     for (;;) {
-      this.lookedAtMs = timeline.nowMs;
+      this.polledAtMs = timeline.nowMs;
       if (!(await folder.poll([connection])))
         await new Promise<void>((resolve) => void clock.after(checkIntervalMs, resolve));
     }

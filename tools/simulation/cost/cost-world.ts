@@ -139,8 +139,8 @@ export class CostWorld implements CostSurroundings {
 
   #recordCharge(key: string, pod: string): void {
     if (key !== this.#kept.keyOf('pods')) return;
-    const { watchesSinceMs, lookedAtMs } = this.#operator;
-    const booking = { atMs: this.timeline.nowMs, watchesSinceMs, lookedAtMs };
+    const { watchesSinceMs, polledAtMs } = this.#operator;
+    const booking = { atMs: this.timeline.nowMs, watchesSinceMs, polledAtMs };
     this.#pods.find(({ real }) => real.pool === pod)?.real.bookings.push(booking);
   }
 }

@@ -45,9 +45,9 @@ export class KeyWorld {
   }
 
   /** Call it after each event. */
-  look(): void {
-    this.judge.look();
-    this.#callers.look(this.judge.lastClaimAtMs);
+  afterEvent(): void {
+    this.judge.afterEvent();
+    this.#callers.afterEvent(this.judge.lastClaimAtMs);
   }
 
   async judgeEnd(): Promise<void> {

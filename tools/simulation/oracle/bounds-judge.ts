@@ -30,12 +30,12 @@ export class BoundsJudge {
   /** Starts a timer that repeats until the world ends. */
   begin(): void {
     this.#world.timeline.timer(checkIntervalMs, this.#actor, 'judge looks', () => {
-      this.#look();
+      this.#check();
       this.begin();
     });
   }
 
-  #look(): void {
+  #check(): void {
     const { oracle, broker, timeline } = this.#world;
     if (!broker.isUp || broker.isHanging) this.#drivenSinceMs = timeline.nowMs + opensMs;
     for (const workflow of oracle.cases) {

@@ -53,7 +53,7 @@ export class CallerJudge {
     this.#world.oracle.hold('P43', status !== 'REVOKED' || caller.mayBeRevoked, why);
   }
 
-  look(lastClaimAtMs: number): void {
+  afterEvent(lastClaimAtMs: number): void {
     const { oracle, faults, timeline, broker } = this.#world;
     const losses = `${oracle.brokerLosses} ${broker.data.broker.vanished}`;
     if (losses !== this.#losses) this.#markLostCalls();

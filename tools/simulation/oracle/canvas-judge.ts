@@ -93,7 +93,7 @@ export class CanvasJudge implements SentSurroundings {
   /**
    * Adds to the coverage the states of records, and the faults that occur while one is live. Call it after each event.
    */
-  look(): void {
+  afterEvent(): void {
     const { home, faults } = this.#world;
     const { entries } = home.data.objectless.data.records;
     const struck = faults.spells.slice(this.#countedSpells).filter(({ kind }) => strikingDrivenRuns.includes(kind));

@@ -132,5 +132,5 @@ function unwatchedMsOf(pod: RealPod): number {
   const alive = bookings.filter(({ watchesSinceMs }) => watchesSinceMs < untilMs);
   const [first, last] = [alive[0], alive.at(-1)];
   if (first === undefined || last === undefined) return untilMs - fromMs;
-  return (sawStart(pod) ? 0 : first.atMs - fromMs) + Math.max(0, untilMs - last.lookedAtMs);
+  return (sawStart(pod) ? 0 : first.atMs - fromMs) + Math.max(0, untilMs - last.polledAtMs);
 }

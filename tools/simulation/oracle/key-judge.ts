@@ -53,7 +53,7 @@ export class KeyJudge implements KeyWitness {
   }
 
   /** Detects changed rules. Call it after each event. */
-  look(): void {
+  afterEvent(): void {
     const { broker, timeline } = this.#world;
     const [stored, history] = [broker.data.broker.traffic.rulesOf(usualQueue), this.#history];
     if (stored === this.#stored) return;

@@ -194,7 +194,7 @@ export class Oracle implements StoreWitness {
   }
 
   /** Hooks that are called before a worker claims messages, and for each message that it has claimed. */
-  onLook: () => void = () => undefined;
+  onPoll: () => void = () => undefined;
   onClaimed: (podUid: string, queue: string, isMerged: boolean) => void = () => undefined;
 
   /**

@@ -21,7 +21,7 @@ export class ReportJudge {
   }
 
   /** Call it before the tasks with these ids report new progress. */
-  look(ids: readonly string[]): void {
+  beforeReports(ids: readonly string[]): void {
     const { oracle, timeline } = this.#world;
     const reporting = new Set(ids.flatMap((id) => this.#workflowOf(id) ?? []));
     for (const workflow of oracle.cases) {

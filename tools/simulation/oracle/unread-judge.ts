@@ -31,12 +31,12 @@ export class UnreadJudge {
   /** Starts a timer that repeats until the world ends. */
   begin(): void {
     this.#world.timeline.timer(checkIntervalMs, this.#actor, 'judge looks', () => {
-      this.#look();
+      this.#check();
       this.begin();
     });
   }
 
-  #look(): void {
+  #check(): void {
     const { timeline, operators, oracle } = this.#world;
     const { nowMs } = timeline;
     const leading = operators.filter(({ isLeading, actor }) => isLeading && actor.state === 'Alive');

@@ -30,7 +30,7 @@ export class WeightJudge {
   }
 
   /** Called before a worker claims messages. */
-  looks(): void {
+  onPoll(): void {
     this.#open = [];
     const { broker } = this.#world.broker.data;
     if (this.#weights.size < 2) return;

@@ -113,7 +113,7 @@ export class PoolWorld implements PoolPorts {
     const { api, oracle } = this.#world;
     const { onChanged } = api;
     const weights = new WeightJudge(this.#world, this.#weights, () => this.#areLimitsKnown);
-    oracle.onLook = () => weights.looks();
+    oracle.onPoll = () => weights.onPoll();
     oracle.onClaimed = (podUid, queue, isMerged) => {
       if (!isMerged) this.#limits.get(queue)?.claimed();
       weights.claimed(queue);

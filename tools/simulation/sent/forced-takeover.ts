@@ -63,7 +63,7 @@ export async function courseOf(setting: Setting, forcing?: Forcing): Promise<Cou
   const watch = new Watch(forcing);
   const { violation } = await runSeed(1, {
     ...worldOf(setting, forcing?.fault === 'TwoLeaders' ? 2 : 1),
-    afterEach: (world) => watch.look(world),
+    afterEach: (world) => watch.afterEvent(world),
     effects: (when, _client, what, crash) => {
       if (when === 'After' && watch.diesAfter(what)) crash();
     },
@@ -142,7 +142,7 @@ class Watch {
     return true;
   }
 
-  look(world: World): void {
+  afterEvent(world: World): void {
     if (this.world === undefined) this.#begin(world);
     const { objectless, results } = world.home.data;
     const { name, pushed, executed } = world.client!.judge.cases[0]!;

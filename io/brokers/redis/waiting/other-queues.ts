@@ -108,8 +108,8 @@ async function countTasks(options: QueueListsOptions, queue: string): Promise<nu
   const count = await waiting.count();
   if (count === 0) return 0;
   const search = waiting.search({ matches: () => false });
-  const looked = (await search.next(1))?.looked ?? 0;
-  return looked > search.names.countOf('') ? count : 0;
+  const scanned = (await search.next(1))?.scanned ?? 0;
+  return scanned > search.names.countOf('') ? count : 0;
 }
 
 function unlessWrongType<T>(fallback: T): (error: unknown) => T {

@@ -87,23 +87,23 @@ export class RedisSearch implements WaitingSearch {
   async next(room: number): Promise<SearchStep | undefined> {
     const list = await this.#nextList();
     if (list === undefined) return undefined;
-    const look = await this.#call(list, []);
-    if (look === undefined) return { found: [], looked: 0, stayed: 0 };
-    const wanted = summariesOf(look).filter((line) => this.#options.matches(parseSummary(line)));
-    if (wanted.length === 0) return this.#advance(list, look);
+    const scannedPage = await this.#call(list, []);
+    if (scannedPage === undefined) return { found: [], scanned: 0, stayed: 0 };
+    const wanted = summariesOf(scannedPage).filter((line) => this.#options.matches(parseSummary(line)));
+    if (wanted.length === 0) return this.#advance(list, scannedPage);
     if (list !== schedule && list !== parked)
-      this.#progressOf(list).cursor = [look[2], this.#progressOf(list).cursor[1]];
-    return this.#fetch(list, { wanted: wanted.slice(0, room), room, look });
+      this.#progressOf(list).cursor = [scannedPage[2], this.#progressOf(list).cursor[1]];
+    return this.#fetch(list, { wanted: wanted.slice(0, room), room, scannedPage });
   }
 
   async #fetch(
     list: string,
-    { wanted, room, look }: { wanted: string[]; room: number; look: Page },
+    { wanted, room, scannedPage: look }: { wanted: string[]; room: number; scannedPage: Page },
   ): Promise<SearchStep> {
     const name = this.#options.drops === true ? `${randomUUID()} ${this.#queue.queue}` : '';
     const begunAtMs = performance.now();
     const page = await this.#call(list, wanted, { room, name });
-    if (page === undefined) return { found: [], looked: 0, stayed: 0 };
+    if (page === undefined) return { found: [], scanned: 0, stayed: 0 };
     // Workers have claimed the messages in the meantime.
     if (page[4] === '') return this.#advance(list, look);
     const step = this.#advance(list, page);
@@ -157,7 +157,7 @@ export class RedisSearch implements WaitingSearch {
       if (entry?.[0] === at + 1) found.push(this.#foundOf(list, entry, before + at + 1));
       if (list !== schedule) progress.names.add(parseSummary(line).task);
     }
-    return { found, looked: lines.length, stayed };
+    return { found, scanned: lines.length, stayed };
   }
 
   #foundOf(list: string, [, mark, bytes, head, tail, facts]: Entry, position: number): FoundMessage {
