@@ -73,7 +73,7 @@ export interface OperatorSchedule {
   /** The due times of up to a thousand of a queue's next messages, as far as they are within `withinMs`. */
   upcoming(queue: string, withinMs: number): Promise<UpcomingMessages>;
   /** While the schedule of a queue is disabled, it accepts no messages, and all that it has count as due. */
-  turn(queue: string, isOn: boolean): Promise<void>;
+  setEnabled(queue: string, isOn: boolean): Promise<void>;
   /**
    * Calls `onRevoke` with each revoke, of any kind, that is sent to all workers. Returns a function that unsubscribes.
    */

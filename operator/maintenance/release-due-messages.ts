@@ -45,11 +45,11 @@ async function syncScheduleSwitches(
   for (const queue of known) {
     if (present.has(queue)) {
       const isOn = !unwanted.has(queue);
-      if (isOn === off.has(queue)) await broker.schedule.turn(queue, isOn);
+      if (isOn === off.has(queue)) await broker.schedule.setEnabled(queue, isOn);
       continue;
     }
     // Turn it off only once: a TaskQueue of another connection to the same Redis may need it on.
-    if (!retired.has(queue)) await broker.schedule.turn(queue, false);
+    if (!retired.has(queue)) await broker.schedule.setEnabled(queue, false);
     retired.add(queue);
     // The queue's connection must stay open until `tendLines` has moved the parked messages back.
     if (depths.get(ref)?.linedQueues?.has(queue) === true) continue;

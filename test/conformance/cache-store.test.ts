@@ -191,7 +191,7 @@ test('the operator removes a deleted Workflow from the users of a cached value, 
   const objectless = { selectUnknownUids: (uids: string[]) => uids };
   const bench = benchOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
   bench.open(connection);
-  await bench.clock.turn(5_000);
+  await bench.clock.advance(5_000);
   await expect.poll(() => client.smembers('o:arp:values:users:cache-3')).toEqual(['live']);
   bench.end();
 });

@@ -76,7 +76,7 @@ describe('old dead letters', () => {
     const reflectors = { taskQueues: { group: () => [queue] } };
     const bench = benchOf({ dropOldDeadLetters }, { reflectors, nowMs: Date.now });
     bench.open({ ref, broker });
-    await bench.clock.turn(30_000);
+    await bench.clock.advance(30_000);
     await expect.poll(left).toEqual(['1']);
     bench.end();
   });

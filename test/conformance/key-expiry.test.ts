@@ -64,7 +64,7 @@ test('the operator warns at once and then daily of dead letters that will expire
   const bench = benchOf({ keepKeysAlive }, { ports, reflectors: { taskQueues: none, pods: none } });
   const connection = { ref, settings: {} };
   bench.open(connection);
-  for (let hour = 0; hour < 30; hour += 1) await bench.clock.turn(3_600_000);
+  for (let hour = 0; hour < 30; hour += 1) await bench.clock.advance(3_600_000);
   bench.end();
   const warning = { level: 'warn', fields: { queue: 'gone', count: 3 } };
   expect(bench.logged).toMatchObject([warning, { fields: { queue: 'of-another-connection' } }, warning]);
@@ -93,7 +93,7 @@ test('records.maxAge deletes old logs, and the names of runs after ten minutes a
   const bench = benchOf({ trimRecords }, { config: { recordsMaxAgeMs: 60_000 }, nowMs: () => nowMs });
   const connection = { ref, results: client, namespaceUid: 'uid', settings: { resultKeyPrefix: '' } };
   bench.open(connection);
-  await bench.clock.turn(15_000);
+  await bench.clock.advance(15_000);
   await expect.poll(() => client.zrange(names, '0', '-1')).toEqual(['recent']);
   bench.end();
   expect(await logs.read(undefined, 9)).toMatchObject([{ id: 'old-0' }]);

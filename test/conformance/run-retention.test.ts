@@ -118,7 +118,7 @@ test('a run stays while the API server has its Workflow or it has no object, wha
   );
   bench.open({ ref: { namespace: 'ml', name: 'arpeggio' } });
   const left = async (): Promise<ReadonlySet<string>> => {
-    await bench.clock.turn(15_000);
+    await bench.clock.advance(15_000);
     return new Set((await stores.retention.list()).keys());
   };
   await expect.poll(left).toEqual(new Set([unseen, withoutObject]));

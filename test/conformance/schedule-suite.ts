@@ -142,12 +142,12 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisOfFile, ur
   test('gives everything back when it is turned off, and takes messages again when it is on', async () => {
     const { queue, broker, claim, store, later, counts } = await lab();
     await later('one');
-    await broker.schedule.turn(queue, false);
+    await broker.schedule.setEnabled(queue, false);
     await broker.schedule.releaseAll();
     await expect.poll(counts, within).toEqual({ waiting: 1, taken: 0, scheduled: 0 });
     const delivery = await claim();
     expect(await store(delivery, HOUR)).toBe('Off');
-    await broker.schedule.turn(queue, true);
+    await broker.schedule.setEnabled(queue, true);
     expect(await store(delivery, HOUR)).toBe('Stored');
   });
 

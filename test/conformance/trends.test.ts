@@ -95,17 +95,17 @@ test('the operator keeps the peak of a minute, and nothing while the connection 
   const reflectors = { taskQueues: { group: () => [queue] }, workerPools: { group: () => [pool] } };
   const bench = benchOf({ recordTrends }, { reflectors }, clock);
   bench.open(place);
-  await clock.turn(65_000);
+  await clock.advance(65_000);
   queue.status = { ...idle, waiting: 30, held: 12, rateIn: '6/s', oldestSince: '2026-01-01T00:01:02Z' };
-  await clock.turn(10_000);
+  await clock.advance(10_000);
   queue.status = idle;
-  await clock.turn(50_000);
+  await clock.advance(50_000);
   bench.close(place.ref);
-  await clock.turn(170_000);
+  await clock.advance(170_000);
   // A connection that opens again is a new one. RabbitMQ may not tell the rates or the oldest wait.
   bench.open({ ...place });
   queue.status = { waiting: 5, held: 0 };
-  await clock.turn(70_000);
+  await clock.advance(70_000);
   bench.end();
 
   const shown = async (

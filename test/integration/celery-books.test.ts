@@ -58,7 +58,7 @@ function lab() {
 
 test('what a worker holds is counted by queue, and an eta is no work yet', async () => {
   const { broker, start, send, begun, read } = lab();
-  await broker.schedule.turn('celery', false);
+  await broker.schedule.setEnabled('celery', false);
   await start('pod-a', { queues: ['celery', 'other'], concurrency: 2 });
   await send('wait', 'later', { eta: '2100-01-01T00:00:00+00:00' });
   await send('wait', 'one');
@@ -121,7 +121,7 @@ test('an operator that starts later finds what a vanished pod held', async () =>
   bench.open({ ref, broker });
   await until(async () => {
     bench.read(ref, await read('pod-a'));
-    await bench.clock.turn(1_000);
+    await bench.clock.advance(1_000);
     expect(await client.llen('celery')).toBe(1);
   });
   bench.end();
@@ -274,7 +274,7 @@ test('a task runs once although the connection to the broker breaks, and its mes
 
 test('a worker that is asked to stop finishes its task, takes no other, and leaves nothing behind', async () => {
   const { client, broker, start, send, begun } = lab();
-  await broker.schedule.turn('celery', false);
+  await broker.schedule.setEnabled('celery', false);
   const pod = await start('pod-a');
   await send('wait', 'later', { eta: '2100-01-01T00:00:00+00:00' });
   await send('wait', 'one');

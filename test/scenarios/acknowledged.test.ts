@@ -68,7 +68,7 @@ describe('what was decided and not acknowledged', () => {
     await world.succeed(world.take(), [1, 2]);
     expect([driver.run.isAhead, driver.run.view.state.maps.size]).toEqual([false, 0]);
     isAway = false;
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     await world.workAll();
     const { root, names } = await seen(world, driver);
     expect([root, names]).toEqual(['Succeeded', ['a', 'b', 'b']]);
@@ -88,7 +88,7 @@ test('a run is written back in the end, however often its shard is taken meanwhi
   world.store.lose(driver.run.key.uid);
   await world.succeed(world.take(), [1]);
   expect(driver.error?.message).toContain('took shard');
-  await world.clock.turn(2_000);
+  await world.clock.advance(2_000);
   expect([refusals, driver.losses.times, driver.error]).toEqual([-1, 1, undefined]);
 });
 

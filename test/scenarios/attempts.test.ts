@@ -11,7 +11,7 @@ async function begun(spec: object, world = new RunWorld()) {
 /** The worker of a task is gone, and with it the message: two sweeps see that. */
 async function lose(world: RunWorld, { id }: Taken): Promise<void> {
   world.taken.delete(id);
-  await world.clock.turn(12_000);
+  await world.clock.advance(12_000);
 }
 
 /** Queues that were asked for, in order of their calls. */
@@ -34,12 +34,12 @@ describe('attempts that fail, are lost and wait too long, all in one task', () =
     await lose(world, world.take());
     expect(asked.at(-1)).toBe('usual');
     await world.fail(world.take());
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect(asked.at(-1)).toBe('large');
     await lose(world, world.take());
     expect(asked.at(-1)).toBe('large');
-    await world.clock.turn(60_000);
-    await world.clock.turn(2_000);
+    await world.clock.advance(60_000);
+    await world.clock.advance(2_000);
     const last = world.take();
     await world.fail(last, 'KeyError');
     const { root, names, status } = await seen(world, driver);
@@ -55,9 +55,9 @@ describe('attempts that fail, are lost and wait too long, all in one task', () =
     const { driver } = await begun({ group: [{ task: 'a' }, { task: 'b', retry: { maxRetries: 0 } }] }, world);
     await world.fail(world.take());
     await world.fail(world.take());
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     await world.fail(world.take());
-    await world.clock.turn(5_000);
+    await world.clock.advance(5_000);
     expect((await seen(world, driver)).names.toSorted()).toEqual(['a', 'a', 'b']);
   });
 
@@ -69,7 +69,7 @@ describe('attempts that fail, are lost and wait too long, all in one task', () =
       const taken = world.take();
       ids.add(taken.id);
       await (i === 1 ? lose(world, taken) : world.fail(taken));
-      await world.clock.turn(4_000);
+      await world.clock.advance(4_000);
     }
     expect(ids.size).toBe(3);
   });
@@ -78,7 +78,7 @@ describe('attempts that fail, are lost and wait too long, all in one task', () =
     const retry = { maxRetries: 1, backoff: '1s', jitter: false, onLost: 'Fail' };
     const { world, driver } = await begun({ task: 'a', retry });
     await world.fail(world.take());
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     await lose(world, world.take());
     const { root, status } = await seen(world, driver);
     expect(root).toBe('Failed');
@@ -89,7 +89,7 @@ describe('attempts that fail, are lost and wait too long, all in one task', () =
     const retry = { maxRetries: 1, backoff: '1s', jitter: false };
     const { world, driver } = await begun({ group: [{ task: 'boom', retry, onFailure: 'Continue' }] });
     await world.workAll();
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     await world.workAll();
     const { names, stored } = await seen(world, driver);
     expect([names, stored?.result]).toEqual([['boom', 'boom'], [null]]);
@@ -108,7 +108,7 @@ describe('a task that will be tried again', () => {
     expect(waiting.message).toBe(
       `0 of 1 tasks done; spec: task a failed with ValueError: no, and is tried again at ${dueAt} (attempt 2)`,
     );
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     world.take();
     const [again] = (await seen(world, driver)).status.steps ?? [];
     expect(again).not.toHaveProperty('dueAt');
@@ -163,7 +163,7 @@ describe('a success that comes after all', () => {
     const first = world.take();
     await world.fail(first);
     await world.succeed(first, 7);
-    await world.clock.turn(120_000);
+    await world.clock.advance(120_000);
     const { root, names } = await seen(world, driver);
     expect([root, names]).toEqual(['Succeeded', ['a']]);
   });
@@ -267,9 +267,9 @@ describe('a waitLimit', () => {
       isAway ? Promise.reject(new Error('away')) : broker.withdraw(queue, ids);
     const engine = await world.engine({ broker: { ...broker, withdraw } });
     const driver = await world.begin(engine, { task: 'a', waitLimit: '10s' });
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     isAway = false;
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     const { root, status } = await seen(world, driver);
     expect([root, world.waiting.length]).toEqual(['Failed', 0]);
     expect(status.failures).toMatchObject([{ type: 'WaitLimitExceeded' }]);
@@ -283,9 +283,9 @@ test('has all of its timeLimit whenever a worker begins it anew', async () => {
     await world.results.store([
       { id, text: encodeResultMeta({ id, status: 'STARTED', resultText: nullText, dateDone: null }) },
     ]);
-    await world.clock.turn(80_000);
+    await world.clock.advance(80_000);
     expect((await seen(world, driver)).root).toBe('Active');
   }
-  await world.clock.turn(20_000);
+  await world.clock.advance(20_000);
   expect((await seen(world, driver)).status.failures).toMatchObject([{ type: 'TimeLimitExceeded' }]);
 });

@@ -46,7 +46,7 @@ describe('within maxFailures', () => {
   test('a member counts only after its retries', async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 1, retry: { maxRetries: 1 }, maxFailures: 0 } });
     await world.fail(world.take());
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     await world.succeed(world.take(), 7);
     expect((await seen(world, driver)).stored?.result).toEqual([7]);
   });
@@ -94,10 +94,10 @@ describe('beyond maxFailures', () => {
     // A wide run pauses between its turns.
     for (let turn = 0; turn < 20; turn += 1) {
       if (world.waiting.length > 0) await world.fail(world.take());
-      await world.clock.turn(20);
+      await world.clock.advance(20);
     }
     await world.workAll(200);
-    await world.clock.turn(20);
+    await world.clock.advance(20);
     const { root, stage, names, status } = await seen(world, driver);
     expect([root, stage, status.held]).toEqual(['Failed', 'Ended', 0]);
     expect(names.filter((name) => name === 'boom')).toHaveLength(4);
@@ -116,7 +116,7 @@ describe('beyond maxFailures', () => {
     const again = { task: 'again', retry: { backoff: '10s' }, waitLimit: '1s' };
     const { world, driver } = await begun({ group: [again, boom], maxFailures: 0 });
     for (const taken of takeAll(world)) await world.fail(taken);
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     const { status } = await seen(world, driver);
     expect([world.waiting, status.steps?.map(({ state }) => state)]).toEqual([[], ['Cancelled', 'Failed']]);
   });
@@ -130,7 +130,7 @@ describe('beyond maxFailures', () => {
     world.revoked.clear();
     const driver = await world.begin(await world.engine(), spec);
     expect([...world.revoked]).toEqual([deaf.id]);
-    await world.clock.turn(31_000);
+    await world.clock.advance(31_000);
     expect((await seen(world, driver)).status).toMatchObject({ state: 'Failed', notStopped: [{ taskId: deaf.id }] });
   });
 
@@ -190,7 +190,7 @@ describe('maxParallel of a map', () => {
   test('does not count the wait for a place towards waitLimit', async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 2, maxParallel: 1, waitLimit: '1s' } });
     const first = world.take();
-    await world.clock.turn(3_000);
+    await world.clock.advance(3_000);
     await world.succeed(first, 0);
     await world.workAll();
     expect((await seen(world, driver)).stored?.result).toEqual([0, 1]);

@@ -115,7 +115,7 @@ describe('equal calls at the same time', () => {
     await expect.poll(() => world.waiting.filter((raw) => !raw.includes('aaaaaaaa-bbbb')).length).toBe(1);
     await world.succeed(world.take(), 7);
     await expect.poll(() => others.map((each) => shown(each).result)).toEqual([7, 7]);
-    await world.clock.turn(300_000);
+    await world.clock.advance(300_000);
     expect(world.waiting).toEqual([]);
   });
 
@@ -128,9 +128,9 @@ describe('equal calls at the same time', () => {
     engine.close();
     const next = await world.engine(holdingNothing(world.ports()));
     const second = await world.start(next, 'b', { ...train, args: [5, 1] });
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     await world.start(next, 'a', spec);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect(shown(second).steps).toMatchObject([{ waitsFor: 'a' }]);
     await world.succeed(running, 7);
     await expect.poll(() => shown(second).result).toBe(7);
@@ -143,7 +143,7 @@ describe('equal calls at the same time', () => {
     world.take();
     engine.close();
     await world.start(await world.engine(), 'b', train);
-    await world.clock.turn(30_000);
+    await world.clock.advance(30_000);
     await settle();
     expect(world.waiting).toHaveLength(1);
   });
@@ -154,14 +154,14 @@ describe('equal calls at the same time', () => {
     await world.start(engine, 'a', spec);
     world.take();
     const first = await world.start(engine, 'b', spec);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     const before = shown(first);
     expect(before.steps).toMatchObject([{ waitsFor: 'a' }]);
     engine.close();
     const second = await world.start(await world.engine(), 'b', spec);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect(shown(second, before).steps).toMatchObject([{ waitsFor: 'a' }]);
-    await world.clock.turn(30_000);
+    await world.clock.advance(30_000);
     await expect.poll(() => world.waiting).toHaveLength(1);
     expect(shown(second, before).steps?.map(({ state, waitsFor }) => [state, waitsFor])).toEqual([
       ['Running', undefined],

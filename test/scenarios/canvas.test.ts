@@ -179,12 +179,12 @@ describe('time', () => {
     const first = await world.engine();
     await world.begin(first, { task: 'add', args: [1], countdown: '60s' });
     expect(world.waiting).toHaveLength(0);
-    await world.clock.turn(30_000);
+    await world.clock.advance(30_000);
     first.close();
     await world.begin(await world.engine(), { task: 'add', args: [1], countdown: '60s' });
-    await world.clock.turn(29_900);
+    await world.clock.advance(29_900);
     expect(world.waiting).toHaveLength(0);
-    await world.clock.turn(100);
+    await world.clock.advance(100);
     expect(world.waiting).toHaveLength(1);
   });
 
@@ -199,11 +199,11 @@ describe('time', () => {
     const retry = { maxRetries: 2, backoff: '10s', jitter: false };
     const driver = await world.begin(await world.engine(), { ...boom, retry });
     await world.fail(world.take());
-    await world.clock.turn(9_900);
+    await world.clock.advance(9_900);
     expect(world.waiting).toHaveLength(0);
-    await world.clock.turn(100);
+    await world.clock.advance(100);
     await world.fail(world.take());
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     await world.fail(world.take());
     await settle();
     expect(driver.run.view.evaluation).toMatchObject({ stage: 'Ended', states: ['Failed'] });
@@ -221,7 +221,7 @@ describe('time', () => {
     world.settings = { ...world.settings, deadlineMs: 60_000 };
     const spec = { chain: [{ task: 'add' }, { task: 'add' }], finally: [{ task: 'clean' }] };
     const driver = await world.begin(await world.engine(), spec);
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     await settle();
     expect(world.take()).toMatchObject({ task: 'clean', args: [{ state: 'Failed', reason: 'DeadlineExceeded' }] });
     expect(driver.run.view.evaluation.stage).toBe('Finalizing');
@@ -235,7 +235,7 @@ describe('time', () => {
     ];
     const driver = await world.begin(await world.engine(), { group });
     const claimed = world.take();
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     await world.succeed(claimed, 1);
     expect(driver.run.view.evaluation.states).toEqual(['Failed', 'Succeeded', 'Failed']);
   });
@@ -253,7 +253,7 @@ describe('a cancel', () => {
     expect(world.waiting).toHaveLength(0);
     expect([...world.revoked]).toEqual([running.id]);
     expect(driver.run.view.evaluation.stage).toBe('Running');
-    await world.clock.turn(31_000);
+    await world.clock.advance(31_000);
     expect(world.take().task).toBe('clean');
     expect(driver.run.view.evaluation.states[0]).toBe('Cancelled');
   });
@@ -345,7 +345,7 @@ describe('what nobody took in time', () => {
     const driver = await world.begin(await world.engine(), { map: { task: 'add', range: 100, ...given } });
     const held = 100 - world.waiting.length;
     expect(held).toBeGreaterThan(50);
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     const { failures, failed } = summarise(driver.run.identity, driver.run.view, new Map());
     expect([failed, failures[0]?.type, world.waiting.length]).toEqual([100, want, 0]);
   });
@@ -355,7 +355,7 @@ describe('what nobody took in time', () => {
   test('failed as expired, when the operator took it back', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), spec);
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     expect(world.waiting).toHaveLength(0);
     expect(summarise(driver.run.identity, driver.run.view, new Map()).failures).toMatchObject([{ type: 'Expired' }]);
     expect(driver.run.view.evaluation.states[0]).toBe('Failed');
@@ -367,7 +367,7 @@ describe('what nobody took in time', () => {
   ])('a run of one task that $why has an outcome for whoever waits for it', async ({ given, want }) => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { task: 'add', ...given });
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     const [text] = await world.results.read([rootIdOf(driver.run.identity)]);
     expect(JSON.parse(text ?? '{}')).toMatchObject({ status: 'FAILURE', result: { exc_type: want } });
   });
@@ -383,7 +383,7 @@ describe('what nobody took in time', () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), spec);
     await world.revoke(world.take(), 'revoked');
-    await world.clock.turn(4_000);
+    await world.clock.advance(4_000);
     const { failures, failed } = summarise(driver.run.identity, driver.run.view, new Map());
     expect([failures[0]?.type, failed, driver.run.view.evaluation.states[0]]).toEqual([
       'TaskRevokedError',

@@ -54,7 +54,7 @@ class CeleryWorld extends RunWorld {
   async listening(): Promise<RunEngine> {
     const log: RunLog = { info: () => undefined, warn: (_fields, message) => void this.warnings.push(message) };
     const engine = await this.engine({ log });
-    await this.clock.turn(5_000);
+    await this.clock.advance(5_000);
     return engine;
   }
 
@@ -89,7 +89,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     const taken = world.takeEarly();
-    await world.clock.turn(3_600_000);
+    await world.clock.advance(3_600_000);
     expect(world.waiting).toEqual([]);
     expect(world.asked).toBeGreaterThan(50);
     expect(world.asked).toBeLessThan(70);
@@ -102,7 +102,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     await world.begun({ chain: [{ task: 'add', args: [1] }, { task: 'add' }, { task: 'add' }] });
     for (let step = 0; step < 3; step += 1) {
       const taken = world.takeEarly();
-      await world.clock.turn(4_000);
+      await world.clock.advance(4_000);
       await world.succeed(taken, 1);
     }
     expect(world.asked).toBe(0);
@@ -112,10 +112,10 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     const lost = world.takeEarly();
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     world.drop(lost);
     world.uptimes = { 'celery@b': 3_600_000 };
-    await world.clock.turn(120_000);
+    await world.clock.advance(120_000);
     const again = world.takeEarly('celery@b');
     expect(again.id).not.toBe(lost.id);
     await world.succeed(again, 4);
@@ -126,11 +126,11 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     const world = new CeleryWorld();
     await world.begun();
     const lost = world.takeEarly();
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     world.drop(lost);
     world.uptimes = { 'celery@a': 2_000, 'celery@b': 3_600_000 };
-    await world.clock.turn(10_000);
-    await world.clock.turn(50_000);
+    await world.clock.advance(10_000);
+    await world.clock.advance(50_000);
     expect(world.take().id).not.toBe(lost.id);
   });
 
@@ -140,7 +140,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     for (let attempt = 0; attempt <= 3; attempt += 1) {
       world.drop(world.takeEarly());
       world.uptimes = { [`celery@${attempt}`]: 1_000 };
-      await world.clock.turn(20_000);
+      await world.clock.advance(20_000);
     }
     expect(world.waiting).toEqual([]);
     expect(failureOf(driver).type).toBe('WorkerLost');
@@ -152,7 +152,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     const driver = await world.begun();
     for (let attempt = 0; attempt <= 1; attempt += 1) {
       world.drop(world.takeEarly());
-      await world.clock.turn(20_000);
+      await world.clock.advance(20_000);
     }
     expect(world.waiting).toEqual([]);
     expect(failureOf(driver)).toMatchObject({ type: 'NoResult' });
@@ -163,9 +163,9 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     const taken = world.takeEarly();
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     world.drop(taken);
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     expect(world.waiting).toEqual([]);
     expect(failureOf(driver)).toMatchObject({ type: 'NoResult' });
     expect(failureOf(driver).message).toContain('celery@a');
@@ -177,7 +177,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     const taken = world.takeEarly();
     await world.started(taken, 'celery@b');
     world.drop(taken);
-    await world.clock.turn(30_000);
+    await world.clock.advance(30_000);
     expect(failureOf(driver)).toMatchObject({ type: 'NoResult' });
     expect(world.take().task).toBe('celery.chord_unlock');
   });
@@ -188,7 +188,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     const taken = world.takeEarly();
     await world.started(taken, 'celery@b');
     world.drop(taken);
-    await world.clock.turn(30_000);
+    await world.clock.advance(30_000);
     expect(world.take().id).not.toBe(taken.id);
   });
 
@@ -199,7 +199,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     const lost = world.takeEarly();
     expect(lost.task).toBe('celery.chord_unlock');
     world.drop(lost);
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     const again = world.take();
     expect([again.task, again.id === lost.id]).toEqual(['celery.chord_unlock', false]);
     expect(driver.run.view.evaluation.stage).toBe('Finalizing');
@@ -210,12 +210,12 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     const driver = await world.begun();
     world.silence = '1 of 2 workers do not answer';
     world.drop(world.takeEarly());
-    await world.clock.turn(600_000);
+    await world.clock.advance(600_000);
     expect(world.waiting).toEqual([]);
     expect(stateOf(driver)).toBe('Active');
     expect(world.warnings).toEqual(['what became of a task that is in no queue is not judged for the present']);
     world.silence = undefined;
-    await world.clock.turn(30_000);
+    await world.clock.advance(30_000);
     expect(world.waiting).toHaveLength(1);
   });
 
@@ -223,13 +223,13 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     const world = new CeleryWorld();
     await world.begun();
     const taken = world.takeEarly();
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     world.leaves('celery@a');
     world.drop(taken);
     world.uptimes = { 'celery@b': 3_600_000 };
-    await world.clock.turn(590_000);
+    await world.clock.advance(590_000);
     expect(world.waiting).toEqual([]);
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     expect(world.waiting).toHaveLength(1);
   });
 
@@ -239,7 +239,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     world.drop(world.takeEarly());
     for (let left = 0; left < 3; left += 1) {
       world.leaves(`celery@c${left}`);
-      await world.clock.turn(290_000);
+      await world.clock.advance(290_000);
     }
     expect(world.waiting).toHaveLength(1);
   });
@@ -250,14 +250,14 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     await world.begin(before, { task: 'add' });
     const taken = world.takeEarly();
     await world.started(taken, 'celery@a');
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     before.close();
     world.drop(taken);
     world.uptimes = { 'celery@b': 3_600_000 };
     await world.begun();
-    await world.clock.turn(590_000);
+    await world.clock.advance(590_000);
     expect(world.waiting).toEqual([]);
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     expect(world.waiting).toHaveLength(1);
   });
 
@@ -267,10 +267,10 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     await world.begin(before, { task: 'add' });
     world.drop(world.takeEarly());
     before.close();
-    await world.clock.turn(200);
+    await world.clock.advance(200);
     world.uptimes = { 'celery@b': 3_600_000 };
     await world.begin(await world.engine(), { task: 'add' });
-    await world.clock.turn(590_000);
+    await world.clock.advance(590_000);
     expect(world.waiting).toEqual([]);
   });
 
@@ -281,10 +281,10 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     const taken = world.takeEarly();
     before.close();
     await world.begun();
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     world.drop(taken);
     world.uptimes = { 'celery@b': 3_600_000 };
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     expect(world.waiting).toHaveLength(1);
   });
 
@@ -292,12 +292,12 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     const world = new CeleryWorld();
     const before = await world.listening();
     await world.begin(before, { task: 'add' });
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     before.close();
     await world.begun();
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     world.drop(world.takeEarly());
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     expect(world.waiting).toHaveLength(1);
   });
 
@@ -311,7 +311,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
       if (world.asked === 1) void world.succeed(taken, 4);
       return census(ids);
     };
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     expect(world.waiting).toEqual([]);
     expect(stateOf(driver)).toBe('Succeeded');
   });
@@ -322,7 +322,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     world.router = (task, queue) => ({ ...router(task, queue), isAsked: false });
     await world.begun();
     world.drop(world.takeEarly());
-    await world.clock.turn(600_000);
+    await world.clock.advance(600_000);
     expect([world.asked, world.waiting]).toEqual([0, []]);
   });
 });

@@ -66,6 +66,6 @@ test.each([
 ])('a callback that takes an hour is $state, with asCelery $asCelery', async ({ asCelery, state }) => {
   const { world, driver } = await begun({ task: 'a', link: [{ task: 'slow' }] }, asCelery);
   await world.succeed(world.take(), 1);
-  await world.clock.turn(3_600_000);
+  await world.clock.advance(3_600_000);
   expect((await seen(world, driver)).status.handlers).toMatchObject([{ task: 'slow', state }]);
 });

@@ -33,7 +33,7 @@ async function retriesDue(): Promise<{ readonly engine: RunEngine; readonly driv
   driver.configure({ ...world.settings, suspended: true });
   await failAll();
   expect(world.calls).toHaveLength(1_216);
-  await world.clock.turn(1_000);
+  await world.clock.advance(1_000);
   world.slots = 10;
   driver.configure(world.settings);
   await settle();

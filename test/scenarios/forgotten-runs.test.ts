@@ -57,7 +57,7 @@ describe('a run that has ended', () => {
     await leader.end(driver);
     await world.beginUnreleased(former, spec, uid);
     expect((await leader.registered()).map((run) => run.uid)).toEqual([uid]);
-    await world.clock.turn(305_000);
+    await world.clock.advance(305_000);
     await kube.until('the registry is asked for', 10_000, () => world.store.snapshot().registry.size === 0);
     expect(await leader.registered()).toEqual([]);
   });

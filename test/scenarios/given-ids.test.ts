@@ -41,9 +41,9 @@ class Site extends RunWorld {
   }
 
   async clientRevokes(id: string, terminates = false): Promise<void> {
-    await this.clock.turn(10);
+    await this.clock.advance(10);
     this.heard.add([id], { atMs: this.clock.nowMs(), terminates });
-    await this.clock.turn(100);
+    await this.clock.advance(100);
   }
 }
 
@@ -63,7 +63,7 @@ describe('an id that the client gave', () => {
       site.waiting.unshift(...site.waiting.splice(pick, 1));
       const taken = site.take();
       lineage.push([taken.id, headersOf(taken)['root_id'], headersOf(taken)['parent_id']]);
-      await site.clock.turn(50);
+      await site.clock.advance(50);
       await site.succeed(taken, 1);
     }
     expect(lineage).toEqual([
@@ -79,7 +79,7 @@ describe('an id that the client gave', () => {
   test('gets the outcome of a later attempt, which has an id of its own', async () => {
     const { site } = await begun({ chain: [task('a', again), task('b')] });
     await site.fail(site.take());
-    await site.clock.turn(1_100);
+    await site.clock.advance(1_100);
     const second = site.take();
     expect(decodeTaskId(second.id)).toMatchObject({ attempt: 1 });
     await site.succeed(second, 7);
@@ -103,7 +103,7 @@ describe('an id that the client gave', () => {
     engine.close();
     await site.succeed(one, 5);
     const driver = await site.send(await site.open(), plan);
-    await site.clock.turn(20_000);
+    await site.clock.advance(20_000);
     await site.succeed(other, 6);
     expect([driver.isConcluded, site.waiting]).toEqual([true, []]);
   });
@@ -112,7 +112,7 @@ describe('an id that the client gave', () => {
     const { site, engine, plan } = await begun({ chain: [task('a'), task('b')] });
     await site.workAll();
     await site.send(engine, plan, 'c');
-    await site.clock.turn(6_000);
+    await site.clock.advance(6_000);
     const taken = site.take();
     expect([taken.id, site.waiting]).toEqual(['a', []]);
     await site.succeed(taken, 40);
@@ -184,7 +184,7 @@ describe('every id comes to an end', () => {
     const { site, driver } = await begun({ chain: [{ group: [task('a'), task('b')] }, task('c')] });
     const running = site.take();
     driver.configure({ ...site.settings, cancel: true });
-    await site.clock.turn(100);
+    await site.clock.advance(100);
     expect([site.waiting, site.revoked.has('a')]).toEqual([[], true]);
     await site.revoke(running);
     expect(await site.ends('a', 'b', 'c')).toEqual([revoked, revoked, revoked]);
@@ -193,7 +193,7 @@ describe('every id comes to an end', () => {
   test('in a run that is cancelled during a countdown', async () => {
     const { site, driver } = await begun({ chain: [task('a', { countdown: '1h' }), task('b')] });
     driver.configure({ ...site.settings, cancel: true });
-    await site.clock.turn(100);
+    await site.clock.advance(100);
     expect(await site.ends('a', 'b')).toEqual([revoked, revoked]);
   });
 
@@ -213,7 +213,7 @@ describe('every id comes to an end', () => {
     site.waiting.length = 0;
     site.store.lose(driver.run.key.uid);
     await site.results.forget(['a']);
-    await site.clock.turn(6_000);
+    await site.clock.advance(6_000);
     await site.workAll();
     expect(await site.ends('a', 'b')).toEqual(ends);
   });
@@ -232,7 +232,7 @@ describe('a revoke of a given id', () => {
   test.each([true, false])('reaches a later attempt that runs only with terminate (%s)', async (terminates) => {
     const { site } = await begun(task('a', again));
     await site.fail(site.take());
-    await site.clock.turn(1_100);
+    await site.clock.advance(1_100);
     const second = site.take();
     await site.clientRevokes('a', terminates);
     expect(site.revoked.has(second.id)).toBe(terminates);
@@ -244,7 +244,7 @@ describe('a revoke of a given id', () => {
     const [encodedId] = headersOf(first)['arpeggio_step_id'] as [string];
     site.heard.add(['a', encodedId], { atMs: site.clock.nowMs(), terminates: true });
     await site.fail(first);
-    await site.clock.turn(1_100);
+    await site.clock.advance(1_100);
     await site.workAll();
     expect([await site.ends('a', 'b'), driver.isConcluded]).toEqual([[1, 2], true]);
   });
@@ -266,7 +266,7 @@ describe('a revoke of a given id', () => {
     const site = new Site();
     await site.clientRevokes('a');
     site.heard.add(['b'], { atMs: 0, heardAtMs: site.clock.nowMs(), terminates: false });
-    await site.clock.turn(hours * 3_600_000);
+    await site.clock.advance(hours * 3_600_000);
     await site.send(await site.open(), planWithIds({ group: [task('a'), task('b')] }));
     await site.workAll();
     expect(await site.ends('a', 'b')).toEqual([end, end]);
@@ -276,7 +276,7 @@ describe('a revoke of a given id', () => {
     const { site, driver } = await begun({ chain: [task('a'), task('b')] });
     await site.clientRevokes('a');
     driver.configure({ ...site.settings, retryFailed: 1 });
-    await site.clock.turn(100);
+    await site.clock.advance(100);
     await site.workAll();
     expect(await site.ends('a', 'b')).toEqual([1, 2]);
   });
@@ -305,7 +305,7 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     const { site, driver } = await begun({ chain: [task('a'), task('b')] });
     if (when === 'before') site.heard.add(['a'], { atMs: site.clock.nowMs(), terminates: false });
     await storeRevoked(site, 'a');
-    await (when === 'after' ? site.clientRevokes('a') : site.clock.turn(100));
+    await (when === 'after' ? site.clientRevokes('a') : site.clock.advance(100));
     expect([site.waiting, await site.ends('a', 'b'), driver.isConcluded]).toEqual([[], [revoked, revoked], true]);
   });
 
@@ -314,7 +314,7 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     engine.close();
     await storeRevoked(site, 'a');
     const driver = await site.send(await site.open(), plan);
-    await site.clock.turn(6_000);
+    await site.clock.advance(6_000);
     expect([site.waiting, driver.isConcluded]).toEqual([[], true]);
   });
 
@@ -332,7 +332,7 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     const { site, driver, searched, answer } = await withSlowBroker({ group: ids.map((id) => task(id)) });
     for (const id of [...ids, ...ids]) await storeRevoked(site, id);
     answer();
-    await site.clock.turn(100);
+    await site.clock.advance(100);
     expect([site.waiting, searched.length, driver.isConcluded]).toEqual([[], 2, true]);
   });
 
@@ -340,7 +340,7 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     const { site, driver, searched, answer } = await withSlowBroker(task('a'));
     for (const id of ['a', 'a']) await storeRevoked(site, id);
     answer();
-    await site.clock.turn(100);
+    await site.clock.advance(100);
     expect([site.waiting, searched.length, driver.isConcluded]).toEqual([[], 1, true]);
   });
 
@@ -358,7 +358,7 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     await storeRevoked(site, 'a');
     await site.clientRevokes('a');
     await site.succeed(taken, 1);
-    await site.clock.turn(4_000);
+    await site.clock.advance(4_000);
     await site.workAll();
     expect(await site.ends('a', 'b')).toEqual([1, 2]);
   });
@@ -366,7 +366,7 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
   test('differs from one that a worker has taken and dropped, which ends a little later', async () => {
     const { site, driver } = await begun({ chain: [task('a'), task('b')] });
     await site.revoke(site.take(), 'revoked');
-    await site.clock.turn(4_000);
+    await site.clock.advance(4_000);
     expect([await site.ends('a', 'b'), driver.isConcluded]).toEqual([[revoked, revoked], true]);
   });
 

@@ -144,10 +144,10 @@ describe('what runs send that is large', () => {
     };
     const results = Array.from({ length: 6 }, () => world.take());
     for (const taken of results) await world.succeed(taken, most);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect([world.waiting.length, memory.work.taken > 0]).toEqual([0, true]);
     resolve(undefined);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect([world.take().task, world.take().task]).toEqual(['count', 'count']);
     expect(memory.work.taken).toBe(0);
     expect([stateOf(first), stateOf(second)]).toEqual(['Active', 'Active']);
@@ -170,7 +170,7 @@ describe('what runs send that is large', () => {
     const results = Array.from({ length: 8 }, () => world.take());
     for (const taken of results) await world.succeed(taken, most);
     resolve(undefined);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect(drivers.map(({ isConcluded }) => isConcluded)).toEqual([true, true, true, true]);
     expect(memory.work.taken).toBe(0);
   });

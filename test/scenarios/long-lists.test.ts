@@ -82,7 +82,7 @@ describe('with a value store, a task gets a list that is too long for a message'
     while (world.calls.length < 2_499) {
       const count = Math.min(world.waiting.length, 2_499 - world.calls.length);
       await Promise.all(upTo(count).map(() => world.perform(world.take())));
-      await world.clock.turn(100);
+      await world.clock.advance(100);
     }
     engine.close();
     world.store.texts = () => Promise.reject(new Error('the operator reads results'));
@@ -211,7 +211,7 @@ describe('without a value store, a list that is too long', () => {
     await world.work(calls - 1);
     expect(driver.run.view.evaluation.isStopping).toBeUndefined();
     await world.work(1);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     const { root, status, names } = await seen(world, driver);
     expect([root, names.length, world.waiting]).toEqual(['Failed', calls, []]);
     expect(status.failures?.[0]).toMatchObject({ path, type: 'ResultTooLarge' });
@@ -227,7 +227,7 @@ describe('without a value store, a list that is too long', () => {
     engine.close();
     const driver = await world.begin(await world.engine({ store: leavingStore(world.store) }), spec);
     await world.work(1);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect((await seen(world, driver)).root).toBe('Failed');
   });
 
@@ -235,7 +235,7 @@ describe('without a value store, a list that is too long', () => {
     const spec = { chain: [map(30), reduce] };
     const { world, engine } = await begun(spec, noStore);
     await world.work(10);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     engine.close();
     Object.assign(world, { hasStore: true, settings: { ...world.settings, retryFailed: 1 } });
     (await world.begin(await world.engine(), spec)).release();

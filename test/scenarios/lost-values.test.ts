@@ -65,7 +65,7 @@ describe('results that vanish alone, while the head stands and the operator live
     // It has been called, and needs nothing: nothing runs again for it.
     expect([world.waiting.length, driver.losses.times]).toEqual([0, 0]);
     await world.fail(third);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     const first = world.take();
     expect(first).toMatchObject({ task: 'a' });
     await world.succeed(first, 1);
@@ -106,7 +106,7 @@ describe('results that vanish alone, while the head stands and the operator live
     const member = world.take();
     const { driver } = await takenOver(before, spec);
     await world.fail(member);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     await world.succeed(world.take(), [7, 8]);
     const [first, second] = [world.take(), world.take()];
     expect([first.args, second.args]).toEqual([[7], [8]]);
@@ -147,7 +147,7 @@ describe('results that vanish alone, while the head stands and the operator live
       expect(second.task).toBe('b');
       left = await takenOver(left, spec);
       await world.fail(second);
-      await world.clock.turn(300_000);
+      await world.clock.advance(300_000);
     }
     const { root, status } = await seen(world, left.driver);
     expect([root, world.waiting.length]).toEqual(['Failed', 0]);
@@ -169,14 +169,14 @@ describe('results that vanish alone, while the head stands and the operator live
     const second = world.take();
     const { driver } = await takenOver(before, spec);
     await world.fail(second);
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     const { root, stage, names, status } = await seen(world, driver);
     expect([root, stage, names]).toEqual(['Failed', 'Ended', ['a', 'b']]);
     expect(status.failures).toMatchObject([
       { type: 'ResultLost', path: 'spec.chain[1]', message: expect.stringMatching(says) as unknown },
     ]);
     await configure(world, driver, { retryFailed: 1 });
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     expect((await seen(world, driver)).names).toEqual(['a', 'b']);
   });
 
@@ -189,7 +189,7 @@ describe('results that vanish alone, while the head stands and the operator live
     const member = world.take();
     const { driver } = await takenOver(before, spec);
     await world.fail(member);
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     const { root, names, status } = await seen(world, driver);
     expect([root, names, driver.run.identity.round]).toEqual(['Failed', ['one', 'two', 'x', 'x'], 0]);
     expect(status.failures).toMatchObject([{ type: 'ResultLost', task: 'x', item: 1 }]);
@@ -202,7 +202,7 @@ describe('results that vanish alone, while the head stands and the operator live
     await world.succeed(world.take(), 1);
     await configure(world, before.driver, { cancel: true });
     const { driver } = await takenOver(before, spec);
-    await world.clock.turn(120_000);
+    await world.clock.advance(120_000);
     const { stage, names, status } = await seen(world, driver);
     expect([stage, names]).toEqual(['Ended', ['a']]);
     expect(status.handlers).toMatchObject([

@@ -91,14 +91,14 @@ describe('a countdown counts from when the step is due', () => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, spec);
-    await world.clock.turn(7_000);
+    await world.clock.advance(7_000);
     await world.succeed(world.take(), 1);
-    await world.clock.turn(30_000);
+    await world.clock.advance(30_000);
     first.close();
     const driver = await world.begin(await world.engine(), spec);
-    await world.clock.turn(29_900);
+    await world.clock.advance(29_900);
     expect(world.waiting).toEqual([]);
-    await world.clock.turn(100);
+    await world.clock.advance(100);
     expect(world.waiting).toHaveLength(1);
     await world.workAll();
     expect((await seen(world, driver)).stage).toBe('Ended');
@@ -107,9 +107,9 @@ describe('a countdown counts from when the step is due', () => {
   test('and for a bare map, of every member', async () => {
     const world = new RunWorld();
     await world.begin(await world.engine(), { map: { task: 'a', range: 2_500, countdown: '60s' } });
-    await world.clock.turn(59_900);
+    await world.clock.advance(59_900);
     expect(world.waiting).toEqual([]);
-    await world.clock.turn(5_000);
+    await world.clock.advance(5_000);
     expect(world.waiting.length).toBeGreaterThan(1_900);
   });
 });

@@ -153,7 +153,7 @@ describe('a map within a map', () => {
     world.store.loseResults(world.settings.run.uid);
     const driver = await world.begin(await world.engine(), spec);
     await world.succeed(world.take(), [7, 8, 9]);
-    await world.clock.turn(1_100);
+    await world.clock.advance(1_100);
     await world.workAll();
     const { calls, stored } = await seen(world, driver);
     expect([calls.slice(2, 4), stored?.result]).toEqual([
@@ -193,7 +193,7 @@ describe('a map within a map fails with TooManyMembers', () => {
     for (const [nth, task] of lengths.map(() => world.take()).entries()) {
       await world.succeed(task, new Array(lengths[nth]).fill(0));
       // A wide run rests between its turns.
-      await world.clock.turn(500);
+      await world.clock.advance(500);
     }
     const { status } = await seen(world, driver);
     return (status.failures ?? []).map(({ type, item, message }) => [type, item, message]);

@@ -34,10 +34,10 @@ describe('while a broker apart from the results takes nothing, a run', () => {
   test.each(bounds)('ends by the $what of what was not sent', async ({ spec, type, withinMs }) => {
     const world = new ApartWorld();
     const { driver } = await world.begun(spec);
-    await world.clock.turn(withinMs);
+    await world.clock.advance(withinMs);
     expect(await ended(world, driver)).toMatchObject({ root: 'Failed', stage: 'Ended', reasons: [type] });
     world.broker = 'Takes';
-    await world.clock.turn(minute);
+    await world.clock.advance(minute);
     expect(world.waiting).toEqual([]);
   });
 
@@ -48,11 +48,11 @@ describe('while a broker apart from the results takes nothing, a run', () => {
     await world.configure(driver, { cancel: true });
     // What a hanging broker was asked for nobody can tell before the call broke.
     for (const { reject } of world.hanging) reject(new Error('Command timed out'));
-    await world.clock.turn(6_000);
+    await world.clock.advance(6_000);
     const { root, status } = await seen(world, driver);
     expect([root, driver.isConcluded, status.notStopped]).toEqual(['Cancelled', true, undefined]);
     world.broker = 'Takes';
-    await world.clock.turn(minute);
+    await world.clock.advance(minute);
     expect(world.waiting).toEqual([]);
   });
 
@@ -60,12 +60,12 @@ describe('while a broker apart from the results takes nothing, a run', () => {
     const world = new ApartWorld();
     world.settings = { ...world.settings, deadlineMs: 5_000 };
     const { driver } = await world.begun({ ...three, finally: [{ task: 'clean' }] });
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     expect(await ended(world, driver)).toMatchObject({ root: 'Cancelled', stage: 'Finalizing' });
-    await world.clock.turn(21 * minute);
+    await world.clock.advance(21 * minute);
     expect(await ended(world, driver)).toMatchObject({ stage: 'Ended', isConcluded: true });
     world.broker = 'Takes';
-    await world.clock.turn(minute);
+    await world.clock.advance(minute);
     expect(world.waiting).toEqual([]);
   });
 
@@ -80,7 +80,7 @@ describe('while a broker apart from the results takes nothing, a run', () => {
     expect(driver.run.view.evaluation.states[1]).toBe('Succeeded');
     expect(driver.error?.message).toContain('wait until their broker takes them: OOM');
     world.broker = 'Takes';
-    await world.clock.turn(6_000);
+    await world.clock.advance(6_000);
     expect(driver.error).toBeUndefined();
     await world.workAll();
     expect(world.calls).toEqual(['a', 'a', 'b', 'c', 'end']);
@@ -91,7 +91,7 @@ describe('while a broker apart from the results takes nothing, a run', () => {
     const { driver } = await world.begun({ task: 'a' });
     await world.configure(driver, { suspended: true });
     world.broker = 'Takes';
-    await world.clock.turn(minute);
+    await world.clock.advance(minute);
     expect(world.waiting).toEqual([]);
     await world.configure(driver, { suspended: false });
     await world.workAll();
@@ -109,7 +109,7 @@ describe('a message of which nobody knows whether its broker has it', () => {
     await world.configure(driver, { cancel: true });
     world.arrive();
     world.broker = 'Takes';
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     expect(world.waiting).toEqual([]);
     expect((await seen(world, driver)).root).toBe('Cancelled');
     expect(driver.run.outbox.isEmpty).toBe(true);
@@ -122,7 +122,7 @@ describe('a message of which nobody knows whether its broker has it', () => {
     await world.configure(driver, { cancel: true });
     world.arrive();
     for (const { resolve } of world.hanging) resolve();
-    await world.clock.turn(6_000);
+    await world.clock.advance(6_000);
     expect([world.waiting, (await seen(world, driver)).root]).toEqual([[], 'Cancelled']);
   });
 
@@ -138,7 +138,7 @@ describe('a message of which nobody knows whether its broker has it', () => {
     world.arrive();
     for (const { reject } of world.hanging) reject(new Error('Command timed out'));
     world.broker = 'Refuses';
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     expect((await seen(world, driver)).root).toBe('Failed');
     await engine.end(driver);
     // The next operator finds it, twice, while the broker is still away.
@@ -163,7 +163,7 @@ describe('a message of which nobody knows whether its broker has it', () => {
     first.engine.close();
     world.broker = 'Takes';
     await world.begun({ task: 'a' });
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect(world.waiting.map((text) => /"redelivered":\s*true/.test(text))).toEqual([false, true]);
   });
 
@@ -184,7 +184,7 @@ describe('a message of which nobody knows whether its broker has it', () => {
     await settle();
     first.engine.close();
     const { driver } = await world.begun({ task: 'a' });
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect([world.waiting, driver.run.outbox.isEmpty]).toEqual([[], true]);
     await world.succeed(task, 1);
     expect((await seen(world, driver)).root).toBe('Succeeded');
@@ -208,22 +208,22 @@ describe('of two operators', () => {
     const old = await world.begun(three);
     const { driver } = await world.begun(three);
     await world.configure(driver, { cancel: true });
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect((await seen(world, driver)).root).toBe('Cancelled');
     world.leading = false;
     world.broker = 'Takes';
-    await world.clock.turn(minute);
+    await world.clock.advance(minute);
     expect([world.waiting, old.driver.isConcluded]).toEqual([[], true]);
   });
 
   test('a run that ended with its messages unsent is found ended, and they stay unsent', async () => {
     const world = new ApartWorld();
     const old = await world.begun({ task: 'a', waitLimit: '5s' });
-    await world.clock.turn(6_000);
+    await world.clock.advance(6_000);
     old.engine.close();
     world.broker = 'Takes';
     const { driver } = await world.begun({ task: 'a', waitLimit: '5s' });
-    await world.clock.turn(minute);
+    await world.clock.advance(minute);
     expect([world.waiting, driver.isConcluded]).toEqual([[], true]);
   });
 });
@@ -247,7 +247,7 @@ test('what was sent while its run was being read is not sent again for the older
   for (const { resolve } of world.hanging) resolve();
   await settle();
   sent(undefined);
-  await world.clock.turn(minute);
+  await world.clock.advance(minute);
   expect(world.waiting).toHaveLength(1);
 });
 
@@ -255,7 +255,7 @@ test('what is overdue while it leaves is taken back as soon as it has left', asy
   const world = new ApartWorld();
   world.broker = 'Hangs';
   const { driver } = await world.begun({ task: 'a', waitLimit: '5s' });
-  await world.clock.turn(5_500);
+  await world.clock.advance(5_500);
   expect((await seen(world, driver)).root).toBe('Active');
   world.broker = 'Takes';
   world.arrive();
@@ -281,7 +281,7 @@ test('what an ended run still asks its broker for leaves the places of its next 
   for (const { reject } of world.hanging) reject(new Error('Command timed out'));
   world.broker = 'Refuses';
   isAway = true;
-  await world.clock.turn(minute);
+  await world.clock.advance(minute);
   expect([driver.isConcluded, driver.run.outbox.mayHaveLostData]).toEqual([true, true]);
   await engine.end(driver);
   world.broker = 'Takes';
@@ -312,7 +312,7 @@ describe('a broker that delivers a message before it confirms it', () => {
     for (const call of [0, 1, 2]) await work(call);
     expect(await ended(world, driver)).toMatchObject({ root: 'Succeeded' });
     for (const { resolve } of world.hanging) resolve();
-    await world.clock.turn(minute);
+    await world.clock.advance(minute);
     expect([world.hanging.length, driver.run.outbox.isEmpty]).toEqual([3, true]);
   });
 
@@ -323,7 +323,7 @@ describe('a broker that delivers a message before it confirms it', () => {
     await settle();
     world.hanging[1]!.resolve();
     await work(1);
-    await world.clock.turn(minute);
+    await world.clock.advance(minute);
     expect(world.hanging.map(({ entries }) => entries.map(({ message }) => /"task":"(.)"/.exec(message)![1]))).toEqual([
       ['a'],
       ['b'],

@@ -23,7 +23,7 @@ test.each([{ waitLimit: '2s' }, { expires: '2s' }])(
     world.slots = undefined;
     const driver = await world.begin(await world.engine(), { map: { task: 'add', range: members, ...limit } });
     const observations = countObservations(driver);
-    await world.clock.turn(4_000);
+    await world.clock.advance(4_000);
     const { root, status } = await seen(world, driver);
     expect([root, status.failed]).toEqual(['Failed', members]);
     expect(observations()).toBe(members);
@@ -36,12 +36,12 @@ test('each message of a cancelled wide map is taken back once, and no worker is 
   const world = new RunWorld();
   world.slots = 2_000;
   const driver = await world.begin(await world.engine(), { map: { task: 'add', range: members } });
-  await world.clock.turn(100);
+  await world.clock.advance(100);
   const sent = world.waiting.length;
   expect(sent).toBeGreaterThan(5_000);
   const observations = countObservations(driver);
   driver.configure({ ...world.settings, cancel: true });
-  await world.clock.turn(1_000);
+  await world.clock.advance(1_000);
   expect(driver.run.view.evaluation.stage).toBe('Ended');
   expect([observations(), world.waiting.length, world.revoked.size]).toEqual([sent, 0, 0]);
 });

@@ -66,7 +66,7 @@ describe('a run that the operator fails on', () => {
     const other = 'bbbbbbbb-bbbb-4000-8000-000000000000';
     const bad = await world.begin(engine, { task: 'broken' });
     const good = await world.begin(engine, { chain: [{ task: 'a' }, { task: 'b' }] }, other);
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     await world.workAll();
     expect(good.run.view.evaluation.stage).toBe('Ended');
     expect(bad.error).toMatchObject({ reason: 'OperatorError' });
@@ -75,7 +75,7 @@ describe('a run that the operator fails on', () => {
     expect(said.length).toBeLessThan(25);
     expect(said.at(-1)).toMatchObject({ workflow: bad.run.key.uid, retryMs: 5_000 });
     world.router = router;
-    await world.clock.turn(5_000);
+    await world.clock.advance(5_000);
     await world.workAll();
     expect([bad.error, bad.run.view.evaluation.stage]).toEqual([undefined, 'Ended']);
   });

@@ -51,7 +51,7 @@ class CancelledRun {
     if (driver === undefined || driver.run.view.evaluation.stage !== 'Running') return this.#answer(taken);
     await this.#configure(driver, { cancel: true });
     if (this.#random.chance(0.5)) await world.revoke(taken);
-    else await world.clock.turn(31_000);
+    else await world.clock.advance(31_000);
   }
 
   async #answer(taken: Taken): Promise<void> {

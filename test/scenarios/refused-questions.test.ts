@@ -22,7 +22,7 @@ test.each([
   await world.begin(engine, { group: [{ task: 'closed' }, { task: 'open' }] });
   const [closed, open] = [world.take(), world.take()];
   for (const { id } of [closed, open]) world.taken.delete(id);
-  await world.clock.turn(60_000);
+  await world.clock.advance(60_000);
   expect(world.take().task).toBe('open');
   expect(world.waiting).toEqual([]);
   expect(warnings).toEqual(['whether tasks of queue closed were lost is not judged for the present']);

@@ -68,7 +68,7 @@ describe('a further round', () => {
     const spec = { chain: [{ task: 'a' }, { task: 'b' }], ...clean };
     const { world, driver } = await begun(spec, { deadlineMs: 60_000 });
     await world.succeed(world.take(), 1);
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     await world.workAll();
     expect((await seen(world, driver)).names).toEqual(['a', 'clean']);
     await configure(world, driver, { retryFailed: 1, deadlineMs: 3_600_000 });
@@ -85,9 +85,9 @@ describe('a further round', () => {
     // A round begins at least one tick of 10 ms after the one before it, although no time has passed.
     expect(driver.run.nowTicks).toBe(1);
     expect(after.mock.calls.map(([delayMs]) => delayMs)).not.toContain(0);
-    await world.clock.turn(9);
+    await world.clock.advance(9);
     expect((await seen(world, driver)).root).toBe('Active');
-    await world.clock.turn(1);
+    await world.clock.advance(1);
     await world.workAll();
     expect((await seen(world, driver)).root).toBe('Cancelled');
   });
@@ -178,7 +178,7 @@ describe('what an earlier round still tells', () => {
     const [a, b] = [world.take(), world.take()];
     await configure(world, driver, { cancel: true });
     await world.revoke(a);
-    await world.clock.turn(31_000);
+    await world.clock.advance(31_000);
     await configure(world, driver, { cancel: false, retryFailed: 1 });
     expect(driver.run.identity.round).toBe(1);
     await (how === 'fail' ? world.fail(b) : world.succeed(b, 99));
@@ -193,7 +193,7 @@ describe('what an earlier round still tells', () => {
     const [a, b] = [world.take(), world.take()];
     await configure(world, driver, { cancel: true });
     await world.revoke(a);
-    await world.clock.turn(31_000);
+    await world.clock.advance(31_000);
     world.settings = { ...world.settings, cancel: false, retryFailed: 1 };
     driver.configure(world.settings);
     await (how === 'fail' ? world.fail(b) : world.succeed(b, 99));
@@ -228,7 +228,7 @@ describe('a state of its own that a task told', () => {
   }
 
   test.each([
-    { why: 'attempt', spec: { task: 'a', retry }, next: (world: RunWorld) => world.clock.turn(1_000) },
+    { why: 'attempt', spec: { task: 'a', retry }, next: (world: RunWorld) => world.clock.advance(1_000) },
     {
       why: 'round',
       spec: { task: 'a' },

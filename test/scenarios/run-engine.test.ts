@@ -41,7 +41,7 @@ describe('a run', () => {
   test('publishes nothing before it is released', async () => {
     const world = new RunWorld();
     const driver = await world.beginUnreleased(await world.engine(), chain);
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     expect(world.waiting).toEqual([]);
     driver.release();
     await settle();
@@ -57,7 +57,7 @@ describe('a run', () => {
       driver.release();
     };
     driver.release();
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect(looks).toBe(1);
   });
 
@@ -73,7 +73,7 @@ describe('a run', () => {
     const driver = await world.begin(await world.engine({ results }), chain);
     for (let i = 0; i < 3; i += 1) {
       await world.workAll();
-      await world.clock.turn(6_000);
+      await world.clock.advance(6_000);
     }
     expect(stage(driver)).toBe('Ended');
   });
@@ -98,7 +98,7 @@ describe('a run', () => {
       subscribe: world.results.subscribe.bind(world.results),
     });
     const driver = await world.begin(await world.engine({ results }), canvas);
-    await world.clock.turn(6_000);
+    await world.clock.advance(6_000);
     expect(stage(driver)).toBe('Ended');
     expect(Math.max(...fetched)).toBeLessThan(10_000_000);
   });
@@ -112,7 +112,7 @@ describe('a run', () => {
     first.close();
     await world.succeed(second, 3);
     const driver = await world.begin(await world.engine(), chain);
-    await world.clock.turn(200);
+    await world.clock.advance(200);
     await world.workAll();
     expect(world.calls).toEqual(['add', 'add', 'add']);
     expect(await rootResult(world, driver)).toBe(6);
@@ -146,14 +146,14 @@ describe('a run', () => {
     const driver = await world.begin(await world.engine({ store: failing }), chain);
     isAway = true;
     await world.succeed(world.take(), 1);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect(driver.error).toMatchObject({
       reason: 'ConnectionNotReady',
       message: expect.stringContaining('away') as unknown,
     });
     expect(world.waiting).toEqual([]);
     isAway = false;
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     expect(driver.error).toBeUndefined();
     await world.workAll();
     expect(world.calls).toEqual(['add', 'add', 'add']);
@@ -178,7 +178,7 @@ describe('a run', () => {
     const driver = await world.begin(await world.engine({ store: lossy }), chain);
     loseNext = true;
     await world.succeed(world.take(), 1);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect(world.waiting).toHaveLength(1);
     await world.workAll();
     expect(driver.isConcluded).toBe(true);
@@ -191,9 +191,9 @@ describe('a lost message', () => {
     const driver = await world.begin(await world.engine(), { task: 'add', args: [4] });
     const lost = world.take();
     world.taken.clear();
-    await world.clock.turn(5_000);
+    await world.clock.advance(5_000);
     expect(world.waiting).toHaveLength(0);
-    await world.clock.turn(5_000);
+    await world.clock.advance(5_000);
     const again = world.take();
     expect(again.id).not.toBe(lost.id);
     await world.succeed(again, 4);
@@ -211,9 +211,9 @@ describe('a lost message', () => {
       isFull ? Promise.reject(new Error('OOM command not allowed')) : broker.publish(entries);
     const engine = await world.engine({ broker: { ...broker, publish } });
     const driver = await world.begin(engine, { task: 'add', args: [4] });
-    for (let seconds = 0; seconds < 60; seconds += 5) await world.clock.turn(5_000);
+    for (let seconds = 0; seconds < 60; seconds += 5) await world.clock.advance(5_000);
     isFull = false;
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     expect(world.waiting).toHaveLength(1);
     await world.succeed(world.take(), 4);
     expect(await rootResult(world, driver)).toBe(4);
@@ -225,7 +225,7 @@ describe('a lost message', () => {
     for (let attempt = 0; attempt <= 3; attempt += 1) {
       expect(world.take().task).toBe('add');
       world.taken.clear();
-      await world.clock.turn(10_000);
+      await world.clock.advance(10_000);
     }
     const errback = world.take();
     expect(errback.task).toBe('told');
@@ -240,7 +240,7 @@ describe('a lost message', () => {
     const driver = await world.begin(await world.engine(), chain);
     const slow = world.take();
     world.taken.clear();
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     expect(world.waiting).toHaveLength(1);
     await world.succeed(slow, 1);
     expect(driver.run.view.evaluation.states[1]).toBe('Succeeded');
@@ -263,7 +263,7 @@ describe('a lost message', () => {
     await world.results.store([{ id: noResultMarkerIdOf(id)!, text }]);
     world.router = (...asked) => ('reason' in now ? now : { ...(router(...asked) as Route), ...now });
     const driver = await world.begin(await world.engine(), { task: 'add' });
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     expect(world.waiting).toHaveLength(0);
     expect(driver.run.view.evaluation.states[0]).toBe('Failed');
     expect(readError(decodeFailure(driver.run.view.state.kept.get(0)).exc).type).toBe('NoResult');
@@ -276,7 +276,7 @@ describe('a lost message', () => {
     await world.begin(await world.engine(), { task: 'add' });
     world.take();
     world.taken.clear();
-    await world.clock.turn(60_000);
+    await world.clock.advance(60_000);
     expect(world.waiting).toHaveLength(0);
   });
 });
@@ -325,9 +325,9 @@ describe('when things are wrong', () => {
     const driver = await world.begin(await world.engine(), { task: 'add', link: [{ task: 'told' }] });
     await world.succeed(world.take(), 1);
     expect(stage(driver)).toBe('Finalizing');
-    await world.clock.turn(1_190_000);
+    await world.clock.advance(1_190_000);
     expect(stage(driver)).toBe('Finalizing');
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     expect(stage(driver)).toBe('Ended');
     expect(driver.run.view.evaluation.states[0]).toBe('Succeeded');
   });

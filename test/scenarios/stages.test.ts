@@ -100,7 +100,7 @@ describe.each([
     const { driver } = await begun(spec, given, world);
     await until(world);
     await configure(world, driver, { ...settings, suspended: false });
-    await world.clock.turn(20);
+    await world.clock.advance(20);
     await world.workAll();
     const { stage, names, message, status, error } = await seen(world, driver);
     expect([stage, status.state, error]).toEqual(['Ended', reason, undefined]);
@@ -110,7 +110,7 @@ describe.each([
     const { uid, run48 } = driver.run.key;
     expect(world.store.held(uid, run48, 'q')).toBe(0);
     expect(world.waiting).toEqual([]);
-    await world.clock.turn(3_600_000);
+    await world.clock.advance(3_600_000);
     expect(world.called).toHaveLength(names.length);
   });
 
@@ -118,7 +118,7 @@ describe.each([
     const { world, driver } = await begun({ task: 'a', link: [{ task: 'linked' }], finally: [{ task: 'clean' }] });
     await world.succeed(world.take(), 1);
     await configure(world, driver, settings);
-    await world.clock.turn(20);
+    await world.clock.advance(20);
     await world.workAll();
     const { names, root } = await seen(world, driver);
     expect([root, names]).toEqual(['Succeeded', ['a', 'linked', 'clean']]);
@@ -145,7 +145,7 @@ describe('an outcome that is fixed stands', () => {
     await world.fail(world.take());
     world.take();
     await configure(world, driver, { cancel: true });
-    await world.clock.turn(31_000);
+    await world.clock.advance(31_000);
     await world.workAll();
     const { status } = await seen(world, driver);
     expect(status.steps?.map(({ state }) => state)).toEqual(['Cancelled', 'Cancelled']);
@@ -161,7 +161,7 @@ describe('suspended, nothing is sent', () => {
       await until(world);
       await configure(world, driver, { suspended: true });
       const before = world.waiting.length;
-      await world.clock.turn(120_000);
+      await world.clock.advance(120_000);
       expect(world.waiting).toHaveLength(before);
       await configure(world, driver, { suspended: false });
       while (world.waiting.length > 0) {
@@ -178,7 +178,7 @@ describe('suspended, nothing is sent', () => {
     await configure(world, driver, { suspended: true });
     await world.fail(running);
     expect(world.waiting).toEqual([]);
-    await world.clock.turn(3_600_000);
+    await world.clock.advance(3_600_000);
     await configure(world, driver, { suspended: false });
     await world.workAll();
     expect((await seen(world, driver)).names).toEqual(['a', 'told', 'clean']);
@@ -193,7 +193,7 @@ describe('a handler', () => {
       task === 'told' ? { reason: 'NoQueue', message: 'no queue' } : router(task, queue);
     const { driver } = await begun({ task: 'boom', ...told }, {}, world);
     await world.workAll();
-    await world.clock.turn(1_200_000);
+    await world.clock.advance(1_200_000);
     await world.workAll();
     const { stage, names, status } = await seen(world, driver);
     expect([stage, names]).toEqual(['Ended', ['boom', 'clean']]);
@@ -209,12 +209,12 @@ describe('a handler', () => {
     });
     await world.succeed(world.take(), 1);
     expect(world.waiting).toEqual([]);
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     await world.fail(world.take());
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     await world.fail(world.take());
     expect(world.waiting).toEqual([]);
-    await world.clock.turn(5_000);
+    await world.clock.advance(5_000);
     await world.workAll();
     const { root, stage, names } = await seen(world, driver);
     expect([root, stage, names]).toEqual(['Succeeded', 'Ended', ['a', 'boom', 'boom', 'clean']]);

@@ -54,11 +54,11 @@ describe('results that nobody decides on yet', () => {
     const { results, read } = watched(world);
     const goOn = holdBack(world);
     const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), wide);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect(sum(read)).toBeGreaterThanOrEqual(unprocessedResultBytes);
     expect(sum(read)).toBeLessThan(unprocessedResultBytes * 1.2);
     goOn();
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect(stage(driver)).toBe('Ended');
     expect(read.length).toBeLessThan(members + 10);
   });
@@ -71,7 +71,7 @@ describe('results that nobody decides on yet', () => {
     while (world.waiting.length > 0) await world.succeed(world.take(), large);
     expect(read).toEqual([]);
     goOn();
-    await world.clock.turn(6_000);
+    await world.clock.advance(6_000);
     expect(stage(driver)).toBe('Ended');
     expect(read.length).toBeGreaterThan(20);
   });
@@ -89,10 +89,10 @@ describe('results that nobody decides on yet', () => {
       run.uid === stuck.run.key.uid ? Promise.reject(new Error('refused')) : advance(run, request);
     for (const each of stuckIds) await world.succeed(each, large);
     await world.succeed(last, 1);
-    await world.clock.turn(6_000);
+    await world.clock.advance(6_000);
     expect([stage(stuck), stage(driver)]).toEqual(['Running', 'Ended']);
     world.store.advance = advance;
-    await world.clock.turn(20_000);
+    await world.clock.advance(20_000);
     expect(stage(stuck)).toBe('Ended');
   });
 
@@ -139,7 +139,7 @@ describe('a result beyond what a run keeps', () => {
     const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), {
       chain: [{ task: 'a', onFailure: 'Continue' }, { task: 'b' }],
     });
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect(read).toEqual([]);
     const [failure] = (await seen(world, driver)).status.failures ?? [];
     expect(failure).toMatchObject({ task: 'a', type: 'ResultTooLarge' });
@@ -158,7 +158,7 @@ describe('a result beyond what a run keeps', () => {
     await world.results.store([{ id, text }]);
     const { results, read } = watched(world);
     const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), { task: 'a' });
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     await settle();
     expect([stage(driver), driver.run.view.evaluation.states[0], read[0]]).toEqual(['Ended', 'Succeeded', text.length]);
   });
@@ -171,7 +171,7 @@ describe('a result beyond what a run keeps', () => {
     const children = [JSON.stringify('x'.repeat(17 * 1024 * 1024)) as JsonText];
     const text = encodeResultMeta({ id, status: 'SUCCESS', resultText: '1' as JsonText, children, dateDone: null });
     await world.results.store([{ id, text }]);
-    await world.clock.turn(10_000);
+    await world.clock.advance(10_000);
     expect(read).toEqual([]);
     expect((await seen(world, driver)).status.failures).toMatchObject([{ task: 'a', type: 'ResultTooLarge' }]);
   });
@@ -190,7 +190,7 @@ test.each([
   await world.begin(engine, { task: 'a' });
   const glance = Promise.withResolvers<never>();
   results.preview = () => glance.promise;
-  await world.clock.turn(11_000);
+  await world.clock.advance(11_000);
   if (isClosed) engine.close();
   glance.reject(new Error('Connection is closed.'));
   await settle();

@@ -19,13 +19,13 @@ test.each([
     text: encodeResultMeta({ id, status, resultText: nullText, dateDone: null }),
   });
   await world.results.store([stored('STARTED')]);
-  await world.clock.turn(100);
+  await world.clock.advance(100);
   before.close();
   await world.results.store([stored('RETRY')]);
   const text = JSON.stringify({ attempt: note, id, task: 'add', worker: 'w@pod', retries: 0, beganAtMs: 1 });
   if (note !== undefined)
     await world.results.store([{ id: encodeTaskId({ ...decodeTaskId(id)!, kind: 'Record' }), text }]);
   const driver = await world.begin(await world.engine(), { task: 'add' });
-  await world.clock.turn(12_000);
+  await world.clock.advance(12_000);
   expect(slotStateAt(driver.run.view.state.slots, 0)).toBe(ends);
 });

@@ -9,7 +9,7 @@ const waiting = { task: 'a', waitLimit: '5s' };
 const notSent = 'it was not sent within its waitLimit of 5 s';
 
 async function messageOf(world: RunWorld, driver: RunDriver): Promise<string | undefined> {
-  await world.clock.turn(6_000);
+  await world.clock.advance(6_000);
   return (await seen(world, driver)).status.failures?.[0]?.message;
 }
 

@@ -125,18 +125,18 @@ describe('a map of 100,000', () => {
     const answered = { count: 0 };
     for (let i = 0; i < 2_000 && driver.run.view.evaluation.stage !== 'Ended'; i += 1) {
       await answerAll(world, answered);
-      await world.clock.turn(10);
+      await world.clock.advance(10);
     }
     expect(answered.count).toBe(members);
     const { root, status } = await seen(world, driver);
     expect([root, status.failed, status.progress]).toEqual(['Failed', 10, '100000/100000']);
     expect(JSON.stringify(status).length).toBeLessThan(64 * 1024);
     driver.configure({ ...world.settings, retryFailed: 1 });
-    for (let i = 0; i < 100 && world.waiting.length < 10; i += 1) await world.clock.turn(10);
+    for (let i = 0; i < 100 && world.waiting.length < 10; i += 1) await world.clock.advance(10);
     expect(world.waiting).toHaveLength(10);
     answered.count = 0;
     await answerAll(world, answered);
-    for (let i = 0; i < 100 && driver.run.view.evaluation.stage !== 'Ended'; i += 1) await world.clock.turn(10);
+    for (let i = 0; i < 100 && driver.run.view.evaluation.stage !== 'Ended'; i += 1) await world.clock.advance(10);
     const again = await seen(world, driver);
     expect(again.root).toBe('Succeeded');
     expect(again.stored?.result).toHaveLength(members);
@@ -150,12 +150,12 @@ test('a wide run sends fewer messages at a time while a narrow one is active, an
   await world.begin(engine, { map: { task: 'add', range: 20_000 } });
   const sentInNextTurn = async (): Promise<number> => {
     const before = world.waiting.length;
-    for (let ms = 0; ms < 10 && world.waiting.length === before; ms += 1) await world.clock.turn(1);
+    for (let ms = 0; ms < 10 && world.waiting.length === before; ms += 1) await world.clock.advance(1);
     return world.waiting.length - before;
   };
   expect(await sentInNextTurn()).toBe(500);
   await world.begin(engine, one, 'bbbbbbbb-bbbb-4000-8000-000000000000');
   expect(await sentInNextTurn()).toBe(125);
-  await world.clock.turn(250);
+  await world.clock.advance(250);
   expect(await sentInNextTurn()).toBe(500);
 });

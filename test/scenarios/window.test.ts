@@ -111,7 +111,7 @@ describe('the window before a queue', () => {
     const engine = await world.engine();
     await world.begin(engine, { map: { task: 'add', range: 1_000, waitLimit: '1s' } }, large);
     await world.begin(engine, wide, small);
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     await settle();
     expect(world.waiting).toHaveLength(46);
   });
@@ -121,7 +121,7 @@ describe('the window before a queue', () => {
     await world.begin(engine, { group: Array.from({ length: 1_500 }, () => ({ task: 'add' })) });
     expect(engine.heldBack()).toEqual(new Map([['q', 1_454]]));
     world.slots = 600;
-    await world.clock.turn(100);
+    await world.clock.advance(100);
     expect(world.waiting).toHaveLength(1_500);
     expect(engine.heldBack()).toEqual(new Map());
   });

@@ -62,7 +62,7 @@ class ApiTime {
   /** Lets so much time pass, in steps that are short beside every time of a Lease. */
   async pass(ms: number, looking: () => void = () => undefined): Promise<void> {
     for (let passed = 0; passed < ms; passed += 10) {
-      await this.#clock.turn(10);
+      await this.#clock.advance(10);
       await this.settled();
       looking();
     }

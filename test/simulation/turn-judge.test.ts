@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { Coverage } from '../../tools/simulation/oracle/coverage.ts';
 import { Findings } from '../../tools/simulation/oracle/findings.ts';
-import { TurnJudge, type TurnTaken } from '../../tools/simulation/oracle/turn-judge.ts';
+import { FairnessChecker, type FairnessSample } from '../../tools/simulation/oracle/turn-judge.ts';
 
 /** A change of a run of which more is held back. It has only what the judge reads. */
-function turn(uid: string, nowMs: number, request: object): TurnTaken {
+function turn(uid: string, nowMs: number, request: object): FairnessSample {
   return {
     workflow: { uid, key: uid, canvas: {}, resumedAtMs: -Infinity },
     request: { publishes: [], records: [], ...request },
@@ -12,12 +12,12 @@ function turn(uid: string, nowMs: number, request: object): TurnTaken {
     nowMs,
     latencyMs: 1,
     isCalm: true,
-  } as unknown as TurnTaken;
+  } as unknown as FairnessSample;
 }
 
 /** One run sends a hundred tasks, each of which fails in this way after this time, while the other sends none. */
 function sendHundred(failure: string, afterMs: number): void {
-  const judge = new TurnJudge('q', { coverage: new Coverage(), findings: new Findings() });
+  const judge = new FairnessChecker('q', { coverage: new Coverage(), findings: new Findings() });
   judge.took(turn('waiting', 0, {}));
   for (let at = 0; at < 100; at += 1) {
     judge.took(

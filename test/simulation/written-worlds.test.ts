@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { callsInTurn, limitedMap } from '../../tools/simulation/canvas/written-maps.ts';
+import { sequentialCalls, limitedMap } from '../../tools/simulation/canvas/written-maps.ts';
 import { smallWorld } from '../../tools/simulation/exhaustive.ts';
 import type { FaultKind } from '../../tools/simulation/kernel/faults.ts';
 import { runSeed } from '../../tools/simulation/seed-run.ts';
@@ -11,7 +11,7 @@ const faulty = (strengths: Partial<Record<FaultKind, number>>, faultsEndMs: numb
 
 const worlds = [
   ['MembersAgain', smallWorld(limitedMap, { ...faulty({ ValuesLost: 4, OperatorCrash: 4 }, 20_000), taskMs: 1_500 })],
-  ['CacheAfterFault', smallWorld(callsInTurn, faulty({ Slow: 0.2, AnswerLost: 0.1 }, 60_000))],
+  ['CacheAfterFault', smallWorld(sequentialCalls, faulty({ Slow: 0.2, AnswerLost: 0.1 }, 60_000))],
 ] as const;
 
 test.for(worlds)('%s, which no fixed world needs, is needed', async ([allowance, options]) => {

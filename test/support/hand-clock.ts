@@ -39,7 +39,7 @@ export class HandClock implements Clock {
    * Advances the clock by `ms`, timer by timer. After each timer it waits for the asynchronous work that the timer
    * started.
    */
-  async turn(ms: number): Promise<void> {
+  async advance(ms: number): Promise<void> {
     const endMs = this.#nowMs + ms;
     for (;;) {
       const next = [...this.#timers].filter(({ atMs }) => atMs <= endMs).sort((a, b) => a.atMs - b.atMs)[0];

@@ -43,7 +43,7 @@ const tasks: readonly (readonly [name: string, ms: number, error?: (n: number) =
  */
 export async function fillTasks(options: FillOptions): Promise<void> {
   const { client, prefix, namespace, count, queue = 'celery' } = options;
-  const [record, turns] = [new AttemptEventWriter(client, prefix), new AttemptEventReader(client, prefix)];
+  const [record, reader] = [new AttemptEventWriter(client, prefix), new AttemptEventReader(client, prefix)];
   const folded = { kept: new AttemptStatsStore(options), cluster };
   const nowMs = Date.now();
   let serial = 0;
@@ -56,7 +56,7 @@ export async function fillTasks(options: FillOptions): Promise<void> {
   };
   const surroundings = { namespaceOf: () => namespace, open: () => Promise.resolve(folded), nowMs };
   const fold = async (): Promise<void> => {
-    while ((await runAggregationPass(turns, surroundings)).hasMore);
+    while ((await runAggregationPass(reader, surroundings)).hasMore);
   };
   for (let first = 0; first < count; first += eventLimits.inBatch) {
     const events = Array.from({ length: Math.min(eventLimits.inBatch, count - first) }, (_, at) =>

@@ -6,7 +6,7 @@ import { progress } from './progress.ts';
 import type { Figure, PeerName, Peers, PeerSides, Row } from './row.ts';
 import type { Stage } from './stage.ts';
 import type { Measured } from './table.ts';
-import { takeTurns, type Side, type Values } from './turns.ts';
+import { runInterleaved, type Side, type Values } from './turns.ts';
 
 const us = 'Arpeggio';
 const baselineName = 'the other commit';
@@ -37,12 +37,12 @@ export async function measureRow(chosen: ChosenRow, stage: StageAccess, options:
     const sides: Side[] = [];
     for (const name of peers) sides.push(peerSide(name, await stage.peer(name), row.peers ?? {}, isWhole));
     if (baseline !== undefined)
-      sides.push({ name: baselineName, measure: (inTurns) => row.ours(baseline, { inTurns, isWhole }) });
+      sides.push({ name: baselineName, measure: (measureRounds) => row.ours(baseline, { measureRounds, isWhole }) });
     // Arpeggio comes last, so that if it has only one round, a peer has rounds before and after it.
-    sides.push({ name: us, measure: (inTurns) => row.ours(bench, { inTurns, isWhole }) });
+    sides.push({ name: us, measure: (measureRounds) => row.ours(bench, { measureRounds, isWhole }) });
     const onRound = (name: string, round: Values): void => progress(`  ${name}: ${valuesText(round)}`);
-    const turns = takeTurns(sides, { rounds: options.rounds, settle: () => stage.settle(), onRound });
-    for (const [at, result] of (await within(deadlineSeconds(row, options), turns)).entries()) {
+    const measuring = runInterleaved(sides, { rounds: options.rounds, settle: () => stage.settle(), onRound });
+    for (const [at, result] of (await within(deadlineSeconds(row, options), measuring)).entries()) {
       const name = sides[at]?.name ?? us;
       if (result.status === 'fulfilled') values.set(name, result.value);
       else failures.push(`${name}: ${reported(result.reason)}`);
@@ -62,7 +62,7 @@ export async function measureRow(chosen: ChosenRow, stage: StageAccess, options:
 }
 
 function peerSide<Name extends PeerName>(name: Name, peer: Peers[Name], sides: PeerSides, isWhole: boolean): Side {
-  return { name, measure: async (inTurns) => (await sides[name]?.(peer, { inTurns, isWhole })) ?? {} };
+  return { name, measure: async (measureRounds) => (await sides[name]?.(peer, { measureRounds, isWhole })) ?? {} };
 }
 
 /** A peer must give a value for each figure whose target names it. A missing one becomes NaN, which fails the row. */

@@ -5,7 +5,7 @@ import type { BenchOptions } from './bench-options.ts';
 import type { Bench } from './bench.ts';
 import type { BullMqPeer } from './bullmq-peer.ts';
 import type { CeleryPeer } from './celery-peer.ts';
-import type { InTurns, Values } from './turns.ts';
+import type { MeasureRounds, Values } from './turns.ts';
 
 export type { Values } from './turns.ts';
 
@@ -31,13 +31,13 @@ export type Figure = {
 };
 
 /** What a side receives in order to measure a row. */
-export type Turns = {
-  readonly inTurns: InTurns;
+export type MeasureOptions = {
+  readonly measureRounds: MeasureRounds;
   /** False if only the figures with a `ratioTarget` are needed. */
   readonly isWhole: boolean;
 };
 
-export type PeerSides = { readonly [Name in PeerName]?: (peer: Peers[Name], turns: Turns) => Promise<Values> };
+export type PeerSides = { readonly [Name in PeerName]?: (peer: Peers[Name], measureOptions: MeasureOptions) => Promise<Values> };
 
 /**
  * A scenario and its figures. It must scale its amounts and waits with `size.ts`, because the tests run it at a tiny
@@ -49,7 +49,7 @@ export type Row = {
   /** True for a row that takes minutes: it is measured only with `--scale` or when it is named. Default false. */
   readonly isHeavy?: true;
   readonly figures: (options: BenchOptions) => readonly Figure[];
-  readonly ours: (bench: Bench, turns: Turns) => Promise<Values>;
+  readonly ours: (bench: Bench, measureOptions: MeasureOptions) => Promise<Values>;
   /** The same measurement for each peer that has such a feature. */
   readonly peers?: PeerSides;
 };

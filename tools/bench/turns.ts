@@ -9,15 +9,15 @@ export type Values = Readonly<Record<string, number>>;
  * Runs `round` repeatedly, alternating with the other sides, at most `most` times. Resolves to the median of each
  * value.
  */
-export type InTurns = (round: () => Promise<Values>, most?: number) => Promise<Values>;
+export type MeasureRounds = (round: () => Promise<Values>, most?: number) => Promise<Values>;
 
 /** Arpeggio or a peer in one row. It prepares, calls `inTurns` or measures only once, and cleans up. */
 export interface Side {
   readonly name: string;
-  readonly measure: (inTurns: InTurns) => Promise<Values>;
+  readonly measure: (measureRounds: MeasureRounds) => Promise<Values>;
 }
 
-export interface TurnRules {
+export interface RoundOptions {
   readonly rounds: number;
   /** Resolves when the previous round no longer loads the machine. */
   readonly settle: () => Promise<void>;
@@ -28,11 +28,11 @@ export interface TurnRules {
  * Runs all sides of a row under a FIFO lock: A prepares, B prepares, then A, B, A, B, …. A side that fails does not
  * stop the others.
  */
-export function takeTurns(sides: readonly Side[], rules: TurnRules): Promise<PromiseSettledResult<Values>[]> {
+export function runInterleaved(sides: readonly Side[], rules: RoundOptions): Promise<PromiseSettledResult<Values>[]> {
   let lockTail: Promise<unknown> = Promise.resolve();
   const run = async ({ name, measure }: Side): Promise<Values> => {
     let own = Promise.withResolvers<undefined>();
-    const nextTurn = async (): Promise<void> => {
+    const reacquireLock = async (): Promise<void> => {
       own.resolve(undefined);
       own = Promise.withResolvers();
       const before = lockTail;
@@ -40,10 +40,10 @@ export function takeTurns(sides: readonly Side[], rules: TurnRules): Promise<Pro
       await before;
       await rules.settle();
     };
-    const inTurns: InTurns = async (round, most = Infinity) => {
+    const measureRounds: MeasureRounds = async (round, most = Infinity) => {
       const all: Values[] = [];
       while (all.length < Math.min(most, rules.rounds)) {
-        await nextTurn();
+        await reacquireLock();
         const values = await round();
         rules.onRound(name, values);
         all.push(values);
@@ -51,8 +51,8 @@ export function takeTurns(sides: readonly Side[], rules: TurnRules): Promise<Pro
       return mediansOf(all);
     };
     try {
-      await nextTurn();
-      return await measure(inTurns);
+      await reacquireLock();
+      return await measure(measureRounds);
     } finally {
       own.resolve(undefined);
     }

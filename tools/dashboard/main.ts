@@ -65,10 +65,10 @@ async function main(): Promise<void> {
     config: { ...config, healthPort: 0, logLevel: 'warn', version: 'sample' },
   });
   console.log(`http://127.0.0.1:${dashboard.port}/#token=${token}`);
-  let turn = 0;
+  let tick = 0;
   const changing = setInterval(() => {
-    turn += 1;
-    void changeSampleWorkflow(cluster.api, NAMESPACE, turn % workflows, turn);
+    tick += 1;
+    void changeSampleWorkflow(cluster.api, NAMESPACE, tick % workflows, tick);
   }, 500);
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     process.once(signal, () => {

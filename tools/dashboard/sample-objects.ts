@@ -35,9 +35,9 @@ const failed: Case = (n) => ({
 const cases: readonly Case[] = [succeeded, succeeded, succeeded, running, running, failed];
 
 /** The status of sample number `n`. A different `turn` gives a different status. */
-export function sampleStatus(n: number, turn = 0): WorkflowStatus {
-  const make = cases[(n + turn) % cases.length] ?? succeeded;
-  return make(n + turn);
+export function sampleStatus(n: number, revision = 0): WorkflowStatus {
+  const make = cases[(n + revision) % cases.length] ?? succeeded;
+  return make(n + revision);
 }
 
 const queueStatus: TaskQueueStatus = {
@@ -83,8 +83,8 @@ export async function createSampleWorkflow(api: KubeApi, namespace: string, n: n
   });
 }
 
-export async function changeSampleWorkflow(api: KubeApi, namespace: string, n: number, turn: number): Promise<void> {
-  await writeStatus(api, `${ours(namespace, 'workflows')}/${nameOf(n)}`, sampleStatus(n, turn));
+export async function changeSampleWorkflow(api: KubeApi, namespace: string, n: number, revision: number): Promise<void> {
+  await writeStatus(api, `${ours(namespace, 'workflows')}/${nameOf(n)}`, sampleStatus(n, revision));
 }
 
 const nameOf = (n: number): string => `train-${String(n).padStart(5, '0')}`;

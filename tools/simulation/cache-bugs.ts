@@ -4,13 +4,13 @@ import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { ItemSorter } from '#operator/engine/cache/item-sorter.ts';
 import { SharedCalls } from '#operator/engine/cache/shared-calls.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
-import { callsInTurn, equalCalls, shiftedBatches, unequalCalls } from './canvas/written-maps.ts';
+import { sequentialCalls, equalCalls, shiftedBatches, unequalCalls } from './canvas/written-maps.ts';
 import { smallWorld } from './exhaustive.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { replaced } from './replaced.ts';
 
-const [inTurn, slow] = [smallWorld(callsInTurn), { taskMs: 1_500, workers: 3 }];
-const lossy = smallWorld(callsInTurn, { strengths: new Map([['AnswerLost', 0.15]]), faultsEndMs: 60_000 });
+const [sequential, slow] = [smallWorld(sequentialCalls), { taskMs: 1_500, workers: 3 }];
+const lossy = smallWorld(sequentialCalls, { strengths: new Map([['AnswerLost', 0.15]]), faultsEndMs: 60_000 });
 
 /**
  * Planted bugs in the task cache, which the simulation must detect. They lie just outside what the allowances
@@ -20,12 +20,12 @@ export const cacheBugs: Readonly<Record<string, PlantedBug>> = {
   everFresh: {
     what: 'an entry of the cache is used after its ttl',
     within: 20,
-    options: { ...inTurn, spoil: everFresh },
+    options: { ...sequential, spoil: everFresh },
   },
   keepsNothing: {
     what: 'results are not written to the cache',
     within: 20,
-    options: { ...inTurn, spoil: () => spoilt('put', (keep) => keep([])) },
+    options: { ...sequential, spoil: () => spoilt('put', (keep) => keep([])) },
   },
   equalCallsRace: {
     what: 'a call is sent although an equal one is in flight',

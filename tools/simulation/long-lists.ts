@@ -25,20 +25,20 @@ function task(name: string, more: Partial<Task> = {}): Task {
 const map = (more: Omit<FoldedMap, 'kind' | keyof typeof alone>): Element => ({ ...alone, kind: 'map', ...more });
 const inBatches = (over: FoldedMap['over'], name: string): Element =>
   map({ over, isBare: true, batch: 3, each: task(name, { batched: 'Whole' }) });
-const inTurn = (...members: readonly Element[]): Canvas => ({
+const chainOf = (...members: readonly Element[]): Canvas => ({
   root: { ...alone, kind: 'chain', members },
   finally: [],
 });
 const flaky = { outcomes: ['fails', 'succeeds'] } as const;
 
 const canvases: readonly Canvas[] = [
-  inTurn(
+  chainOf(
     map({ name: 'all', over: 9, each: task('part', { ...flaky, failsEvery: 4, continues: true }) }),
     task('reduce', flaky),
     task('again', { args: [{ name: 'all' }] }),
   ),
-  inTurn(inBatches(14, 'load'), inBatches('input', 'embed'), task('train')),
-  inTurn({
+  chainOf(inBatches(14, 'load'), inBatches('input', 'embed'), task('train')),
+  chainOf({
     ...{ ...alone, kind: 'chord' },
     header: [task('first'), map({ over: 3, each: map({ over: 3, each: task('inner') }) }), task('last')],
     body: task('body', { countdownMs: 2_000 }),

@@ -29,7 +29,7 @@ import { reportBugs } from './report-bugs.ts';
 import { canvasBugs } from './sent/canvas-bugs.ts';
 import { takeoverBugs } from './sent/takeover-bugs.ts';
 import { shareBugs } from './shares/share-bugs.ts';
-import { turnBugs } from './turn-bugs.ts';
+import { fairnessBugs } from './turn-bugs.ts';
 
 /** By name, as `npm run simulate -- --bug NAME` takes it. */
 export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
@@ -101,7 +101,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   ...takeoverBugs,
   ...leaderBugs,
   ...shareBugs,
-  ...turnBugs,
+  ...fairnessBugs,
   ...brokerBugs,
   ...escalationBugs,
   ...deathBugs,

@@ -53,9 +53,9 @@ function neverRecovers(): () => void {
   const mendRun = replaced(
     LiveRun.prototype,
     'turn',
-    (turn) =>
+    (original) =>
       async function (this: LiveRun, ...args) {
-        const taken = await turn.apply(this, args);
+        const taken = await original.apply(this, args);
         return taken.did === 'Lost' ? { ...taken, recovered: undefined } : taken;
       },
   );

@@ -9,7 +9,7 @@ import type { Swarm } from './swarm.ts';
  * Planted bugs, which the simulation must detect, in how runs share a queue: round-robin and priorities. Backpressure
  * has no port to wrap, so each bug patches its methods.
  */
-export const turnBugs: Readonly<Record<string, PlantedBug>> = {
+export const fairnessBugs: Readonly<Record<string, PlantedBug>> = {
   oneFirst: {
     what: 'only whoever waits first is looked at, and nobody notes whose turn it was',
     within: 50,

@@ -41,11 +41,11 @@ export const revokeUnique: ControlCommand = (request, worker, { consumer: { surv
 };
 
 export const enableEvents: ControlCommand = (_request, { events }) => ({
-  ok: events.turn(true) ? 'task events enabled' : 'task events already enabled',
+  ok: events.setEnabled(true) ? 'task events enabled' : 'task events already enabled',
 });
 
 export const disableEvents: ControlCommand = (_request, { events }) => ({
-  ok: events.turn(false) ? 'task events disabled' : 'task events already disabled',
+  ok: events.setEnabled(false) ? 'task events disabled' : 'task events already disabled',
 });
 
 /** Event monitors request a heartbeat when they start, to discover the workers. */

@@ -23,7 +23,7 @@ export interface ControlledWorker {
   readonly queues: Pick<ServedQueues, 'names' | 'add' | 'cancel'>;
   readonly revoked: readonly string[];
   readonly logicalClock: LogicalClock;
-  readonly events: Pick<TaskEvents, 'turn'>;
+  readonly events: Pick<TaskEvents, 'setEnabled'>;
   readonly rateLimits: Pick<RateLimits, 'change'>;
   /** The messages in the schedule that this worker reports to clients. Throws `BrokerUnavailable`. */
   listScheduled(): Promise<readonly string[]>;

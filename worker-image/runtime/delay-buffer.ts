@@ -94,7 +94,7 @@ export class DelayBuffer {
   takeLimited(task: string, start = 0, end = Infinity): readonly Delivery[] {
     const waiting = this.#rateLimited.get(task);
     const taken = waiting?.list().slice(start, end) ?? [];
-    if (start === 0) waiting?.turn();
+    if (start === 0) waiting?.rotate();
     for (const entry of taken) this.#remove(entry);
     return taken.map(({ delivery }) => delivery);
   }

@@ -36,7 +36,7 @@ export class RoundRobinQueue<Item> {
   }
 
   /** Moves the first key to the back, after it was served. */
-  turn(): void {
+  rotate(): void {
     const [first] = this.#queues;
     if (first === undefined) return;
     this.#queues.delete(first[0]);

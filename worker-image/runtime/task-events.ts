@@ -35,7 +35,7 @@ export class TaskEvents {
   }
 
   /** Enables or disables the events. Returns false if nothing changes. */
-  turn(isEnabled: boolean): boolean {
+  setEnabled(isEnabled: boolean): boolean {
     const hasChanged = this.#isEnabled !== isEnabled;
     this.#isEnabled = isEnabled;
     return hasChanged;

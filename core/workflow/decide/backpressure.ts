@@ -51,7 +51,7 @@ export interface KeyedQueueLoad {
    * True with `perKey`. Keys are known only in the per-key queues, so a task joins the round-robin only once it is
    * sent.
    */
-  readonly takesTurns: boolean;
+  readonly isRoundRobin: boolean;
   /** The parked messages have reached `maxParked`. */
   readonly isFull: boolean;
   /** The messages that are not parked yet. */
@@ -76,7 +76,7 @@ const maxUnsortedMessages = 500;
  */
 export function keyedPublishCapacityOf(
   facts: BackpressureFacts,
-  { takesTurns, isFull, unsorted }: KeyedQueueLoad,
+  { isRoundRobin: takesTurns, isFull, unsorted }: KeyedQueueLoad,
 ): number {
   if (isFull) return 0;
   const capacity = Math.max(

@@ -23,7 +23,7 @@ export interface StatusTimes {
   readonly begunAtMs: number | undefined;
   readonly nowMs: number;
   /** Whether this operator's last write was the first one of its state and round. Default false. */
-  readonly wasTurn?: boolean | undefined;
+  readonly wasTransition?: boolean | undefined;
   /** Whether tasks cannot be sent until the status is written. Default false. */
   readonly isAwaited?: boolean | undefined;
 }
@@ -111,8 +111,8 @@ export function isStateTransition(shown: WorkflowStatus | undefined, next: Workf
  * because it is written before any message is sent. Later on, a status often shows the gap between two tasks, and the
  * next task is not worth a write.
  */
-function hasFirstRunning(shown: WorkflowStatus, next: WorkflowStatus, { wasTurn = false }: StatusTimes): boolean {
-  const isFirst = wasTurn || (shown.done ?? 0) === 0;
+function hasFirstRunning(shown: WorkflowStatus, next: WorkflowStatus, { wasTransition = false }: StatusTimes): boolean {
+  const isFirst = wasTransition || (shown.done ?? 0) === 0;
   return isFirst && (shown.running ?? 0) === 0 && (next.running ?? 0) > 0;
 }
 

@@ -25,7 +25,7 @@ export function scheduleOnRabbit({ transport, queues, ...redis }: RabbitSchedule
     ...revokesOnRedis(schedule, redis),
     sampleEtas: (queue) => sampleEtasOnRabbit({ ...redis, transport }, queue),
     upcoming: (queue, withinMs) => schedule.upcoming(queue, withinMs),
-    turn: (queue, isOn) => schedule.turn(queue, isOn),
+    setEnabled: (queue, isOn) => schedule.setEnabled(queue, isOn),
     subscribeToRevokes: (onRevoke) => {
       const control = new RabbitControl({ transport, isUnnamed: true });
       // If the account may not subscribe, only workers record revokes.

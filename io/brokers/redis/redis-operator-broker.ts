@@ -167,7 +167,7 @@ function scheduleOnRedis(
     ...revokesOnRedis(schedule, { client: options.client, prefix: options.prefix, lists }),
     sampleEtas: async (queue) => sampleEtasIn(options.client, await lists.filledListsOf(queue)),
     upcoming: (queue, withinMs) => schedule.upcoming(queue, withinMs),
-    turn: (queue, isOn) => schedule.turn(queue, isOn),
+    setEnabled: (queue, isOn) => schedule.setEnabled(queue, isOn),
     subscribeToRevokes: (onRevoke) => {
       const control = new RedisControl(options);
       // If the account may not subscribe, only workers record revokes.

@@ -91,7 +91,7 @@ export class RedisSchedule implements WorkerSchedule {
     return (await this.#runInBatches<readonly string[]>('withdraw', [...ids])).flat();
   }
 
-  async turn(queue: string, isOn: boolean): Promise<void> {
+  async setEnabled(queue: string, isOn: boolean): Promise<void> {
     await this.#run('turn', [queue, isOn ? 1 : 0]);
   }
 

@@ -91,7 +91,7 @@ export class WorkflowStatusWriter {
     this.#computedAtMs.set(uid, nowMs);
     const begunAtMs =
       next.startedAt === undefined ? undefined : this.#begunAtMs(uid, Date.parse(next.startedAt), nowMs);
-    const times = { writtenAtMs: this.#writtenAtMs.get(uid), begunAtMs, nowMs, wasTurn: this.#transitioned.has(uid) };
+    const times = { writtenAtMs: this.#writtenAtMs.get(uid), begunAtMs, nowMs, wasTransition: this.#transitioned.has(uid) };
     const due = this.#expediteProgress(workflow, next, statusDue(workflow.status, next, { ...times, isAwaited }));
     if (due.write !== 'Now') return { written: false, ...nextRequeue(workflow.status, due, nowMs) };
     await this.write(workflow, complete(), ranMs);

@@ -216,7 +216,7 @@ export class QueueLimiter {
     const known = { ...keyedFacts, unsorted: keyedFacts.unsorted + this.#grantedSince + this.#grantedBefore };
     // A wide run without keys gains nothing from round-robin by key, and would block all other tasks without a key.
     distribute(
-      keyedPublishCapacityOf(facts, keyedFacts.keyless > FEW_KEYLESS ? { ...known, takesTurns: false } : known),
+      keyedPublishCapacityOf(facts, keyedFacts.keyless > FEW_KEYLESS ? { ...known, isRoundRobin: false } : known),
     );
     const normalLimit = (now.slots ?? 0) + allowedUnclaimed(facts);
     const hasLittle = (part: RunUsage): boolean => heldBy(part) < normalLimit;

@@ -222,7 +222,7 @@ export class RunDriver {
     const { shards } = this.#options;
     if (this.#alarm.suspension.isResumed) await this.#alarm.suspension.enforce();
     this.run.outbox.beginPass();
-    const outcome = await this.run.turn(shards.fence(shardOf(this.run.key.run48)), this.#pace.size);
+    const outcome = await this.run.runPass(shards.fence(shardOf(this.run.key.run48)), this.#pace.size);
     if (outcome.did === 'Something') this.#scheduled = true;
     if (outcome.did === 'Refused') await this.#onRefused(outcome);
     if (outcome.did === 'Lost') await this.#restoreAfterLoss(outcome.recovered, outcome.isOfCache);

@@ -18,7 +18,7 @@ interface PendingRequest {
   readonly worker: BudgetRequester;
   readonly length: number;
   /** The request's sequence number; the lowest came first. */
-  readonly turn: number;
+  readonly sequence: number;
 }
 
 /**
@@ -49,7 +49,7 @@ export class WorkBudget {
     this.cancelRequest(worker);
     const { namespace } = worker;
     const waiting = this.#waiting.get(namespace) ?? new Map<BudgetRequester, PendingRequest>();
-    this.#waiting.set(namespace, waiting.set(worker, { worker, length, turn: (this.#sequence += 1) }));
+    this.#waiting.set(namespace, waiting.set(worker, { worker, length, sequence: (this.#sequence += 1) }));
     this.#grant(worker);
     return this.#waiting.get(namespace)?.has(worker) !== true;
   }
@@ -94,7 +94,7 @@ export class WorkBudget {
     let first: PendingRequest | undefined;
     for (const [namespace, waiting] of this.#waiting) {
       const [next] = full.has(namespace) ? [] : waiting.values();
-      if (next !== undefined && next.turn < (first?.turn ?? Infinity)) first = next;
+      if (next !== undefined && next.sequence < (first?.sequence ?? Infinity)) first = next;
     }
     return first;
   }

@@ -193,7 +193,7 @@ export class LiveRun {
    * Runs one pass: decides on the observations, and writes the decision and the resulting messages in one call. Throws
    * what the store throws.
    */
-  async turn(fence: number, size: PassSize): Promise<PassOutcome> {
+  async runPass(fence: number, size: PassSize): Promise<PassOutcome> {
     const outcome = await this.supplies.wrapPass(() => this.#runPass(fence, size));
     if (!this.supplies.hasFetched) this.#inFlight.releaseKept();
     return this.cache === undefined ? outcome : withCacheFindings(this, this.cache, outcome);

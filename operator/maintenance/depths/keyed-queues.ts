@@ -40,7 +40,7 @@ export function keyedQueueFactsOf(
   const facts = new Map<string, KeyedQueueLoad>();
   for (const [queue, { parked, isFull = false, keyless = 0 }] of reading.lines ?? []) {
     const [rules, unsorted] = [keyedQueues(reading).get(queue), (reading.waiting.get(queue) ?? parked) - parked];
-    if (rules !== undefined) facts.set(queue, { takesTurns: rules.key !== undefined, isFull, unsorted, keyless });
+    if (rules !== undefined) facts.set(queue, { isRoundRobin: rules.key !== undefined, isFull, unsorted, keyless });
   }
   return facts;
 }

@@ -59,7 +59,7 @@ export function referenceOutcome(canvas: Canvas): CanvasOutcome {
   }
 
   function inner(element: Canvas, input: Input): Ended {
-    if ('chain' in element) return inTurn(element.chain, input);
+    if ('chain' in element) return runInSequence(element.chain, input);
     if ('group' in element) return together(element.group, input);
     if ('chord' in element) {
       const header = together(element.chord.header, input);
@@ -68,7 +68,7 @@ export function referenceOutcome(canvas: Canvas): CanvasOutcome {
     return call(element, input);
   }
 
-  function inTurn(members: readonly Canvas[], input: Input): Ended {
+  function runInSequence(members: readonly Canvas[], input: Input): Ended {
     let next = input;
     let last: Ended = { value: null };
     for (const member of members) {

@@ -8,7 +8,7 @@ const done = (): Promise<void> => Promise.resolve();
 async function dropsWith(dropBefore: () => Promise<number>): Promise<number> {
   const postgres = { prepare: done, add: done, close: done, dropBefore: vi.fn(dropBefore) };
   const bench = benchOf({ copy: (deps) => copyTo(postgres, deps) }, { config: { history: { maxAgeMs: 1_000 } } });
-  for (const ms of [0, 600_000]) await bench.clock.turn(ms);
+  for (const ms of [0, 600_000]) await bench.clock.advance(ms);
   bench.end();
   return postgres.dropBefore.mock.calls.length;
 }

@@ -26,15 +26,15 @@ async function idleOperator() {
   const hasMessages = () =>
     world.isProbeRefused ? Promise.reject(new Error('NOPERM')) : Promise.resolve(world.waiting > 0);
   bench.open({ ref, broker: { hasMessages } });
-  await bench.clock.turn(0);
-  await bench.clock.turn(10_000);
+  await bench.clock.advance(0);
+  await bench.clock.advance(10_000);
   world.readings = 0;
   return { world, clock: bench.clock };
 }
 
 test('empty queues are read once a second', async () => {
   const { world, clock } = await idleOperator();
-  await clock.turn(5_000);
+  await clock.advance(5_000);
   expect(world.readings).toBe(5);
 });
 
@@ -47,6 +47,6 @@ test.each([
 ])('after $why, the next two polls make $readings readings', async ({ change, readings }) => {
   const { world, clock } = await idleOperator();
   Object.assign(world, change);
-  await clock.turn(2 * POLL_MS);
+  await clock.advance(2 * POLL_MS);
   expect(world.readings).toBe(readings);
 });

@@ -14,6 +14,6 @@ test('runs that could not be taken over are taken over later, although no Workfl
   engines.onOpen(() => (opened += 1));
   benchOf({ keepEngine: maintainEngine }, { engines }, clock).open(connection);
   engines.get(connection);
-  for (const ms of [0, 300_000]) await clock.turn(ms);
+  for (const ms of [0, 300_000]) await clock.advance(ms);
   expect([tries, opened]).toEqual([3, 1]);
 });

@@ -6,7 +6,7 @@ import { HandClock } from '../../support/hand-clock.ts';
 /** Ten slots, so the usual window has 46 messages. */
 function openWindow(lines: Partial<KeyedQueueLoad>) {
   const window = new Backpressure({ clock: new HandClock(), capacityOf: () => 10, onCapacity: () => undefined });
-  window.setKeyedQueues(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, keyless: 0, ...lines }]]));
+  window.setKeyedQueues(new Map([['q', { isRoundRobin: true, isFull: false, unsorted: 0, keyless: 0, ...lines }]]));
   const take = (run: string, count: number): number => {
     window.request(run, new Map([['q', new Map([[defaultPriority, count]])]]));
     return window.grant(run, 'q', defaultPriority, Infinity);
@@ -47,8 +47,8 @@ test('a wide run without keys has the usual window, and other runs get in beside
 });
 
 test('with unique alone, only tasks that cannot begin widen the window', () => {
-  expect(openWindow({ takesTurns: false }).fill('a', 5_000, 5_000)).toBe(46);
-  expect(openWindow({ takesTurns: false }).fill('a', 5_000, 0)).toBe(5_000);
+  expect(openWindow({ isRoundRobin: false }).fill('a', 5_000, 5_000)).toBe(46);
+  expect(openWindow({ isRoundRobin: false }).fill('a', 5_000, 0)).toBe(5_000);
 });
 
 test('when the parked messages are too large, a run has the usual window', () => {
@@ -56,7 +56,7 @@ test('when the parked messages are too large, a run has the usual window', () =>
 });
 
 test('no message goes ahead until the rules are gone', () => {
-  const { window, take } = openWindow({ takesTurns: false });
+  const { window, take } = openWindow({ isRoundRobin: false });
   take('large', 100_000);
   window.recordRemoved('large', 'q', 2);
   window.request('large', new Map());

@@ -72,16 +72,16 @@ describe('the leader gate', () => {
   test('leads on for as long as it renews', async () => {
     const { clock, terms, start } = contend();
     await start();
-    await clock.turn(60_000);
+    await clock.advance(60_000);
     expect(terms).toEqual([{ fromMs: 0 }]);
   });
 
   test('ends its term in time although a renewal hangs for ever', async () => {
     const { clock, server, terms, start } = contend();
     await start();
-    await clock.turn(10_500);
+    await clock.advance(10_500);
     server.hangs = true;
-    await clock.turn(60_000);
+    await clock.advance(60_000);
     // The last renewal was asked for at 10 s.
     expect(terms).toEqual([{ fromMs: 0, toMs: 10_000 + leaseTimes.renewWithinMs }]);
   });
@@ -89,11 +89,11 @@ describe('the leader gate', () => {
   test('is certain that nobody else leads for only as long as others believe it alive', async () => {
     const { clock, server, terms, start, isCertain } = contend();
     await start();
-    await clock.turn(10_500);
+    await clock.advance(10_500);
     server.hangs = true;
     const certain: boolean[] = [];
     for (const ms of [3_000, 1_000, 4_000]) {
-      await clock.turn(ms);
+      await clock.advance(ms);
       certain.push(isCertain());
     }
     expect([certain, terms]).toEqual([[true, false, false], [{ fromMs: 0 }]]);
@@ -104,7 +104,7 @@ describe('the leader gate', () => {
     server.answersAfterMs = 4_500;
     await start();
     server.answersAfterMs = 0;
-    await clock.turn(10_000);
+    await clock.advance(10_000);
     expect(terms).toEqual([{ fromMs: 4_500 + leaseTimes.retryIntervalMs }]);
   });
 
@@ -112,9 +112,9 @@ describe('the leader gate', () => {
     const { clock, server, terms, start } = contend();
     server.answersAfterMs = 2_000;
     await start();
-    await clock.turn(2_500);
+    await clock.advance(2_500);
     server.hangs = true;
-    await clock.turn(60_000);
+    await clock.advance(60_000);
     expect(terms).toEqual([{ fromMs: 2_000, toMs: leaseTimes.renewWithinMs }]);
   });
 });
@@ -136,7 +136,7 @@ async function standBy() {
     const sinceMs = clock.nowMs();
     while (clock.nowMs() - sinceMs < mostMs) {
       const asking = standby.tryAcquire();
-      await clock.turn(checkIntervalMs);
+      await clock.advance(checkIntervalMs);
       if (await asking) break;
     }
     return clock.nowMs() - sinceMs;

@@ -40,7 +40,7 @@ function openWorld(slots: number, secondsOf = (_run: string): number => TASK_SEC
       for (const { run, isAhead } of waiting.splice(0, Math.min(2, slots - running.length)))
         running.push({ run, isAhead, until: now + secondsOf(run) });
       for (const { run } of running) begun.add(run);
-      await clock.turn(1_000);
+      await clock.advance(1_000);
       now += 1;
     },
   };

@@ -100,10 +100,10 @@ test('metrics get every reading of both servers, and the condition changes once 
   let changes = 0;
   redisMemoryVerdicts.subscribe(() => (changes += 1));
   bench.open(connection);
-  await bench.clock.turn(0);
+  await bench.clock.advance(0);
   for (let poll = 0; poll < 30; poll += 1) {
     brokerClient.usedMiB += 0.5;
-    await bench.clock.turn(10_000);
+    await bench.clock.advance(10_000);
   }
   // The first message, the first estimate, and one for each further minute.
   expect(changes).toBe(6);

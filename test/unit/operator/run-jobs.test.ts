@@ -21,13 +21,13 @@ test('a job has one instance for each open connection, which ends with it or wit
   });
   const [bench, first] = [benchOf({ job }), { ref }];
   for (const connection of [first, first, { ref: other }]) bench.open(connection);
-  await bench.clock.turn(1_000);
+  await bench.clock.advance(1_000);
   bench.open({ ref });
   bench.close(other);
-  await bench.clock.turn(1_000);
+  await bench.clock.advance(1_000);
   bench.end();
   bench.open({ ref: other });
-  await bench.clock.turn(5_000);
+  await bench.clock.advance(5_000);
   expect(passes).toEqual(['arpeggio 1', 'other 2', 'arpeggio 3']);
   expect(closed).toEqual(passes);
 });
@@ -37,7 +37,7 @@ test('a connection that is opened anew all the time still gets its passes', asyn
   const bench = benchOf({ job: onEach(() => ({ everyMs: 30_000, run: () => void (passes += 1) })) });
   for (let seconds = 0; seconds < 91; seconds += 7) {
     bench.open({ ref });
-    await bench.clock.turn(7_000);
+    await bench.clock.advance(7_000);
   }
   expect(passes).toBe(3);
 });
@@ -51,7 +51,7 @@ test('a pass that hangs is not begun again, holds up no other connection, and is
   }));
   const bench = benchOf({ job });
   for (const each of [ref, other]) bench.open({ ref: each });
-  await bench.clock.turn(2_000);
+  await bench.clock.advance(2_000);
   bench.end();
   await settle();
   expect(told).toEqual(['arpeggio', 'other', 'other', 'other closed']);
@@ -71,7 +71,7 @@ test('a job that falls over is named in the log and tried again, and the others 
   });
   bench.open({ ref });
   bench.read(ref, {});
-  await bench.clock.turn(2_000);
+  await bench.clock.advance(2_000);
   const jobs = ['unborn', 'broken', 'broken', 'broken'];
   expect(bench.logged).toMatchObject(jobs.map((job) => ({ level: 'error', fields: { ...ref, job } })));
   expect(seen).toBe(1);

@@ -68,7 +68,7 @@ function watch(namespace = 'ml') {
       const taken = [{ podUid: 'u', incarnation: 1, queue: 'q', count: 1 }];
       bench.open(connection, world.isRedisFull ? refusal : undefined);
       bench.read(ref, world.isRedisAway ? undefined : { taken, leases });
-      await clock.turn(1_000);
+      await clock.advance(1_000);
     }
   };
   return { world, pass, silent: { in: (each: string) => board.in(each).flat() }, beganMs };

@@ -23,7 +23,7 @@ test('large values are looked for although Workflows are deleted all the time', 
   bench.open(connection);
   for (let seconds = 0; seconds < 60; seconds += 0.5) {
     onDeleted();
-    await bench.clock.turn(500);
+    await bench.clock.advance(500);
   }
   bench.end();
   // Each look may list all Workflows of the cluster.
@@ -44,7 +44,7 @@ test('a run whose state stays hastens the scans for a minute only', async () => 
   const bench = benchOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
   const connection = { ref: { namespace: 'ml', name: 'arpeggio' }, settings, results };
   bench.open(connection);
-  for (let seconds = 0; seconds < 400; seconds += 1) await bench.clock.turn(1_000);
+  for (let seconds = 0; seconds < 400; seconds += 1) await bench.clock.advance(1_000);
   bench.end();
   const [firstMs = 0] = scannedAtMs;
   expect(scannedAtMs.map((ms) => (ms - firstMs) / 1_000)).toEqual([0, 10, 20, 30, 40, 50, 60, 360]);

@@ -19,7 +19,7 @@ test.each([
   expect(pace.endPass(slots)).toBe(restMs > 0);
   pace.begin(() => turnsMs.push(clock.nowMs() - beganMs));
   await settle(2);
-  await clock.turn(30);
+  await clock.advance(30);
   expect(turnsMs).toEqual([0, restMs]);
 });
 
@@ -28,9 +28,9 @@ test('a narrow run that always has more to do pauses once a second, so that its 
   const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
   pace.begin(() => undefined);
   await settle(2);
-  await clock.turn(999);
+  await clock.advance(999);
   expect(pace.endPass(1_500)).toBe(false);
-  await clock.turn(1);
+  await clock.advance(1);
   expect(pace.endPass(1_500)).toBe(true);
   pace.begin(() => undefined);
   await settle(2);
@@ -49,8 +49,8 @@ test('a wide run takes short turns with short pauses while a narrow run is activ
   const beganMs = clock.nowMs();
   let restedMs = 0;
   wide.begin(() => (restedMs = clock.nowMs() - beganMs));
-  await clock.turn(249);
+  await clock.advance(249);
   expect([restedMs, wide.size]).toEqual([10, shortPass]);
-  await clock.turn(1);
+  await clock.advance(1);
   expect(wide.size).toBe(fullPass);
 });

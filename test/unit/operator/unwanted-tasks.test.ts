@@ -45,7 +45,7 @@ async function watch(
   for (let s = 0; s < 15; s += 1) {
     bench.read(ref, { taken: [{ podUid: 'u', incarnation: 1, queue: 'q', count: 3 }] });
     await settle(2);
-    await bench.clock.turn(1_000);
+    await bench.clock.advance(1_000);
   }
   return { unwanted, revoked, told, takenBack };
 }

@@ -99,7 +99,7 @@ describe('the window', () => {
     await settle();
     // 100 are in flight, of which 10 fill the slots; 400 may wait.
     expect(window.grant('a', queue, defaultPriority, 1_000)).toBe(310);
-    await world.clock.turn(150);
+    await world.clock.advance(150);
     window.recordEnded('a', queue, 10);
     await settle();
     expect(window.grant('a', queue, defaultPriority, 1_000)).toBe(0);
@@ -120,7 +120,7 @@ describe('the window', () => {
   test('new workers are noticed although nobody says so', async () => {
     wantAndTake(window, 'a', 20_000);
     world.slots = 20;
-    await world.clock.turn(100);
+    await world.clock.advance(100);
     expect(world.told).toEqual([['a']]);
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(30);
   });
@@ -130,7 +130,7 @@ describe('the window', () => {
     expect(wantAndTake(window, 'a', 1_000)).toBe(64);
     window.recordWaiting(queue, 64);
     window.recordWaiting(queue, 4);
-    await world.clock.turn(100);
+    await world.clock.advance(100);
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(60);
   });
 
@@ -142,7 +142,7 @@ describe('the window', () => {
     await settle();
     const granted = window.grant('busy', queue, defaultPriority, 500);
     expect(granted).toBeLessThan(15);
-    await world.clock.turn(400);
+    await world.clock.advance(400);
     expect(granted + window.grant('busy', queue, defaultPriority, 500)).toBeGreaterThanOrEqual(20);
     window.recordEnded('first', queue, 10);
     expect(wantAndTake(window, 'stuck', 54)).toBeGreaterThan(0);
@@ -203,7 +203,7 @@ describe('the window', () => {
     for (const run of runs) want(window, run, [defaultPriority, 1_000]);
     let sent = runs.reduce((sum, run) => sum + take(run), 0);
     for (let seconds = 0; seconds < 20; seconds += 1) {
-      await clock.turn(1_000);
+      await clock.advance(1_000);
       await settle();
       for (const run of told.splice(0).flat()) sent += take(run);
     }
@@ -216,7 +216,7 @@ describe('the window', () => {
     wantAndTake(window, 'a', 100);
     window.close();
     world.slots = 50;
-    await world.clock.turn(1_000);
+    await world.clock.advance(1_000);
     expect(world.told).toEqual([]);
   });
 });
@@ -256,7 +256,7 @@ async function work(runs: Readonly<Record<string, Kind>>): Promise<(run: string)
     for (const run of Object.keys(runs)) take(run);
     for (const { run, isAhead } of waiting.splice(0, 10 - running.length))
       running.push({ run, isAhead, untilMs: nowMs + (runs[run]?.taskMs ?? 0) });
-    await clock.turn(10);
+    await clock.advance(10);
   }
   window.close();
   return (run) => ended.get(run) ?? 0;
@@ -320,7 +320,7 @@ class Model {
       want(window, run, [defaultPriority, count]);
       this.#come(run);
     } else if (does === 'end') this.#end(run, count);
-    else if (does === 'wait') await clock.turn(count);
+    else if (does === 'wait') await clock.advance(count);
     else {
       window.drop(run);
       for (const counts of [this.#inFlight, this.#due, this.#passedOver]) counts.delete(run);

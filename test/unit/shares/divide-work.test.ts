@@ -77,40 +77,40 @@ test('a new namespace has its operator at once, and ends no term', async () => {
 test('a fail-over takes under five seconds, and ends no term of the others', async () => {
   const { clock, start } = openCluster(['a', 'b', 'c']);
   const [x, y, z] = [await start('x'), await start('y'), await start('z')];
-  await clock.turn(spreadMs);
+  await clock.advance(spreadMs);
   expect([x.has(), y.has(), z.has()]).toEqual(['c', 'b', 'a']);
   x.state.isCut = true;
-  await clock.turn(2_900);
+  await clock.advance(2_900);
   expect([y.has(), z.has()]).toEqual(['b', 'a']);
-  await clock.turn(2_000);
+  await clock.advance(2_000);
   expect([y.has(), z.has()]).toEqual(['b', 'a c']);
-  await clock.turn(spreadMs);
+  await clock.advance(spreadMs);
   expect([x.has(), y.state.terms, z.state.terms]).toEqual(['', 1, 1]);
 });
 
 test('in a rollout each new pod gets the share of an old one within a look', async () => {
   const { clock, start } = openCluster(['a', 'b', 'c', 'd']);
   const old = [await start('old-1'), await start('old-2')];
-  await clock.turn(spreadMs);
+  await clock.advance(spreadMs);
   const fresh = [];
   for (const [at, each] of old.entries()) {
     const [share, next] = [each.has(), await start(`new-${at}`)];
-    await clock.turn(3_000);
+    await clock.advance(3_000);
     await each.stop();
-    await clock.turn(300);
+    await clock.advance(300);
     expect(next.has()).toBe(share);
     fresh.push(next);
   }
-  await clock.turn(spreadMs);
+  await clock.advance(spreadMs);
   expect(fresh.map(({ state }) => state.terms)).toEqual([1, 1]);
 });
 
 test('a busy namespace that appears later gets an operator to itself', async () => {
   const { clock, start, tell } = openCluster(['a', 'b', 'c', 'd'], ['hot']);
   const both = [await start('x'), await start('y')];
-  await clock.turn(spreadMs);
+  await clock.advance(spreadMs);
   await tell('hot', 'object');
-  await clock.turn(spreadMs);
+  await clock.advance(spreadMs);
   expect(both.map(({ has }) => has()).toSorted()).toEqual(['a b c d', 'hot']);
 });
 
@@ -128,7 +128,7 @@ test('an operator that does not divide waits for the living, also in the pod of 
   const winsWithin = async (ms: number): Promise<boolean> => {
     for (let passed = 0; passed < ms; passed += 250) {
       if (await plain.tryAcquire()) return true;
-      await clock.turn(250);
+      await clock.advance(250);
     }
     return false;
   };
@@ -136,7 +136,7 @@ test('an operator that does not divide waits for the living, also in the pod of 
   y.state.isCut = true;
   expect(await winsWithin(5_000)).toBe(true);
   y.state.isCut = false;
-  await clock.turn(1_000);
+  await clock.advance(1_000);
   expect(y.has()).toBe('');
 });
 
@@ -144,7 +144,7 @@ test('an operator goes on after somebody has removed the shares from the Lease',
   const { clock, start, place } = openCluster(['a']);
   const only = await start('x');
   await patchLease(place, { metadata: { annotations: { [partitionsAnnotation]: null } } });
-  await clock.turn(8_000);
+  await clock.advance(8_000);
   expect([only.has(), only.state.terms]).toEqual(['a', 2]);
 });
 
@@ -153,7 +153,7 @@ test('an empty namespace leaves the Lease after its connections are closed, and 
   const only = await start('x');
   seen.connected.add('c');
   for (const namespace of ['b', 'c']) await tell(namespace, 'previous');
-  await clock.turn(partitionTimes.forgetAfterMs + 3_000);
+  await clock.advance(partitionTimes.forgetAfterMs + 3_000);
   expect((await readLease(place))?.metadata.annotations?.[partitionsAnnotation]).toMatch(/^x_shared_\d+: a c\n$/);
   expect([only.has(), only.state.terms]).toEqual(['a c', 1]);
 });
@@ -162,13 +162,13 @@ test('with 500 namespaces an idle operator makes one call a second alone, and fi
   const { clock, seen, start } = openCluster(Array.from({ length: 500 }, (_, at) => `team-${at}`));
   const callsASecond = async (): Promise<number> => {
     const before = seen.calls;
-    await clock.turn(4_000);
+    await clock.advance(4_000);
     return (seen.calls - before) / 4;
   };
   const all = [await start('w')];
   expect(await callsASecond()).toBe(1);
   all.push(await start('x'), await start('y'), await start('z'));
-  await clock.turn(spreadMs);
+  await clock.advance(spreadMs);
   expect(all.map(({ has }) => has().split(' ').length)).toEqual([125, 125, 125, 125]);
   expect(await callsASecond()).toBe(4 * 5);
 });

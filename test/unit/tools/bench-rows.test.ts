@@ -11,7 +11,7 @@ import { installPeers } from '../../../tools/bench/peers.ts';
 import type { Figure, PeerName, Row } from '../../../tools/bench/row.ts';
 import { fanOutRow } from '../../../tools/bench/rows/fan-out.ts';
 import { figureJson, tableText } from '../../../tools/bench/table.ts';
-import { takeTurns, type Side } from '../../../tools/bench/turns.ts';
+import { runInterleaved, type Side } from '../../../tools/bench/turns.ts';
 
 const ratioTarget = { times: 1.5, of: ['asynq', 'BullMQ'] } as const;
 const rate: Figure = { key: 'rate', what: 'tasks', unit: '/s', better: 'Higher', ratioTarget };
@@ -25,9 +25,9 @@ describe('the sides of a row', () => {
       await tick();
       log.push(') ');
     };
-    const measure: Side['measure'] = async (inTurns) => {
+    const measure: Side['measure'] = async (measureRounds) => {
       await work('+');
-      const medians = await inTurns(() => work('').then(() => ({ ms: samples.shift() ?? Number.NaN })), most);
+      const medians = await measureRounds(() => work('').then(() => ({ ms: samples.shift() ?? Number.NaN })), most);
       return work('-').then(() => medians);
     };
     return { name, measure };
@@ -36,13 +36,13 @@ describe('the sides of a row', () => {
   it('take turns, never work at once, and give the median of their rounds', async () => {
     const log: string[] = [];
     const sides = [side('a', [9, 1, 4], log), side('b', [1, 2], log, 2), side('c', [1, Number.NaN, 3], log)];
-    expect(await takeTurns(sides, rules)).toMatchObject([4, 1.5, Number.NaN].map((ms) => ({ value: { ms } })));
+    expect(await runInterleaved(sides, rules)).toMatchObject([4, 1.5, Number.NaN].map((ms) => ({ value: { ms } })));
     expect(log.join('').trim()).toBe('a+() b+() c+() a() b() c() a() b() b-() c() a() a-() c() c-()');
   });
 
   it('go on when one of them fails in its turn', async () => {
-    const failing: Side = { name: 'a', measure: (inTurns) => inTurns(() => Promise.reject(new Error('gone'))) };
-    const results = await takeTurns([failing, side('b', [1, 2, 3], [])], rules);
+    const failing: Side = { name: 'a', measure: (measureRounds) => measureRounds(() => Promise.reject(new Error('gone'))) };
+    const results = await runInterleaved([failing, side('b', [1, 2, 3], [])], rules);
     expect(results).toMatchObject([{ status: 'rejected' }, { value: { ms: 2 } }]);
   });
 });

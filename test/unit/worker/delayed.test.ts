@@ -36,11 +36,11 @@ describe('messages that wait for their eta', () => {
       ['c', 40 * 86_400_000],
     ] as const)
       hold(id, ms);
-    await clock.turn(150);
+    await clock.advance(150);
     expect(due).toEqual(['a']);
-    await clock.turn(86_400_000);
+    await clock.advance(86_400_000);
     expect(due).toEqual(['a', 'b']);
-    await clock.turn(40 * 86_400_000);
+    await clock.advance(40 * 86_400_000);
     expect(due).toEqual(['a', 'b', 'c']);
     expect(delayed.held).toEqual([]);
   });

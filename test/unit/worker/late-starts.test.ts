@@ -20,15 +20,15 @@ describe('tasks that have begun', () => {
   test('are told once they have run for a second, each once', async () => {
     const { clock, told, begin } = watched();
     begin('a');
-    await clock.turn(400);
+    await clock.advance(400);
     begin('b');
-    await clock.turn(599);
+    await clock.advance(599);
     expect(told).toEqual([]);
-    await clock.turn(1);
+    await clock.advance(1);
     expect(told).toEqual(['a']);
-    await clock.turn(400);
+    await clock.advance(400);
     expect(told).toEqual(['a', 'b']);
-    await clock.turn(60_000);
+    await clock.advance(60_000);
     expect(told).toEqual(['a', 'b']);
   });
 
@@ -39,10 +39,10 @@ describe('tasks that have begun', () => {
       starts.ended(`short-${index}`);
     }
     begin('long');
-    await clock.turn(1_000);
+    await clock.advance(1_000);
     expect([told, timers]).toEqual([['long'], [1_000]]);
     begin('again');
-    await clock.turn(1_000);
+    await clock.advance(1_000);
     expect([told, timers]).toEqual([
       ['long', 'again'],
       [1_000, 1_000],

@@ -98,7 +98,7 @@ describe('a survivor', () => {
     const { clock, warn, ports } = portsOf(endPrimary);
     const reported = reportPrimaryEnd(survivor({ kind: 'Failed', ...boom }), ports);
     await clock.pause(0);
-    await clock.turn(10_000);
+    await clock.advance(10_000);
     await reported;
     expect(warn).toHaveBeenCalledOnce();
   });

@@ -93,11 +93,11 @@ describe('a task with a rate limit', () => {
     await pool.send('free', 2);
     expect(pool.began).toEqual(['a limited0 0', 'a free0 0', 'a free1 0']);
     expect([worker.busy, worker.delayed.held.length]).toEqual([0, 3]);
-    await pool.clock.turn(60_000);
+    await pool.clock.advance(60_000);
     expect(pool.began.slice(3)).toEqual(['a limited1 10', 'a limited2 20', 'a limited3 30']);
     // After a pause one may begin at once, and no more.
     await pool.send('limited', 2);
-    await pool.clock.turn(10_000);
+    await pool.clock.advance(10_000);
     expect(pool.began.slice(6)).toEqual(['a limited0 60', 'a limited1 70']);
   });
 
@@ -119,7 +119,7 @@ describe('a task with a rate limit', () => {
     const pool = new Pool();
     pool.work('a');
     await pool.send('limited', 2, 100);
-    await pool.clock.turn(200_000);
+    await pool.clock.advance(200_000);
     expect(pool.began).toEqual(['a limited0 100', 'a limited1 110']);
   });
 
@@ -129,12 +129,12 @@ describe('a task with a rate limit', () => {
     await pool.send('limited', 9);
     expect(await pool.waiting()).toBe(0);
     pool.work('b');
-    await pool.clock.turn(30_000);
+    await pool.clock.advance(30_000);
     expect(pool.began.filter((each) => each.startsWith('b')).length).toBeGreaterThanOrEqual(2);
     const drained = first.drain(1_000);
     await settle();
     expect(await drained).toBe(true);
-    await pool.clock.turn(120_000);
+    await pool.clock.advance(120_000);
     expect(new Set(pool.began.map((each) => each.split(' ')[1])).size).toBe(9);
     expect(pool.began).toHaveLength(9);
   });
@@ -144,9 +144,9 @@ describe('a task with a rate limit', () => {
     pool.work('a', 1);
     await pool.send('limited', 3);
     await pool.send('sleeps', 1);
-    await pool.clock.turn(20_000);
+    await pool.clock.advance(20_000);
     expect(pool.began).toEqual(['a limited0 0', 'a sleeps0 0']);
-    await pool.clock.turn(20_000);
+    await pool.clock.advance(20_000);
     expect(pool.began.slice(2)).toEqual(['a limited1 25', 'a limited2 35']);
   });
 
@@ -157,7 +157,7 @@ describe('a task with a rate limit', () => {
     expect(worker.rateLimits.change('limited', 'often')).toBe(false);
     expect(worker.rateLimits.change('limited', '1/s')).toBe(true);
     expect(worker.tasks.get('limited')).toMatchObject({ rateLimit: '1/s' });
-    await pool.clock.turn(2_000);
+    await pool.clock.advance(2_000);
     expect(pool.began).toEqual(['a limited0 0', 'a limited1 1', 'a limited2 2']);
     worker.rateLimits.change('limited', '0');
     await settle();
@@ -169,7 +169,7 @@ describe('a task with a rate limit', () => {
     const worker = pool.work('a');
     await pool.send('limited', 3);
     worker.revoke(['limited1'], { terminate: false });
-    await pool.clock.turn(60_000);
+    await pool.clock.advance(60_000);
     expect(pool.began).toEqual(['a limited0 0', 'a limited2 10']);
   });
 });
@@ -179,7 +179,7 @@ test('a task whose eta comes while all capacity is in use waits for room', async
   pool.work('a', 1);
   await pool.send('free', 2, 10);
   await pool.send('sleeps', 1);
-  await pool.clock.turn(60_000);
+  await pool.clock.advance(60_000);
   expect(pool.began.map((each) => each.split(' ').slice(1).join(' ')).sort()).toEqual([
     'free0 25',
     'free1 25',

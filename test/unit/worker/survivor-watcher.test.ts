@@ -19,10 +19,10 @@ test.each([
   const watcher = new PrimaryWatcher(ports as unknown as PrimaryWatcherPorts);
   watcher.began(message);
   nowMs = 900;
-  await clock.turn(900);
+  await clock.advance(900);
   watcher.ended(message, end);
   nowMs = 1_900;
-  await clock.turn(1_000);
+  await clock.advance(1_000);
   expect(pollPrimary).toHaveBeenCalledTimes(polls);
 });
 

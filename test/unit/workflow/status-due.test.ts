@@ -141,7 +141,7 @@ describe('a status is written', () => {
       shown: { ...running, running: 0 },
       next: running,
       since: 1_500,
-      wasTurn: true,
+      wasTransition: true,
       want: 500,
     },
     {
@@ -152,8 +152,8 @@ describe('a status is written', () => {
       want: 598_500,
     },
     { why: 'for small news at last', shown: running, next: { ...running, running: 4 }, since: 600_000, want: 'Now' },
-  ])('$why', ({ shown, next, age = 1_000, since, wasTurn, want }) => {
-    const due = statusDue(shown, next, { nowMs: 1e9, begunAtMs: 1e9 - age, writtenAtMs: 1e9 - since, wasTurn });
+  ])('$why', ({ shown, next, age = 1_000, since, wasTransition, want }) => {
+    const due = statusDue(shown, next, { nowMs: 1e9, begunAtMs: 1e9 - age, writtenAtMs: 1e9 - since, wasTransition });
     expect(due).toEqual(typeof want === 'number' ? { write: 'Later', afterMs: want } : { write: want });
   });
 });

@@ -5,7 +5,7 @@ import { chainLength, chordOf, sharedMembers } from '../canvases.ts';
 import { drained } from '../drained.ts';
 import { withArpeggioOn, withCeleryOn, type BrokerName, type CeleryOnBroker, type ArpeggioOnBroker } from '../on-broker.ts';
 import { median } from '../percentile.ts';
-import type { Row, Turns, Values } from '../row.ts';
+import type { Row, MeasureOptions, Values } from '../row.ts';
 import { counted, repeats } from '../size.ts';
 import { nativeRabbitPoolValues, ourRabbitPoolValues, rabbitPoolFigures } from './rabbitmq-pool.ts';
 
@@ -40,22 +40,22 @@ export function brokerRow(broker: BrokerName): Row {
       },
       ...(hasPool ? rabbitPoolFigures : []),
     ],
-    ours: (bench, turns) =>
+    ours: (bench, measureOptions) =>
       withArpeggioOn(broker, bench, async (target) => ({
-        ...(turns.isWhole ? await ourValues(target, bench.options, turns) : {}),
-        ...(hasPool ? await ourRabbitPoolValues(target, turns) : {}),
+        ...(measureOptions.isWhole ? await ourValues(target, bench.options, measureOptions) : {}),
+        ...(hasPool ? await ourRabbitPoolValues(target, measureOptions) : {}),
       })),
     peers: {
-      Celery: (peer, turns) =>
+      Celery: (peer, measureOptions) =>
         withCeleryOn(broker, peer, async (target) => ({
-          ...(turns.isWhole ? await peerValues(target, turns) : {}),
-          ...(hasPool ? await nativeRabbitPoolValues(target, turns) : {}),
+          ...(measureOptions.isWhole ? await peerValues(target, measureOptions) : {}),
+          ...(hasPool ? await nativeRabbitPoolValues(target, measureOptions) : {}),
         })),
     },
   };
 }
 
-async function ourValues({ feed, queue }: ArpeggioOnBroker, options: BenchOptions, { inTurns }: Turns): Promise<Values> {
+async function ourValues({ feed, queue }: ArpeggioOnBroker, options: BenchOptions, { measureRounds }: MeasureOptions): Promise<Values> {
   const members = sharedMembers(options);
   const spec = { chain: Array.from({ length: chainLength(options) }, () => ({ task: 'span' })) };
   const round = async (): Promise<Values> => {
@@ -67,17 +67,17 @@ async function ourValues({ feed, queue }: ArpeggioOnBroker, options: BenchOption
     return { chain, chord: sentToEndMs / 1000, plain: await drained(queue, 'noop', members * 10) };
   };
   await round();
-  return inTurns(round);
+  return measureRounds(round);
 }
 
-async function peerValues({ peer, queue }: CeleryOnBroker, { inTurns }: Turns): Promise<Values> {
+async function peerValues({ peer, queue }: CeleryOnBroker, { measureRounds }: MeasureOptions): Promise<Values> {
   const members = sharedMembers(peer.options);
   const chainMs = async (): Promise<number> => {
     const amounts = [repeats(peer.options, chains), chainLength(peer.options)];
     return median((await peer.drive<{ spans: number[] }>('spans', ...amounts)).spans);
   };
   await chainMs();
-  return inTurns(async () => {
+  return measureRounds(async () => {
     const chain = await chainMs();
     const { ms } = await peer.drive<{ ms: number }>('chords', members);
     return { chain, chord: ms / 1000, plain: await drained(queue, 'noop', members * 3) };

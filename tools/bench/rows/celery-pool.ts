@@ -7,7 +7,7 @@ import { poolQueue, poolQueueInRedis, withCeleryPool, withPeerAsInPool } from '.
 import type { CeleryPeer } from '../celery-peer.ts';
 import { drained, drainedWithCpu } from '../drained.ts';
 import { observedMs } from '../redis-observer.ts';
-import type { Row, Turns, Values } from '../row.ts';
+import type { Row, MeasureOptions, Values } from '../row.ts';
 import { counted, repeats } from '../size.ts';
 
 const times = 20;
@@ -45,8 +45,8 @@ export const celeryPoolRow: Row = {
       note: 'in these rows both sides are the same Celery worker with the same settings, those of a pool',
     },
   ],
-  ours: (bench, turns) => withCeleryPool(bench, (workerPid) => measure(inPool(bench, workerPid), turns)),
-  peers: { Celery: (peer, turns) => withPeerAsInPool(peer, (asInPool) => measure(native(asInPool), turns)) },
+  ours: (bench, measureOptions) => withCeleryPool(bench, (workerPid) => measure(inPool(bench, workerPid), measureOptions)),
+  peers: { Celery: (peer, measureOptions) => withPeerAsInPool(peer, (asInPool) => measure(native(asInPool), measureOptions)) },
 };
 
 /** How one side starts its canvases. */
@@ -88,7 +88,7 @@ function native(peer: CeleryPeer): Sender {
   };
 }
 
-async function measure(sender: Sender, { inTurns, isWhole }: Turns): Promise<Values> {
+async function measure(sender: Sender, { measureRounds, isWhole }: MeasureOptions): Promise<Values> {
   const { options, redisUrl, workerPid, chains, chordMs } = sender;
   const [queue, members, length] = [{ redisUrl, name: poolQueueInRedis }, sharedMembers(options), chainLength(options)];
   const plain = async (): Promise<Values> => {
@@ -96,9 +96,9 @@ async function measure(sender: Sender, { inTurns, isWhole }: Turns): Promise<Val
     return { plain: perSecond, plainCpu: cpuMicros };
   };
   await drained(queue, 'noop', Math.ceil(members / 2));
-  if (!isWhole) return inTurns(plain);
+  if (!isWhole) return measureRounds(plain);
   await chains(repeats(options, warmUps), length);
-  return inTurns(async () => ({
+  return measureRounds(async () => ({
     chain: await observedMs(redisUrl, poolQueueInRedis, () => chains(repeats(options, times), length)),
     chord: (await chordMs(members)) / 1000,
     ...(await plain()),

@@ -38,16 +38,16 @@ export const chainRow: Row = {
       target: 0.1,
     },
   ],
-  ours: async (bench, { inTurns }) => {
+  ours: async (bench, { measureRounds }) => {
     await ourValues(bench, repeats(bench.options, warmUps));
-    return inTurns(() => ourValues(bench, repeats(bench.options, times)));
+    return measureRounds(() => ourValues(bench, repeats(bench.options, times)));
   },
   peers: {
-    Celery: async (peer, { inTurns }) => {
+    Celery: async (peer, { measureRounds }) => {
       const run = async (count: number): Promise<readonly string[]> =>
         (await peer.drive<{ ids: string[] }>('chains', repeats(peer.options, count), chainLength(peer.options))).ids;
       await run(warmUps);
-      return inTurns(async () => ({ redis: await observedMs(peer.redisUrl, celeryQueue, () => run(times)) }));
+      return measureRounds(async () => ({ redis: await observedMs(peer.redisUrl, celeryQueue, () => run(times)) }));
     },
   },
 };

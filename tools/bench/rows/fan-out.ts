@@ -35,7 +35,7 @@ const shapes: readonly Shape[] = [
 export const fanOutRow: Row = {
   id: 'fan-out',
   figures: (options) => fanOutsOf(options, true).map((fanOut) => figureOf(fanOut, options)),
-  ours: async (bench, { inTurns, isWhole }) => {
+  ours: async (bench, { measureRounds, isWhole }) => {
     const values = await withClient(bench, 'fan-out', async (client, { chord }) => {
       const [noop, count] = [client.task<() => null>('noop'), client.task<(list: null[]) => number>('count')];
       const sendChord = async (members: number): Promise<void> => {
@@ -47,16 +47,16 @@ export const fanOutRow: Row = {
         if (found !== members) throw new Error(`the body of a chord of ${members} got ${found} results`);
       };
       await ourTimes(bench, sendChord, isWhole);
-      return inTurns(() => ourTimes(bench, sendChord, isWhole));
+      return measureRounds(() => ourTimes(bench, sendChord, isWhole));
     });
     await deleteCanvasWorkflows(bench);
     return values;
   },
   peers: {
-    Celery: (peer, { inTurns, isWhole }) => inTurns(() => celeryTimes(peer, isWhole)),
-    BullMQ: async (peer, { inTurns, isWhole }) => {
+    Celery: (peer, { measureRounds, isWhole }) => measureRounds(() => celeryTimes(peer, isWhole)),
+    BullMQ: async (peer, { measureRounds, isWhole }) => {
       await bullMqTimes(peer, isWhole);
-      return inTurns(() => bullMqTimes(peer, isWhole));
+      return measureRounds(() => bullMqTimes(peer, isWhole));
     },
   },
 };

@@ -35,9 +35,9 @@ export const growthRow: Row = {
       },
     ]);
   },
-  ours: async (bench, { inTurns }) => {
+  ours: async (bench, { measureRounds }) => {
     let round = 0;
-    const medians = await inTurns(() => measure(bench, `growth-${(round += 1)}`));
+    const medians = await measureRounds(() => measure(bench, `growth-${(round += 1)}`));
     const growths = costs.map(({ key, least }) => {
       const of = (size: string): number => Math.max(least, medians[key + size] ?? Number.NaN);
       return [key, of('Large') / of('Small')] as const;

@@ -31,21 +31,21 @@ const sentAndRan = (calls: TenantCalls, { sentMs, ranMs }: Times): number => (ca
 export const keysRow: Row = {
   id: 'keys',
   figures: (options) => [...speedFigures(options), ...backlogFigures(options)],
-  ours: async (bench, { inTurns }) => {
+  ours: async (bench, { measureRounds }) => {
     const { warmUp } = casesOf(bench.options);
     await timedWith(bench, { perKey: { key } }, warmUp);
     await timedWith(bench, {}, warmUp);
     await timedWith(bench, {}, warmUp, 'noop_in_thread');
-    const speeds = await inTurns(() => ourSpeeds(bench));
-    const behind = await inTurns(() => besideLoudTenant(bench, sized(bench.options, backlog)), 1);
+    const speeds = await measureRounds(() => ourSpeeds(bench));
+    const behind = await measureRounds(() => besideLoudTenant(bench, sized(bench.options, backlog)), 1);
     await setRules(bench, {});
     return { ...speeds, ...behind };
   },
   peers: {
-    BullMQ: async (peer, { inTurns }) => {
+    BullMQ: async (peer, { measureRounds }) => {
       const { warmUp, plain, distinct, repeated } = casesOf(peer.options);
       await peer.drained(3 * warmUp.tasks);
-      return inTurns(async () => {
+      return measureRounds(async () => {
         const ofPlain = await peer.timedDrain(plain);
         return {
           plain: ran(plain, ofPlain),
@@ -115,25 +115,25 @@ async function ourSpeeds(bench: Bench): Promise<Values> {
   const { plain, distinct, repeated } = casesOf(bench.options);
   const unique = [{ task: 'noop' }];
   const ofPlain = await timedWith(bench, {}, plain);
-  const ofTurns = await timedWith(bench, { perKey: { key } }, plain);
+  const ofPerKey = await timedWith(bench, { perKey: { key } }, plain);
   const ofMutex = await timedWith(bench, { perKey: { key, maxInFlight: 1 } }, plain);
   const ofDistinct = await timedWith(bench, { unique }, distinct);
   const ofRepeated = await timedWith(bench, { unique }, repeated);
   // Last, because threads that are still starting would slow the next case down.
   const ofThreads = await timedWith(bench, {}, plain, 'noop_in_thread');
-  const ofTurnsInThreads = await timedWith(bench, { perKey: { key } }, plain, 'noop_in_thread');
+  const ofPerKeyInThreads = await timedWith(bench, { perKey: { key } }, plain, 'noop_in_thread');
   const usual = ran(plain, ofPlain);
   return {
     plain: usual,
-    turns: ran(plain, ofTurns) / usual,
+    turns: ran(plain, ofPerKey) / usual,
     mutex: ran(plain, ofMutex) / usual,
     unique: ran(distinct, ofDistinct) / usual,
-    threads: ofThreads.ranMs / ofTurnsInThreads.ranMs,
+    threads: ofThreads.ranMs / ofPerKeyInThreads.ranMs,
     sentPlain: sentAndRan(plain, ofPlain),
     sentDistinct: sentAndRan(distinct, ofDistinct),
     sentRepeated: sentAndRan(repeated, ofRepeated),
     redisPlain: ofPlain.redisUs,
-    redisTurns: ofTurns.redisUs,
+    redisTurns: ofPerKey.redisUs,
     redisUnique: ofDistinct.redisUs,
     idleBytes: await bytesOfIdleKeyQueues(bench),
   };

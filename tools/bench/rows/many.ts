@@ -37,17 +37,17 @@ export const manyRow: Row = {
       },
     ];
   },
-  ours: async (bench, { inTurns, isWhole }) => {
+  ours: async (bench, { measureRounds, isWhole }) => {
     const first = await ended(bench, 'few', sized(bench.options, isWhole ? few : few / 5));
     // Only one round. A second would find the API server full of the first one's objects, and deleting them takes as
     // long again.
-    const second = await inTurns(async () => valuesOf(await ended(bench, 'many', sized(bench.options, many))), 1);
+    const second = await measureRounds(async () => valuesOf(await ended(bench, 'many', sized(bench.options, many))), 1);
     const rss = residentMb(bench.operatorPid);
     return { post1000: first.postMs / 1000, ended1000: first.endedMs / 1000, ...second, rss };
   },
   peers: {
-    Celery: (peer, { inTurns }) =>
-      inTurns(async () => valuesOf(await peer.drive<Took>('many', sized(peer.options, many)))),
+    Celery: (peer, { measureRounds }) =>
+      measureRounds(async () => valuesOf(await peer.drive<Took>('many', sized(peer.options, many)))),
   },
 };
 

@@ -28,11 +28,11 @@ export const mapRow: Row = {
     { key: 'object', what: 'its Workflow in the API server at the end', unit: 'KiB', better: 'Lower', target: 64 },
     { key: 'redis', what: 'its Redis at most, beyond what it used before', unit: 'MB', better: 'Lower' },
   ],
-  ours: async (bench, { inTurns }) => {
+  ours: async (bench, { measureRounds }) => {
     const { api, feed, namespace, options } = bench;
     const members = capped(options, usual, mapCap);
     await feed.run('map-warm', mapOf(repeats(options, 1000)));
-    return inTurns(async () => {
+    return measureRounds(async () => {
       const { seconds, operatorMb, operatorSeconds, redisMb } = await mapCost(bench, 'map', members);
       const object = await api.expect('GET', `${collectionPath(resources.workflows, namespace.name)}/map`);
       return {
@@ -45,8 +45,8 @@ export const mapRow: Row = {
     }, 1);
   },
   peers: {
-    Celery: (peer, { inTurns }) =>
-      inTurns(async () => {
+    Celery: (peer, { measureRounds }) =>
+      measureRounds(async () => {
         const { options } = peer;
         const { ms } = await peer.drive<{ ms: number }>('groups', options.celeryMembers);
         return { ended: ((ms / 1000) * capped(options, usual, mapCap)) / options.celeryMembers };

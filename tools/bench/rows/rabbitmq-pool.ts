@@ -10,7 +10,7 @@ import { poolQueueInRedis, withCeleryPool, withPeerAsInPool } from '../celery-po
 import { drainedWithCpu } from '../drained.ts';
 import type { CeleryOnBroker, ArpeggioOnBroker } from '../on-broker.ts';
 import { median } from '../percentile.ts';
-import type { Figure, Turns, Values } from '../row.ts';
+import type { Figure, MeasureOptions, Values } from '../row.ts';
 import { repeats } from '../size.ts';
 
 const chains = 30;
@@ -44,7 +44,7 @@ export const rabbitPoolFigures: readonly Figure[] = [
   },
 ];
 
-export function ourRabbitPoolValues({ site }: ArpeggioOnBroker, { inTurns }: Turns): Promise<Values> {
+export function ourRabbitPoolValues({ site }: ArpeggioOnBroker, { measureRounds }: MeasureOptions): Promise<Values> {
   const { options, redisUrl, amqpUrl = '' } = site;
   const step = (queue: string): Promise<number> =>
     stepMs(options, (amounts) => driveClient({ options, redisUrl, amqpUrl, queue, canvasQueue }, 'spans', amounts));
@@ -56,19 +56,19 @@ export function ourRabbitPoolValues({ site }: ArpeggioOnBroker, { inTurns }: Tur
         plainCpu: await plainCpu({ options, redisUrl, amqpUrl, workerPid }),
       });
       if (needsWarmUp(options)) await round();
-      return inTurns(round);
+      return measureRounds(round);
     }),
   );
 }
 
-export function nativeRabbitPoolValues({ peer }: CeleryOnBroker, { inTurns }: Turns): Promise<Values> {
+export function nativeRabbitPoolValues({ peer }: CeleryOnBroker, { measureRounds }: MeasureOptions): Promise<Values> {
   return withPeerAsInPool(peer, async (native) => {
     const round = async (): Promise<Values> => {
       const step = await stepMs(native.options, (amounts) => native.drive('spans', ...amounts));
       return { sentStepTypeScript: step, sentStepPython: step, plainCpu: await plainCpu(native) };
     };
     if (needsWarmUp(native.options)) await round();
-    return inTurns(round);
+    return measureRounds(round);
   });
 }
 

@@ -44,11 +44,11 @@ export const redisMemoryRow: Row = {
     figure('result', 'the result of a task that returns None'),
     figure('failure', 'the result of a task that raises'),
   ],
-  ours: (bench, { inTurns }) =>
-    withCeleryPool(bench, () => inTurns(() => withCanvasQueue(bench, canvasQueue, () => ours(bench), {}), 1)),
+  ours: (bench, { measureRounds }) =>
+    withCeleryPool(bench, () => measureRounds(() => withCanvasQueue(bench, canvasQueue, () => ours(bench), {}), 1)),
   peers: {
-    Celery: (peer, { inTurns }) =>
-      inTurns(async () => {
+    Celery: (peer, { measureRounds }) =>
+      measureRounds(async () => {
         const redis = new Redis(peer.redisUrl);
         try {
           const drive: Drive = (what, ...numbers) => peer.drive(what, ...numbers);

@@ -10,7 +10,7 @@ import { sharedMembers } from '../canvases.ts';
 import { driveClient } from '../celery-peer.ts';
 import { poolQueueInRedis, withCeleryPool, withPeerAsInPool } from '../celery-pool.ts';
 import { cpuSeconds } from '../process-usage.ts';
-import type { Row, Turns, Values } from '../row.ts';
+import type { Row, MeasureOptions, Values } from '../row.ts';
 import { counted, repeats, waitMs } from '../size.ts';
 
 const length = 3;
@@ -44,16 +44,16 @@ export const smallCanvasesRow: Row = {
       target: 2200,
     },
   ],
-  ours: (bench, turns) =>
-    withCeleryPool(bench, () => withCanvasQueue(bench, canvasQueue, () => measured(bench, turns))),
+  ours: (bench, measureOptions) =>
+    withCeleryPool(bench, () => withCanvasQueue(bench, canvasQueue, () => measured(bench, measureOptions))),
   peers: {
-    Celery: (peer, { inTurns }) =>
+    Celery: (peer, { measureRounds }) =>
       withPeerAsInPool(peer, async (asInPool) => {
         await asInPool.drive('uploads', repeats(peer.options, warmUps), length);
         const round = async (): Promise<Values> => ({
           all: (await asInPool.drive<Took>('uploads', chainsOf(peer.options), length)).ms / 1_000,
         });
-        return inTurns(round, rounds);
+        return measureRounds(round, rounds);
       }),
   },
 };
@@ -62,7 +62,7 @@ function chainsOf(options: BenchOptions): number {
   return 3 * sharedMembers(options);
 }
 
-async function measured({ api, options, redisUrl, operatorPid }: Bench, { inTurns }: Turns): Promise<Values> {
+async function measured({ api, options, redisUrl, operatorPid }: Bench, { measureRounds }: MeasureOptions): Promise<Values> {
   const writes = (): Promise<number> => apiWrites(api, /resource="(workflows|events)"/);
   const send = async (chains: number): Promise<Took> => {
     const client = { options, redisUrl, queue: poolQueueInRedis, canvasQueue };
@@ -71,7 +71,7 @@ async function measured({ api, options, redisUrl, operatorPid }: Bench, { inTurn
     return took;
   };
   await send(repeats(options, warmUps));
-  return inTurns(async () => {
+  return measureRounds(async () => {
     const [writesBefore, cpuBefore] = [await writes(), cpuSeconds(operatorPid)];
     const { ms } = await send(chainsOf(options));
     const cpu = ((cpuSeconds(operatorPid) - cpuBefore) * 1e6) / chainsOf(options);

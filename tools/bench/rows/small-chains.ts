@@ -5,7 +5,7 @@ import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { deleteCanvasWorkflows, withChainClient } from '../canvas-queue.ts';
 import { cpuSeconds, machineCpuSeconds } from '../process-usage.ts';
-import type { Row, Turns, Values } from '../row.ts';
+import type { Row, MeasureOptions, Values } from '../row.ts';
 import { sentAndRead, type ChainClient, type Chains } from '../sent-and-read.ts';
 import { counted, repeats, sized, waitMs } from '../size.ts';
 import { steady } from '../steady.ts';
@@ -54,32 +54,32 @@ export const smallChainsRow: Row = {
       better: 'Lower',
     },
   ],
-  ours: async (bench, turns) => {
+  ours: async (bench, measureOptions) => {
     const values = await withChainClient(bench, 'small-chains', (client) =>
-      inRounds(bench.options, turns, (sent) => measure(bench, client, sent)),
+      inRounds(bench.options, measureOptions, (sent) => measure(bench, client, sent)),
     );
     await deleteCanvasWorkflows(bench);
     return values;
   },
   peers: {
-    BullMQ: (peer, turns) =>
-      inRounds(peer.options, turns, async (sent) => ({ all: await sentAndRead(peer.chains, sent, peer.options) })),
+    BullMQ: (peer, measureOptions) =>
+      inRounds(peer.options, measureOptions, async (sent) => ({ all: await sentAndRead(peer.chains, sent, peer.options) })),
   },
 };
 
 /** The rounds with failures come last, so that what they leave behind does not slow the others. */
 async function inRounds(
   options: BenchOptions,
-  turns: Turns,
+  measureOptions: MeasureOptions,
   round: (sent: Chains) => Promise<Values>,
 ): Promise<Values> {
   const count = sized(options, chains);
   await round({ count: repeats(options, warmUps) });
-  const values = await turns.inTurns(async () => {
+  const values = await measureOptions.measureRounds(async () => {
     const before = machineCpuSeconds();
     return { ...(await round({ count })), cpu: ((machineCpuSeconds() - before) / count) * 1e6 };
   });
-  const { all = Number.NaN, operatorCpu } = await turns.inTurns(() => round({ count, doesTenthFail: true }));
+  const { all = Number.NaN, operatorCpu } = await measureOptions.measureRounds(() => round({ count, doesTenthFail: true }));
   return { ...values, failing: all, ...(operatorCpu === undefined ? {} : { failingCpu: operatorCpu }) };
 }
 

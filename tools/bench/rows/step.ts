@@ -20,14 +20,14 @@ export const stepRow: Row = {
     { key: 'starts50', what: 'task end → next task runs, p50', unit: 'ms', better: 'Lower' },
     { key: 'starts99', what: 'task end → next task runs, p99', unit: 'ms', better: 'Lower' },
   ],
-  ours: async (bench, { inTurns }) => {
+  ours: async (bench, { measureRounds }) => {
     await starts(bench, repeats(bench.options, warmUps));
-    return { ...(await claimable(bench)), ...(await inTurns(() => starts(bench, sized(bench.options, chains)))) };
+    return { ...(await claimable(bench)), ...(await measureRounds(() => starts(bench, sized(bench.options, chains)))) };
   },
   peers: {
-    Celery: async (peer, { inTurns }) => {
+    Celery: async (peer, { measureRounds }) => {
       await peer.drive('stamped', repeats(peer.options, warmUps), length);
-      return inTurns(async () =>
+      return measureRounds(async () =>
         startsOf((await peer.drive<{ gaps: number[] }>('stamped', sized(peer.options, chains), length)).gaps),
       );
     },

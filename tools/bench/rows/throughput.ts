@@ -8,7 +8,7 @@ import { mapCap, mapOf } from '../canvases.ts';
 import { celeryQueue, type CeleryPeer } from '../celery-peer.ts';
 import { drained, drainedWithCpu, noArguments } from '../drained.ts';
 import { cpuSeconds } from '../process-usage.ts';
-import type { Row, Turns, Values } from '../row.ts';
+import type { Row, MeasureOptions, Values } from '../row.ts';
 import { capped, counted, noteWithCap, repeats, sized } from '../size.ts';
 
 const tasks = 20_000;
@@ -69,19 +69,19 @@ export const throughputRow: Row = {
       note: 'through our broker port; Celery publishes one message a call, as apply_async does',
     },
   ],
-  ours: async (bench, { inTurns, isWhole }) => {
+  ours: async (bench, { measureRounds, isWhole }) => {
     await ourRates(bench, repeats(bench.options, warmUps));
-    return inTurns(async () => ({
+    return measureRounds(async () => ({
       ...(await ourRates(bench, sized(bench.options, tasks))),
       ...(isWhole && !isBaseline(bench.options) ? { publishing: await publishingRate(bench) } : {}),
     }));
   },
   peers: {
     Celery: celeryRates,
-    asynq: (peer, { inTurns }) => inTurns(async () => besideAll(await peer.drained(sized(peer.options, tasks)))),
-    BullMQ: async (peer, { inTurns }) => {
+    asynq: (peer, { measureRounds }) => measureRounds(async () => besideAll(await peer.drained(sized(peer.options, tasks)))),
+    BullMQ: async (peer, { measureRounds }) => {
       await peer.drained(repeats(peer.options, 3 * warmUps));
-      return inTurns(async () => besideAll(await peer.drained(sized(peer.options, tasks))));
+      return measureRounds(async () => besideAll(await peer.drained(sized(peer.options, tasks))));
     },
   },
 };
@@ -91,10 +91,10 @@ function besideAll(rate: number): Values {
   return { worker: rate, threads: rate, operator: rate };
 }
 
-async function celeryRates(peer: CeleryPeer, { inTurns, isWhole }: Turns): Promise<Values> {
+async function celeryRates(peer: CeleryPeer, { measureRounds, isWhole }: MeasureOptions): Promise<Values> {
   const [queue, count] = [{ redisUrl: peer.redisUrl, name: celeryQueue }, sized(peer.options, celeryTasks)];
   await drained(queue, 'noop', repeats(peer.options, 500));
-  return inTurns(async () => ({
+  return measureRounds(async () => ({
     ...besideAll(await drained(queue, 'noop', count)),
     ...(isWhole ? { publishing: (await peer.drive<{ perSecond: number }>('publish', count)).perSecond } : {}),
   }));

@@ -45,14 +45,14 @@ export function judgeEntry(rule: EntryRule, seen: EntrySeen): readonly string[] 
 }
 
 function ofCrontab({ seconds, phase = 0 }: EntryRule, { times, from, until, shown }: EntrySeen): readonly string[] {
-  const turnOf = (time: number): number => Math.floor((time - phase) / seconds);
-  const byTurn = Map.groupBy(times, turnOf);
-  const count = Math.max(0, turnOf(until - LONGEST_GAP_SECONDS) - turnOf(from));
-  const due = Array.from({ length: count }, (_, at) => turnOf(from) + 1 + at);
-  const when = (turn: number): string => new Date((turn * seconds + phase) * 1000).toISOString();
+  const periodOf = (time: number): number => Math.floor((time - phase) / seconds);
+  const byPeriod = Map.groupBy(times, periodOf);
+  const count = Math.max(0, periodOf(until - LONGEST_GAP_SECONDS) - periodOf(from));
+  const due = Array.from({ length: count }, (_, at) => periodOf(from) + 1 + at);
+  const when = (period: number): string => new Date((period * seconds + phase) * 1000).toISOString();
   return [
-    ...due.filter((turn) => !byTurn.has(turn)).map((turn) => `the run of ${when(turn)} was not sent`),
-    ...[...byTurn].filter(([, all]) => all.length > 1).map(([turn]) => `the run of ${when(turn)} was sent twice`),
+    ...due.filter((period) => !byPeriod.has(period)).map((period) => `the run of ${when(period)} was not sent`),
+    ...[...byPeriod].filter(([, all]) => all.length > 1).map(([period]) => `the run of ${when(period)} was sent twice`),
     ...(shown?.missed === 0 ? [] : [`${shown?.missed} runs are shown as missed`]),
   ];
 }

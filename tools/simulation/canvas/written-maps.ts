@@ -19,7 +19,7 @@ export const limitedMap = canvas(chain(map({ over: 24, maxParallel: 2, each: tas
  * Cached calls that run one after the other. Each six consecutive calls are equal, and their entry expires before the
  * last of them.
  */
-export const callsInTurn = canvas(
+export const sequentialCalls = canvas(
   map({
     over: Array.from({ length: 18 }, (_, at) => String(Math.floor(at / 6))),
     maxParallel: 1,

@@ -46,17 +46,17 @@ function bookedAgain(): () => void {
 function dropEventsOfFailedPass(): () => void {
   return replaced(AttemptEventReader.prototype, 'take', (real) => {
     return async function (this: AttemptEventReader) {
-      const turn = await real.call(this);
-      return turn.isRepeated ? { ...turn, batches: [] } : turn;
+      const pass = await real.call(this);
+      return pass.isRepeated ? { ...pass, batches: [] } : pass;
     };
   });
 }
 
 function accountsLost(): () => void {
   return replaced(AttemptEventReader.prototype, 'finish', (real) => {
-    return async function (this: AttemptEventReader, turn, progress, writes) {
+    return async function (this: AttemptEventReader, pass, progress, writes) {
       const sums = writes.filter(([, key]) => !String(key).endsWith(':pods'));
-      return real.call(this, turn, progress, turn.isRepeated ? sums : writes);
+      return real.call(this, pass, progress, pass.isRepeated ? sums : writes);
     };
   });
 }

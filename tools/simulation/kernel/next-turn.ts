@@ -9,18 +9,18 @@ const immediately = setImmediate;
  * and reports unhandled rejections. If both are already queued, that needs no pass of the event loop with its system
  * calls.
  */
-const turnsAtOnce = 64;
+const immediateBatchSize = 64;
 
 let waiting: (() => void)[] = [];
 let queued = 0;
 
 /** Resolves when all pending microtasks, and those that they queue, have run. */
-export function nextTurn(): Promise<void> {
-  if (queued === 0) for (; queued < turnsAtOnce; queued += 1) immediately(turn);
+export function flushMicrotasks(): Promise<void> {
+  if (queued === 0) for (; queued < immediateBatchSize; queued += 1) immediately(resolveWaiting);
   return new Promise((resolve) => waiting.push(resolve));
 }
 
-function turn(): void {
+function resolveWaiting(): void {
   const due = waiting;
   waiting = [];
   queued -= 1;

@@ -5,7 +5,7 @@ import type { Clock } from '#operator/engine/ports/run-ports.ts';
 import type { Actor } from './actor.ts';
 import { TimedAgenda, type Agenda, type Happening } from './agenda.ts';
 import type { Chance } from './chance.ts';
-import { nextTurn } from './next-turn.ts';
+import { flushMicrotasks } from './next-turn.ts';
 
 /** When virtual time begins: 1 January 2026. */
 export const epochMs = Date.UTC(2026, 0, 1);
@@ -106,7 +106,7 @@ export class Timeline {
       this.#record(next);
       this.#watchSpinning(next);
       next.run();
-      await nextTurn();
+      await flushMicrotasks();
       this.#options.afterEach?.();
     }
   }

@@ -4,7 +4,7 @@ import type { KeyRules } from '#core/traffic/key-rules.ts';
 import type { DepthReader } from '#operator/maintenance/depths/depth-reader.ts';
 import { MemoryCalls } from '../lines/memory-calls.ts';
 import { MemoryKeyQueues } from '../lines/memory-lines.ts';
-import { MemoryTurns } from '../lines/memory-turns.ts';
+import { MemoryRoundRobin } from '../lines/memory-turns.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import type { QueueLimits } from '../pools/queue-limits.ts';
 import { replaced } from '../replaced.ts';
@@ -20,17 +20,17 @@ const last = worlds({ unique: [{ task: uniqueTask, key: 'args[0]', keep: 'Last' 
 
 export const keyBugs: Readonly<Record<string, PlantedBug>> = {
   placesUncounted: bug('a key is never full', worlds({ perKey: { key, maxInFlight: 1 } }, {}, { minReplicas: 6 }), () =>
-    replaced(MemoryTurns.prototype, 'freePlacesOf', () => () => Infinity),
+    replaced(MemoryRoundRobin.prototype, 'freePlacesOf', () => () => Infinity),
   ),
   keyRateUnnoted: bug(
     'nobody notes when the next task of a key may begin',
     worlds({ perKey: { key, rateLimit: '1/s' } }, {}),
-    () => replaced(MemoryTurns.prototype, 'nextStartOf', () => () => 0),
+    () => replaced(MemoryRoundRobin.prototype, 'nextStartOf', () => () => 0),
   ),
   returnedGoesLast: bug(
     'the task of a worker that died joins the end of its key',
     { ...mutex, kinds: ['WorkerDiesBeforeResult'] },
-    () => replaced(MemoryTurns.prototype, 'placeIfBack', () => () => undefined),
+    () => replaced(MemoryRoundRobin.prototype, 'placeIfBack', () => () => undefined),
   ),
   keysInOneLine: bug(
     'the oldest message goes first, whatever its key',

@@ -49,7 +49,7 @@ export class KeyedMemoryBroker extends MemoryBroker {
       [...this.lines].map(([queue, lines]) => {
         const { parked, startable, merged } = lines.reading(soonMs);
         const hasMerged = lines.calls.ended.size > 0 && this.traffic.rulesOf(queue)?.isPaused !== true;
-        const ofKeys = { fullKeys: lines.turns.fullKeys, keyless: lines.turns.entriesOf(noKey).length };
+        const ofKeys = { fullKeys: lines.roundRobin.fullKeys, keyless: lines.roundRobin.entriesOf(noKey).length };
         return [queue, { parked, startable, merged, hasMerged, unsorted: super.count(queue), ...ofKeys }];
       }),
     );
@@ -82,7 +82,7 @@ export class KeyedMemoryBroker extends MemoryBroker {
     if (rules?.byKey === undefined) return claimMessages(this, request);
     const lines = this.tend(queue, request.incarnation)!;
     // The script skips per-key queues that have no round-robin entry and no duplicate with an outcome.
-    const isEmpty = lines.calls.ended.size === 0 && lines.turns.nextKey() === undefined;
+    const isEmpty = lines.calls.ended.size === 0 && lines.roundRobin.nextKey() === undefined;
     return rules.isPaused === true || isEmpty ? [] : this.#claimFrom(lines, queue, request);
   }
 
@@ -90,7 +90,7 @@ export class KeyedMemoryBroker extends MemoryBroker {
     const deliveries: Delivery[] = [];
     const atOnceWith = (text = ''): number => this.deaths.suspicionOf(text)?.atOnce ?? Infinity;
     const mayRun = (text: string): boolean => deliveries.length < atOnceWith(text);
-    let room = Math.min(most, this.traffic.mayStart(queue) ? atOnceWith(lines.turns.nextEntry?.text) : Infinity);
+    let room = Math.min(most, this.traffic.mayStart(queue) ? atOnceWith(lines.roundRobin.nextEntry?.text) : Infinity);
     while (deliveries.length < room) {
       const tag = `${workerTagPrefix(incarnation)}${queue}:${firstTag + deliveries.length}`;
       const taken = lines.take({ worker: incarnation, tag, mayStart: this.traffic.mayStart(queue), mayRun });

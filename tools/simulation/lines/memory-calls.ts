@@ -2,7 +2,7 @@
 // and its duplicates (`merged`) get its outcome. Change it together with the Lua, which explains the design.
 import type { UniqueRule } from '#core/traffic/key-rules.ts';
 import { dueIn, RANK, type Entry, type KeyQueueContext } from './line-state.ts';
-import type { MemoryTurns, Permit } from './memory-turns.ts';
+import type { MemoryRoundRobin, Permit } from './memory-turns.ts';
 import { behindHeader, withHeader, type ReadMessage } from './read-message.ts';
 
 const awayMs = 5_000;
@@ -33,7 +33,7 @@ interface Group {
 export class MemoryCalls {
   mergedEver = 0;
   readonly #around: KeyQueueContext;
-  readonly #turns: MemoryTurns;
+  readonly #roundRobin: MemoryRoundRobin;
   readonly #groups = new Map<string, Group>();
   readonly #timers = new Map<string, number>();
   /**
@@ -42,8 +42,8 @@ export class MemoryCalls {
    */
   readonly ended = new Map<Entry, string>();
 
-  constructor(around: KeyQueueContext, turns: MemoryTurns) {
-    [this.#around, this.#turns] = [around, turns];
+  constructor(around: KeyQueueContext, roundRobin: MemoryRoundRobin) {
+    [this.#around, this.#roundRobin] = [around, roundRobin];
   }
 
   get isEmpty(): boolean {
@@ -126,7 +126,7 @@ export class MemoryCalls {
     if (group?.running?.id !== id) return;
     const copy = group.running.where.entry;
     if (copy !== undefined) {
-      this.#turns.dequeue(copy);
+      this.#roundRobin.dequeue(copy);
       this.#merge(group.running, copy);
     }
     if (outcome !== undefined && (group.keepsLast || !isUnshared)) {
@@ -155,7 +155,7 @@ export class MemoryCalls {
     const { waiting } = group;
     group.keepsLast = keepsLast === true;
     if (waiting !== undefined) {
-      this.#turns.dequeue(waiting.entry);
+      this.#roundRobin.dequeue(waiting.entry);
       const [stays, goes] = group.keepsLast ? [entry, waiting.entry] : [waiting.entry, entry];
       this.#merge(waiting, goes);
       Object.assign(waiting, { entry: stays, isLined: false, score: Math.min(waiting.score, entry.score) });
@@ -187,7 +187,7 @@ export class MemoryCalls {
   #enqueueIfDue(waiting: Waiting): number | undefined {
     if (waiting.isLined) return undefined;
     if (waiting.dueAtMs > this.#around.nowMs()) return waiting.dueAtMs;
-    this.#turns.enqueue(waiting.entry, waiting.score);
+    this.#roundRobin.enqueue(waiting.entry, waiting.score);
     waiting.isLined = true;
     return undefined;
   }

@@ -6,7 +6,7 @@ import type { KeyRules } from '#core/traffic/key-rules.ts';
 import type { KeyQueuesReading } from '#io/brokers/keyed-queues/key-queues.ts';
 import { inOrder, RANK, type Entry, type KeyQueueContext } from './line-state.ts';
 import { MemoryCalls } from './memory-calls.ts';
-import { MemoryTurns, type Permit } from './memory-turns.ts';
+import { MemoryRoundRobin, type Permit } from './memory-turns.ts';
 import { readMessage, wayBack, withHeader } from './read-message.ts';
 
 const mergedFirstMs = 1_000;
@@ -26,7 +26,7 @@ export interface Taker extends Pick<Permit, 'worker' | 'tag'> {
 
 /** Unlike the Lua, it has no schedule, batched parking, exclusion groups or alternative encodings of keys. */
 export class MemoryKeyQueues {
-  readonly turns: MemoryTurns;
+  readonly roundRobin: MemoryRoundRobin;
   readonly calls: MemoryCalls;
   /** The parked messages by entry id (`mark`). */
   readonly entries = new Map<string, Entry>();
@@ -37,13 +37,13 @@ export class MemoryKeyQueues {
 
   constructor(options: KeyQueuesOptions) {
     this.#options = options;
-    this.turns = new MemoryTurns(options);
-    this.calls = new MemoryCalls(options, this.turns);
+    this.roundRobin = new MemoryRoundRobin(options);
+    this.calls = new MemoryCalls(options, this.roundRobin);
   }
 
   /** Whether it holds no message, no permit and no deduplicated call. */
   get isEmpty(): boolean {
-    return this.entries.size === 0 && this.turns.isEmpty && this.calls.isEmpty;
+    return this.entries.size === 0 && this.roundRobin.isEmpty && this.calls.isEmpty;
   }
 
   /**
@@ -61,27 +61,27 @@ export class MemoryKeyQueues {
       const name = queueKey(queue, rank);
       for (const text of list(name).splice(0).reverse()) this.admit(text, { list: name, rank }, rules);
     }
-    this.turns.releasePermits(worker, (permit) => this.calls.recordLeftWorker(permit));
-    this.turns.scheduleDueKeys();
+    this.roundRobin.releasePermits(worker, (permit) => this.calls.recordLeftWorker(permit));
+    this.roundRobin.scheduleDueKeys();
     this.calls.endTimers();
   }
 
   admit(text: string, { list, rank }: { readonly list: string; readonly rank: number }, rules: KeyRules): void {
     const message = readMessage(text, rules);
     const isSurvivor = this.calls.isSurvivorBack(message);
-    const before = this.turns.placeIfBack(message);
+    const before = this.roundRobin.placeIfBack(message);
     const back = wayBack(text, message.key, before);
-    if (back.isUnbegun === true) this.turns.giveStartBack(message.key, before!.startMs);
-    const score = back.score ?? (before ? Math.floor(before.score / RANK) : rank) * RANK + this.turns.nextNumber();
+    if (back.isUnbegun === true) this.roundRobin.giveStartBack(message.key, before!.startMs);
+    const score = back.score ?? (before ? Math.floor(before.score / RANK) : rank) * RANK + this.roundRobin.nextNumber();
     const mark = this.entries.has(message.id)
-      ? `${message.id}\n${String(this.turns.nextNumber()).padStart(14, '0')}`
+      ? `${message.id}\n${String(this.roundRobin.nextNumber()).padStart(14, '0')}`
       : message.id;
     const entry = { ...message, text, list, score, mark };
     this.entries.set(mark, entry);
     if (entry.hasOutcome) this.calls.ended.set(entry, '');
     else if (entry.call !== undefined && !isSurvivor) this.calls.admit(entry, entry.call);
     else {
-      this.turns.enqueue(entry, score, back.isFirst);
+      this.roundRobin.enqueue(entry, score, back.isFirst);
       if (isSurvivor) this.calls.recordLocation(entry, { entry });
     }
   }
@@ -90,11 +90,11 @@ export class MemoryKeyQueues {
   take(taker: Taker): { readonly text: string; readonly isMerged: boolean } | undefined {
     const mergedMs = this.#options.nowMs() - this.#mergedSinceMs;
     const keysGoFirst = mergedMs > mergedFirstMs && mergedMs <= 2 * mergedFirstMs;
-    return (keysGoFirst ? this.#takeTurn(taker) : undefined) ?? this.#takeMerged(taker) ?? this.#takeTurn(taker);
+    return (keysGoFirst ? this.#takeFromNextKey(taker) : undefined) ?? this.#takeMerged(taker) ?? this.#takeFromNextKey(taker);
   }
 
   finish(): void {
-    this.turns.finish();
+    this.roundRobin.finish();
     this.#refusesMerged = false;
   }
 
@@ -111,24 +111,24 @@ export class MemoryKeyQueues {
   }
 
   #remove(entry: Entry): void {
-    this.turns.dequeue(entry);
+    this.roundRobin.dequeue(entry);
     this.calls.leave(entry);
     this.entries.delete(entry.mark);
-    this.turns.unseatIfEmpty(entry.key);
+    this.roundRobin.unseatIfEmpty(entry.key);
   }
 
   reading(withinMs: number): Pick<KeyQueuesReading, 'parked' | 'startable' | 'merged' | 'nextInMs'> {
-    const nextInMs = Math.max(0, Math.min(this.turns.nextAtMs, this.calls.nextAtMs) - this.#options.nowMs());
+    const nextInMs = Math.max(0, Math.min(this.roundRobin.nextAtMs, this.calls.nextAtMs) - this.#options.nowMs());
     return {
       parked: this.entries.size,
-      startable: Math.min(1, this.calls.ended.size) + this.turns.startsWithin(withinMs),
+      startable: Math.min(1, this.calls.ended.size) + this.roundRobin.startsWithin(withinMs),
       merged: this.calls.mergedEver,
       ...(nextInMs === Infinity ? {} : { nextInMs }),
     };
   }
 
-  #takeTurn(taker: Taker) {
-    const entry = taker.mayStart ? this.turns.takeTurn(taker, taker.mayRun) : undefined;
+  #takeFromNextKey(taker: Taker) {
+    const entry = taker.mayStart ? this.roundRobin.takeNext(taker, taker.mayRun) : undefined;
     if (entry === undefined) return undefined;
     this.entries.delete(entry.mark);
     const header = `${entry.call?.name} ${this.#options.queue}`;

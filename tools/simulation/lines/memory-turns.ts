@@ -18,11 +18,11 @@ export interface Permit {
 
 const attemptOf = ({ id, retries }: Pick<Entry, 'id' | 'retries'>): string => `${id}.${retries}`;
 
-export class MemoryTurns {
+export class MemoryRoundRobin {
   readonly #around: KeyQueueContext;
   readonly #keyQueues = new Map<string, Map<Entry, number>>();
   readonly #newcomers: RoundRobinSet = new Map();
-  readonly #turns: RoundRobinSet = new Map();
+  readonly #rotation: RoundRobinSet = new Map();
   readonly #full: RoundRobinSet = new Map();
   readonly #later: RoundRobinSet = new Map();
   readonly #startedMs = new Map<string, number>();
@@ -72,10 +72,10 @@ export class MemoryTurns {
     const first = this.entriesOf(key)[0]?.[1] ?? Infinity;
     this.#keyQueues.set(key, (this.#keyQueues.get(key) ?? new Map<Entry, number>()).set(entry, score));
     if (isBack) {
-      this.#turns.delete(key);
+      this.#rotation.delete(key);
       lower(this.#newcomers, key, rankOf(Math.min(score, first)) * RANK);
     } else if (rankOf(score) < rankOf(first))
-      this.#scheduleKey(this.#turns.has(key) ? this.#turns : this.#newcomers, key, score);
+      this.#scheduleKey(this.#rotation.has(key) ? this.#rotation : this.#newcomers, key, score);
   }
 
   dequeue(entry: Entry): void {
@@ -85,7 +85,7 @@ export class MemoryTurns {
 
   unseatIfEmpty(key: string): void {
     if (this.#keyQueues.has(key)) return;
-    for (const keys of [this.#newcomers, this.#turns, this.#full, this.#later]) keys.delete(key);
+    for (const keys of [this.#newcomers, this.#rotation, this.#full, this.#later]) keys.delete(key);
   }
 
   /** Returns the former permit of a message that was requeued from a worker. */
@@ -131,7 +131,7 @@ export class MemoryTurns {
    * Takes the first message of the next key out of its per-key queue, and gives it a permit. Call `finish` after the
    * last one of a claim.
    */
-  takeTurn(taker: Pick<Permit, 'worker' | 'tag'>, mayRun: (text: string) => boolean): Entry | undefined {
+  takeNext(taker: Pick<Permit, 'worker' | 'tag'>, mayRun: (text: string) => boolean): Entry | undefined {
     for (let next = this.nextKey(); next !== undefined; next = this.nextKey()) {
       next.seats.delete(next.key);
       const [first, second] = this.entriesOf(next.key).slice(next.key === noKey ? this.#passedWithoutKey : 0);
@@ -144,7 +144,7 @@ export class MemoryTurns {
       if (!this.#isInRound(next)) this.#roundEnds.set(rankOf(next.score), this.#number);
       this.dequeue(entry);
       this.#recordStart({ ...taker, entry, score, startMs: this.nextStartOf(next.key) });
-      if (second !== undefined) this.#scheduleKey(this.#turns, next.key, second[1]);
+      if (second !== undefined) this.#scheduleKey(this.#rotation, next.key, second[1]);
       return entry;
     }
     return undefined;
@@ -161,7 +161,7 @@ export class MemoryTurns {
     const queued = [...this.#keyQueues.values()].reduce((sum, { size }) => sum + size, 0);
     if (maxInFlight === undefined && everyMs === undefined) return queued;
     const untilMs = this.#around.nowMs() + withinMs;
-    const seated = [...this.#newcomers.keys(), ...this.#turns.keys(), ...dueIn(this.#later, untilMs)];
+    const seated = [...this.#newcomers.keys(), ...this.#rotation.keys(), ...dueIn(this.#later, untilMs)];
     const starts = [noKey, ...seated.filter((key) => key !== noKey)].map((key) => {
       const byRate = key === noKey ? Infinity : Math.floor((untilMs - this.nextStartOf(key)) / (everyMs ?? 0)) + 1;
       return Math.max(0, Math.min(this.#keyQueues.get(key)?.size ?? 0, this.freePlacesOf(key), byRate));
@@ -185,7 +185,7 @@ export class MemoryTurns {
   }
 
   nextKey(): RoundRobinEntry | undefined {
-    const [fresh, old] = [firstEntry(this.#newcomers), firstEntry(this.#turns)];
+    const [fresh, old] = [firstEntry(this.#newcomers), firstEntry(this.#rotation)];
     if (fresh === undefined || old === undefined) return fresh ?? old;
     const ahead = rankOf(fresh.score) - rankOf(old.score);
     const onlyOldIsDue = !this.#isInRound(fresh) && this.#isInRound(old);
@@ -200,7 +200,7 @@ export class MemoryTurns {
     if (keyEntry.key !== noKey || this.#passedWithoutKey === 0) this.#passed.push(keyEntry);
     if (keyEntry.key !== noKey || nextScore === undefined) return;
     this.#passedWithoutKey += 1;
-    this.#scheduleKey(this.#turns, noKey, nextScore);
+    this.#scheduleKey(this.#rotation, noKey, nextScore);
   }
 
   #isHeldBack(key: string): boolean {
@@ -217,7 +217,7 @@ export class MemoryTurns {
 
   #rescheduleKey(key: string): void {
     const [first] = this.entriesOf(key);
-    if (first !== undefined && !this.#newcomers.has(key)) this.#scheduleKey(this.#turns, key, first[1]);
+    if (first !== undefined && !this.#newcomers.has(key)) this.#scheduleKey(this.#rotation, key, first[1]);
   }
 
   #recordStart(permit: Permit): void {

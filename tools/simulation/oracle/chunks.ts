@@ -13,8 +13,8 @@ export class Chunks {
 
   constructor(items: readonly string[], size: number, sorted: readonly (readonly number[])[] | undefined) {
     const all = [...items.keys()];
-    const inTurn = Array.from({ length: Math.ceil(all.length / size) }, (_, n) => all.slice(n * size, (n + 1) * size));
-    const indexes = sorted ?? inTurn;
+    const consecutive = Array.from({ length: Math.ceil(all.length / size) }, (_, n) => all.slice(n * size, (n + 1) * size));
+    const indexes = sorted ?? consecutive;
     same(
       'P4',
       'the items of all chunks',

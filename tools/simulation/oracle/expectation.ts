@@ -13,7 +13,7 @@ export interface RecordedEnd {
  * What a member of a map with `maxParallel` waits for: `ended` of the earlier members must have ended. Each member is
  * listed as its calls.
  */
-export interface Turn {
+export interface MapParallelWait {
   readonly earlier: readonly (readonly string[])[];
   readonly ended: number;
 }
@@ -34,7 +34,7 @@ export interface ExpectedCall {
   /** Calls that must have ended before this one is sent. */
   readonly after: readonly string[];
   /** One entry for each enclosing map whose `maxParallel` delays it. */
-  readonly turns?: readonly Turn[] | undefined;
+  readonly turns?: readonly MapParallelWait[] | undefined;
   /** Whether it may have become due because an element aborted, and not because a call ended. */
   readonly mayFollowStop?: boolean | undefined;
   /** For an errback: the element that failed. */

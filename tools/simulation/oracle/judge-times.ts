@@ -154,11 +154,11 @@ function firstDue(
   { call, reference }: { readonly call: ExpectedCall; readonly reference: Reference },
 ): Due | undefined {
   const { after, turns = [], mayFollowStop = false } = call;
-  const turnsMs = turns.map(
+  const mapWaitsMs = turns.map(
     ({ earlier, ended: nth }) =>
       earlier.map((calls) => lastEndMs(ended, reference, calls)).sort((a, b) => a - b)[nth - 1] ?? -Infinity,
   );
-  const lastMs = Math.max(lastEndMs(ended, reference, after), ...turnsMs);
+  const lastMs = Math.max(lastEndMs(ended, reference, after), ...mapWaitsMs);
   const dueMs = Math.max(lastMs + countdownMs, etaMs);
   return dueMs === Infinity || mayFollowStop
     ? undefined

@@ -11,7 +11,7 @@ import { anyFault } from './aftermath.ts';
 import { judgeMerged, judgeAlone } from './judge-unique.ts';
 import { KeyHistory, type Take } from './key-history.ts';
 import { KeyModel, type Call } from './key-model.ts';
-import { KeyTurnJudge } from './key-turn-judge.ts';
+import { KeyOrderChecker } from './key-turn-judge.ts';
 import { knownWithinMs, soonMs, togetherMs, type LimitJudge } from './limit-judge.ts';
 
 /** By how many tasks a key is ahead of its rate, and when that was last computed. */
@@ -25,7 +25,7 @@ export class KeyJudge implements KeyWitness {
   limits: LimitJudge | undefined;
   readonly #world: Surroundings;
   readonly #history: KeyHistory;
-  readonly #turns: KeyTurnJudge;
+  readonly #order: KeyOrderChecker;
   readonly #paces = new Map<string, Pace>();
   readonly #sentWhileKeyed = new Set<string>();
   #stored: TrafficRules | undefined;
@@ -34,7 +34,7 @@ export class KeyJudge implements KeyWitness {
   constructor(world: Surroundings, workingTags: () => ReadonlySet<string>) {
     this.#world = world;
     this.#history = new KeyHistory(world, workingTags);
-    this.#turns = new KeyTurnJudge(world, this.#history);
+    this.#order = new KeyOrderChecker(world, this.#history);
   }
 
   get lastClaimAtMs(): number {
@@ -76,7 +76,7 @@ export class KeyJudge implements KeyWitness {
       this.#checkConcurrency(take);
       this.#judgeRate(take.call);
       judgeAlone(take, history, oracle);
-      this.#turns.took(take, takes.slice(nth + 1));
+      this.#order.took(take, takes.slice(nth + 1));
     }
   }
 

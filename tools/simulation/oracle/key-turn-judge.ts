@@ -7,7 +7,7 @@ import type { Call } from './key-model.ts';
 /** How soon the permit of a task that has ended at another worker is released. */
 const freedWithinMs = 250;
 /** Another key may be served once in the rest of this round, and once in the next. */
-const mostTurns = 2;
+const maxTimesServed = 2;
 
 /** A key that may start a task. */
 interface Ready {
@@ -15,10 +15,10 @@ interface Ready {
   readonly attempt: string;
   readonly sinceMs: number;
   /** How often each other key has been served since then. */
-  readonly turns: Map<string, number>;
+  readonly servedCounts: Map<string, number>;
 }
 
-export class KeyTurnJudge {
+export class KeyOrderChecker {
   readonly #world: Surroundings;
   readonly #history: KeyHistory;
   #ready = new Map<string, Ready>();
@@ -37,7 +37,7 @@ export class KeyTurnJudge {
     if (isPlain(take.call) && !this.#isCopied(take.call)) this.#judgeOrder(take.call, keyQueues.get(key) ?? []);
     keyQueues.delete(key);
     const ready = [...keyQueues].filter(([other]) => this.#mayBegin(other));
-    this.#ready = new Map(ready.map(([other, keyQueue]) => [other, this.#judgeTurn(take, other, keyQueue)]));
+    this.#ready = new Map(ready.map(([other, keyQueue]) => [other, this.#checkRoundRobin(take, other, keyQueue)]));
   }
 
   #judgeOrder(call: Call, keyQueue: readonly Call[]): void {
@@ -70,25 +70,25 @@ export class KeyTurnJudge {
     return isDue && booked.filter((call) => model.keyOf(call) === key).length < model.maxInFlight;
   }
 
-  #judgeTurn(take: Take, key: string, keyQueue: readonly Call[]): Ready {
+  #checkRoundRobin(take: Take, key: string, keyQueue: readonly Call[]): Ready {
     const [{ oracle, timeline, broker }, history] = [this.#world, this.#history];
     const known = this.#ready.get(key);
     const stays = keyQueue.find(({ attempt }) => attempt === known?.attempt);
     if (known === undefined || stays === undefined || known.sinceMs <= history.sortedSinceMs)
-      return { attempt: keyQueue[0]!.attempt, sinceMs: timeline.nowMs, turns: new Map() };
+      return { attempt: keyQueue[0]!.attempt, sinceMs: timeline.nowMs, servedCounts: new Map() };
     // A more urgent task bypasses the round-robin, and so does one that a worker has had before.
     const goesFirst =
       take.call.urgency < stays.urgency || history.takesOf(take.call).length > 1 || this.#isCopied(take.call);
     if (goesFirst || timeline.nowMs < known.sinceMs + freedWithinMs) return known;
     const other = history.model.keyOf(take.call);
-    const turns = known.turns.set(other, (known.turns.get(other) ?? 0) + 1).get(other)!;
-    const why = (): string => `the key ${other} has had ${turns} turns while the key ${key} could begin a task`;
+    const timesServed = known.servedCounts.set(other, (known.servedCounts.get(other) ?? 0) + 1).get(other)!;
+    const why = (): string => `the key ${other} has had ${timesServed} turns while the key ${key} could begin a task`;
     const allowed = {
       SuspectsFirst: broker.data.broker.deaths.areOpen,
       PlacesForgotten: history.hasLostSince(known.sinceMs),
     };
-    oracle.hold('P41', turns <= mostTurns, why, allowed);
-    if (Object.values(allowed).includes(true)) known.turns.clear();
+    oracle.hold('P41', timesServed <= maxTimesServed, why, allowed);
+    if (Object.values(allowed).includes(true)) known.servedCounts.clear();
     return known;
   }
 }

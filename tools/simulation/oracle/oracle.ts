@@ -30,7 +30,7 @@ import { judgeChange } from './judge-change.ts';
 import type { PromiseName } from './promises.ts';
 import { ResultJudge } from './result-judge.ts';
 import { same, Violation } from './violation.ts';
-import { TurnJudge } from './turn-judge.ts';
+import { FairnessChecker } from './turn-judge.ts';
 import { mostWaiting, type WindowCircumstances } from './window-size.ts';
 import { attemptKey, type Sent, type WorkflowCase } from './workflow-case.ts';
 
@@ -97,7 +97,7 @@ export class Oracle implements StoreWitness {
   readonly #takenAtMs = new Map<string, number[]>(everyQueue.map((queue) => [queue, []]));
   /** By operator and run: since when the operator knows that the run is suspended. */
   readonly #suspended = new Map<string, number>();
-  readonly #turns = everyQueue.map((queue) => new TurnJudge(queue, this));
+  readonly #fairness = everyQueue.map((queue) => new FairnessChecker(queue, this));
   readonly #results: ResultJudge;
   readonly #surroundings: OracleSurroundings;
   #changes = 0;
@@ -340,7 +340,7 @@ export class Oracle implements StoreWitness {
     const change = { workflow, request, after, nowMs: nowMs(), latencyMs };
     judgeChange({ ...change, before, suspendedAtMs, aftermath: this.aftermath }, this.findings);
     const isCalm = !this.aftermath.lasts(anyFault);
-    for (const turns of this.#turns) turns.took({ ...change, isCalm });
+    for (const checker of this.#fairness) checker.took({ ...change, isCalm });
     if (!before.ledger.has(retryQueue) && after.ledger.has(retryQueue)) this.coverage.add(escalated, 'Held back');
     // A new round begins with its own state slots.
     if (request.newRound === undefined) this.#judgeSlots({ workflow, number }, before, after);

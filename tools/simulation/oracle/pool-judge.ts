@@ -59,7 +59,7 @@ const leastDelayMs = 1_000;
  * disagree.
  */
 const windowMs = 1_000;
-const mostTurns = 8;
+const maxReversals = 8;
 /**
  * Faults that may occur between the choice of an idle pod and its deletion. After a crash or a failed reading, an
  * operator knows that it cannot see what pods do, and leaves them alone.
@@ -86,7 +86,7 @@ export class PoolJudge {
   #replicas: number | undefined;
   #raisedAtMs = -Infinity;
   #direction = 0;
-  #turns: readonly number[] = [];
+  #reversals: readonly number[] = [];
   #status: WorkerPoolStatus | undefined;
   readonly #queues = new Map<string, TaskQueueStatus>();
   #changes = 0;
@@ -255,7 +255,7 @@ export class PoolJudge {
     this.#replicas = is;
     if (was === is) return;
     this.#changes += 1;
-    if (was !== undefined) this.#judgeTurns(Math.sign(is - was));
+    if (was !== undefined) this.#checkFlapping(Math.sign(is - was));
     this.#world.timeline.trace(poolName, () => `${was ?? 'no'} replicas become ${is}`);
     this.#judgeBounds(was ?? 0, is);
     if (was === undefined) return;
@@ -318,12 +318,12 @@ export class PoolJudge {
     });
   }
 
-  #judgeTurns(direction: number): void {
+  #checkFlapping(direction: number): void {
     if (direction === this.#direction) return;
     this.#direction = direction;
-    this.#turns = [...this.#turns.filter((atMs) => atMs > this.#nowMs - windowMs), this.#nowMs];
-    const { length } = this.#turns;
-    this.#hold('P8', length <= mostTurns, () => `the number of pods turned ${length} times within ${windowMs} ms`, {
+    this.#reversals = [...this.#reversals.filter((atMs) => atMs > this.#nowMs - windowMs), this.#nowMs];
+    const { length } = this.#reversals;
+    this.#hold('P8', length <= maxReversals, () => `the number of pods turned ${length} times within ${windowMs} ms`, {
       // While operators may disagree about the current limits, each scales the pool into its own.
       PoolEdited: this.#isEdited,
     });

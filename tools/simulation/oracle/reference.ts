@@ -18,7 +18,7 @@ import {
   type RecordedEnd,
   type Reference,
   type ReferenceState,
-  type Turn,
+  type MapParallelWait,
 } from './expectation.ts';
 import { failedState, hasFailed, mayFail, stoppedState, type Counted } from './failure-bounds.ts';
 import { same } from './violation.ts';
@@ -49,7 +49,7 @@ interface Where {
   readonly counted?: Counted | undefined;
   /** Whether an enclosing element has aborted. */
   readonly isStopped?: boolean;
-  readonly turns?: readonly Turn[] | undefined;
+  readonly turns?: readonly MapParallelWait[] | undefined;
   /** The calls that have ended before. Undefined if the element must not run. */
   readonly after: readonly string[] | undefined;
 }
@@ -229,14 +229,14 @@ class Interpreter {
 
   #items(map: FoldedMap, items: readonly string[], where: Where): readonly Outcome[] {
     const { unpack = false } = map;
-    return this.#inTurn(
+    return this.#runMapMembers(
       map,
       where,
       items.map((item) => ({ ...where, input: item, unpacks: unpack })),
     );
   }
 
-  #inTurn(map: FoldedMap, { member, stride = 1 }: Where, scopes: readonly Where[]): readonly Outcome[] {
+  #runMapMembers(map: FoldedMap, { member, stride = 1 }: Where, scopes: readonly Where[]): readonly Outcome[] {
     const numbers = scopes.map((_, nth) => member + nth * stride);
     this.#members.set(keyOf(this.#stepOf(map), member), numbers);
     const outcomes: Outcome[] = [];
@@ -261,7 +261,7 @@ class Interpreter {
         ? { ...where, input: undefined, items }
         : { ...where, input: `[${items.join(', ')}]`, unpacks: false },
     );
-    return this.#inTurn(map, where, scopes).map((outcome, member) => {
+    return this.#runMapMembers(map, where, scopes).map((outcome, member) => {
       const nulls = chunks[member]!.map(() => 'null').join(', ');
       return { ...outcome, listed: outcome.state === 'Succeeded' ? outcome.value.trim().slice(1, -1).trim() : nulls };
     });

@@ -12,7 +12,7 @@ import type { Findings } from './findings.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
 /** One change of a run, some of whose tasks may be held. */
-export interface TurnTaken {
+export interface FairnessSample {
   readonly workflow: WorkflowCase;
   readonly request: AdvanceRequest;
   readonly after: StoredRun;
@@ -22,7 +22,7 @@ export interface TurnTaken {
   readonly isCalm: boolean;
 }
 
-interface TurnInQueue extends TurnTaken {
+interface QueueSample extends FairnessSample {
   readonly queue: string;
   readonly findings: Findings;
 }
@@ -40,7 +40,7 @@ interface Stretch {
    */
   readonly expired: Map<string, number>;
   /** When the less urgent run sent a message that is a violation if the other keeps waiting. */
-  outOfTurnAtMs?: number;
+  overtookAtMs?: number;
 }
 
 /**
@@ -54,7 +54,7 @@ const keptForMs = 250;
 const mostCalls = 4;
 
 /** A task has the priority of its run. */
-export class TurnJudge {
+export class FairnessChecker {
   readonly #queue: string;
   readonly #coverage: Coverage;
   readonly #findings: Findings;
@@ -69,7 +69,7 @@ export class TurnJudge {
   }
 
   /** Throws a `Violation` if the change is unfair. */
-  took(taken: TurnTaken): void {
+  took(taken: FairnessSample): void {
     // A lead that a run gained after a fault does not count once the allowance has ended.
     if (taken.isCalm && !this.#wasCalm)
       for (const pair of this.#stretches.keys()) this.#beginStretch(pair, taken.nowMs);
@@ -79,11 +79,11 @@ export class TurnJudge {
     const { workflow } = taken;
     for (const other of this.#waiting.values()) {
       const stretch = other === workflow || other.isDeleted ? undefined : this.#stretches.get(pairOf(workflow, other));
-      if (stretch !== undefined) judgeTurn({ ...taken, queue: this.#queue, findings: this.#findings }, other, stretch);
+      if (stretch !== undefined) checkPair({ ...taken, queue: this.#queue, findings: this.#findings }, other, stretch);
     }
   }
 
-  #trackWaiting({ workflow, after, nowMs, isCalm }: TurnTaken): void {
+  #trackWaiting({ workflow, after, nowMs, isCalm }: FairnessSample): void {
     if (!isHeld(workflow, after, this.#queue)) {
       this.#waiting.delete(workflow.uid);
       for (const other of this.#waiting.values()) this.#stretches.delete(pairOf(workflow, other));
@@ -108,7 +108,7 @@ function isHeld({ isDeleted }: WorkflowCase, { ledger, head }: StoredRun, queue:
   return !isDeleted && head.cancelled === '' && ledger.has(queue);
 }
 
-function judgeTurn(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): void {
+function checkPair(taken: QueueSample, other: WorkflowCase, stretch: Stretch): void {
   const { workflow, request, queue } = taken;
   const { sent } = stretch;
   const publishes = request.publishes.filter((each) => !each.isCleanUp && queueOf(each) === queue);
@@ -120,14 +120,14 @@ function judgeTurn(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): v
   if (urgency === 0) judgeAlike(taken, other, stretch);
   else if (urgency > 0) judgeUrgent(taken, other, stretch);
   else if (count > 0 && taken.nowMs > stretch.sinceMs + keptForMs + mostCalls * taken.latencyMs) {
-    stretch.outOfTurnAtMs ??= taken.nowMs;
+    stretch.overtookAtMs ??= taken.nowMs;
   }
 }
 
 /** Counts the messages that this change records as expired right after they were sent. */
 function recordExpired(
   { sentAtMs, expired }: Stretch,
-  { workflow: { uid }, request, nowMs, latencyMs }: TurnTaken,
+  { workflow: { uid }, request, nowMs, latencyMs }: FairnessSample,
 ): void {
   const sinceMs = nowMs - tickMs - mostCalls * latencyMs;
   const atOnce = request.records.filter(
@@ -142,7 +142,7 @@ function queueOf({ dispatch }: AdvanceRequest['publishes'][number]): string {
   return (destination as Destination).queue;
 }
 
-function judgeAlike(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): void {
+function judgeAlike(taken: QueueSample, other: WorkflowCase, stretch: Stretch): void {
   const { workflow, findings } = taken;
   const ahead = (stretch.sent.get(workflow.uid) ?? 0) - (stretch.sent.get(other.uid) ?? 0);
   const expired = stretch.expired.get(workflow.uid) ?? 0;
@@ -158,15 +158,15 @@ function judgeAlike(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): 
  * There may have been capacity for all tasks of the more urgent run and some of the other. Then the first has no held
  * tasks any more.
  */
-function judgeUrgent(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): void {
+function judgeUrgent(taken: QueueSample, other: WorkflowCase, stretch: Stretch): void {
   const { workflow, nowMs, latencyMs, findings } = taken;
-  const afterMs = nowMs - (stretch.outOfTurnAtMs ?? Infinity);
+  const afterMs = nowMs - (stretch.overtookAtMs ?? Infinity);
   const why = (): string =>
     `tasks of ${other.key} were sent and ${afterMs.toFixed(1)} ms later tasks of ${workflow.key} are held back, which are more urgent`;
   findings.hold('P19', afterMs <= mostCalls * latencyMs, why, allowedIn(taken, other, stretch));
 }
 
-function allowedIn({ workflow, isCalm }: TurnTaken, other: WorkflowCase, { sinceMs }: Stretch): Allowed<'P19'> {
+function allowedIn({ workflow, isCalm }: FairnessSample, other: WorkflowCase, { sinceMs }: Stretch): Allowed<'P19'> {
   return {
     Suspended: Math.max(workflow.resumedAtMs, other.resumedAtMs) + keptForMs >= sinceMs,
     UnevenAfterFault: !isCalm,

@@ -92,12 +92,12 @@ describe('a page hears', () => {
     await settle();
     workflows.put('a', 'shop', 'Finalizing');
     await settle();
-    await clock.turn(200);
+    await clock.advance(200);
     workflows.put('a', 'shop', 'Succeeded');
     workflows.remove('b');
-    await clock.turn(99);
+    await clock.advance(99);
     expect(events).toHaveLength(1);
-    await clock.turn(1);
+    await clock.advance(1);
     expect(events.slice(1)).toEqual([
       { topic: 'workflows', isWhole: false, rows: [{ uid: 'a', state: 'Succeeded' }], gone: ['b'] },
     ]);
@@ -111,11 +111,11 @@ describe('a page hears', () => {
     const { clock, events, stop } = open(workflows, {}, ['shop', 'new']);
     await settle();
     workflows.put('hidden', 'bank', 'Failed');
-    await clock.turn(1_000);
+    await clock.advance(1_000);
     expect(events.map(uids)).toEqual([['a']]);
     workflows.put('b', 'new');
     await settle();
-    await clock.turn(300);
+    await clock.advance(300);
     expect(events.slice(1).map((event) => [event.isWhole, uids(event)])).toEqual([[true, ['a', 'b']]]);
     stop();
   });
@@ -141,7 +141,7 @@ describe('a slow page', () => {
     room.resolve(undefined);
     room = Promise.withResolvers();
     room.resolve(undefined);
-    await clock.turn(300);
+    await clock.advance(300);
     expect(events.map((event) => [event.isWhole, uids(event), event.gone])).toEqual([
       [true, ['a'], []],
       [true, ['a'], []],
@@ -155,9 +155,9 @@ describe('every minute the token is looked at again', () => {
     let isGood = true;
     const { clock, ended } = open(new Workflows(), { isTokenStillValid: () => Promise.resolve(isGood) });
     await settle();
-    await clock.turn(61_000);
+    await clock.advance(61_000);
     isGood = false;
-    await clock.turn(61_000);
+    await clock.advance(61_000);
     expect(await ended).toBeUndefined();
   });
 
@@ -172,7 +172,7 @@ describe('every minute the token is looked at again', () => {
     for (let n = 0; n < 4; n += 1) {
       workflows.put(`w${n}`, `namespace-${n}`);
       await settle();
-      await clock.turn(40_000);
+      await clock.advance(40_000);
     }
     expect(hasEnded).toBe(true);
     stop();
@@ -187,11 +187,11 @@ describe('every minute the token is looked at again', () => {
     const workflows = new Workflows();
     const { clock, events, stop } = open(workflows, { isTokenStillValid });
     await settle();
-    await clock.turn(70_000);
+    await clock.advance(70_000);
     expect(asked).toBeGreaterThan(1);
     workflows.put('a');
     await settle();
-    await clock.turn(70_000);
+    await clock.advance(70_000);
     expect(events.some((event) => uids(event).includes('a'))).toBe(true);
     stop();
   });
