@@ -29,10 +29,10 @@ export async function openOperatorBroker(
   redis: RedisOperatorBrokerOptions & { readonly runId: string },
 ): Promise<Result<OpenBroker, ServerFailure>> {
   const { client, db, prefix, runId } = redis;
-  const books = operatorBrokerOnRedis(redis);
+  const redisBroker = operatorBrokerOnRedis(redis);
   const rulesLocation = `${runId}/${db}/${prefix}`;
-  if (address === undefined) return ok({ broker: books, brokerRunId: runId, rulesLocation });
-  const opened = await openRabbitOperatorBroker({ address, management, ca }, { books, client, prefix, resultPrefix });
+  if (address === undefined) return ok({ broker: redisBroker, brokerRunId: runId, rulesLocation });
+  const opened = await openRabbitOperatorBroker({ address, management, ca }, { redisBroker, client, prefix, resultPrefix });
   if (!opened.ok) return opened;
   return ok({
     broker: opened.value,

@@ -13,7 +13,7 @@ import { until } from '../../tools/cluster/kube-api.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython, withGreenPools, type CeleryOptions } from '../support/celery.ts';
 import { objectPath, readObject, untilCondition } from '../support/conditions.ts';
-import { booksPrefixOf, startLaunched } from '../support/launched-celery.ts';
+import { inFlightPrefixOf, startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
@@ -124,7 +124,7 @@ describe.each([
       patiently.timeout,
       async () => (await client.keys('*arp:traffic:direct:*')).length > 0,
     );
-    const keys = new BrokerKeys(broker === 'Redis' ? '' : booksPrefixOf(servers()));
+    const keys = new BrokerKeys(broker === 'Redis' ? '' : inFlightPrefixOf(servers()));
     await until('the rules of the queues are stored', patiently.timeout, async () =>
       (await client.hmget(keys.traffic, 'keyed', 'bulk', 'by-workers', 'by-engine')).every((rule) => rule !== null),
     );
@@ -179,7 +179,7 @@ describe.each([
   test.runIf(broker === 'RabbitMQ')('new keyed tasks run, and an unreadable canvas is set aside', async () => {
     const sent = await python('send_keyed_and_unreadable()');
     await expect.poll(() => resultsOf(Object.keys(sent)), patiently).toEqual(sent);
-    const dead = new BrokerKeys(booksPrefixOf(servers())).deadLetters('by-engine');
+    const dead = new BrokerKeys(inFlightPrefixOf(servers())).deadLetters('by-engine');
     await expect.poll(() => client.llen(dead), patiently).toBe(1);
     expect(await isFull()).toBe(true);
   });

@@ -58,7 +58,7 @@ async function labOn(runtime: Runtime, isRabbit: boolean) {
     endings.push(() => pod.stop(0));
   }
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => client });
-  const { dead } = isRabbit ? contentsOnRabbit({ transport, books, client, prefix }, queue) : books.contentsOf(queue);
+  const { dead } = isRabbit ? contentsOnRabbit({ transport, redisBroker: books, client, prefix }, queue) : books.contentsOf(queue);
   const letters = async () => {
     const found = [];
     for await (const { entry } of dead.read())

@@ -106,7 +106,7 @@ describe.each(kinds)('merged calls on $name', (kind) => {
     const books = operatorBrokerOnRedis({ client, db, prefix, openSubscriber: () => server.client() });
     if (kind.isRabbit) {
       const transport = openAmqp({ address: rabbit.address, name: 'test' });
-      const broker = operatorBrokerOnRabbit({ transport, books, client, prefix, settleMs: 0 });
+      const broker = operatorBrokerOnRabbit({ transport, redisBroker: books, client, prefix, settleMs: 0 });
       stops.push(() => broker.close());
       for (const queue of ['celery', 'other', 'ts']) await broker.prepare({ queue, type: 'classic' });
     }

@@ -19,7 +19,7 @@ test('on RabbitMQ a mutex outlasts its worker, equal calls are merged, and a par
   const [client, prefix] = [redis.client(), inFlightKeyPrefix('', rabbit.address)];
   const transport = openAmqp({ address: rabbit.address, name: 'test' });
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });
-  const broker = operatorBrokerOnRabbit({ transport, books, client, prefix, settleMs: 0 });
+  const broker = operatorBrokerOnRabbit({ transport, redisBroker: books, client, prefix, settleMs: 0 });
   onTestFinished(() => broker.close());
   await broker.prepare({ queue, type: 'quorum' });
   const byKey = { key: ['args', 0], maxInFlight: 1, unique: { add: {} }, parkedBytes: 1e9 };

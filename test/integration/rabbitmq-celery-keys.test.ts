@@ -33,7 +33,7 @@ beforeAll(() => {
   transport = openAmqp({ address: rabbit.address, name: 'test' });
   const openSubscriber = () => server.client();
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber, cluster: 'here' });
-  operator = operatorBrokerOnRabbit({ transport, books, client, prefix });
+  operator = operatorBrokerOnRabbit({ transport, redisBroker: books, client, prefix });
 });
 
 afterAll(async () => {

@@ -23,7 +23,7 @@ async function open() {
   const client = redis.client();
   const transport = openAmqp({ address: rabbit.address, name: 'test' });
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });
-  const broker = operatorBrokerOnRabbit({ transport, books, client, prefix, settleMs: 0 });
+  const broker = operatorBrokerOnRabbit({ transport, redisBroker: books, client, prefix, settleMs: 0 });
   opened.push(broker);
   await broker.prepare({ queue });
   return { broker, client, transport, waiting: async () => (await transport.waiting([queue])).get(queue) };

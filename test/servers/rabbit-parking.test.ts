@@ -49,7 +49,7 @@ async function lab(
   const [queue, prefix, client, transport] = [`q${labs}`, `lab${labs}:`, redis.client(), connect()];
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });
   const ofOperator = connect(address);
-  const broker = operatorBrokerOnRabbit({ transport: ofOperator, books, client, prefix, settleMs: 0 });
+  const broker = operatorBrokerOnRabbit({ transport: ofOperator, redisBroker: books, client, prefix, settleMs: 0 });
   ends.push(() => broker.close());
   const byKey = { key: ['kwargs', 'tenant'], unique: {}, parkedBytes: 1e9, ...rules };
   const setRule = (isSet: boolean) => broker.records.setRules(new Map([[queue, isSet ? { byKey } : undefined]]));

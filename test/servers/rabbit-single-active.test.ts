@@ -54,7 +54,7 @@ async function lab(type: 'classic' | 'quorum', byApp = false) {
   const wished = new DeclaredQueues({ transport, client, prefix });
   await (byApp ? connect().prepare(wish) : wished.declare(wish));
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });
-  const broker = operatorBrokerOnRabbit({ transport, books, client, prefix, settleMs: 0 });
+  const broker = operatorBrokerOnRabbit({ transport, redisBroker: books, client, prefix, settleMs: 0 });
   ends.push(() => broker.close());
   const textOf = (id: string, to: string): string =>
     encodeTaskMessage({

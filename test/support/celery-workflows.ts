@@ -86,8 +86,8 @@ interface BrokerSettings {
   readonly payloadLimits?: PayloadLimits;
 }
 
-function onRabbit(address: AmqpAddress, books: Omit<RabbitOperatorBrokerOptions, 'transport'>): RabbitOperatorBroker {
-  return operatorBrokerOnRabbit({ ...books, transport: openAmqp({ address, name: 'test' }) });
+function onRabbit(address: AmqpAddress, options: Omit<RabbitOperatorBrokerOptions, 'transport'>): RabbitOperatorBroker {
+  return operatorBrokerOnRabbit({ ...options, transport: openAmqp({ address, name: 'test' }) });
 }
 
 /** An engine with one default queue, and methods that run Workflows on it. */
@@ -120,9 +120,9 @@ export class CeleryWorkflows {
     const openSubscriber = (): Redis => redisClient(redisUrl, dbOf(redisUrl));
     const db = dbOf(redisUrl);
     const prefix = amqp === undefined ? keyPrefix : `arp:amqp:${amqp.vhost}:`;
-    const books = operatorBrokerOnRedis({ client: redis, db, prefix, openSubscriber, settleMs: 0 });
-    const rabbit = amqp === undefined ? undefined : onRabbit(amqp, { books, client: redis, prefix, settleMs: 0 });
-    const broker = rabbit ?? books;
+    const redisBroker = operatorBrokerOnRedis({ client: redis, db, prefix, openSubscriber, settleMs: 0 });
+    const rabbit = amqp === undefined ? undefined : onRabbit(amqp, { redisBroker, client: redis, prefix, settleMs: 0 });
+    const broker = rabbit ?? redisBroker;
     const results = new RedisResultStore({ client: redis, openSubscriber, prefix: resultKeyPrefix });
     const shutdownsSubscribed = Promise.withResolvers<undefined>();
     const engine = new RunEngine({

@@ -8,7 +8,7 @@ import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import type * as ClientApi from '../../sdk/client-api.ts';
-import { booksPrefixOf } from '../../test/support/launched-celery.ts';
+import { inFlightPrefixOf } from '../../test/support/launched-celery.ts';
 import { until } from '../cluster/kube-api.ts';
 import { importMeasured } from './baseline.ts';
 import { benchQueue, type Bench, type Site } from './bench.ts';
@@ -29,7 +29,7 @@ export async function withCanvasQueue<T>(
 ): Promise<T> {
   const { api, namespace, options, redisUrl, amqpUrl } = site;
   await namespace.create('TaskQueue', name, { canvases });
-  const keys = new BrokerKeys(amqpUrl === undefined ? '' : booksPrefixOf({ amqpUrl }));
+  const keys = new BrokerKeys(amqpUrl === undefined ? '' : inFlightPrefixOf({ amqpUrl }));
   const redis = new Redis(redisUrl);
   try {
     await until(`clients see that ${name} takes canvases`, patienceMs(options), async () =>

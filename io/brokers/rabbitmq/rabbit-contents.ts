@@ -10,7 +10,7 @@ import type { AmqpTransport } from './amqp-transport.ts';
 
 export interface RabbitContentsPorts {
   readonly transport: Pick<AmqpTransport, 'waiting' | 'purge'>;
-  readonly books: Pick<OperatorBroker, 'contentsOf'>;
+  readonly redisBroker: Pick<OperatorBroker, 'contentsOf'>;
   /** The Redis that has the in-flight records. */
   readonly client: Redis;
   readonly prefix: string;
@@ -18,7 +18,7 @@ export interface RabbitContentsPorts {
 
 /** Combines a queue's messages in RabbitMQ with those in Redis. */
 export function contentsOnRabbit(
-  { transport, books, client, prefix }: RabbitContentsPorts,
+  { transport, redisBroker: books, client, prefix }: RabbitContentsPorts,
   queue: string,
 ): QueueContents {
   const keys = new BrokerKeys(prefix);

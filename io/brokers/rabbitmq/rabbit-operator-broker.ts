@@ -29,7 +29,7 @@ import { withdrawWaiting } from './withdraw-waiting.ts';
 export interface RabbitOperatorBrokerOptions {
   readonly transport: AmqpTransport;
   /** The broker on the Redis of the results, which has the in-flight records and the requeued messages. */
-  readonly books: OperatorBroker;
+  readonly redisBroker: OperatorBroker;
   readonly client: Redis;
   /** The key prefix of these records. */
   readonly prefix: string;
@@ -57,7 +57,7 @@ const traits: BrokerTraits = {
 
 /** RabbitMQ cannot be searched, so `find` assumes that any message may be in a queue that is not empty. */
 export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): RabbitOperatorBroker {
-  const { transport, books, client, prefix, resultPrefix, management } = options;
+  const { transport, redisBroker: books, client, prefix, resultPrefix, management } = options;
   const keys = new BrokerKeys(prefix);
   const workers = openRabbitWorkers({ transport, client, prefix, settleMs: options.settleMs });
   const queues = new DeclaredQueues(options);
@@ -82,7 +82,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
       await sender.send(sent);
     },
     find: async (queue, ids) => absent.withRecent(await find(options, queue, ids), ids, processTimers.nowMs()),
-    withdraw: (queue, ids) => withdrawWaiting({ books, workers, client, keys }, queue, ids),
+    withdraw: (queue, ids) => withdrawWaiting({ redisBroker: books, workers, client, keys }, queue, ids),
     revoke: async (ids) => {
       await workers.revoke(ids);
       await books.revoke(ids);
@@ -116,7 +116,7 @@ async function readQueueFacts(
 }
 
 async function find(
-  { transport, books }: RabbitOperatorBrokerOptions,
+  { transport, redisBroker: books }: RabbitOperatorBrokerOptions,
   queue: string,
   ids: ReadonlySet<string>,
 ): Promise<ReadonlySet<string>> {
@@ -131,7 +131,7 @@ interface DepthsPorts extends RabbitOperatorBrokerOptions {
 }
 
 async function readDepths(ports: DepthsPorts, request: DepthsRequest): Promise<BrokerDepths> {
-  const { transport, books, left, queues, parking } = ports;
+  const { transport, redisBroker: books, left, queues, parking } = ports;
   left.sendIfDue();
   const [read, counted, full, toUnpark] = await Promise.all([
     books.readDepths(request),

@@ -11,7 +11,7 @@ import type { RabbitWorkers } from './rabbit-workers.ts';
 const markAll = redisScript(markWithdrawnScript);
 
 export interface WithdrawWaitingOptions {
-  readonly books: Pick<Broker, 'withdraw' | 'find'>;
+  readonly redisBroker: Pick<Broker, 'withdraw' | 'find'>;
   readonly workers: Pick<RabbitWorkers, 'queryConnectedWorkers' | 'revoke' | 'questions'>;
   readonly client: Redis;
   readonly keys: BrokerKeys;
@@ -19,7 +19,7 @@ export interface WithdrawWaitingOptions {
 
 /** Returns the ids that no worker holds, since those are as good as removed from their queue. */
 export async function withdrawWaiting(
-  { books, workers, client, keys }: WithdrawWaitingOptions,
+  { redisBroker: books, workers, client, keys }: WithdrawWaitingOptions,
   queue: string,
   ids: ReadonlySet<string>,
 ): Promise<ReadonlySet<string>> {

@@ -56,8 +56,8 @@ export class CeleryInFlightCounter {
    */
   async count(read: readonly UnackedSetTags[], nowMs: number): Promise<readonly InFlightCount[]> {
     const unackedSets = (await this.#largeSets.complete(read, nowMs)).flatMap(({ name, tags }) => {
-      const book = parseUnackedSet(name);
-      return book === undefined ? [] : [{ book, tags }];
+      const unackedSet = parseUnackedSet(name);
+      return unackedSet === undefined ? [] : [{ book: unackedSet, tags }];
     });
     const newest = new Map<string, number>();
     for (const { book } of unackedSets) newest.set(book.podUid, Math.max(book.n, newest.get(book.podUid) ?? 0));
@@ -82,11 +82,11 @@ export class CeleryInFlightCounter {
 
   /** Reads the messages that are new, and evicts those that are no longer in flight. */
   async #refreshCache(
-    unackedSets: readonly { readonly book: UnackedSet; readonly tags: readonly string[] }[],
+    unackedSets: readonly { readonly unackedSet: UnackedSet; readonly tags: readonly string[] }[],
   ): Promise<void> {
     const known = new Map<string, HeldMessage>();
     const fresh: (readonly [book: UnackedSet, tag: string])[] = [];
-    for (const { book, tags } of unackedSets) {
+    for (const { unackedSet: book, tags } of unackedSets) {
       for (const tag of tags) {
         const message = this.#cache.get(tag);
         if (message === undefined) fresh.push([book, tag]);

@@ -8,9 +8,9 @@ import type { RedisDepths } from './depths/read-depths.ts';
  * itself.
  */
 export function mergeCeleryDepths(
-  { books, ...depths }: RedisDepths,
+  { unackedSets: books, ...depths }: RedisDepths,
   held: readonly InFlightCount[],
-): Omit<RedisDepths, 'books'> {
+): Omit<RedisDepths, 'unackedSets'> {
   const taken = [...held, ...depths.leases.flatMap((lease) => earlyAckedTasks(lease, books))];
   const running = new Map(books.map(({ name }) => [podUidOf(name), 0]));
   for (const { podUid, count, isOver } of taken) {
@@ -33,8 +33,8 @@ export function mergeCeleryDepths(
  * Tasks that were acknowledged early, and so are in no unacked set. They count as in flight, so that their pod is not
  * removed while they run.
  */
-function earlyAckedTasks({ podUid, early = [] }: WorkerLease, books: RedisDepths['books']): readonly InFlightCount[] {
-  const incarnation = Math.max(...books.flatMap(({ name }) => (podUidOf(name) === podUid ? numberOf(name) : [])));
+function earlyAckedTasks({ podUid, early = [] }: WorkerLease, unackedSets: RedisDepths['unackedSets']): readonly InFlightCount[] {
+  const incarnation = Math.max(...unackedSets.flatMap(({ name }) => (podUidOf(name) === podUid ? numberOf(name) : [])));
   return [...Map.groupBy(early, (queue) => queue)].map(([queue, tasks]) => {
     return { podUid, incarnation, queue, count: tasks.length };
   });

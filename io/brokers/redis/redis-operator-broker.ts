@@ -132,8 +132,8 @@ function depthReaders(
         readBrokerDepths(client, prefix, { queues, podUids, separators: lists.separators(queues) }),
         schedule.count(queues),
       ]);
-      unackedSetKeys = read.books.map(({ name }) => keys.unackedSet(name).unacked);
-      const ownSets = read.books.filter(({ name, silentSeconds }) => ownsUnackedSet(name, cluster, silentSeconds));
+      unackedSetKeys = read.unackedSets.map(({ name }) => keys.unackedSet(name).unacked);
+      const ownSets = read.unackedSets.filter(({ name, silentSeconds }) => ownsUnackedSet(name, cluster, silentSeconds));
       const depths = mergeCeleryDepths(read, await inFlightCounter.count(ownSets, Date.now()));
       return { ...depths, schedule: scheduled, unread: unreadOf(depths.lists, lists) };
     },

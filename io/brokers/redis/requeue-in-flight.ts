@@ -21,7 +21,7 @@ const requeueScript = redisScript(requeueLua);
 export interface DeadWorkerMessages {
   /** The latest of these processes: `<podUID>.<n>`. */
   readonly incarnation: string;
-  readonly book: InFlightRecord;
+  readonly record: InFlightRecord;
   /** In the order in which the messages were claimed. */
   readonly tags: readonly string[];
   /** The queue of a message, given its tag and its entry in the in-flight record. */
@@ -61,7 +61,7 @@ export async function requeueInFlight(ports: RequeuePorts, held: DeadWorkerMessa
   if (loss.suspicion !== undefined) await openDeath(ports, loss.suspicion.death, tasks);
   let moved = 0;
   // From the newest to the oldest: each message goes to the very front, so the oldest ends up first.
-  for await (const part of readUnackedEntries(client, held.book.unacked, held.tags.toReversed()))
+  for await (const part of readUnackedEntries(client, held.record.unacked, held.tags.toReversed()))
     moved += await move(ports, held, { part, lossOfTag: (tag) => (begun.has(tag) ? loss : undefined) });
   // A suspect of an earlier death that did not run this time is not the cause, so these investigations end.
   const closed = [...deaths].filter((death) => death !== loss.suspicion?.death);
@@ -71,7 +71,7 @@ export async function requeueInFlight(ports: RequeuePorts, held: DeadWorkerMessa
 
 async function findStartedTasks(
   client: Redis,
-  { book, tags, mayHaveStarted }: DeadWorkerMessages,
+  { record: book, tags, mayHaveStarted }: DeadWorkerMessages,
 ): Promise<StartedTasks> {
   const [begun, deaths] = [new Set<string>(), new Set<string>()];
   for await (const part of readUnackedEntries(client, book.unacked, tags)) {
@@ -95,7 +95,7 @@ interface Part {
 
 async function move(
   { client, keys, lists }: RequeuePorts,
-  { book, queueOf, restore = (lost) => requeueMoveOf(lost, { keys, lists }) }: DeadWorkerMessages,
+  { record: book, queueOf, restore = (lost) => requeueMoveOf(lost, { keys, lists }) }: DeadWorkerMessages,
   { part, lossOfTag }: Part,
 ): Promise<number> {
   const args: string[] = [];

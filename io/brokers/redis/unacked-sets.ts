@@ -75,15 +75,15 @@ export class UnackedSets {
 
   async #requeue({ name, podUid, n }: UnackedSet, end: WorkerEnd): Promise<number> {
     const { client, keys } = this.#ports;
-    const book = keys.unackedSet(name);
-    const index = await withBrokerErrors(client.zrange(book.unackedIndex, '0', '-1'));
+    const record = keys.unackedSet(name);
+    const index = await withBrokerErrors(client.zrange(record.unackedIndex, '0', '-1'));
     const reportedMs =
-      Number((await withBrokerErrors(client.zscore(book.unackedIndex, LAST_REPORT_MEMBER))) ?? 0) * 1_000;
+      Number((await withBrokerErrors(client.zscore(record.unackedIndex, LAST_REPORT_MEMBER))) ?? 0) * 1_000;
     const isOnRabbit = await this.#isOnRabbit(name);
     const tags = index.filter((tag) => tag !== LAST_REPORT_MEMBER).sort(byClaimOrder);
     const held = {
       incarnation: `${podUid}.${n}`,
-      book,
+      book: record,
       tags,
       queueOf: ([, entry]: readonly [string, string]) => this.#queueOf(name, entry),
       mayHaveStarted: (text: string, scoreMs: number) => mayHaveStarted(text, scoreMs, reportedMs),

@@ -8,7 +8,7 @@ const checkIntervalMs = 15_000;
 
 export interface VolumeSweepPorts {
   readonly store: Pick<ValueStore, 'removeRun'>;
-  readonly books: Pick<ValueIndex, 'nextDeletionRequest' | 'finish'>;
+  readonly index: Pick<ValueIndex, 'nextDeletionRequest' | 'finish'>;
   readonly after: Timers['after'];
   readonly warn: (error: string) => void;
 }
@@ -31,7 +31,7 @@ export function sweepVolume(ports: VolumeSweepPorts): () => void {
   };
 }
 
-async function deleteAll({ store, books }: VolumeSweepPorts, isClosed: () => boolean): Promise<void> {
+async function deleteAll({ store, index: books }: VolumeSweepPorts, isClosed: () => boolean): Promise<void> {
   for (
     let request = await books.nextDeletionRequest();
     request !== undefined && !isClosed();

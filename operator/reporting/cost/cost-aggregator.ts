@@ -133,7 +133,7 @@ export class CostAggregator {
     if (pods === undefined) return;
     for (const [name, account] of accounts) {
       const pod = pods.all.get(name);
-      if (pod !== undefined && account !== undefined) pod.bookedUntilMs = account.bookedUntilMs;
+      if (pod !== undefined && account !== undefined) pod.chargedUntilMs = account.bookedUntilMs;
     }
     for (const pod of (idle?.pods ?? []).flatMap((name) => pods.all.get(name) ?? [])) {
       if (pod.changedAtMs >= nowMs) continue;
@@ -143,7 +143,7 @@ export class CostAggregator {
   }
 
   #observedPodOf(pod: TimedPod, isBusy: boolean | undefined): ObservedPod {
-    const sinceMs = Math.max(pod.startedAtMs, pod.bookedUntilMs, pod.isStartSeen ? 0 : this.#countsFromMs);
+    const sinceMs = Math.max(pod.startedAtMs, pod.chargedUntilMs, pod.isStartSeen ? 0 : this.#countsFromMs);
     return { ...pod, sinceMs, mayBeBusy: isBusy !== false };
   }
 }

@@ -26,7 +26,7 @@ export interface TimedPod extends PodSize {
   readonly isStartSeen: boolean;
   endedAtMs: number | undefined;
   /** The last known value of its account. If Redis loses the account, the new one starts here. */
-  bookedUntilMs: number;
+  chargedUntilMs: number;
   hasWorked: boolean;
   /** When its account last became out of date. */
   changedAtMs: number;
@@ -97,7 +97,7 @@ export class PodTimes {
     const nowMs = this.#deps.nowMs();
     const timed: TimedPod = {
       ...{ name, uid, ...size, isStartSeen, startedAtMs: isStartSeen ? nowMs : Math.min(nowMs, scheduledAtMs(pod)) },
-      ...{ endedAtMs: undefined, bookedUntilMs: 0, hasWorked: false, changedAtMs: nowMs },
+      ...{ endedAtMs: undefined, chargedUntilMs: 0, hasWorked: false, changedAtMs: nowMs },
     };
     const pods = this.#namespaces.get(namespace) ?? { all: new Map(), changed: new Set() };
     this.#namespaces.set(namespace, pods);

@@ -14,7 +14,7 @@ function bug(what: string, kinds: readonly FaultKind[], spoil: () => () => void)
 
 /** All but the last show only after a fault. */
 export const costBugs: Readonly<Record<string, PlantedBug>> = {
-  bookedAgain: bug('a new operator books the last five seconds of each pod again', ['OperatorCrash'], bookedAgain),
+  bookedAgain: bug('a new operator books the last five seconds of each pod again', ['OperatorCrash'], chargeTwice),
   notesDropped: bug('the notes of a turn that failed are not read again', ['RequestLost'], dropEventsOfFailedPass),
   accountsLost: bug(
     'a turn that is repeated writes its sums, and not how far they reach',
@@ -27,7 +27,7 @@ export const costBugs: Readonly<Record<string, PlantedBug>> = {
   ),
 };
 
-function bookedAgain(): () => void {
+function chargeTwice(): () => void {
   const begun = new WeakSet<CostAggregator>();
   return replaced(CostAggregator.prototype, 'contextOf', (real) => {
     return function (this: CostAggregator, namespace, kept, isBusy) {

@@ -88,8 +88,8 @@ export class CostWorld implements CostSurroundings {
     await timeline.run(() => timeline.nowMs >= this.#endsAtMs || this.#errors.length > 0, Infinity);
     if (this.#errors.length > 0) throw this.#errors[0];
     const [pools, kept] = await Promise.all([this.#kept.pools(dayOf(epochMs)), this.#kept.runs(runs)]);
-    const booked = runs.map((run) => ({ run, kept: kept.get(run), shown: this.#objects.statusOf(run).cost }));
-    judgeCosts({ pods: this.#pods.map(({ real }) => real), pools, runs: booked }, this.oracle.findings);
+    const charged = runs.map((run) => ({ run, kept: kept.get(run), shown: this.#objects.statusOf(run).cost }));
+    judgeCosts({ pods: this.#pods.map(({ real }) => real), pools, runs: charged }, this.oracle.findings);
   }
 
   #eachSecond(): void {

@@ -6,7 +6,7 @@ import type { StatusCost } from '#core/resources/cost.ts';
 import type { Findings } from './findings.ts';
 import { gpuMsOf, slotMsOf, sumOf, type RealAttempt, type RealPod } from './real-costs.ts';
 
-export interface BookedRun {
+export interface ChargedRun {
   readonly run: string;
   /** Its cost in Redis. `shown` is its cost in the status. */
   readonly kept: RunCost | undefined;
@@ -17,7 +17,7 @@ export interface JudgedCosts {
   readonly pods: readonly RealPod[];
   /** By the name of the pool. The tasks of pods that no operator saw are under the empty name. */
   readonly pools: ReadonlyMap<string, PoolUsage>;
-  readonly runs: readonly BookedRun[];
+  readonly runs: readonly ChargedRun[];
 }
 
 /** The delay with which an operator learns of a change of a pod. */
@@ -31,7 +31,7 @@ export function judgeCosts(costs: JudgedCosts, findings: Findings): void {
   for (const pod of pods) judgePod(pod, pools.get(pod.pool) ?? emptyPoolUsage(), findings);
   const all = [...pools.values()];
   const running = sumOf(all, ({ slots }) => slots.runs + slots.plainTasks);
-  judgeRunning(costs, { name: 'all tasks', bookedMs: running, isOwn: () => true }, findings);
+  judgeRunning(costs, { name: 'all tasks', chargedMs: running, isOwn: () => true }, findings);
   for (const run of runs) judgeRun(costs, run, findings);
   const parts = [
     ['slotMs', 'slots', 'runs'],
@@ -55,20 +55,20 @@ function judgePod(pod: RealPod, use: PoolUsage, findings: Findings): void {
   // An operator that starts later gets the start time of a pod from Kubernetes, in whole seconds.
   const mostMs = lifeMs + lagMs + (sawStart(pod) ? 0 : 1_000);
   for (const kind of ['slots', 'gpus'] as const) {
-    const bookedMs = sumOf(costParts, (part) => use[kind][part]);
+    const chargedMs = sumOf(costParts, (part) => use[kind][part]);
     const why = (): string =>
       `${pod.pool} had ${pod[kind]} ${kind} for ${lifeMs} ms, and has ${JSON.stringify(use[kind])}`;
-    const lacksMs = pod[kind] * (lifeMs - lagMs) - bookedMs;
-    findings.hold('P38', bookedMs <= pod[kind] * mostMs + 1, why);
+    const lacksMs = pod[kind] * (lifeMs - lagMs) - chargedMs;
+    findings.hold('P38', chargedMs <= pod[kind] * mostMs + 1, why);
     findings.hold('P38', lacksMs <= 0, why, { PodUnwatched: lacksMs > 0 && lacksMs <= pod[kind] * unwatchedMsOf(pod) });
     findings.hold('P38', use[kind].unknown === 0 || !hasAllEvents(pod), () => `${why()}, though no note was lost`);
   }
 }
 
-function judgeRun(costs: JudgedCosts, { run, kept, shown }: BookedRun, findings: Findings): void {
+function judgeRun(costs: JudgedCosts, { run, kept, shown }: ChargedRun, findings: Findings): void {
   const { slotMs = 0, gpuMs = 0 } = kept?.total ?? {};
   const isOwn = (attempt: RealAttempt): boolean => attempt.run === run;
-  judgeRunning(costs, { name: `run ${run}`, bookedMs: slotMs, isOwn }, findings);
+  judgeRunning(costs, { name: `run ${run}`, chargedMs: slotMs, isOwn }, findings);
   // A task's fraction of the GPUs depends on the other tasks in its pod, so it is exact only if all of them are known.
   const isKnown = (pod: RealPod): boolean =>
     hasAllEvents(pod) && unwatchedMsOf(pod) === 0 && unreportedMsOf(pod, () => true) === 0;
@@ -86,20 +86,20 @@ function judgeRun(costs: JudgedCosts, { run, kept, shown }: BookedRun, findings:
 
 interface Running {
   readonly name: string;
-  readonly bookedMs: number;
+  readonly chargedMs: number;
   readonly isOwn: (attempt: RealAttempt) => boolean;
 }
 
 /** No more time may be charged than the tasks ran. Any missing time must be in the `unknown` time of their pods. */
-function judgeRunning({ pods, pools }: JudgedCosts, { name, bookedMs, isOwn }: Running, findings: Findings): void {
+function judgeRunning({ pods, pools }: JudgedCosts, { name, chargedMs, isOwn }: Running, findings: Findings): void {
   const ranMsIn = (pod: RealPod): number => slotMsOf(pod.attempts.filter(isOwn));
   const ranMs = sumOf(pods, ranMsIn);
   const lacksMsBeyond = (excusedMsOf: (pod: RealPod) => number): number =>
     ranMs -
-    bookedMs -
+    chargedMs -
     sumOf(pods, (pod) => Math.min(ranMsIn(pod), (pools.get(pod.pool)?.slots.unknown ?? 0) + excusedMsOf(pod)));
   const lacksMs = lacksMsBeyond(() => 0);
-  findings.hold('P38', bookedMs <= ranMs + 1, () => `${name} ran for ${ranMs} ms, and ${bookedMs} ms are booked`);
+  findings.hold('P38', chargedMs <= ranMs + 1, () => `${name} ran for ${ranMs} ms, and ${chargedMs} ms are booked`);
   const unreported = (pod: RealPod): number => unreportedMsOf(pod, isOwn);
   const isKept = lacksMs <= lagMs;
   findings.hold('P38', isKept, () => `${name} ran for ${ranMs} ms, and ${lacksMs} ms are neither booked nor unknown`, {

@@ -47,7 +47,7 @@ export class KeyHistory {
   }
 
   /** The calls that the broker records as in flight, without duplicates. */
-  get booked(): readonly Call[] {
+  get inFlight(): readonly Call[] {
     const held = this.#world.broker.data.broker.heldWithTagPrefix('').map(({ text }) => this.#callIn(text));
     return held.filter(({ outcome }) => outcome === undefined);
   }
@@ -60,9 +60,9 @@ export class KeyHistory {
 
   recordClaim({ tag, text }: Delivery): Take {
     const { broker, oracle, timeline } = this.#world;
-    const booked = new Set(broker.data.broker.heldWithTagPrefix('').map((each) => each.tag));
+    const inFlight = new Set(broker.data.broker.heldWithTagPrefix('').map((each) => each.tag));
     for (const each of this.working)
-      if (!booked.has(each.tag) && oracle.aftermath.touches(doubting, each.atMs)) this.#doubted.add(each.call.id);
+      if (!inFlight.has(each.tag) && oracle.aftermath.touches(doubting, each.atMs)) this.#doubted.add(each.call.id);
     const take = { call: this.#callIn(text), tag, atMs: timeline.nowMs };
     this.takes.push(take);
     return take;

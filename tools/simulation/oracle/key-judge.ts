@@ -93,7 +93,7 @@ export class KeyJudge implements KeyWitness {
    * have not sent yet. No other tasks need pods. Undefined if the rules have changed recently.
    */
   mostSoon(): ((held: number) => number) | undefined {
-    const { model, waiting, booked } = this.#history;
+    const { model, waiting, inFlight: booked } = this.#history;
     if (!model.hasRules || this.#storedAtMs > this.#world.timeline.nowMs - knownWithinMs) return undefined;
     const [byRate, atWork] = [
       (soonMs + togetherMs) / model.everyMs + 1,

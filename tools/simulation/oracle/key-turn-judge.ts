@@ -63,7 +63,7 @@ export class KeyOrderChecker {
   }
 
   #mayBegin(key: string): boolean {
-    const { model, booked, takes } = this.#history;
+    const { model, inFlight: booked, takes } = this.#history;
     if (key === '') return true;
     const last = takes.findLast(({ call }) => call.outcome === undefined && model.keyOf(call) === key);
     const isDue = (last?.atMs ?? -Infinity) + model.everyMs <= this.#world.timeline.nowMs;

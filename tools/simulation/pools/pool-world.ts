@@ -279,12 +279,12 @@ export class PoolWorld implements PoolPorts {
     const isUnknown = faults.strike('TakenUnknown', client.name) !== undefined;
     const waiting = new Map(queues.map((queue) => [queue, broker.data.broker.count(queue)]));
     const leases = [this.cluster, this.#beside].flatMap((each) => each?.leases(podUids) ?? []);
-    const { broker: books } = broker.data;
-    const resting = new Map(podUids.map((uid) => [uid, books.cordonMsOf(uid)] as const).filter(([, ms]) => ms > 0));
-    const taken = takenOf(await books.heldTags());
+    const { broker: memoryBroker } = broker.data;
+    const resting = new Map(podUids.map((uid) => [uid, memoryBroker.cordonMsOf(uid)] as const).filter(([, ms]) => ms > 0));
+    const taken = takenOf(await memoryBroker.heldTags());
     const unknown = broker.data.inquiries.asked;
-    const rules = books.traffic.stored();
-    const lines = books.depths(SOON_MS);
+    const rules = memoryBroker.traffic.stored();
+    const lines = memoryBroker.depths(SOON_MS);
     const ofKeys = { lines, linedQueues: new Set(lines.keys()), mostByKey: this.#keys?.mostSoon() };
     return { waiting, leases, resting, unknown, rules, ...ofKeys, ...(isUnknown ? {} : { taken }) };
   }

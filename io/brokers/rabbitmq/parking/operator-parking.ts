@@ -18,7 +18,7 @@ const PARKER_TTL_MS = 10_000;
 
 export interface OperatorParkingOptions extends UnparkPorts {
   readonly transport: Pick<AmqpTransport, 'tap' | 'count' | 'compare' | 'waiting'>;
-  readonly books: Pick<OperatorBroker, 'maintainKeyQueues'>;
+  readonly redisBroker: Pick<OperatorBroker, 'maintainKeyQueues'>;
 }
 
 /** Runs the operator's parkers, one for each keyed queue. Methods throw `BrokerUnavailable`. */
@@ -33,7 +33,7 @@ export class OperatorParking {
 
   /** See `OperatorBroker.maintainKeyQueues`. */
   async maintain(queue: string): ReturnType<OperatorBroker['maintainKeyQueues']> {
-    const { books } = this.#options;
+    const { redisBroker: books } = this.#options;
     const sent = await unparkBatch(this.#options, queue);
     if (sent === 'Lined') {
       this.#keepParking(queue);

@@ -23,7 +23,7 @@ export interface RedisDepthsRequest extends DepthsRequest {
 
 export interface RedisDepths extends Omit<BrokerDepths, 'unread'> {
   /** The unacked sets of Celery workers. `taken` does not count their messages. */
-  readonly books: readonly UnackedSetTags[];
+  readonly unackedSets: readonly UnackedSetTags[];
 }
 
 /** The tags of the messages that one Celery worker holds. */
@@ -87,7 +87,7 @@ interface WorkersReply {
 function parseWorkersReply(reply: WorkersReply): Omit<RedisDepths, keyof Omit<Reply, keyof WorkersReply>> {
   const { taken, books = [], leases = [], resting = [], unknown = [], rules = [], keptFailures = [] } = reply;
   return {
-    books: books.map(parseUnackedSetTags),
+    unackedSets: books.map(parseUnackedSetTags),
     linedQueues: new Set(reply.linedQueues),
     servedElsewhere: new Set(reply.servedElsewhere),
     ...(taken === undefined ? {} : { taken: parseInFlight(taken) }),
