@@ -26,7 +26,7 @@ export interface ResultDispatcherOptions {
 /** The result subscription and the sweep timer of one engine. */
 export class ResultDispatcher {
   /** The memory budget for unprocessed observations, shared by all runs of the engine. */
-  readonly room: InboxBudget;
+  readonly inboxBudget: InboxBudget;
   readonly #ports: RunPorts;
   readonly #options: ResultDispatcherOptions;
   readonly #workerReports: WorkerReports;
@@ -42,7 +42,7 @@ export class ResultDispatcher {
   constructor(ports: RunPorts, options: ResultDispatcherOptions) {
     this.#ports = ports;
     this.#options = options;
-    this.room = new InboxBudget(ports.unprocessedResultBytes, ports.memory?.seen);
+    this.inboxBudget = new InboxBudget(ports.unprocessedResultBytes, ports.memory?.seen);
     const find = (run48: string): RunDriver | undefined => options.drivers.get(run48);
     this.#workerReports = new WorkerReports(ports, {
       find,
@@ -52,7 +52,7 @@ export class ResultDispatcher {
     this.#sweep = new Sweep(ports, {
       drivers: () => options.drivers.values(),
       holders: this.#workerReports,
-      room: this.room,
+      inboxBudget: this.inboxBudget,
     });
   }
 
@@ -105,7 +105,7 @@ export class ResultDispatcher {
   #onResult(id: string, text: string): void {
     if (!this.#options.drivers.has(decodeTaskId(id)?.run48 ?? ''))
       for (const listener of this.#unknownListeners) listener(id);
-    else if (!this.room.isFull && this.#sweep.mayFetch(text.length)) this.#workerReports.receive(id, text);
+    else if (!this.inboxBudget.isFull && this.#sweep.mayFetch(text.length)) this.#workerReports.receive(id, text);
     else this.sweepSoon();
   }
 

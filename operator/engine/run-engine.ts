@@ -195,7 +195,7 @@ export class RunEngine {
     const { plan, router, settings, recordsRoundsInStatus } = order;
     const shared = {
       window: this.#backpressure,
-      room: this.#dispatcher.room,
+      room: this.#dispatcher.inboxBudget,
       narrowRunActivity: this.#narrowRunActivity,
     };
     const ports = {

@@ -89,7 +89,7 @@ async function checkCluster(
   const planned = await checkChart(request, cluster, lacks);
   if (cluster === undefined) return undefined;
   const objects = planned?.chart.objects ?? [];
-  const found = await checkRoom(cluster, request, objects, lacks);
+  const found = await checkClusterResources(cluster, request, objects, lacks);
   const local =
     request.registry === undefined ? await checkLocal(cluster, request, { objects, lacks, say }) : undefined;
   if (planned === undefined || found === undefined) return undefined;
@@ -171,7 +171,7 @@ async function reachCluster(
  * Checks that the cluster has the namespaces, storage and nodes for these objects, and that the user has the
  * permissions.
  */
-async function checkRoom(
+async function checkClusterResources(
   { client }: Cluster,
   request: Request,
   objects: readonly KubeObject[],

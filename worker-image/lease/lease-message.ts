@@ -22,7 +22,7 @@ export type ToLeaseThread =
   /** Delivery tags that the worker has claimed, and those that it has released since. */
   | { readonly kind: 'Held'; readonly took: readonly string[]; readonly released: readonly string[] }
   /** The current capacity: how many tasks may run at present. Undefined means the worker's full concurrency. */
-  | { readonly kind: 'Room'; readonly room: number | undefined }
+  | { readonly kind: 'Room'; readonly capacity: number | undefined }
   /** The worker is ready for remote control from now on, so heartbeats begin. */
   | { readonly kind: 'Online' }
   /** Send an extra heartbeat. */

@@ -46,7 +46,7 @@ const heartbeats = new HeartbeatSender(
 const { work } = new TaskCounters(heartbeatData.tally);
 const held = new Set<string>();
 let isOnline = false;
-let room: number | undefined;
+let capacity: number | undefined;
 
 function post(message: FromLeaseThread): void {
   port?.postMessage(message);
@@ -55,7 +55,7 @@ function post(message: FromLeaseThread): void {
 async function renew(): Promise<void> {
   try {
     const tags = [...held];
-    const text = { pool, slots, busy: held.size, room, queues, ...work.read(Date.now()) };
+    const text = { pool, slots, busy: held.size, room: capacity, queues, ...work.read(Date.now()) };
     const missing = await lease.renew(text, tags);
     // A message that was released while the request was in progress is not lost.
     const lost = missing.filter((tag) => held.delete(tag));
@@ -86,7 +86,7 @@ function trackInFlight(message: ToLeaseThread): void {
     for (const tag of message.took) held.add(tag);
     for (const tag of message.released) held.delete(tag);
   }
-  if (message.kind === 'Room') room = message.room;
+  if (message.kind === 'Room') capacity = message.capacity;
 }
 
 function sendWorkerEvents(message: ToLeaseThread): void {

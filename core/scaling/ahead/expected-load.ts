@@ -18,7 +18,7 @@ export interface CurrentLoad {
   readonly ending: readonly EndingWork[];
   /** How long a task of the pool takes on average. Absent while unknown. */
   readonly taskMs?: number | undefined;
-  readonly rooms: ReadonlyMap<string, QueueCapacity>;
+  readonly capacities: ReadonlyMap<string, QueueCapacity>;
 }
 
 /** Minimum assumed duration of a task, so that delayed messages of the same second count as concurrent. */
@@ -41,7 +41,7 @@ export class ExpectedLoad {
    * it.
    */
   add(work: ExpectedWork): number {
-    const { rooms, taskMs = Infinity } = this.#current;
+    const { capacities: rooms, taskMs = Infinity } = this.#current;
     const { queue, atMs, tasks, untilMs = atMs + Math.max(minTaskMs, taskMs) } = work;
     const { elsewhere, most } = rooms.get(queue) ?? unlimitedCapacity;
     const forThisPool = (count: number): number => Math.max(0, Math.min(count, most) - elsewhere);

@@ -35,13 +35,13 @@ export function joinFor(
   const isRead = tasksReadByConditions(plan).has(step.index);
   // A condition may read one item of a batch, whatever the size of the batch is.
   if (isRead && isList) return undefined;
-  const room = Math.min(maxJoinBytes(planned, payloadLimits.listBytes), maxListCapacityOf(step));
+  const budgetBytes = Math.min(maxJoinBytes(planned, payloadLimits.listBytes), maxListCapacityOf(step));
   // Results up to this size fit even if every step has one, so most runs need no counting.
-  const bytesPerSlot = Math.floor(room / slotCount(plan, state.maps));
+  const bytesPerSlot = Math.floor(budgetBytes / slotCount(plan, state.maps));
   return {
     key: String(slotOf(plan, state.maps, planned.list, member)),
     above: Math.max(bytesPerSlot, isRead ? limits.conditionValueBytes : shortBytes),
-    room,
+    room: budgetBytes,
     most: resultLimitOf(plan, step.index, payloadLimits),
     isList,
   };

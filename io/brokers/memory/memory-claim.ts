@@ -27,7 +27,7 @@ interface Claim extends ClaimRequest {
   /** The messages claimed so far. */
   readonly deliveries: Delivery[];
   /** How many tasks may run concurrently, given the suspects among them. */
-  room: number;
+  maxConcurrency: number;
 }
 
 /**
@@ -38,7 +38,7 @@ export function claimMessages(broker: MemoryBroker, request: ClaimRequest): read
   const lists = prioritySteps.flatMap((step) =>
     request.queues.map((queue) => ({ queue, list: queueKey(queue, step) })),
   );
-  const claim: Claim = { ...request, deliveries: [], room: Infinity };
+  const claim: Claim = { ...request, deliveries: [], maxConcurrency: Infinity };
   const isFreeingSlots = broker.deaths.areOpen && lists.some((source) => claimSuspect(broker, source, claim));
   for (const source of isFreeingSlots ? [] : lists) takeFrom(broker, source, claim);
   return claim.deliveries;
@@ -61,13 +61,13 @@ function takeFrom(broker: MemoryBroker, { queue, list }: PriorityList, claim: Cl
   const { most, atWork, deliveries, incarnation, firstTag } = claim;
   const fits = (text: string): boolean =>
     atWork + deliveries.length < (broker.deaths.suspicionOf(text)?.atOnce ?? Infinity);
-  while (deliveries.length < most && atWork + deliveries.length < claim.room && broker.traffic.mayStart(queue)) {
+  while (deliveries.length < most && atWork + deliveries.length < claim.maxConcurrency && broker.traffic.mayStart(queue)) {
     const tag = `${workerTagPrefix(incarnation)}${queue}:${firstTag + deliveries.length}`;
     const taken = broker.take(list, { tag, queue }, fits);
     if (taken === undefined) return;
     broker.traffic.recordStart(queue);
     const suspicion = broker.deaths.suspicionOf(taken.text);
     deliveries.push(suspicion === undefined ? taken : { ...taken, suspicion });
-    if (suspicion !== undefined) claim.room = Math.min(claim.room, suspicion.atOnce);
+    if (suspicion !== undefined) claim.maxConcurrency = Math.min(claim.maxConcurrency, suspicion.atOnce);
   }
 }

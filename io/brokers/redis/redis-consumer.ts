@@ -145,7 +145,7 @@ class ConsumerOnRedis implements RedisConsumer {
     const claimed = await this.#claims.claimMessages({ most, first, atWork });
     this.#isReplyMissing = false;
     this.isResting = claimed === undefined;
-    const { deliveries, leavesSome, makesRoom, left, againMs, parking } = claimed ?? emptyClaimResult;
+    const { deliveries, leavesSome, isFreeingSlots: makesRoom, left, againMs, parking } = claimed ?? emptyClaimResult;
     this.left = left;
     this.parking = parking;
     this.againMs = againMs;

@@ -71,7 +71,7 @@ export interface PoolObservation {
 
 /** What `startAhead` needs to know besides the forecast. */
 interface PoolOutlook {
-  readonly rooms: ReadonlyMap<string, QueueCapacity>;
+  readonly capacities: ReadonlyMap<string, QueueCapacity>;
   /** How many messages workers have taken from its queues so far. */
   readonly takenEver: number;
   /** Whether the operator has loaded all runs of the connection. */
@@ -172,7 +172,7 @@ function outlookOf(
   if (own.pool.spec.autoscaling?.startAhead === undefined) return undefined;
   const { takenEver, scheduled } = sources.reading;
   return {
-    rooms: findQueueCapacities(own, sharingPools, sources),
+    capacities: findQueueCapacities(own, sharingPools, sources),
     takenEver: own.queues.queueNames.reduce((sum, queue) => sum + (takenEver?.get(queue) ?? 0), 0),
     areRunsKnown: scheduled !== undefined,
   };

@@ -94,7 +94,7 @@ export class StartAheadScaler {
     const limitMs = startAheadMsOf(pool);
     const { expected, ending } = limitMs > 0 && queues.ok ? this.#deps.forecasts.of(queues.value) : noForecast;
     const { tasks, cameAtMs: workCameAtMs } = this.#recordWork(seen, nowMs);
-    const { rooms = new Map(), areRunsKnown: isComplete = true } = outlook ?? {};
+    const { capacities: rooms = new Map(), areRunsKnown: isComplete = true } = outlook ?? {};
     const present = { tasks, slots: wanted * pool.spec.concurrency, ending, taskMs, rooms };
     const size =
       spec.kind === 'Auto'

@@ -5,7 +5,7 @@ import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
 import type { RetainedBudget, ResultHolder } from './retained-budget.ts';
 
 export interface RetainedTextsOptions {
-  readonly room: RetainedBudget;
+  readonly budget: RetainedBudget;
   readonly namespace: string;
   /** Whether the text of a slot may be evicted, because the store has it and can return it when it is needed. */
   readonly mayEvict: (at: number) => boolean;
@@ -96,7 +96,7 @@ export class RetainedTexts implements ResultHolder, RetainedTextLookup {
       this.#fetched.delete(at);
       this.#evictSlot(at);
     }
-    if (this.#isCounted && this.#length !== before) this.#options.room.change(this, this.#length - before);
+    if (this.#isCounted && this.#length !== before) this.#options.budget.change(this, this.#length - before);
   }
 
   /**
@@ -107,7 +107,7 @@ export class RetainedTexts implements ResultHolder, RetainedTextLookup {
     const mayBeMany = this.#isInUse && !isInUse;
     this.#isInUse = isInUse;
     if (!isInUse) this.#fetched.clear();
-    if (mayBeMany && this.#isCounted) this.#options.room.freed(this);
+    if (mayBeMany && this.#isCounted) this.#options.budget.freed(this);
   }
 
   /** Applies the limits again, because more texts can be evicted than before. */
@@ -125,14 +125,14 @@ export class RetainedTexts implements ResultHolder, RetainedTextLookup {
         if (lengthOf(text) >= minLength) this.#evictSlot(at);
       }
     }
-    if (this.#length !== before) this.#options.room.change(this, this.#length - before);
+    if (this.#length !== before) this.#options.budget.change(this, this.#length - before);
   }
 
   /** Evicts the texts of these slots, as far as the store has them. Returns the freed length. */
   evictSlots(slots: readonly number[]): number {
     const before = this.#length;
     for (const at of slots) this.#evictSlot(at);
-    if (this.#isCounted && this.#length !== before) this.#options.room.change(this, this.#length - before);
+    if (this.#isCounted && this.#length !== before) this.#options.budget.change(this, this.#length - before);
     return before - this.#length;
   }
 
@@ -140,7 +140,7 @@ export class RetainedTexts implements ResultHolder, RetainedTextLookup {
   count(isCounted: boolean): void {
     if (this.#isCounted === isCounted) return;
     this.#isCounted = isCounted;
-    this.#options.room.change(this, isCounted ? this.#length : -this.#length);
+    this.#options.budget.change(this, isCounted ? this.#length : -this.#length);
   }
 
   #evictSlot(at: number): void {
@@ -153,7 +153,7 @@ export class RetainedTexts implements ResultHolder, RetainedTextLookup {
 
   #grow(by: number): void {
     this.#length += by;
-    if (this.#isCounted) this.#options.room.change(this, by);
+    if (this.#isCounted) this.#options.budget.change(this, by);
   }
 }
 

@@ -45,7 +45,7 @@ export interface SweepDeps {
   /** Receives each result that is found, and knows what workers report about attempts without one. */
   readonly holders: WorkerReports;
   /** While this budget is full, the sweep waits and further results stay in the store. */
-  readonly room: InboxBudget;
+  readonly inboxBudget: InboxBudget;
 }
 
 /** The sweep of one engine. */
@@ -59,7 +59,7 @@ export class Sweep {
   #again = false;
   #isClosed = false;
 
-  constructor(ports: RunPorts, { drivers, holders, room }: SweepDeps) {
+  constructor(ports: RunPorts, { drivers, holders, inboxBudget: room }: SweepDeps) {
     this.#ports = ports;
     this.#drivers = drivers;
     this.#workerReports = holders;

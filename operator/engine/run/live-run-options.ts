@@ -40,5 +40,5 @@ export interface LiveRunPorts
   /** The clock of the run's Redis. */
   readonly storeClock: Pick<StoreClock, 'nowMs' | 'latestMs'>;
   readonly window: Backpressure;
-  readonly room: InboxBudget;
+  readonly inboxBudget: InboxBudget;
 }

@@ -69,12 +69,12 @@ export class LiveRun {
     this.#routes = new RunRoutes(options.router);
     this.taskReports = new TaskReports(options.plan);
     this.#ports = ports;
-    this.inbox = new Inbox(ports.room);
+    this.inbox = new Inbox(ports.inboxBudget);
     this.reported = new TaskTelemetry(options, ports);
     const { payloadLimits, storeClock, memory = new RunsMemory() } = ports;
     const context = { run: options.settings.run, payloadLimits, clock: storeClock, memory };
     this.#memory = new RunStateCache(options.plan, options.stored, context);
-    this.supplies = new TextFetcher({ key: options.key, memory: this.#memory, store: ports.store, room: memory.work });
+    this.supplies = new TextFetcher({ key: options.key, memory: this.#memory, store: ports.store, workBudget: memory.work });
     this.#inFlight = new RunPermits(options.key.uid, ports.window);
     this.given = new RunClientIds(this, ports);
     this.clientIdResults = new ClientIdResults(this, options.router, ports);

@@ -72,7 +72,7 @@ export class RunStateCache {
     this.#context = context;
     this.#head = stored.head;
     this.texts = new RetainedTexts({
-      room: context.memory?.held ?? new RetainedBudget(),
+      budget: context.memory?.held ?? new RetainedBudget(),
       namespace: context.run.namespace,
       mayEvict: (at) => this.#before?.kept.has(at) !== true && !this.#isFailure(at),
     });

@@ -13,7 +13,7 @@ export interface TextFetcherOptions {
   readonly key: RunKey;
   readonly memory: RunStateCache;
   readonly store: Pick<RunStore, 'texts'>;
-  readonly room: WorkBudget;
+  readonly workBudget: WorkBudget;
 }
 
 /** Fetches the evicted texts of one run. */
@@ -27,7 +27,7 @@ export class TextFetcher {
 
   constructor(options: TextFetcherOptions) {
     this.#options = options;
-    this.work = new WorkReservation(options.room, options.memory.texts.namespace);
+    this.work = new WorkReservation(options.workBudget, options.memory.texts.namespace);
     options.memory.texts.count(true);
   }
 

@@ -6,7 +6,7 @@ import { RetainedTexts } from '#operator/engine/memory/retained-texts.ts';
 const text = (length: number): JsonText => `"${'x'.repeat(length - 2)}"` as JsonText;
 
 function runIn(room: RetainedBudget, namespace = 'n', mayLeave: (at: number) => boolean = () => true): RetainedTexts {
-  const texts = new RetainedTexts({ room, namespace, mayEvict: mayLeave });
+  const texts = new RetainedTexts({ budget: room, namespace, mayEvict: mayLeave });
   texts.count(true);
   return texts;
 }

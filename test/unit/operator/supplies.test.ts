@@ -10,7 +10,7 @@ import { WorkBudget } from '#operator/engine/memory/work-budget.ts';
 test('a list of many large results is fetched in several answers, for a Redis may not answer without end', async () => {
   const length = limits.fetchedBytes / 4;
   const slots = Array.from({ length: 50 }, (_, slot) => slot);
-  const texts = new RetainedTexts({ room: new RetainedBudget(), namespace: 'ml', mayEvict: () => true });
+  const texts = new RetainedTexts({ budget: new RetainedBudget(), namespace: 'ml', mayEvict: () => true });
   texts.replace(new Map<number, RetainedText>(slots.map((slot) => [slot, length])));
   const asked: number[] = [];
   const store = {

@@ -90,8 +90,8 @@ export class KeyedMemoryBroker extends MemoryBroker {
     const deliveries: Delivery[] = [];
     const atOnceWith = (text = ''): number => this.deaths.suspicionOf(text)?.atOnce ?? Infinity;
     const mayRun = (text: string): boolean => deliveries.length < atOnceWith(text);
-    let room = Math.min(most, this.traffic.mayStart(queue) ? atOnceWith(lines.roundRobin.nextEntry?.text) : Infinity);
-    while (deliveries.length < room) {
+    let capacity = Math.min(most, this.traffic.mayStart(queue) ? atOnceWith(lines.roundRobin.nextEntry?.text) : Infinity);
+    while (deliveries.length < capacity) {
       const tag = `${workerTagPrefix(incarnation)}${queue}:${firstTag + deliveries.length}`;
       const taken = lines.take({ worker: incarnation, tag, mayStart: this.traffic.mayStart(queue), mayRun });
       if (taken === undefined) break;
@@ -99,7 +99,7 @@ export class KeyedMemoryBroker extends MemoryBroker {
       else this.traffic.recordStart(queue);
       const [delivery, suspicion] = [this.hold({ tag, queue, text: taken.text }), this.deaths.suspicionOf(taken.text)];
       deliveries.push({ ...delivery, isLined: true, ...(suspicion === undefined ? {} : { suspicion }) });
-      room = Math.min(room, atOnceWith(taken.text));
+      capacity = Math.min(capacity, atOnceWith(taken.text));
     }
     lines.finish();
     return deliveries;

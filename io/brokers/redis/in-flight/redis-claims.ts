@@ -41,7 +41,7 @@ export interface ClaimResult {
   /** Whether there were messages that this worker may not claim now. */
   readonly leavesSome: boolean;
   /** Whether this worker must claim nothing else until it has freed enough slots for a suspect. */
-  readonly makesRoom: boolean;
+  readonly isFreeingSlots: boolean;
   /** How many tasks may still be claimed now from each queue that has limits. */
   readonly left: ReadonlyMap<string, QueueAllowance>;
   /** Set if a queue has `perKey` or `unique`: the time until the next claim, even if no list gets a message. */
@@ -58,7 +58,7 @@ export interface KeyedQueueParking {
 export const emptyClaimResult: ClaimResult = {
   deliveries: [],
   leavesSome: false,
-  makesRoom: false,
+  isFreeingSlots: false,
   left: new Map(),
   parking: [],
 };
@@ -165,7 +165,7 @@ function claimResultOf(deliveries: Delivery[], facts: ClaimFacts): ClaimResult {
   return {
     deliveries,
     leavesSome: facts.leavesSome === true,
-    makesRoom: facts.makesRoom === true,
+    isFreeingSlots: facts.makesRoom === true,
     againMs: facts.againMs,
     parking: facts.parking ?? [],
     left: new Map(facts.limited?.map(({ queue, count, againMs }) => [queue, { count, againMs }])),

@@ -84,7 +84,7 @@ export class RedisSearch implements WaitingSearch {
     return NameCounts.sumOf([...this.#progress.values()].map(({ names }) => names));
   }
 
-  async next(room: number): Promise<SearchStep | undefined> {
+  async next(maxFound: number): Promise<SearchStep | undefined> {
     const list = await this.#nextList();
     if (list === undefined) return undefined;
     const scannedPage = await this.#call(list, []);
@@ -93,12 +93,12 @@ export class RedisSearch implements WaitingSearch {
     if (wanted.length === 0) return this.#advance(list, scannedPage);
     if (list !== schedule && list !== parked)
       this.#progressOf(list).cursor = [scannedPage[2], this.#progressOf(list).cursor[1]];
-    return this.#fetch(list, { wanted: wanted.slice(0, room), room, scannedPage });
+    return this.#fetch(list, { wanted: wanted.slice(0, maxFound), maxFound, scannedPage });
   }
 
   async #fetch(
     list: string,
-    { wanted, room, scannedPage: look }: { wanted: string[]; room: number; scannedPage: Page },
+    { wanted, maxFound: room, scannedPage: look }: { wanted: string[]; maxFound: number; scannedPage: Page },
   ): Promise<SearchStep> {
     const name = this.#options.drops === true ? `${randomUUID()} ${this.#queue.queue}` : '';
     const begunAtMs = performance.now();
