@@ -33,7 +33,7 @@ import type { Partition } from './partitions/partition.ts';
 
 export interface TermOptions extends Pick<
   ControllerDeps,
-  'client' | 'reflectors' | 'share' | 'events' | 'log' | 'config' | 'nowMs' | 'timers' | 'ports' | 'telemetry' | 'term'
+  'client' | 'reflectors' | 'partition' | 'events' | 'log' | 'config' | 'nowMs' | 'timers' | 'ports' | 'telemetry' | 'term'
 > {
   /** Whether it is certain that no other operator leads in the namespaces of this partition. */
   readonly isCertain: () => boolean;
@@ -45,7 +45,7 @@ export interface TermOptions extends Pick<
 
 /** The state of a term that is exposed in metrics and on the Lease. */
 export interface TermFacts {
-  readonly share: Partition;
+  readonly partition: Partition;
   readonly connections: Pick<ConnectionRegistry, 'namespaces' | 'listReady'>;
   /** The controllers by name. */
   readonly loops: ReadonlyMap<string, ControllerLoop>;
@@ -64,7 +64,7 @@ export async function runTerm(
   options: TermOptions,
   setups: readonly ((deps: ControllerDeps) => ControllerSetup)[],
 ): Promise<void> {
-  const { log, reflectors, term, telemetry, share, timers, onTerm } = options;
+  const { log, reflectors, term, telemetry, partition: share, timers, onTerm } = options;
   const deps = createTermDeps(options);
   const { connections, engines, objectless, redisMemory } = deps;
   runJobs(jobs, deps);
@@ -78,7 +78,7 @@ export async function runTerm(
   });
   const loops = new Map(controllers.map(({ setup, running }) => [setup.controller.name, running]));
   const workflows = (): Workflow[] => [...reflectors.workflows.list(), ...objectless.list()];
-  onTerm?.({ loops, share, connections, workflows, redisMemory, smallRuns: () => objectless.smallCounts() });
+  onTerm?.({ loops, partition: share, connections, workflows, redisMemory, smallRuns: () => objectless.smallCounts() });
   if (!term.aborted) await new Promise((resolve) => term.addEventListener('abort', resolve, { once: true }));
   onTerm?.(undefined);
   objectless.close();
@@ -90,7 +90,7 @@ export async function runTerm(
 
 /** Creates the dependencies that the controllers and jobs of one term share. */
 function createTermDeps({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptions): JobDeps {
-  const { client, config, log, reflectors, term, share, timers, ports } = shared;
+  const { client, config, log, reflectors, term, partition: share, timers, ports } = shared;
   const mayShare = mayShareIn(config.sharedConnections);
   const connections = new ConnectionRegistry(
     { client, allowedHosts: config.allowedHosts, mayShare, log, share, timers, open: ports.open },

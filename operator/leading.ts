@@ -19,7 +19,7 @@ export interface LeadingOptions extends Pick<PartitioningOptions, 'connected'> {
   readonly log: Log;
   readonly reflectors: Reflectors;
   /** Runs one term as leader in the namespaces of the partition. */
-  readonly lead: (term: AbortSignal, isCertain: () => boolean, share: Partition) => Promise<void>;
+  readonly lead: (term: AbortSignal, isCertain: () => boolean, partition: Partition) => Promise<void>;
 }
 
 /** Competes for leadership, and leads whenever it is won, until the signal aborts. */
@@ -27,10 +27,10 @@ export async function runLeading(options: LeadingOptions, signal: AbortSignal): 
   const { client, config, log, reflectors, connected, lead } = options;
   const leaseLocation = { client, name: { namespace: config.namespace, name: config.leaseName } };
   if (config.partitionsNamespaces !== false && (await mayPartition(leaseLocation, log, signal))) {
-    const share = new LocalPartition(Object.values(reflectors) as readonly WatchCache[], processTimers);
+    const partition = new LocalPartition(Object.values(reflectors) as readonly WatchCache[], processTimers);
     const lease = { ...leaseLocation, pod: config.podName, unique: randomBytes(6).toString('hex') };
-    const shared = { lease, share, config, log, connected, timers: processTimers };
-    return runPartitioned({ ...shared, lead: (term, isCertain) => lead(term, isCertain, share) }, signal);
+    const shared = { lease, share: partition, config, log, connected, timers: processTimers };
+    return runPartitioned({ ...shared, lead: (term, isCertain) => lead(term, isCertain, partition) }, signal);
   }
   const { durationSeconds } = leaseTimes;
   const lease = new Lease({ ...leaseLocation, identity: `${config.podName}_${randomUUID()}`, durationSeconds });

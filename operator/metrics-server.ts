@@ -71,7 +71,7 @@ function setGauges(
     set('arpeggio_workqueue_depth', { controller, state: 'working' }, size.working);
   }
   const inPartition = <T extends KubeObject>(objects: readonly T[]): T[] =>
-    objects.filter(({ metadata }) => running.share.has(metadata.namespace ?? ''));
+    objects.filter(({ metadata }) => running.partition.has(metadata.namespace ?? ''));
   const objects = {
     taskQueues: inPartition(reflectors.taskQueues.list()),
     workerPools: inPartition(reflectors.workerPools.list()),

@@ -73,7 +73,7 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
     runLeading(
       {
         ...{ client, config, log, reflectors, connected: () => facts?.connections.namespaces() ?? new Set() },
-        lead: (term, isCertain, share) => runTerm({ ...shared, term, isCertain, share }, setups),
+        lead: (term, isCertain, partition) => runTerm({ ...shared, term, isCertain, partition }, setups),
       },
       stopping.signal,
     ),

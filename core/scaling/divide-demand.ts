@@ -88,20 +88,20 @@ function takeUpTo(
   queues: readonly string[],
   { inFlight, left }: { readonly inFlight: number; readonly left: Leftover },
 ): Demand {
-  return queues.reduce<Demand>((share, queue) => takeFrom(queue, { share, free: capacity - sumDemand(share), left }), {
+  return queues.reduce<Demand>((assigned, queue) => takeFrom(queue, { assigned, free: capacity - sumDemand(assigned), left }), {
     ...{ waiting: 0, held: 0, inFlight },
   });
 }
 
 function takeRemainder(demand: Demand = none, queues: readonly string[], left: Leftover): Demand {
-  return queues.reduce((sum, queue) => takeFrom(queue, { share: sum, free: Infinity, left }), demand);
+  return queues.reduce((sum, queue) => takeFrom(queue, { assigned: sum, free: Infinity, left }), demand);
 }
 
 const none: Demand = { waiting: 0, held: 0, inFlight: 0 };
 
 function takeFrom(
   queue: string,
-  { share, free: room, left }: { readonly share: Demand; readonly free: number; readonly left: Leftover },
+  { assigned: share, free: room, left }: { readonly assigned: Demand; readonly free: number; readonly left: Leftover },
 ): Demand {
   const remaining = left.get(queue) ?? { waiting: 0, held: 0 };
   const waiting = Math.min(remaining.waiting, Math.max(0, room));

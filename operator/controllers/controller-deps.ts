@@ -36,7 +36,7 @@ export interface ControllerDeps {
   readonly client: KubeClient;
   readonly reflectors: Reflectors;
   /** The partition: the namespaces in which this operator leads. */
-  readonly share: Partition;
+  readonly partition: Partition;
   readonly connections: ConnectionRegistry;
   readonly depths: Depths;
   /** Pools that cannot run their pods. */

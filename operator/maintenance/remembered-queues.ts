@@ -21,7 +21,7 @@ interface ConfigMap extends KubeObject {
 type Rows = readonly (readonly [key: string, lines: string])[];
 
 export interface RememberedQueuesDeps {
-  readonly share: Partition;
+  readonly partition: Partition;
   readonly client: KubeClient;
   readonly config: Pick<Config, 'namespace' | 'leaseName' | 'watchNamespaces'>;
   readonly connections: Pick<ConnectionRegistry, 'get'>;
@@ -76,13 +76,13 @@ export class RememberedQueues {
     const stored = Object.entries(known?.data ?? {});
     this.#load(stored, deps);
     const own = this.#collectRows(deps);
-    const rows = [...stored.filter(([key]) => !deps.share.has(refOf(key).namespace)), ...own];
+    const rows = [...stored.filter(([key]) => !deps.partition.has(refOf(key).namespace)), ...own];
     this.#stored = '';
     if (textOf(rows) === textOf(stored) || (await tryWriteConfigMap(deps, known, rows))) this.#stored = textOf(own);
   }
 
   /** Loads the rows of the namespaces that this term has not read yet. */
-  #load(rows: Rows, { share, config }: RememberedQueuesDeps): void {
+  #load(rows: Rows, { partition: share, config }: RememberedQueuesDeps): void {
     const isFirst = this.#stored === undefined;
     for (const [key, lines] of rows) {
       const ref = refOf(key);
@@ -95,7 +95,7 @@ export class RememberedQueues {
   }
 
   /** Adds the current TaskQueues, keeps connections without a TaskQueue open, and returns the rows to store. */
-  #collectRows({ reflectors, connections, config, share }: RememberedQueuesDeps): Rows {
+  #collectRows({ reflectors, connections, config, partition: share }: RememberedQueuesDeps): Rows {
     for (const queue of reflectors.taskQueues.list()) {
       const { namespace } = queue.metadata;
       if (share.has(namespace)) this.of({ namespace, name: queue.spec.connection }).queues.add(wireNameOf(queue));

@@ -25,7 +25,7 @@ export const partitionTimes = {
 
 export interface HoldPartitionOptions extends TermRunnerOptions {
   readonly lease: Pick<SharedLease, 'identity' | 'partitions' | 'deadHolders' | 'refresh' | 'change'>;
-  readonly share: LocalPartition;
+  readonly partition: LocalPartition;
   readonly demand: () => NamespaceDemand;
   /** The namespaces in which the running term has a connection. */
   readonly connected: () => ReadonlySet<string>;
@@ -46,7 +46,7 @@ export async function holdPartition(options: HoldPartitionOptions, signal: Abort
     holder.wake();
   };
   signal.addEventListener('abort', stop, { once: true });
-  const unsubscribe = options.share.onFirstUse(() => holder.wake());
+  const unsubscribe = options.partition.onFirstUse(() => holder.wake());
   try {
     while (holder.isMember) await holder.step();
   } finally {
@@ -110,7 +110,7 @@ class PartitionHolder {
 
   /** The namespaces that have work here and are no longer assigned to this operator. */
   #leaving(owned: ReadonlySet<string>, { inUse }: NamespaceDemand): readonly string[] {
-    const { share, connected } = this.#options;
+    const { partition: share, connected } = this.#options;
     const lost = [...share.namespaces].filter((namespace) => !owned.has(namespace));
     return lost.filter((namespace) => inUse.has(namespace) || connected().has(namespace));
   }
@@ -125,29 +125,29 @@ class PartitionHolder {
 
   /** The desired assignment. Returns the same object if nothing needs to change. */
   #next(demand: NamespaceDemand): Partitions {
-    const { lease, share, timers } = this.#options;
-    const { partitions: shares, identity, deadHolders: gone } = lease;
-    const stopped = ownedBy(shares, identity).filter((each) => shares.moves.has(each) && !share.has(each));
+    const { lease, partition: share, timers } = this.#options;
+    const { partitions: partitions, identity, deadHolders: gone } = lease;
+    const stopped = ownedBy(partitions, identity).filter((each) => partitions.moves.has(each) && !share.has(each));
     const idle = [...this.#idleSinceMs].filter(
       ([, sinceMs]) => timers.nowMs() - sinceMs > partitionTimes.forgetAfterMs,
     );
     const forgotten = idle.map(([namespace]) => namespace);
-    const alive = withoutOperators(withMoves(completeMoves(shares, stopped), forgotten, noOperator), gone, demand);
+    const alive = withoutOperators(withMoves(completeMoves(partitions, stopped), forgotten, noOperator), gone, demand);
     const complete = assignNamespaces(alive, demand.inUse, demand);
-    return complete === shares ? this.#rebalanceIfDue(shares, demand) : complete;
+    return complete === partitions ? this.#rebalanceIfDue(partitions, demand) : complete;
   }
 
   /**
    * Each move interrupts the operator that gives a namespace up, so namespaces that come and go do not trigger a
    * rebalance.
    */
-  #rebalanceIfDue(shares: Partitions, demand: NamespaceDemand): Partitions {
+  #rebalanceIfDue(partitions: Partitions, demand: NamespaceDemand): Partitions {
     const nowMs = this.#options.timers.nowMs();
-    const among = [...shares.operators, ...demand.busy.filter((namespace) => demand.inUse.has(namespace))].join();
+    const among = [...partitions.operators, ...demand.busy.filter((namespace) => demand.inUse.has(namespace))].join();
     if (among !== this.#rebalancing.among) this.#rebalancing = { among, atMs: nowMs + partitionTimes.rebalanceAfterMs };
-    if (nowMs < this.#rebalancing.atMs) return shares;
-    const even = rebalancePartitions(shares, demand);
-    if (even === shares) this.#rebalancing = { among, atMs: Infinity };
+    if (nowMs < this.#rebalancing.atMs) return partitions;
+    const even = rebalancePartitions(partitions, demand);
+    if (even === partitions) this.#rebalancing = { among, atMs: Infinity };
     return even;
   }
 

@@ -4,7 +4,7 @@ import type { Log } from '#core/base/log.ts';
 import type { LocalPartition } from './local-partition.ts';
 
 export interface TermRunnerOptions {
-  readonly share: Pick<LocalPartition, 'namespaces' | 'has' | 'set'>;
+  readonly partition: Pick<LocalPartition, 'namespaces' | 'has' | 'set'>;
   readonly log: Log;
   /** Works in the namespaces of the partition until the signal aborts. */
   readonly runTerm: (term: AbortSignal) => Promise<void>;
@@ -29,7 +29,7 @@ export class TermRunner {
    * Works in these namespaces from now on. To leave a namespace that has work, the caller must `end` the term first.
    */
   workIn(namespaces: readonly string[]): void {
-    const { share, log, runTerm } = this.#options;
+    const { partition: share, log, runTerm } = this.#options;
     const gained = namespaces.filter((namespace) => !share.has(namespace));
     if (gained.length > 0) log.info({ namespaces: gained }, 'became the leader for namespaces');
     if (gained.length > 0 || namespaces.length !== share.namespaces.size) share.set(namespaces);
@@ -51,7 +51,7 @@ export class TermRunner {
       await this.#term?.ended;
     } finally {
       this.#term = undefined;
-      this.#options.share.set([]);
+      this.#options.partition.set([]);
     }
   }
 }

@@ -14,7 +14,7 @@ import { waitMs } from './size.ts';
 
 const SAMPLE_INTERVAL_MS = 200;
 /** When idle, the operator, the worker and Kubernetes together use about half of this fraction of a core. */
-const QUIET_SHARE = 0.2;
+const QUIET_CORE_FRACTION = 0.2;
 const SETTLE_WITHIN_MS = 10_000;
 
 export class Stage {
@@ -64,7 +64,7 @@ export class Stage {
     for (let leftMs = waitMs(this.#options, SETTLE_WITHIN_MS); leftMs > SAMPLE_INTERVAL_MS; leftMs -= SAMPLE_INTERVAL_MS) {
       const before = used();
       await sleep(SAMPLE_INTERVAL_MS);
-      if (used() - before < (benches.length * QUIET_SHARE * SAMPLE_INTERVAL_MS) / 1000) return;
+      if (used() - before < (benches.length * QUIET_CORE_FRACTION * SAMPLE_INTERVAL_MS) / 1000) return;
     }
   }
 

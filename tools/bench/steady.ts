@@ -6,13 +6,13 @@ import { cpuSeconds } from './process-usage.ts';
 import { patienceMs } from './size.ts';
 
 /** Below this fraction of a core, the operator counts as steady. */
-const STEADY_SHARE = 0.1;
+const STEADY_CORE_FRACTION = 0.1;
 
 /** Resolves when the operator has been steady for `forMs`. */
 export async function steady({ operators, options }: Bench, forMs: number): Promise<void> {
   await until('the operator is steady', patienceMs(options), async () => {
     const before = cpuSeconds(operators.pid);
     await sleep(forMs);
-    return cpuSeconds(operators.pid) - before < (STEADY_SHARE * forMs) / 1000;
+    return cpuSeconds(operators.pid) - before < (STEADY_CORE_FRACTION * forMs) / 1000;
   });
 }

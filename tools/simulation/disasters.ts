@@ -55,9 +55,9 @@ export class Disasters {
     const key = `${kind}!${i}`;
     if (options.only !== undefined && !options.only.has(key)) return;
     // The times are log-uniform, because runs take from milliseconds to minutes.
-    const share = hashOf(key, options.seed) / 4_294_967_296;
+    const fraction = hashOf(key, options.seed) / 4_294_967_296;
     const { disastersFromMs = 5, faultsEndMs } = swarm;
-    const atMs = Math.exp(Math.log(disastersFromMs) + share * Math.log(faultsEndMs / disastersFromMs));
+    const atMs = Math.exp(Math.log(disastersFromMs) + fraction * Math.log(faultsEndMs / disastersFromMs));
     timeline.at(atMs, this.#actor, key, () => {
       if (faults.isQuiet) return;
       faults.record(key);

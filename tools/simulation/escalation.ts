@@ -24,13 +24,13 @@ interface Drawn {
 type Escalating<World extends Drawn> = World & { readonly escalation?: Escalation };
 
 /** The fraction of the worlds without a pool that have a queue for retries. */
-const share = 0.05;
+const escalationFraction = 0.05;
 /** The fraction of those with more retries than the queue's backpressure limit. */
-const shareOfWide = 0.1;
+const wideFraction = 0.1;
 
 /** Gives a few worlds a queue for retries, which is small, slow, created late or paused. */
 export function withEscalation<World extends Drawn>(chance: Chance, drawn: World): Escalating<World> {
-  return drawn.pool === undefined && chance.happens(share) ? escalating(chance, drawn) : drawn;
+  return drawn.pool === undefined && chance.happens(escalationFraction) ? escalating(chance, drawn) : drawn;
 }
 
 /** Adds a queue for retries to the configuration of a world. */
@@ -42,7 +42,7 @@ export function escalating<World extends Drawn>(chance: Chance, drawn: World): E
     comesAtMs: chance.pick([0, 0, 0, 0, 3_000]),
   };
   const { size } = drawn;
-  const isWide = chance.happens(shareOfWide);
+  const isWide = chance.happens(wideFraction);
   const more: Partial<CanvasSize> = {
     tasks: Math.max(size.tasks, 4),
     timers: Math.max(size.timers, 0.7),

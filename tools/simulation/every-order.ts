@@ -7,10 +7,10 @@ import { inThread, newCounter } from './world-threads.ts';
  * Returns the number of interleavings and the invariant violations that were found.
  */
 export async function tryEveryOrder(canvas: Canvas): Promise<OrdersTried> {
-  const share = { canvas, taken: newCounter() };
+  const job = { canvas, taken: newCounter() };
   const whole = { orders: 0, violations: [] as string[] };
   const work = async (): Promise<void> => {
-    for await (const { orders, violations } of inThread(share)) {
+    for await (const { orders, violations } of inThread(job)) {
       whole.orders += orders;
       whole.violations.push(...violations);
     }

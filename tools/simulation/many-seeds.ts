@@ -1,6 +1,6 @@
 // Runs a range of simulation seeds in parallel threads, and merges their results into one tally.
 import { emptyTally, merge, type Tally } from './report.ts';
-import type { SeedShare } from './seed-share.ts';
+import type { SeedJob } from './seed-share.ts';
 import { inThread, newCounter } from './world-threads.ts';
 
 export interface ManySeeds {
@@ -39,9 +39,9 @@ export async function runSeeds({ threads = 2, told, ...many }: ManySeeds): Promi
   const whole = emptyTally();
   const taken = newCounter();
   const usual = { endsAtFailure: false, twice: 0, forgets: false, pools: false, interrupted: false };
-  const share: SeedShare = { ...usual, canvases: false, graphs: false, isHealthy: false, ...many, taken };
+  const job: SeedJob = { ...usual, canvases: false, graphs: false, isHealthy: false, ...many, taken };
   const work = async (): Promise<void> => {
-    for await (const tally of inThread(share)) {
+    for await (const tally of inThread(job)) {
       merge(whole, tally);
       told?.(whole);
     }

@@ -3,7 +3,7 @@
 import type { Canvas } from './canvas/canvas.ts';
 import { ordered, smallWorld, type Preemptions } from './exhaustive.ts';
 
-export interface OrderShare {
+export interface InterleavingJob {
   readonly canvas: Canvas;
   /**
    * A shared counter of the positions that threads have claimed. The first stands for the interleaving without any
@@ -18,7 +18,7 @@ export interface OrdersTried {
 }
 
 /** Runs this thread's part of the interleavings, until one breaks an invariant. */
-export async function tryOrders({ canvas, taken }: OrderShare): Promise<OrdersTried> {
+export async function tryOrders({ canvas, taken }: InterleavingJob): Promise<OrdersTried> {
   // No operator crashes here, so a standby would only read, and each interleaving would be repeated for each timing of
   // its reads.
   const options = smallWorld(canvas, { operators: 1 });

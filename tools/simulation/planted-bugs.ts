@@ -28,7 +28,7 @@ import { looseChain, recoveryBugs } from './recovery-bugs.ts';
 import { reportBugs } from './report-bugs.ts';
 import { canvasBugs } from './sent/canvas-bugs.ts';
 import { takeoverBugs } from './sent/takeover-bugs.ts';
-import { shareBugs } from './shares/share-bugs.ts';
+import { partitionBugs } from './shares/share-bugs.ts';
 import { fairnessBugs } from './turn-bugs.ts';
 
 /** By name, as `npm run simulate -- --bug NAME` takes it. */
@@ -100,7 +100,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   ...canvasBugs,
   ...takeoverBugs,
   ...leaderBugs,
-  ...shareBugs,
+  ...partitionBugs,
   ...fairnessBugs,
   ...brokerBugs,
   ...escalationBugs,

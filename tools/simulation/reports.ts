@@ -3,14 +3,14 @@ import type { Chance } from './kernel/chance.ts';
 import type { Swarm } from './swarm.ts';
 
 /** The fraction of unrestricted worlds that have such tasks. */
-const share = 0.02;
+const reportingFraction = 0.02;
 /** The fraction of those that have no faults. */
-const shareOfCalm = 0.7;
+const faultFreeFraction = 0.7;
 
 /** Gives a few worlds such tasks. */
 export function withReports(chance: Chance, drawn: Swarm): Swarm {
-  if (!chance.happens(share)) return drawn;
-  if (chance.happens(shareOfCalm)) drawn.strengths.clear();
+  if (!chance.happens(reportingFraction)) return drawn;
+  if (chance.happens(faultFreeFraction)) drawn.strengths.clear();
   return reporting(drawn);
 }
 

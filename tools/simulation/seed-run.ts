@@ -10,7 +10,7 @@ import { drivenRun } from './oracle/coverage.ts';
 import type { Findings } from './oracle/findings.ts';
 import { canvasPromises, keyPromises, type PromiseName } from './oracle/promises.ts';
 import { withReports } from './reports.ts';
-import { drawAimed, shareAimed, withAimedFaults } from './sent/aimed-faults.ts';
+import { drawAimed, targetedFraction, withAimedFaults } from './sent/aimed-faults.ts';
 import { withSentCanvases, withLowBounds } from './sent/sent-swarm.ts';
 import { withDivision } from './shares/division.ts';
 import { drawSwarm, type Swarm } from './swarm.ts';
@@ -95,7 +95,7 @@ function swarmOf(chance: Chance, { kinds, forgets, pools, canvasesSent }: SeedOp
   const usual = drawSwarm(chance, { kinds, forgets, pools });
   if (canvasesSent === true) {
     const [sent, ofAim] = [withSentCanvases(chance.split('sent'), usual), chance.split('aim')];
-    return kinds === undefined && ofAim.happens(shareAimed) ? withAimedFaults(sent, drawAimed(ofAim)) : sent;
+    return kinds === undefined && ofAim.happens(targetedFraction) ? withAimedFaults(sent, drawAimed(ofAim)) : sent;
   }
   const isOfAllKinds = kinds === undefined && forgets !== true && pools !== true;
   return isOfAllKinds ? withReports(chance.split('reports'), usual) : usual;

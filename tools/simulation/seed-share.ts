@@ -10,7 +10,7 @@ import { plantedBugs } from './planted-bugs.ts';
 import { withCachedCanvases } from './canvas/random-cache.ts';
 
 /** The job that all threads share. */
-export interface SeedShare {
+export interface SeedJob {
   readonly from: number;
   readonly count: number;
   /** A counter in shared memory: how many seeds have been claimed. To stop the threads, set it to `count`. */
@@ -49,18 +49,18 @@ export interface SeedShare {
 const seedsPerReport = 100;
 
 /** Runs this thread's part of the seeds. Resolves to the results since its last call of `report`. */
-export async function runShare(share: SeedShare, report: (tally: Tally) => void): Promise<Tally> {
-  const options = optionsOf(share);
-  const take = (): number => Atomics.add(share.taken, 0, 1);
+export async function runSeedJob(job: SeedJob, report: (tally: Tally) => void): Promise<Tally> {
+  const options = optionsOf(job);
+  const take = (): number => Atomics.add(job.taken, 0, 1);
   let tally = emptyTally();
-  for (let nth = take(); nth < share.count; nth = take()) {
-    const seed = share.from + nth;
+  for (let nth = take(); nth < job.count; nth = take()) {
+    const seed = job.from + nth;
     const result = await runSeed(seed, options);
     count(tally, result);
-    if (nth < share.twice && (await runSeed(seed, options)).hash !== result.hash) {
+    if (nth < job.twice && (await runSeed(seed, options)).hash !== result.hash) {
       tally.failures.push({ seed, violation: 'two runs of the seed went different ways', faults: [] });
     }
-    if (tally.failures.length > 0 && share.endsAtFailure) Atomics.store(share.taken, 0, share.count);
+    if (tally.failures.length > 0 && job.endsAtFailure) Atomics.store(job.taken, 0, job.count);
     if (tally.seeds < seedsPerReport) continue;
     report(tally);
     tally = emptyTally();
@@ -71,7 +71,7 @@ export async function runShare(share: SeedShare, report: (tally: Tally) => void)
 /** Selects the worlds that the seeds generate. Default: worlds of all kinds, without a planted bug. */
 export type WorldKind = Partial<
   Pick<
-    SeedShare,
+    SeedJob,
     | 'bug'
     | 'isHealthy'
     | 'forgets'

@@ -10,7 +10,7 @@ export function strictnessText(tally: Tally): string {
   const column = (count = 0): string => String(count).padStart(9);
   return [
     'promises, and the share of worlds in which they were checked',
-    ...promiseNames.map((promise) => `  ${shareText(tally, promise)}`),
+    ...promiseNames.map((promise) => `  ${formatCheckedPercent(tally, promise)}`),
     '',
     'allowances: uses, and worlds with a use',
     ...allowanceNames.map((name) => `  ${column(uses[name])}${column(excused[name])}  ${name}`),
@@ -20,14 +20,14 @@ export function strictnessText(tally: Tally): string {
 /** One line for each invariant that was checked in fewer worlds than its minimum. */
 export function tooSeldomChecked(tally: Tally): readonly string[] {
   return promiseNames
-    .filter((promise) => shareOf(tally, promise) < leastChecked[promise])
-    .map((promise) => shareText(tally, promise));
+    .filter((promise) => checkedPercentOf(tally, promise) < leastChecked[promise])
+    .map((promise) => formatCheckedPercent(tally, promise));
 }
 
-function shareOf({ checked, seeds }: Tally, promise: PromiseName): number {
+function checkedPercentOf({ checked, seeds }: Tally, promise: PromiseName): number {
   return (100 * (checked[promise] ?? 0)) / Math.max(1, seeds);
 }
 
-function shareText(tally: Tally, promise: PromiseName): string {
-  return `${promise.padEnd(3)} ${shareOf(tally, promise).toFixed(2).padStart(6)} %, at least ${leastChecked[promise]} %`;
+function formatCheckedPercent(tally: Tally, promise: PromiseName): string {
+  return `${promise.padEnd(3)} ${checkedPercentOf(tally, promise).toFixed(2).padStart(6)} %, at least ${leastChecked[promise]} %`;
 }

@@ -86,7 +86,7 @@ export interface SwarmWishes {
 }
 
 /** Among the worlds with Arpeggio's own workers. */
-const shareWithPool = 0.2;
+const fractionWithPool = 0.2;
 
 /** The faults that are decided at each occasion, with the maximum probability of each. */
 const occasions: Readonly<Partial<Record<FaultKind, number>>> = {
@@ -131,35 +131,35 @@ const plans: Readonly<Partial<Record<FaultKind, number>>> = {
   ApiCompaction: 3,
 };
 
-const shareThatForgets = 0.3;
+const fractionWithDataLoss = 0.3;
 /** Worlds in which no status has a checkpoint. It matters only to those whose Redis loses a whole run. */
-const shareWithoutCheckpoints = 0.1;
+const fractionWithoutCheckpoints = 0.1;
 
 /**
  * The fraction of worlds in which several wide runs compete for one queue, and the fraction of those that have no
  * faults.
  */
-const shareOfCrowds = 0.015;
-const shareOfCalmCrowds = 0.7;
+const fractionWithContention = 0.015;
+const faultFreeContentionFraction = 0.7;
 
 /** The faults in which Redis loses data. */
 const losses: Readonly<Partial<Record<FaultKind, number>>> = { RedisTailLost: 2, RedisFailover: 2, RedisWiped: 1 };
 
 /** The faults in which Redis is reachable, but refuses commands or hangs. */
 const refusals: Readonly<Partial<Record<FaultKind, number>>> = { RedisFull: 2, RedisReadonly: 2, RedisHangs: 2 };
-const shareThatRefuses = 0.1;
+const fractionWithRefusals = 0.1;
 /** The faults in which a single key of a run is lost. */
 const lostKeys: Readonly<Partial<Record<FaultKind, number>>> = { RunLost: 1, ValuesLost: 2, OutboxLost: 1 };
-const shareThatLosesKeys = 0.05;
+const fractionWithLostKeys = 0.05;
 /** Among the worlds with a separate broker: the fraction in which it is down for minutes, and nothing else fails. */
-const shareWithoutBroker = 0.15;
+const fractionWithBrokerOutage = 0.15;
 
 /** The fractions of worlds in which tasks run out of memory, and in which pods are drained repeatedly. */
-const shareWithGreedy = 0.06;
-const shareWithDrains = 0.04;
+const fractionWithGreedyTasks = 0.06;
+const fractionWithDrains = 0.04;
 
 /** Among the worlds with a pool: the fraction in which a second pool of the same queue cannot run any pod. */
-const shareOfHomeless = 0.1;
+const fractionWithUnschedulablePool = 0.1;
 
 const longOutagesEndMs = 240_000;
 
@@ -173,7 +173,7 @@ export function drawSwarm(chance: Chance, { kinds, forgets = false, pools = fals
   addLosses(strengths, chance, { kinds, forgets });
   // A separate random stream, so that these draws do not change the worlds without a pool.
   const ofPool = chance.split('pool');
-  const hasPool = pools || (!isCelery && ofPool.happens(shareWithPool));
+  const hasPool = pools || (!isCelery && ofPool.happens(fractionWithPool));
   const pool = hasPool ? drawPool(ofPool) : undefined;
   if (hasPool) addStrengths(strengths, ofPool, kinds);
   if (kinds === undefined) addRareKinds(strengths, chance, isCelery);
@@ -215,7 +215,7 @@ export function drawSwarm(chance: Chance, { kinds, forgets = false, pools = fals
     deadlines: sometimes(chance, 0.1),
     hasLease: chance.split('lease').happens(0.15),
     holdsNothing: chance.split('memory').happens(0.2),
-    hasNoCheckpoints: chance.split('checkpoints').happens(shareWithoutCheckpoints),
+    hasNoCheckpoints: chance.split('checkpoints').happens(fractionWithoutCheckpoints),
     collides: false,
     faultsEndMs: chance.pick([2_000, 10_000, 60_000]),
   });
@@ -228,11 +228,11 @@ export function drawSwarm(chance: Chance, { kinds, forgets = false, pools = fals
 function addRareKinds(strengths: Map<FaultKind, number>, chance: Chance, isCelery: boolean): void {
   const ofDeaths = chance.split('deaths');
   // A Celery worker counts no deaths, so it would retry a greedy task forever.
-  if (!isCelery && ofDeaths.happens(shareWithGreedy)) strengths.set('TaskGreedy', 0.3 * ofDeaths.next());
-  addSome(strengths, chance.split('drains'), { kinds: { PodDrained: 20 }, share: shareWithDrains });
+  if (!isCelery && ofDeaths.happens(fractionWithGreedyTasks)) strengths.set('TaskGreedy', 0.3 * ofDeaths.next());
+  addSome(strengths, chance.split('drains'), { kinds: { PodDrained: 20 }, share: fractionWithDrains });
   if (strengths.size === 0) return;
-  addSome(strengths, chance.split('refusals'), { kinds: refusals, share: shareThatRefuses });
-  addSome(strengths, chance.split('keys'), { kinds: lostKeys, share: shareThatLosesKeys });
+  addSome(strengths, chance.split('refusals'), { kinds: refusals, share: fractionWithRefusals });
+  addSome(strengths, chance.split('keys'), { kinds: lostKeys, share: fractionWithLostKeys });
 }
 
 function addSome(
@@ -248,7 +248,7 @@ function addSome(
 }
 
 function perhapsWithoutBroker(chance: Chance, drawn: Swarm): Swarm {
-  if (!drawn.isElsewhere || drawn.pool !== undefined || !chance.happens(shareWithoutBroker)) return drawn;
+  if (!drawn.isElsewhere || drawn.pool !== undefined || !chance.happens(fractionWithBrokerOutage)) return drawn;
   const wishes = { cancels: chance.pick([0, 0.7]), deadlines: chance.pick([0, 0.7]), bounds: chance.pick([0, 0.3]) };
   return withoutBroker(drawn, wishes);
 }
@@ -276,8 +276,8 @@ export function withDrains(drawn: Swarm): Swarm {
 
 /** In a few worlds, several runs together have more tasks for one queue than its backpressure limit allows. */
 function withCrowd(chance: Chance, drawn: Swarm): Swarm {
-  if (!chance.happens(shareOfCrowds)) return drawn;
-  if (chance.happens(shareOfCalmCrowds)) drawn.strengths.clear();
+  if (!chance.happens(fractionWithContention)) return drawn;
+  if (chance.happens(faultFreeContentionFraction)) drawn.strengths.clear();
   const crowd = Array.from({ length: chance.between(2, 3) }, () =>
     chance.happens(0.3) ? undefined : chance.pick([9, 5, 5]),
   );
@@ -293,10 +293,10 @@ function withCrowd(chance: Chance, drawn: Swarm): Swarm {
 
 function drawStrengths(chance: Chance, kinds: readonly FaultKind[] | undefined): Map<FaultKind, number> {
   const isCalm = chance.happens(0.1);
-  const share = chance.next() * 0.5;
+  const fraction = chance.next() * 0.5;
   const strengths = new Map<FaultKind, number>();
   for (const [kind, most] of Object.entries({ ...occasions, ...plans }) as [FaultKind, number][]) {
-    const isDrawn = !isCalm && chance.happens(share);
+    const isDrawn = !isCalm && chance.happens(fraction);
     const strength = kind in plans ? chance.between(1, most) : most * chance.next();
     const isOn = kinds?.includes(kind) ?? isDrawn;
     if (isOn) strengths.set(kind, strength);
@@ -307,7 +307,7 @@ function drawStrengths(chance: Chance, kinds: readonly FaultKind[] | undefined):
 /** Adds data loss in Redis to a fraction of the worlds that have faults, or to all worlds with `forgets`. */
 function addLosses(strengths: Map<FaultKind, number>, chance: Chance, { kinds, forgets }: SwarmWishes): void {
   const ofLoss = chance.split('loss');
-  const isDrawn = kinds === undefined && strengths.size > 0 && ofLoss.happens(shareThatForgets);
+  const isDrawn = kinds === undefined && strengths.size > 0 && ofLoss.happens(fractionWithDataLoss);
   if (!isDrawn && forgets !== true) return;
   for (const [kind, most] of Object.entries(losses) as [FaultKind, number][]) {
     const count = ofLoss.between(0, most);
@@ -320,13 +320,13 @@ function addStrengths(
   chance: Chance,
   kinds: readonly FaultKind[] | undefined,
 ): void {
-  const share = strengths.size === 0 ? 0 : chance.next() * 0.5;
+  const fraction = strengths.size === 0 ? 0 : chance.next() * 0.5;
   for (const [kind, most] of Object.entries(poolOccasions) as [FaultKind, number][]) {
-    const isDrawn = chance.happens(share);
+    const isDrawn = chance.happens(fraction);
     const strength = most * chance.next();
     if (kinds?.includes(kind) ?? isDrawn) strengths.set(kind, strength);
   }
-  const isHomeless = kinds?.includes('PoolHomeless') ?? chance.split('homeless').happens(shareOfHomeless);
+  const isHomeless = kinds?.includes('PoolHomeless') ?? chance.split('homeless').happens(fractionWithUnschedulablePool);
   if (isHomeless) strengths.set('PoolHomeless', 1);
 }
 
@@ -340,6 +340,6 @@ function ofTasks(taskMs: number, pool: PoolSwarm | undefined): Pick<Swarm, 'task
 }
 
 /** Returns 0 in most worlds, and a random probability in the others. */
-function sometimes(chance: Chance, share: number): number {
-  return chance.happens(share) ? chance.next() : 0;
+function sometimes(chance: Chance, fraction: number): number {
+  return chance.happens(fraction) ? chance.next() : 0;
 }

@@ -22,7 +22,7 @@ export type BatchResult = Tally & {
   readonly name: string;
   readonly durationMs: number;
   /** The fraction of the machine's cores that were busy meanwhile. Near 1, only less work can shorten the run. */
-  readonly busyShare: number;
+  readonly busyFraction: number;
   readonly failures: readonly Failure[];
   readonly skippedTests: readonly SkippedTest[];
   readonly times: readonly FileTime[];
@@ -33,7 +33,7 @@ export async function runBatch(batch: Batch, files: readonly string[], isAlone: 
   const [started, idleBefore] = [performance.now(), idleMs()];
   const result = batch.suites.includes('static') ? await runStatic() : await runVitest(batch, files, isAlone);
   const durationMs = performance.now() - started;
-  return { ...result, name: batch.suites.join(', '), durationMs, busyShare: 1 - (idleMs() - idleBefore) / durationMs };
+  return { ...result, name: batch.suites.join(', '), durationMs, busyFraction: 1 - (idleMs() - idleBefore) / durationMs };
 }
 
 /** How long a core has been idle, on average. */
@@ -42,7 +42,7 @@ function idleMs(): number {
   return cores.reduce((sum, { times }) => sum + times.idle, 0) / cores.length;
 }
 
-type Counted = Omit<BatchResult, 'name' | 'durationMs' | 'busyShare'>;
+type Counted = Omit<BatchResult, 'name' | 'durationMs' | 'busyFraction'>;
 
 /** Every static check counts as one test. */
 async function runStatic(): Promise<Counted> {

@@ -8,10 +8,10 @@ import type { BatchResult } from './run-batch.ts';
  * files that failed in the same way share one line.
  */
 export function batchText(result: BatchResult): string {
-  const { name, passed, failed, skipped, durationMs, busyShare, failures, skippedTests } = result;
+  const { name, passed, failed, skipped, durationMs, busyFraction, failures, skippedTests } = result;
   const mark = failed === 0 ? 'ok  ' : 'FAIL';
   const counts = `${passed} passed, ${failed} failed${skipped === 0 ? '' : `, ${skipped} skipped`}`;
-  const busy = `${Math.round(100 * busyShare)} % busy`;
+  const busy = `${Math.round(100 * busyFraction)} % busy`;
   const line = `  ${mark} ${name.padEnd(42)} ${durationText(durationMs).padStart(12)} ${busy.padStart(10)}   ${counts}`;
   const said = [...Map.groupBy(failures, ({ test }) => test)].flatMap(([test, all]) =>
     all.length > 10 ? [`${all.length} files: ${test}`] : all.map(({ file }) => `${file}: ${test}`),

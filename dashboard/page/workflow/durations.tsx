@@ -49,7 +49,7 @@ export function Durations({ run }: { readonly run: PastRun }) {
         </thead>
         <tbody>
           {steps.map((step) => (
-            <StepRow key={step.path} step={step} earlier={value ?? []} share={step.seconds / maxSeconds} />
+            <StepRow key={step.path} step={step} earlier={value ?? []} fraction={step.seconds / maxSeconds} />
           ))}
         </tbody>
       </table>
@@ -72,10 +72,10 @@ interface StepRowProps {
   readonly step: PastStep;
   readonly earlier: readonly PastRun[];
   /** The step's duration as a fraction of the longest step of this run. */
-  readonly share: number;
+  readonly fraction: number;
 }
 
-function StepRow({ step, earlier, share }: StepRowProps) {
+function StepRow({ step, earlier, fraction: share }: StepRowProps) {
   const { path, name, task, members, cached, seconds } = step;
   const baseline = typicalDurationOf(step, earlier);
   return (

@@ -134,7 +134,7 @@ function divide(own: ServingPool, pools: readonly ServingPool[], sources: Demand
     comparePools(orderOf(one), orderOf(other)),
   );
   const queueNames = new Set(sharingPools.flatMap(({ queues }) => queues.queueNames));
-  const shares = sharingPools.map(({ pool, queues }) => {
+  const poolCapacities = sharingPools.map(({ pool, queues }) => {
     const tasksPerPod = pool.spec.concurrency * tasksPerSlotOf(pool, taskMsOf(pool));
     return {
       key: keyOf(pool),
@@ -151,7 +151,7 @@ function divide(own: ServingPool, pools: readonly ServingPool[], sources: Demand
     loadsOf(queueNames, { reading, poolKeyOf, tasksPerSlotOf: minTasksPerSlot }),
     dueFractions,
   );
-  return { shares, loads, demands: divideDemand(shares, loads) };
+  return { shares: poolCapacities, loads, demands: divideDemand(poolCapacities, loads) };
 }
 
 function orderOf({ pool }: ServingPool): Parameters<typeof comparePools>[0] {

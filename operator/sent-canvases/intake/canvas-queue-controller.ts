@@ -70,7 +70,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
 
 /** A queue is reconciled when its spec, depth or connection changes, and when one of its runs frees capacity. */
 function subscribeToChanges(
-  { reflectors, connections, depths, objectless, share }: ControllerDeps,
+  { reflectors, connections, depths, objectless, partition: share }: ControllerDeps,
   running: RunningController,
   { loads, full }: { readonly loads: CanvasRunCounts; readonly full: ReadonlySet<string> },
 ): readonly (() => void)[] {

@@ -88,13 +88,13 @@ async function measure(cluster: ApiCluster, { pid, url }: DashboardProcess, opti
   const reading = opened.map(async (changes) => {
     for await (const { rows } of changes) receivedRows += rows.length;
   });
-  const share = async (act: () => Promise<unknown>): Promise<number> => {
+  const cpuPercentDuring = async (act: () => Promise<unknown>): Promise<number> => {
     const [beganMs, before] = [performance.now(), cpuSeconds(pid)];
     await act();
     return ((cpuSeconds(pid) - before) / ((performance.now() - beganMs) / 1000)) * 100;
   };
-  const idle = await share(() => sleep(forMs));
-  const busy = await share(async () => {
+  const idle = await cpuPercentDuring(() => sleep(forMs));
+  const busy = await cpuPercentDuring(async () => {
     const changes = Math.min(workflows, Math.ceil((forMs / 1000) * changesPerSecond));
     await changeWorkflows(cluster.api, changes);
     await until('every page has heard of every change', patienceMs(options), () =>

@@ -57,11 +57,11 @@ export const idleRow: Row = {
       commands: await commands(redis),
     };
     await sleep(forMs);
-    const share = (pid: number, from: number): number => ((cpuSeconds(pid) - from) / (forMs / 1000)) * 100;
+    const cpuPercent = (pid: number, from: number): number => ((cpuSeconds(pid) - from) / (forMs / 1000)) * 100;
     const values = {
-      operatorCpu: share(operatorPid, before.operator),
+      operatorCpu: cpuPercent(operatorPid, before.operator),
       operatorRss: residentMb(operatorPid),
-      workerCpu: share(workerPid, before.worker),
+      workerCpu: cpuPercent(workerPid, before.worker),
       workerRss: residentMb(workerPid),
       commands: ((await commands(redis)) - before.commands - 1) / (forMs / 1000),
     };

@@ -62,18 +62,18 @@ function speedFigures(options: BenchOptions): readonly Figure[] {
   const { plain, distinct, repeated } = casesOf(options);
   const rate = { unit: '/s', better: 'Higher' } as const;
   const cost = { unit: 'µs', better: 'Lower' } as const;
-  const share = { unit: '×', better: 'Higher', target: 0.35 } as const;
+  const ratio = { unit: '×', better: 'Higher', target: 0.35 } as const;
   return [
     { key: 'plain', what: 'tasks with one argument, in a queue without rules', ...rate },
-    { key: 'turns', what: `share of that with perKey over ${counted(plain.tenants)} keys`, ...share },
-    { key: 'mutex', what: 'the same with maxInFlight: 1 for each key', ...share },
+    { key: 'turns', what: `share of that with perKey over ${counted(plain.tenants)} keys`, ...ratio },
+    { key: 'mutex', what: 'the same with maxInFlight: 1 for each key', ...ratio },
     {
       key: 'unique',
       what: `share of that with unique, ${counted(distinct.tasks)} different calls`,
-      ...share,
+      ...ratio,
       target: 0.25,
     },
-    { key: 'threads', what: 'share with perKey for tasks in threads, as they run by default', ...share },
+    { key: 'threads', what: 'share with perKey for tasks in threads, as they run by default', ...ratio },
     {
       key: 'sentPlain',
       what: 'calls sent and then run: without rules',

@@ -20,7 +20,7 @@ import { percentSlower, taskCosts, type Contender } from '../task-cost.ts';
 const rounds = 21;
 const none = { all: [], main: [] };
 const time = (key: string, what: string): Figure => ({ key, what, unit: 'µs', better: 'Lower' });
-const share = (key: string, what: string): Figure => ({ key, what, unit: '%', better: 'Lower', target: 5 });
+const percent = (key: string, what: string): Figure => ({ key, what, unit: '%', better: 'Lower', target: 5 });
 
 export const taskCostRow: Row = {
   id: 'task-cost',
@@ -30,8 +30,8 @@ export const taskCostRow: Row = {
     time('pool', 'the same in a Celery pool'),
     time('nativeMain', 'processor time a plain task: main process of native Celery'),
     time('poolMain', 'the same in a Celery pool'),
-    share('recordOfCelery', 'throughput that the record of attempts costs a Celery pool'),
-    share('recordOfNode', 'throughput that the record of attempts costs a TypeScript pool'),
+    percent('recordOfCelery', 'throughput that the record of attempts costs a Celery pool'),
+    percent('recordOfNode', 'throughput that the record of attempts costs a TypeScript pool'),
   ],
   ours: async ({ options }) => {
     if (isBaseline(options)) return {};

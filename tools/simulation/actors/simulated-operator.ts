@@ -95,7 +95,7 @@ export class SimulatedOperator {
 
   /** Whether it leads in the namespace that has the runs. */
   get isLeading(): boolean {
-    return this.term?.share.has(this.#around.namespace) === true && !this.actor.isDead;
+    return this.term?.partition.has(this.#around.namespace) === true && !this.actor.isDead;
   }
 
   get isCertain(): boolean {
@@ -124,13 +124,13 @@ export class SimulatedOperator {
       ...{ client: this.#client, log, timers: this.#timers, planted, pod: this.actor.name, nowMs: this.#nowMs },
       copies: Object.values(reflectors) as readonly WatchCache[],
       connected: () => this.term?.connections.namespaces() ?? new Set(),
-      lead: async (term, isCertain, share) => {
+      lead: async (term, isCertain, partition) => {
         this.#isCertain = isCertain;
         if (term.aborted) return;
-        this.#working = share;
-        const running = this.#runTerm(term, share, ended);
+        this.#working = partition;
+        const running = this.#runTerm(term, partition, ended);
         began();
-        const unsubscribe = share.onGain(began);
+        const unsubscribe = partition.onGain(began);
         await running;
         unsubscribe();
         this.#working = undefined;

@@ -4,7 +4,7 @@ import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
 import type { Surroundings } from '../surroundings.ts';
 
 /** The tasks that started in a queue while other queues also had work. */
-interface Share {
+interface QueueStatistics {
   began: number;
   expected: number;
   variance: number;
@@ -16,7 +16,7 @@ const certainty = 18;
 export class WeightJudge {
   readonly #world: Surroundings;
   readonly #weights: ReadonlyMap<string, number>;
-  readonly #shares: ReadonlyMap<string, Share>;
+  readonly #statistics: ReadonlyMap<string, QueueStatistics>;
   readonly #areKnown: () => boolean;
   /** The queues from which the worker that polls now may claim its first task. */
   #open: readonly string[] = [];
@@ -26,7 +26,7 @@ export class WeightJudge {
     this.#world = world;
     this.#weights = weights;
     this.#areKnown = areKnown;
-    this.#shares = new Map([...weights.keys()].map((queue) => [queue, { began: 0, expected: 0, variance: 0 }]));
+    this.#statistics = new Map([...weights.keys()].map((queue) => [queue, { began: 0, expected: 0, variance: 0 }]));
   }
 
   /** Called before a worker claims messages. */
@@ -59,11 +59,11 @@ export class WeightJudge {
   }
 
   #judge(queue: string, chance: number, isTaken: boolean): void {
-    const share = this.#shares.get(queue)!;
-    share.began += Number(isTaken);
-    share.expected += chance;
-    share.variance += chance * (1 - chance);
-    const { began, expected, variance } = share;
+    const statistics = this.#statistics.get(queue)!;
+    statistics.began += Number(isTaken);
+    statistics.expected += chance;
+    statistics.variance += chance * (1 - chance);
+    const { began, expected, variance } = statistics;
     // Freedman's inequality holds at all times, however often it is checked.
     const most = certainty / 3 + Math.sqrt((certainty / 3) ** 2 + 2 * certainty * variance);
     const why = (): string =>

@@ -54,13 +54,13 @@ export const poolOccasions: Readonly<Partial<Record<FaultKind, number>>> = {
 };
 
 /** The fraction of pools whose first image lacks some tasks. */
-const shareOfReleases = 0.15;
+const fractionWithNewTasks = 0.15;
 /** The fraction that is paused for a time. */
-const shareOfPauses = 0.15;
+const fractionWithPause = 0.15;
 /** The fraction that shares its queue with a second pool. */
-const shareOfTwo = 0.15;
+const fractionWithSecondPool = 0.15;
 /** The fraction whose queue has limits. */
-const shareOfLimits = 0.3;
+const fractionWithLimits = 0.3;
 
 export function drawPool(chance: Chance): PoolSwarm {
   const minReplicas = chance.pick([0, 0, 0, 1, 2]);
@@ -79,15 +79,15 @@ export function drawPool(chance: Chance): PoolSwarm {
     canRest: chance.split('rest').happens(0.8),
     pause: drawPause(chance.split('pause')),
     idleTimeoutMs: chance.split('idle').pick([0, 0, 0, 3_000, 40_000]),
-    limits: ofLimits.happens(shareOfLimits) ? drawLimits(ofLimits) : undefined,
+    limits: ofLimits.happens(fractionWithLimits) ? drawLimits(ofLimits) : undefined,
   };
-  if (chance.split('release').happens(shareOfReleases)) return withRelease(drawn);
+  if (chance.split('release').happens(fractionWithNewTasks)) return withRelease(drawn);
   const ofTwo = chance.split('beside');
-  return ofTwo.happens(shareOfTwo) ? withPoolBeside(drawn, ofTwo.pick(['Before', 'After'])) : drawn;
+  return ofTwo.happens(fractionWithSecondPool) ? withPoolBeside(drawn, ofTwo.pick(['Before', 'After'])) : drawn;
 }
 
 function drawPause(chance: Chance): PoolSwarm['pause'] {
-  if (!chance.happens(shareOfPauses)) return undefined;
+  if (!chance.happens(fractionWithPause)) return undefined;
   const fromMs = chance.between(0, chance.pick([1_000, 10_000]));
   return { fromMs, toMs: fromMs + chance.between(100, 40_000) };
 }

@@ -40,7 +40,7 @@ import type { QueueLimits } from './queue-limits.ts';
 import { queuesOf } from './queue-weights.ts';
 
 /** The fraction of a pool's edits that also change its image. */
-const shareOfRollouts = 0.4;
+const rolloutFraction = 0.4;
 
 /**
  * How stale an operator's count of slots may be: it recounts after 200 ms, and reserves permits for 250 ms. The latency
@@ -300,7 +300,7 @@ export class PoolWorld implements PoolPorts {
   #editLater(): void {
     const { swarm, timeline } = this.#world;
     const afterMs = this.#chance.between(1, swarm.faultsEndMs);
-    const image = this.#images.happens(shareOfRollouts) ? `worker:${this.#images.between(2, 1_000)}` : undefined;
+    const image = this.#images.happens(rolloutFraction) ? `worker:${this.#images.between(2, 1_000)}` : undefined;
     timeline.in(afterMs, this.#author, 'edits the pool', () => {
       const minReplicas = this.#chance.pick([0, 0, 1, 2]);
       this.#editsLeft -= 1;

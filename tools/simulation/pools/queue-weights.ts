@@ -13,9 +13,9 @@ interface Drawn {
 }
 
 /** The fraction of the worlds with a pool that have several queues. */
-const share = 0.15;
+const weightedFraction = 0.15;
 /** The fraction of those in which all queues have work for a while. */
-const shareOfWide = 0.6;
+const wideFraction = 0.6;
 
 /** The queues of a pool and their weights. */
 export function queuesOf({ weights = [1] }: Pick<PoolSwarm, 'weights'>): ReadonlyMap<string, number> {
@@ -25,11 +25,11 @@ export function queuesOf({ weights = [1] }: Pick<PoolSwarm, 'weights'>): Readonl
 
 /** In some worlds, gives the pool several queues, each with the tasks of different Workflows. */
 export function withWeights<World extends Drawn>(chance: Chance, drawn: World): World {
-  if (drawn.pool === undefined || !chance.happens(share)) return drawn;
+  if (drawn.pool === undefined || !chance.happens(weightedFraction)) return drawn;
   const weights = Array.from({ length: chance.between(2, 3) }, () => chance.pick([1, 1, 2, 5]));
   weights[chance.between(0, weights.length - 1)] = chance.pick([2, 3, 9]);
   const weighted = weighing(drawn, weights);
-  if (!chance.happens(shareOfWide)) return weighted;
+  if (!chance.happens(wideFraction)) return weighted;
   return { ...weighted, taskMs: chance.pick([20, 300]), size: { ...drawn.size, wide: 40 + chance.between(0, 40) } };
 }
 

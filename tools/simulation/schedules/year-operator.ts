@@ -51,7 +51,7 @@ export function startYearOperator(options: YearOperatorOptions): void {
       log,
       events,
       timers,
-      share: allNamespaces,
+      partition: allNamespaces,
       nowMs: () => clock.nowMs(),
     });
     const loop = { concurrency: setup.concurrency, log, signal, timers };

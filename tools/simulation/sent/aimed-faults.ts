@@ -6,7 +6,7 @@ import type { Swarm } from '../swarm.ts';
 import { neverMs, type SentSwarm } from './sent-swarm.ts';
 
 /** The fraction of the worlds with sent canvases that get such faults. */
-export const shareAimed = 0.4;
+export const targetedFraction = 0.4;
 
 const strengths = {
   ...{ OperatorCrash: 2, OperatorPause: 2, TwoLeaders: 3, AnswerLost: 0.05, RequestLost: 0.05 },

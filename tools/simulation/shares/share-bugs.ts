@@ -4,7 +4,7 @@ import { partitionTimes } from '#operator/partitions/hold-partition.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 
 /** Planted bugs, which the simulation must detect, in how several operators partition the namespaces. */
-export const shareBugs: Readonly<Record<string, PlantedBug>> = {
+export const partitionBugs: Readonly<Record<string, PlantedBug>> = {
   takenAtOnce: {
     what: 'a namespace moves before its operator has stopped working there',
     within: 20,

@@ -73,10 +73,10 @@ export class SharedLeadership extends LeaseLeadership {
     super.calm();
     this.#stopReleased();
     while (this.#replicas < this.#division.startsAtMs.length) this.#scaleUp();
-    this.#world.timeline.in(evenWithinMs, this.#actor, 'the work is divided', () => this.#judgeShares());
+    this.#world.timeline.in(evenWithinMs, this.#actor, 'the work is divided', () => this.#checkPartitions());
   }
 
-  #judgeShares(): void {
+  #checkPartitions(): void {
     const { operators, oracle } = this.#world;
     const { neighbours, busy } = this.#division;
     for (const each of neighbours) {
