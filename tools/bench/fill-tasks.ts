@@ -44,7 +44,7 @@ const tasks: readonly (readonly [name: string, ms: number, error?: (n: number) =
 export async function fillTasks(options: FillOptions): Promise<void> {
   const { client, prefix, namespace, count, queue = 'celery' } = options;
   const [record, reader] = [new AttemptEventWriter(client, prefix), new AttemptEventReader(client, prefix)];
-  const folded = { kept: new AttemptStatsStore(options), cluster };
+  const aggregates = { kept: new AttemptStatsStore(options), cluster };
   const nowMs = Date.now();
   let serial = 0;
   const write = async (worker: string, events: readonly AttemptEvent[]): Promise<void> => {
@@ -54,8 +54,8 @@ export async function fillTasks(options: FillOptions): Promise<void> {
     const head = { atMs: events[0]?.beganAtMs ?? nowMs, worker, namespace, podUid: worker, startedAtMs: nowMs, serial };
     await record.write({ batch: { ...head, tracebacks, notes: events }, latest: new Map() });
   };
-  const surroundings = { namespaceOf: () => namespace, open: () => Promise.resolve(folded), nowMs };
-  const fold = async (): Promise<void> => {
+  const surroundings = { namespaceOf: () => namespace, open: () => Promise.resolve(aggregates), nowMs };
+  const aggregate = async (): Promise<void> => {
     while ((await runAggregationPass(reader, surroundings)).hasMore);
   };
   for (let first = 0; first < count; first += eventLimits.inBatch) {
@@ -63,7 +63,7 @@ export async function fillTasks(options: FillOptions): Promise<void> {
       endedEvent(first + at, { count, queue, nowMs }),
     );
     for (const [worker, own] of Map.groupBy(events, (event) => event.worker)) await write(worker, own);
-    if (first % (10 * eventLimits.inBatch) === 0) await fold();
+    if (first % (10 * eventLimits.inBatch) === 0) await aggregate();
   }
   const running = { attempt: 'Begun', queue, worker: workerOf(1, 0), retries: 0 } as const;
   const begun = (task: string, agoMs: number): AttemptEvent => ({
@@ -77,7 +77,7 @@ export async function fillTasks(options: FillOptions): Promise<void> {
     begun(slowerTask, 2_000),
     begun('shop.charge_card', 300),
   ]);
-  await fold();
+  await aggregate();
 }
 
 const cluster: ClusterFacts = {

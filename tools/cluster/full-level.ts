@@ -20,7 +20,7 @@ import { makeVolumes } from './volumes.ts';
 export const NODES: readonly NodeName[] = ['cpu', 'gpu'];
 
 /** The path of a socket has at most 107 characters, and the kubelet creates sockets deep below this folder. */
-const LONGEST_FOLDER = 55;
+const MAX_FOLDER_LENGTH = 55;
 
 /**
  * All pods together get the CPU weight of this many processes, about as many as the cluster components that they keep
@@ -89,9 +89,9 @@ function assertMayRun(folder: string): void {
     throw new Error(
       `a cluster of real nodes needs root: run with sudo, use '--level api' for one without pods, ${instead}`,
     );
-  if (folder.length > LONGEST_FOLDER) {
+  if (folder.length > MAX_FOLDER_LENGTH) {
     throw new Error(
-      `${folder} is longer than ${LONGEST_FOLDER} characters, too long for sockets below it; set ARPEGGIO_CLUSTER_DIR to a shorter path`,
+      `${folder} is longer than ${MAX_FOLDER_LENGTH} characters, too long for sockets below it; set ARPEGGIO_CLUSTER_DIR to a shorter path`,
     );
   }
 }

@@ -30,10 +30,10 @@ export function loadableOf([what, name, ...more]: readonly string[], from = proc
     if (name !== undefined) throw new Error(`${what} is an archive, which has its names already; leave out ${name}`);
     return { kind: 'Archive', archive: path };
   }
-  return folderWith(what, path, name);
+  return folderSource(what, path, name);
 }
 
-function folderWith(what: string, folder: string, name: string | undefined): Loadable {
+function folderSource(what: string, folder: string, name: string | undefined): Loadable {
   if (!existsSync(join(folder, 'Dockerfile')))
     throw new Error(`${what} holds no Dockerfile; give the folder with it, or an archive`);
   if (name === undefined)

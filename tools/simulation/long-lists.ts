@@ -1,7 +1,7 @@
 // Defines the simulated worlds in which lists of results are too long for a message and are passed by reference, and
 // the planted bug that these worlds must detect.
 import { ReferenceList } from '#core/workflow/values/reference-list.ts';
-import type { Canvas, Element, FoldedMap, Task } from './canvas/canvas.ts';
+import type { Canvas, Element, MapElement, Task } from './canvas/canvas.ts';
 import type { PlantedBug } from './planted-bug.ts';
 import { replaced } from './replaced.ts';
 import type { SeedOptions } from './seed-run.ts';
@@ -22,8 +22,8 @@ function task(name: string, more: Partial<Task> = {}): Task {
   };
 }
 
-const map = (more: Omit<FoldedMap, 'kind' | keyof typeof alone>): Element => ({ ...alone, kind: 'map', ...more });
-const inBatches = (over: FoldedMap['over'], name: string): Element =>
+const map = (more: Omit<MapElement, 'kind' | keyof typeof alone>): Element => ({ ...alone, kind: 'map', ...more });
+const inBatches = (over: MapElement['over'], name: string): Element =>
   map({ over, isBare: true, batch: 3, each: task(name, { batched: 'Whole' }) });
 const chainOf = (...members: readonly Element[]): Canvas => ({
   root: { ...alone, kind: 'chain', members },

@@ -244,9 +244,9 @@ function visitParallel(
     },
   };
   const isWide = walk.blocks !== undefined && members.length > walk.blocks.members;
-  const fold =
+  const memberSummary =
     isWide && !containsMap(walk.plan, members)
       ? visitParallelMembers(walk, row, admission)
       : row.evaluateRange(walk, 0, row.count, Infinity);
-  return combinedState(fold);
+  return combinedState(memberSummary);
 }

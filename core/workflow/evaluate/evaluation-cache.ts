@@ -8,7 +8,7 @@ import { SlotRangeCache } from './slot-range-cache.ts';
 
 /** The result of evaluating a block: adjacent members of one element that run in parallel. */
 export interface EvaluatedBlock {
-  readonly fold: MemberSummary;
+  readonly summary: MemberSummary;
   /** Absent if nothing is due. */
   readonly due?: DueTasks;
   readonly openHandlers: number;

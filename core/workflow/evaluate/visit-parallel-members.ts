@@ -25,7 +25,7 @@ export function visitParallelMembers(walk: EvaluationWalk, row: ParallelMembers,
   const { blocks } = walk;
   const { places = Infinity } = row;
   if (blocks === undefined) return row.evaluateRange(walk, 0, row.count, places);
-  const fold = newMemberSummary();
+  const summary = newMemberSummary();
   let first = 0;
   // A block ends at the first slot of the next member, which a group does not know for its last members.
   for (
@@ -33,15 +33,15 @@ export function visitParallelMembers(walk: EvaluationWalk, row: ParallelMembers,
     first < end;
     first += blocks.members
   ) {
-    const block = blockAt(walk, blocks, { row, first, admission, permits: Math.max(0, places - fold.unfinished) });
+    const block = blockAt(walk, blocks, { row, first, admission, permits: Math.max(0, places - summary.unfinished) });
     if (block.due !== undefined) walk.due.addAll(block.due);
     walk.openHandlers += block.openHandlers;
     walk.stopping += block.stopping;
     walk.nextDueTicks = earlier(walk.nextDueTicks, block.nextDueTicks);
-    mergeSummary(fold, block.fold);
+    mergeSummary(summary, block.summary);
   }
-  if (first < row.count) mergeSummary(fold, row.evaluateRange(walk, first, row.count, places - fold.unfinished));
-  return fold;
+  if (first < row.count) mergeSummary(summary, row.evaluateRange(walk, first, row.count, places - summary.unfinished));
+  return summary;
 }
 
 interface BlockRequest {
@@ -72,9 +72,9 @@ function blockAt(
     stopping: 0,
   };
   const unfinished = pendingWorkOf(walk);
-  const fold = row.evaluateRange(blockWalk, first, end, places);
+  const summary = row.evaluateRange(blockWalk, first, end, places);
   const block: EvaluatedBlock = {
-    ...{ fold, admission, isCancelled: walk.state.cancelled !== '', sinceTicks: walk.nowTicks },
+    ...{ summary, admission, isCancelled: walk.state.cancelled !== '', sinceTicks: walk.nowTicks },
     ...{ openHandlers: blockWalk.openHandlers, nextDueTicks: blockWalk.nextDueTicks },
     ...{ givenUp: walk.givenUp, stopping: blockWalk.stopping, permits: places },
     ...(blockWalk.due.slots.length === 0 ? {} : { due: blockWalk.due }),
@@ -99,7 +99,7 @@ function hasReachedLimit({ changes, toExpand, fetch }: EvaluationWalk): boolean 
  * difference.
  */
 function admitsSameMembers(block: EvaluatedBlock, permits: number): boolean {
-  return permits === block.permits || Math.min(permits, block.permits) > block.fold.unfinished;
+  return permits === block.permits || Math.min(permits, block.permits) > block.summary.unfinished;
 }
 
 function isBlockValid(

@@ -28,7 +28,7 @@ export interface MissingValues {
    * Slots of maps whose list must be recomputed. Their members are deleted, because the new list may have another
    * length.
    */
-  readonly folded: ReadonlySet<number>;
+  readonly mapsToReset: ReadonlySet<number>;
   /** Slots of tasks that were scheduled or sent, and whose arguments are lost. */
   readonly callLost: ReadonlySet<number>;
 }
@@ -50,7 +50,7 @@ interface Search {
   /** The states of elements, by slot. */
   readonly states: Evaluation['states'];
   readonly again: Set<number>;
-  readonly folded: Set<number>;
+  readonly mapsToReset: Set<number>;
   /** Memoizes whether an element's value is available, by slot. */
   readonly answers: Map<number, boolean>;
 }
@@ -77,7 +77,7 @@ export function missingValues(plan: Plan, state: RunState, { nowTicks, isSameRou
     if (step.kind === 'Task') continue;
     forEachSlotOf(plan, state.maps, step, (_step, member, at) => checkCompositeInputs(search, step, { member, at }));
   }
-  return { again: search.again, folded: search.folded, callLost };
+  return { again: search.again, mapsToReset: search.mapsToReset, callLost };
 }
 
 /** Checks what an unfinished composite needs: the values for its condition, and for a map its list. */
@@ -221,7 +221,7 @@ function hasInput(search: Search, { input }: Pick<PlanStep, 'input'>, member: nu
 function hasItems(search: Search, map: PlanStep, member: number): boolean {
   if (map.kind !== 'Map' || !takesInput(map) || containsRunOnceTask(search.plan, map) || hasList(search, map, member))
     return true;
-  search.folded.add(slotOf(search.plan, search.state.maps, map.index, member));
+  search.mapsToReset.add(slotOf(search.plan, search.state.maps, map.index, member));
   return false;
 }
 

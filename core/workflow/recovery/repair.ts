@@ -46,7 +46,7 @@ export function resetTasksWithMissingResults(plan: Plan, draft: RepairDraft, aga
     const { cancelled, begunAtMs, nowTicks } = again;
     const state: RunState = { ...draft, cancelled, begunAtMs, items: new Map(), admitted: new Set() };
     const missing = missingValues(plan, state, { nowTicks, isSameRound: again.isSameRound });
-    if (missing.again.size + missing.folded.size + missing.callLost.size === 0) return count;
+    if (missing.again.size + missing.mapsToReset.size + missing.callLost.size === 0) return count;
     count += reset(plan, draft, missing, again);
   }
 }
@@ -54,7 +54,7 @@ export function resetTasksWithMissingResults(plan: Plan, draft: RepairDraft, aga
 function reset(
   plan: Plan,
   draft: RepairDraft,
-  { again, folded, callLost }: MissingValues,
+  { again, mapsToReset: folded, callLost }: MissingValues,
   { isSameRound }: RerunOptions,
 ): number {
   const count = unexpandMaps(plan, draft, folded) + resetTasks(draft, again, isSameRound);
@@ -82,10 +82,10 @@ function resetTasks(draft: RepairDraft, finished: Iterable<number>, isSameRound:
 /**
  * Deletes the members of maps, so that they are expanded again later. Returns how many of their tasks had succeeded.
  */
-export function unexpandMaps(plan: Plan, draft: RepairDraft, folded: ReadonlySet<number>): number {
-  if (folded.size === 0) return 0;
+export function unexpandMaps(plan: Plan, draft: RepairDraft, mapsToReset: ReadonlySet<number>): number {
+  if (mapsToReset.size === 0) return 0;
   let count = 0;
-  for (const map of mapsWithin(draft.maps, folded)) {
+  for (const map of mapsWithin(draft.maps, mapsToReset)) {
     const expanded = draft.maps.get(map);
     const [base, end] = [expanded?.base ?? 0, endOf(expanded)];
     for (let at = base; at < end; at += 1) {

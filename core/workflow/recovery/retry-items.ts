@@ -32,11 +32,11 @@ export function retryItemsRound(
   const { plan, state } = view;
   const { head } = stored;
   if (head.round >= maxRound) return undefined;
-  const search: Search = { plan, state, cleared: [], folded: new Set() };
+  const search: Search = { plan, state, cleared: [], mapsToReset: new Set() };
   renew(search, { step: 0, member: 0 });
   const draft = repairDraftOf(plan, { ...stored, slots: newRoundSlots(view) });
   for (const at of search.cleared) draft.slots.fill(0, at * slotBytes, (at + 1) * slotBytes);
-  unexpandMaps(plan, draft, search.folded);
+  unexpandMaps(plan, draft, search.mapsToReset);
   for (const at of draft.kept.keys()) if (!hasEnded(slotStateAt(draft.slots, at))) draft.kept.delete(at);
   const next = { rev: head.rev + 1, round: head.round + 1, roundsAt: [...head.roundsAt, nextRoundAt(head, nowTicks)] };
   return { ...stored, ...draft, head: { ...head, ...next, retried, cancelled: '' }, outbox: [] };
@@ -47,7 +47,7 @@ interface Search {
   readonly state: Pick<RunState, 'slots' | 'maps'>;
   readonly cleared: number[];
   /** Slots of maps whose members are deleted. */
-  readonly folded: Set<number>;
+  readonly mapsToReset: Set<number>;
 }
 
 /**
@@ -102,7 +102,7 @@ function clearSubtree(search: Search, { step: index, member }: StepMember): void
   const step = stepAt(search.plan, index);
   const slot = slotOf(search.plan, search.state.maps, index, member);
   search.cleared.push(slot);
-  if (step.kind === 'Map') search.folded.add(slot);
+  if (step.kind === 'Map') search.mapsToReset.add(slot);
   for (const inner of [...(step.kind === 'Map' ? [] : membersOf(step)), ...handlersOf(step)])
     clearSubtree(search, { step: inner, member });
 }

@@ -19,7 +19,7 @@ export interface RowSlice {
 
 /** Returns one row for all tasks outside maps, and one for each task step within an expanded map. */
 export function timeLimitedRows(plan: Plan, maps: ExpandedMaps): readonly TimeLimitedRow[] {
-  const { literal, folded } = timeLimitedSteps(plan);
+  const { literal, inMaps: folded } = timeLimitedSteps(plan);
   const rows = folded.flatMap((step) =>
     mapInstancesOf(plan, maps, step.map).map((instance) => {
       const { count, width } = instance;
@@ -38,7 +38,7 @@ export function timeLimitedRows(plan: Plan, maps: ExpandedMaps): readonly TimeLi
 interface TimeLimitedSteps {
   readonly literal: readonly TaskStep[];
   /** Tasks within maps. */
-  readonly folded: readonly TaskStep[];
+  readonly inMaps: readonly TaskStep[];
 }
 
 const stepsByPlan = new WeakMap<Plan, TimeLimitedSteps>();

@@ -78,7 +78,7 @@ export interface Chord extends Common {
   readonly body: Element;
 }
 
-export interface FoldedMap extends Common {
+export interface MapElement extends Common {
   readonly kind: 'map';
   readonly each: Element;
   /** A list of items as JSON texts, the length of a range, or `input` for the result of the previous step. */
@@ -93,7 +93,7 @@ export interface FoldedMap extends Common {
   readonly unpack?: boolean;
 }
 
-export type Element = Task | List | Chord | FoldedMap;
+export type Element = Task | List | Chord | MapElement;
 
 /** A whole run. */
 export interface Canvas {

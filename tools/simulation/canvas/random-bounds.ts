@@ -2,7 +2,7 @@
 // maps.
 import type { Chance } from '../kernel/chance.ts';
 import type { Swarm } from '../swarm.ts';
-import type { Canvas, Element, FoldedMap } from './canvas.ts';
+import type { Canvas, Element, MapElement } from './canvas.ts';
 
 /** Changes the configuration of a world, so that its canvases get these limits. */
 export function withBoundedCanvases(drawn: Swarm): Swarm {
@@ -37,7 +37,7 @@ function maxFailures(chance: Chance): Pick<Element, 'maxFailures'> {
   return { maxFailures: chance.pick([0, 0, 1, 2, { percent: 34 }, { percent: 50 }, { percent: 100 }]) };
 }
 
-function boundedMap(chance: Chance, map: FoldedMap): FoldedMap {
+function boundedMap(chance: Chance, map: MapElement): MapElement {
   const over = typeof map.over === 'number' ? map.over + chance.between(0, 4) : map.over;
   // With one item at a time, a wide map would take longer than a world lasts.
   const more = typeof over === 'number' ? Math.floor(over / 8) : 0;
@@ -45,7 +45,7 @@ function boundedMap(chance: Chance, map: FoldedMap): FoldedMap {
   return chance.happens(0.7) ? withBatch(chance, limited) : limited;
 }
 
-function withBatch(chance: Chance, map: FoldedMap): FoldedMap {
+function withBatch(chance: Chance, map: MapElement): MapElement {
   const { each, isBare, chunk, unpack } = map;
   if (each.kind !== 'task' || isBare !== true || chunk !== undefined || unpack === true) return map;
   const batched = chance.weighed({ Whole: 6, TooLong: 1, NoList: 1 });

@@ -2,7 +2,7 @@
 // `cache`, so that equal calls occur.
 import type { Chance } from '../kernel/chance.ts';
 import type { Swarm } from '../swarm.ts';
-import type { Canvas, Element, FoldedMap } from './canvas.ts';
+import type { Canvas, Element, MapElement } from './canvas.ts';
 import { withBoundedCanvases } from './random-bounds.ts';
 
 /** Changes the configuration of a world, so that at least three Workflows share one canvas with cached tasks. */
@@ -60,7 +60,7 @@ function shifted(element: Element, nth: number): Element {
   }
 }
 
-function shiftedItems({ over, chunk, batch }: FoldedMap, nth: number): Partial<FoldedMap> {
+function shiftedItems({ over, chunk, batch }: MapElement, nth: number): Partial<MapElement> {
   if (over === 'input' || nth === 0 || (chunk ?? batch) === undefined) return {};
   const items = typeof over === 'number' ? Array.from({ length: over }, (_, at) => String(at)) : over;
   return { over: items.flatMap((item, at) => (at % 3 === 0 ? [`[${nth},${at}]`, item] : [item])) };

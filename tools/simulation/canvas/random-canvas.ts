@@ -2,7 +2,7 @@
 // conditions, timers and scripted failures.
 import type { Chance } from '../kernel/chance.ts';
 import { retryQueue } from '../queues.ts';
-import type { Argument, Canvas, Element, FoldedMap, Retry, Task, When } from './canvas.ts';
+import type { Argument, Canvas, Element, MapElement, Retry, Task, When } from './canvas.ts';
 import { randomGraph } from './random-graph.ts';
 
 /**
@@ -203,7 +203,7 @@ class Draft {
     }
   }
 
-  #map(scope: Scope): FoldedMap {
+  #map(scope: Scope): MapElement {
     const chance = this.#chance;
     const source = chance.weighed({ list: 2, range: 2, input: scope.hasInput ? 3 : 0 });
     const isBare = chance.happens(0.4);
@@ -223,7 +223,7 @@ class Draft {
     };
   }
 
-  #over(source: 'list' | 'range' | 'input', unpack: boolean): FoldedMap['over'] {
+  #over(source: 'list' | 'range' | 'input', unpack: boolean): MapElement['over'] {
     const chance = this.#chance;
     if (source === 'input') return 'input';
     if (source === 'range') return chance.between(0, 3);

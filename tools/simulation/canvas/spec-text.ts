@@ -1,7 +1,7 @@
 // Serializes a simulated canvas as the spec of a Workflow. It builds the JSON text by hand, so that values such as
 // `1.0` keep their exact text.
 import { epochMs } from '../kernel/timeline.ts';
-import type { Argument, Canvas, Element, FoldedMap, Task } from './canvas.ts';
+import type { Argument, Canvas, Element, MapElement, Task } from './canvas.ts';
 
 /** The spec as an author would write it. `more` has further top-level fields. */
 export function specText({ root, finally: last, maxParallel }: Canvas, more: object = {}): string {
@@ -43,7 +43,7 @@ function boundsText({
   maxFailures,
   batch,
   maxParallel,
-}: Pick<FoldedMap, 'maxFailures' | 'batch' | 'maxParallel'>): string {
+}: Pick<MapElement, 'maxFailures' | 'batch' | 'maxParallel'>): string {
   const most = typeof maxFailures === 'object' ? `${maxFailures.percent}%` : maxFailures;
   const fields = JSON.stringify({ maxFailures: most, batch, maxParallel }).slice(1, -1);
   return fields === '' ? '' : `,${fields}`;

@@ -1,5 +1,5 @@
 // Hand-written canvases with maps, for the worlds and planted bugs that test `maxParallel` and the task cache.
-import type { Canvas, Element, FoldedMap, Task } from './canvas.ts';
+import type { Canvas, Element, MapElement, Task } from './canvas.ts';
 
 const alone = { link: [], linkError: [] } as const;
 
@@ -9,7 +9,7 @@ function task(name: string, more: Partial<Task> = {}): Task {
 }
 
 const chain = (...members: readonly Element[]): Element => ({ ...alone, kind: 'chain', members });
-const map = (more: Pick<FoldedMap, 'over' | 'each' | 'maxParallel'>): Element => ({ ...alone, kind: 'map', ...more });
+const map = (more: Pick<MapElement, 'over' | 'each' | 'maxParallel'>): Element => ({ ...alone, kind: 'map', ...more });
 const canvas = (root: Element): Canvas => ({ root, finally: [] });
 
 /** A map that takes long, and whose results are all needed at its end. */

@@ -88,7 +88,7 @@ export class CostOperator {
     const costs = openCosts({ ...deps, depths, objectless, nowMs }, term);
     const results = redis.client(linkToRedis(this.#around, this.actor, this.#options.witness));
     const connection = { ref, results, settings: { resultKeyPrefix: '' } } as OpenConnection;
-    const folder = new AttemptAggregator(connection, {
+    const aggregator = new AttemptAggregator(connection, {
       ...{ ...deps, ...costs, term, sharedConnections: [], history: { maxRuns: 100, maxAgeMs: 3_600_000 } },
       observed: new AttemptClusterFacts(deps.reflectors, depths, nowMs),
       nowMs,
@@ -104,7 +104,7 @@ export class CostOperator {
     this.watchesSinceMs = timeline.nowMs;
     for (;;) {
       this.polledAtMs = timeline.nowMs;
-      if (!(await folder.poll([connection])))
+      if (!(await aggregator.poll([connection])))
         await new Promise<void>((resolve) => void clock.after(checkIntervalMs, resolve));
     }
   }

@@ -8,7 +8,7 @@ import {
   type Argument,
   type Canvas,
   type Element,
-  type FoldedMap,
+  type MapElement,
   type Task,
 } from '../canvas/canvas.ts';
 import { Chunks } from './chunks.ts';
@@ -162,14 +162,14 @@ class Interpreter {
 
   /** Runs the members of a group, header or map under its `maxFailures`. */
   #bounded(element: Element, where: Where, run: (where: Where) => readonly Outcome[]): Outcome {
-    if (element.maxFailures === undefined) return this.#folded(run(where));
+    if (element.maxFailures === undefined) return this.#combine(run(where));
     const isStopped = this.#hasGivenUp(element, where.member);
     const outcomes = run({ ...where, ...(isStopped ? { isStopped, counted: 'TooMany' } : { counted: 'Allowed' }) });
     const members = this.#within(element, where.member).slice(0, outcomes.length);
     const failed = members.filter(([inner, of]) => inner.continues !== true && hasFailed(this.#stateOf(inner, of)));
     const isTooMany = failed.length > mayFail(element, outcomes.length);
     same('P4', `whether step ${this.#stepOf(element)} gave up after ${failed.length} failures`, isStopped, isTooMany);
-    return { ...this.#folded(outcomes), ...(isStopped ? { state: 'Failed' } : {}) };
+    return { ...this.#combine(outcomes), ...(isStopped ? { state: 'Failed' } : {}) };
   }
 
   /** After a cancel, conditions are no longer evaluated. The record says whether this one was evaluated before. */
@@ -206,7 +206,7 @@ class Interpreter {
     }
   }
 
-  #map(map: FoldedMap, where: Where): Outcome {
+  #map(map: MapElement, where: Where): Outcome {
     const step = this.#stepOf(map);
     const items = itemsOf(map, where.input);
     const ended = where.isStopped === true ? 'Skipped' : this.#options.isCancelled ? 'Cancelled' : undefined;
@@ -218,7 +218,7 @@ class Interpreter {
     return this.#begun(map, items, where);
   }
 
-  #begun(map: FoldedMap, items: readonly string[], where: Where): Outcome {
+  #begun(map: MapElement, items: readonly string[], where: Where): Outcome {
     const size = map.chunk ?? map.batch;
     if (size === undefined) return this.#bounded(map, where, (within) => this.#items(map, items, within));
     const chunks = new Chunks(items, size, this.#options.chunksOf?.(this.#stepOf(map), where.member));
@@ -227,7 +227,7 @@ class Interpreter {
     );
   }
 
-  #items(map: FoldedMap, items: readonly string[], where: Where): readonly Outcome[] {
+  #items(map: MapElement, items: readonly string[], where: Where): readonly Outcome[] {
     const { unpack = false } = map;
     return this.#runMapMembers(
       map,
@@ -236,7 +236,7 @@ class Interpreter {
     );
   }
 
-  #runMapMembers(map: FoldedMap, { member, stride = 1 }: Where, scopes: readonly Where[]): readonly Outcome[] {
+  #runMapMembers(map: MapElement, { member, stride = 1 }: Where, scopes: readonly Where[]): readonly Outcome[] {
     const numbers = scopes.map((_, nth) => member + nth * stride);
     this.#members.set(keyOf(this.#stepOf(map), member), numbers);
     const outcomes: Outcome[] = [];
@@ -253,7 +253,7 @@ class Interpreter {
 
   /** Each chunk is a member whose value is a list. The value of the map is their concatenation. */
   #chunked(
-    map: FoldedMap,
+    map: MapElement,
     { where, chunks }: { where: Where; chunks: readonly (readonly string[])[] },
   ): readonly Outcome[] {
     const scopes = chunks.map((items) =>
@@ -285,7 +285,7 @@ class Interpreter {
     return members.map(outcomeOf);
   }
 
-  #folded(outcomes: readonly Outcome[]): Outcome {
+  #combine(outcomes: readonly Outcome[]): Outcome {
     const list = `[${outcomes.map(({ listed }) => listed).join(', ')}]`;
     const called = outcomes.flatMap((each) => each.called);
     const worst = outcomes.reduce<ReferenceState>(
@@ -434,7 +434,7 @@ function outcomeOfCall(key: string, own: RecordedEnd, isCallable: boolean): Outc
   return { state, value, listed: value, called: [key] };
 }
 
-function itemsOf({ over }: FoldedMap, input: string | undefined): readonly string[] | undefined {
+function itemsOf({ over }: MapElement, input: string | undefined): readonly string[] | undefined {
   if (over === 'input') return elements(input ?? '');
   return typeof over === 'number' ? Array.from({ length: over }, (_, item) => String(item)) : over;
 }
