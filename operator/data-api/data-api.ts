@@ -54,9 +54,9 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
     { client, allowedHosts, mayShare: mayShareIn(sharedConnections), log },
     () => false,
   );
-  const door = new QueueGateway({ client, connections, watchNamespaces, sharedConnections, log });
+  const gateway = new QueueGateway({ client, connections, watchNamespaces, sharedConnections, log });
   const postgres = config.historyUrl === undefined ? undefined : new PostgresHistory(config.historyUrl, config);
-  const served = servedResources({ client, door, postgres });
+  const served = servedResources({ client, gateway, postgres });
   const stopping = new AbortController();
   let isReady = false;
   const health = await openHealthServer({ port: config.healthPort, isHealthy: () => true, isReady: () => isReady });
@@ -82,7 +82,7 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
 }
 
 function servedResources(history: HistoryDeps & { readonly door: QueueGateway }): readonly ServedResource[] {
-  const { client, door } = history;
+  const { client, gateway: door } = history;
   const canvasRuns = new CanvasRunGateway(client, door);
   const workflows = new WorkflowNames(client, canvasRuns);
   const contents = { door, workflows, gone: new RecentlyDeleted() };
@@ -90,7 +90,7 @@ function servedResources(history: HistoryDeps & { readonly door: QueueGateway })
   const runs = new RunGateway(door, history, canvasRuns);
   const withStarts = withRecordedStarts.bind(undefined, client);
   const ofRuns = [
-    new WorkflowTasks({ door, runs, workflows: new ListedWorkflows(client, canvasRuns), withStarts }),
+    new WorkflowTasks({ gateway: door, runs, workflows: new ListedWorkflows(client, canvasRuns), withStarts }),
     new WorkflowProgresses(door, runs),
     new PastWorkflows(history),
     new CanvasRuns(canvasRuns),

@@ -40,7 +40,7 @@ export class DeadLetters implements ServedResource<DeadLetter> {
   }
 
   async list(selection: Selection): Promise<Page<DeadLetter>> {
-    const { door, workflows } = this.#options;
+    const { gateway: door, workflows } = this.#options;
     const page = await pageOfEntries(door, selection, deadLetterKind);
     return { ...page, items: await workflows.withWorkflowNames(page.items) };
   }

@@ -13,7 +13,7 @@ export interface FoundEntry extends RemovableEntry {
 }
 
 export interface EntryFinderDeps {
-  readonly door: QueueGateway;
+  readonly gateway: QueueGateway;
   readonly gone: RecentlyDeleted;
 }
 
@@ -25,7 +25,7 @@ export interface ResolvedEntry {
 
 /** Opens the queue that an object's name refers to. Throws `ServiceUnavailable` if its broker is unavailable. */
 export async function resolveEntryName(
-  { door, gone }: EntryFinderDeps,
+  { gateway: door, gone }: EntryFinderDeps,
   ref: ObjectRef,
 ): Promise<ResolvedEntry | undefined> {
   const { namespace, name } = ref;

@@ -17,7 +17,7 @@ export interface NamespaceHistoryStore {
 
 export interface HistoryDeps {
   readonly client: KubeClient;
-  readonly door: Pick<QueueGateway, 'list' | 'visit' | 'mayShow'>;
+  readonly gateway: Pick<QueueGateway, 'list' | 'visit' | 'mayShow'>;
   /** Set if the chart configures a PostgreSQL. */
   readonly postgres: PostgresHistory | undefined;
 }
@@ -27,7 +27,7 @@ export interface HistoryDeps {
  * work.
  */
 export async function historyLocationsOf(
-  { client, door, postgres }: HistoryDeps,
+  { client, gateway: door, postgres }: HistoryDeps,
   namespace: string | undefined,
   warnings: string[],
 ): Promise<readonly NamespaceHistoryStore[]> {

@@ -35,7 +35,7 @@ export class TaskDetailsLoader {
   readonly #routes = new Map<string, Promise<RouteTable>>();
 
   /** One instance serves one request, because the routes of queues may have changed by the next. */
-  constructor({ door, withStarts }: { readonly door: Pick<QueueGateway, 'list'>; readonly withStarts?: WithStarts }) {
+  constructor({ gateway: door, withStarts }: { readonly gateway: Pick<QueueGateway, 'list'>; readonly withStarts?: WithStarts }) {
     this.#withStarts = withStarts;
     this.#gateway = door;
   }

@@ -35,7 +35,7 @@ const OPEN_CONCURRENCY = 16;
 const endOfRun: TaskCursor = { pass: 2, step: 0, member: 0 };
 
 export interface WorkflowTasksOptions {
-  readonly door: Pick<QueueGateway, 'list' | 'mayShow'>;
+  readonly gateway: Pick<QueueGateway, 'list' | 'mayShow'>;
   readonly runs: Pick<RunGateway, 'open'>;
   readonly workflows: Pick<ListedWorkflows, 'inNamespace'>;
   /** Adds start times from the recorded attempts. Default: adds nothing. */
@@ -80,7 +80,7 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
 
   async get({ namespace, name }: ObjectRef): Promise<WorkflowTask | undefined> {
     const { workflow, path: place } = parseWorkflowTaskName(name);
-    if (!(await this.#options.door.mayShow(namespace))) return undefined;
+    if (!(await this.#options.gateway.mayShow(namespace))) return undefined;
     const opened = await this.#options.runs.open({ namespace, name: workflow });
     if (opened === undefined) return undefined;
     if (!opened.ok) throw new ApiFailure('NotFound', opened.error);
@@ -120,7 +120,7 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
     requested: WorkflowTaskSelection,
     warnings: string[],
   ): Promise<readonly ObjectRef[]> {
-    const { door } = this.#options;
+    const { gateway: door } = this.#options;
     const queues = namespace === undefined ? await door.list(undefined) : [];
     const namespaces =
       namespace === undefined ? new Set(queues.map(({ metadata }) => metadata.namespace)) : [namespace];

@@ -14,13 +14,13 @@ import { TaskWorkers } from './task-workers.ts';
 
 /** All of them except the logs share one gateway to the attempt stores. */
 export function attemptResources(client: KubeClient, contents: ContentsOptions): readonly ServedResource[] {
-  const records = new AttemptGateway(client, contents.door);
+  const records = new AttemptGateway(client, contents.gateway);
   return [
     new PoolCosts(records),
     new RunningTasks(records, contents),
     new TaskAttempts(records, contents),
     new TaskFailures(records),
-    new TaskLogs(client, contents.door),
+    new TaskLogs(client, contents.gateway),
     new TaskSummaries(records),
     new TaskWorkers(records),
   ];

@@ -93,7 +93,7 @@ export class RunningTasks implements ServedResource<RunningTask> {
    * broker.
    */
   async #brokerOf(namespace: string, { attempt: { queue } }: Found): Promise<OperatorBroker> {
-    const { door } = this.#finder;
+    const { gateway: door } = this.#finder;
     const taskQueue = (await door.list(namespace)).find(({ metadata }) => metadata.name === queue);
     if (taskQueue === undefined)
       throw new ApiFailure(

@@ -45,9 +45,9 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
   readonly schema = toOpenApiSchema(taskAttemptSchema);
   readonly columns = taskAttemptColumns;
   readonly #records: AttemptGateway;
-  readonly #contents: Pick<ContentsOptions, 'door' | 'workflows'>;
+  readonly #contents: Pick<ContentsOptions, 'gateway' | 'workflows'>;
 
-  constructor(records: AttemptGateway, contents: Pick<ContentsOptions, 'door' | 'workflows'>) {
+  constructor(records: AttemptGateway, contents: Pick<ContentsOptions, 'gateway' | 'workflows'>) {
     this.#records = records;
     this.#contents = contents;
   }
@@ -97,7 +97,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
     warnings: string[],
     { hasQueue, isWanted, most }: ScheduleSearch,
   ): Promise<readonly TaskAttempt[]> {
-    const { door } = this.#contents;
+    const { gateway: door } = this.#contents;
     let items: readonly TaskAttempt[] = [];
     const queues = (await door.list(namespace)).filter(({ metadata }) => hasQueue(metadata.name));
     await door.visit(queues, warnings, async ({ contents: { waiting }, name, namespace: home }, { spec }) => {

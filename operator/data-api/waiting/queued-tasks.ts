@@ -36,12 +36,12 @@ export class QueuedTasks implements ServedResource<QueuedTask> {
   }
 
   async list(selection: Selection): Promise<Page<QueuedTask>> {
-    return this.#withWorkflowNames(await pageOfWaiting(this.#options.door, selection));
+    return this.#withWorkflowNames(await pageOfWaiting(this.#options.gateway, selection));
   }
 
   async removeSelected(selection: Selection): Promise<Page<QueuedTask>> {
     return this.#withWorkflowNames(
-      await pageOfWaiting(this.#options.door, selection, await this.#dropCompleterFor(selection.namespace)),
+      await pageOfWaiting(this.#options.gateway, selection, await this.#dropCompleterFor(selection.namespace)),
     );
   }
 
@@ -78,7 +78,7 @@ export class QueuedTasks implements ServedResource<QueuedTask> {
   async #dropCompleterFor(namespace: string | undefined): Promise<EndDrop> {
     if (namespace === undefined) throw new ApiFailure('BadRequest', 'tasks can only be dropped in one namespace at a time; specify the namespace');
     // Kubernetes also sends this request while it deletes a namespace, and then nothing is shown or dropped.
-    if (!(await this.#options.door.mayShow(namespace))) return () => Promise.resolve();
+    if (!(await this.#options.gateway.mayShow(namespace))) return () => Promise.resolve();
     const scope = { resource: resources.workerPools, namespace };
     const pools = await listObjects<WorkerPool>(this.#client, scope).catch((error: unknown) => {
       if (isKubeError(error, 'Forbidden')) return undefined;

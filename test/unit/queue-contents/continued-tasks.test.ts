@@ -8,7 +8,7 @@ test.each([
   ['is gone', undefined, 404],
 ])('a list fails in the middle of a run that %s, and only warns before and after it', async (_, opened, code) => {
   const tasks = new WorkflowTasks({
-    door: { list: () => Promise.resolve([]), mayShow: () => Promise.resolve(true) },
+    gateway: { list: () => Promise.resolve([]), mayShow: () => Promise.resolve(true) },
     runs: { open: () => Promise.resolve(opened) },
     workflows: { inNamespace: () => Promise.resolve({ workflows: [], others: 0 }) },
   });
