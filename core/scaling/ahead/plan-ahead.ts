@@ -39,7 +39,7 @@ export interface AheadObservation {
 
 export interface AheadPlan {
   /** To be passed to the next call. The pool needs their pods in addition to `wanted`. */
-  readonly guesses: readonly Prediction[];
+  readonly predictions: readonly Prediction[];
   /** The outcomes of the predictions that have just lost their pods. */
   readonly outcomes: readonly PredictionOutcome[];
   /** When the plan will change even if its inputs do not. `Infinity` if never. */
@@ -79,8 +79,8 @@ export function planAhead(
     .filter(({ id, pods }) => pods > 0 && !granted.has(id))
     .map((prediction) => predictionOutcomeOf(prediction, isUsed(prediction, planning), spec.startMs, nowMs));
   const idle = before.filter((prediction) => !granted.has(prediction.id) && isRemembered(prediction, planning));
-  const guesses = [...granted.values(), ...idle.map((prediction) => withoutPods(prediction, nowMs))];
-  return { guesses, outcomes, recheckAtMs: nextChange(guesses, planning) };
+  const predictions = [...granted.values(), ...idle.map((prediction) => withoutPods(prediction, nowMs))];
+  return { predictions, outcomes, recheckAtMs: nextChange(predictions, planning) };
 }
 
 /**
@@ -189,8 +189,8 @@ function withPods(
   return { id, work, source, isKept, pods: 0, ...times, ...defined({ workflow }) };
 }
 
-function nextChange(guesses: readonly Prediction[], { coming, times, nowMs, seen }: PlanningContext): number {
-  const moments = guesses.flatMap((prediction) => [
+function nextChange(predictions: readonly Prediction[], { coming, times, nowMs, seen }: PlanningContext): number {
+  const moments = predictions.flatMap((prediction) => [
     prediction.pods > 0 ? nowMs + remainingBudgetMsOf(prediction, times, nowMs) : Infinity,
     seen.isComplete ? (prediction.goneSinceMs ?? Infinity) + arrivalMs : nowMs + 1_000,
     // Polls every second, because a short task may come and go between two readings of its queue, and then nothing

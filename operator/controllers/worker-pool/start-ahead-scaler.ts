@@ -56,10 +56,10 @@ export class StartAheadScaler {
 
   /** The value of `status.ahead`. Undefined while there is nothing to show. */
   get status(): AheadStatus | undefined {
-    const guesses = this.#predictions ?? [];
-    return this.#pods === 0 && guesses.length === 0
+    const predictions = this.#predictions ?? [];
+    return this.#pods === 0 && predictions.length === 0
       ? undefined
-      : { pods: this.#pods, guesses: guesses.map(predictionToStatus) };
+      : { pods: this.#pods, guesses: predictions.map(predictionToStatus) };
   }
 
   decide(facts: AheadFacts): ScalingVerdict {
@@ -71,11 +71,11 @@ export class StartAheadScaler {
     // While the demand is unknown, no pod is added or removed. The predictions keep aging.
     if (isDisabled || seen.demand === undefined) return baseline;
     const plan = this.#plan(facts, baseline.replicas, known);
-    this.#predictions = plan.guesses;
+    this.#predictions = plan.predictions;
     for (const outcome of plan.outcomes) this.#deps.telemetry?.predictionEnded(pool.metadata, outcome);
     const used = podsOf(plan.outcomes.filter(({ isUsed }) => isUsed));
     const verdict = used === 0 ? baseline : this.#scaling.decide(spec, { ...seen, ahead: this.#pods, used }, nowMs);
-    this.#pods = Math.max(podsOf(plan.guesses), Math.min(this.#pods, seen.currentReplicas - verdict.replicas));
+    this.#pods = Math.max(podsOf(plan.predictions), Math.min(this.#pods, seen.currentReplicas - verdict.replicas));
     return withPredictedPods(verdict, plan, { ...facts, wanted: baseline.replicas });
   }
 
@@ -102,7 +102,7 @@ export class StartAheadScaler {
         : { tasksPerPod: 1, maxReplicas: 0 };
     const observation = { expected, isComplete, present, wanted, replicas, workCameAtMs };
     const plan = planAhead({ limitMs, startMs, ...size }, observation, known, nowMs);
-    this.#deps.heldPods.setHolds(keyOf(pool), heldStepsOf(plan.guesses, expected));
+    this.#deps.heldPods.setHolds(keyOf(pool), heldStepsOf(plan.predictions, expected));
     return plan;
   }
 
@@ -119,9 +119,9 @@ export class StartAheadScaler {
 }
 
 /** One entry for each pod that is held for a step that its run still expects. That run is charged for the idle time. */
-function heldStepsOf(guesses: readonly Prediction[], expected: readonly ExpectedWork[]) {
-  const steps = new Map(guesses.length === 0 ? [] : expected.map(({ id, step }) => [id, step]));
-  return guesses.flatMap(({ id, pods }) => Array.from({ length: pods }, () => steps.get(id) ?? []).flat());
+function heldStepsOf(predictions: readonly Prediction[], expected: readonly ExpectedWork[]) {
+  const steps = new Map(predictions.length === 0 ? [] : expected.map(({ id, step }) => [id, step]));
+  return predictions.flatMap(({ id, pods }) => Array.from({ length: pods }, () => steps.get(id) ?? []).flat());
 }
 
 function podsOf(all: readonly { readonly pods: number }[]): number {
@@ -130,7 +130,7 @@ function podsOf(all: readonly { readonly pods: number }[]): number {
 
 function withPredictedPods(
   verdict: ScalingVerdict,
-  { guesses, recheckAtMs: changesAtMs }: AheadPlan,
+  { predictions: guesses, recheckAtMs: changesAtMs }: AheadPlan,
   { pool, seen, nowMs, wanted }: AheadFacts & { readonly wanted: number },
 ): ScalingVerdict {
   const shown = new Map(pool.status?.ahead?.guesses.map(({ id, pods }) => [id, pods]));

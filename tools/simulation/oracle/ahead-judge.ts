@@ -58,7 +58,7 @@ export class AheadJudge {
     // Pods that the status lists are exempt from other checks, so a pool without `startAhead` must list none.
     if (startAheadMs === 0 && pods + guesses.length > 0)
       oracle.hold('P28', false, () => `the status lists ${pods} pods ahead, and the pool has no startAhead`);
-    this.#holding = guesses.filter((guess) => guess.pods > 0).map(({ id }) => id);
+    this.#holding = guesses.filter((prediction) => prediction.pods > 0).map(({ id }) => id);
     this.#changedAtMs = nowMs;
     if (this.#holding.length > 0) oracle.coverage.add('Pool', 'Starts ahead');
     const before = this.#shown.map((each) => ({ ...each, untilMs: Math.min(each.untilMs, nowMs) }));

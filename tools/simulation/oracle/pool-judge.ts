@@ -270,7 +270,7 @@ export class PoolJudge {
     return this.#ahead.podsSince(this.#editsAppliedUpToMs);
   }
 
-  get #excusesOfGuesses(): Allowed<'P28'> {
+  get #predictionAllowances(): Allowed<'P28'> {
     const isEdited = this.#generation > 1;
     return { PoolEdited: isEdited };
   }
@@ -365,7 +365,7 @@ export class PoolJudge {
     // Virtual times are exact, but their sums have rounding errors.
     this.#hold('P8', afterMs >= delayMs - 1, why, allowed);
     if (is > 0) return;
-    this.#ahead.emptied(this.#excusesOfGuesses);
+    this.#ahead.emptied(this.#predictionAllowances);
     // The last pod stays for `idleTimeout` after the last task.
     const idleMs = this.#nowMs - this.#workedAtMs;
     const { idleTimeoutMs } = this.#swarm;
@@ -390,7 +390,7 @@ export class PoolJudge {
   #judgePool(status: WorkerPoolStatus | undefined): void {
     const before = this.#status;
     if (status !== undefined) this.#status = status;
-    this.#ahead.shown(status?.ahead, this.#excusesOfGuesses);
+    this.#ahead.shown(status?.ahead, this.#predictionAllowances);
     const decision = JSON.stringify(status?.lastDecision);
     if (decision !== JSON.stringify(before?.lastDecision))
       this.#world.timeline.trace(poolName, () => `decided ${decision}`);
