@@ -71,13 +71,13 @@ export class TestWorker {
     return this.#resolveNext !== undefined;
   }
 
-  async rest(): Promise<void> {
+  async whenIdle(): Promise<void> {
     while (!this.isIdle) await new Promise<void>((resolve) => this.#idleWaiters.push(resolve));
   }
 
   /** Returns control to the test once no job is left. */
   async dismiss(): Promise<void> {
-    await this.rest();
+    await this.whenIdle();
     this.#reply(null);
   }
 

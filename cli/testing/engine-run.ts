@@ -16,7 +16,7 @@ export interface EngineRunParts {
   readonly run: LocalRun;
   readonly clock: VirtualClock;
   /** `calls` is optional, because the pytest fixture records its calls in Python. */
-  readonly runner: Pick<RecordingRunner, 'rest' | 'isIdle'> & Partial<Pick<RecordingRunner, 'calls'>>;
+  readonly runner: Pick<RecordingRunner, 'whenIdle' | 'isIdle'> & Partial<Pick<RecordingRunner, 'calls'>>;
 }
 
 /** Combines a local run, its virtual clock and the recorded calls of its tasks. */
@@ -120,7 +120,7 @@ export class EngineRun implements TestedRun {
   async settle(): Promise<void> {
     let seen = -1;
     for (let quiet = 0; quiet < idleIterations; quiet += 1) {
-      await this.#runner.rest();
+      await this.#runner.whenIdle();
       await yieldToEventLoop();
       const { events } = this.#clock;
       if (events !== seen || !this.#runner.isIdle) quiet = 0;

@@ -39,7 +39,7 @@ export class RecordingRunner implements CallRunner {
   }
 
   /** Resolves when no task is busy: each has either ended or is waiting for virtual time. */
-  async rest(): Promise<void> {
+  async whenIdle(): Promise<void> {
     while (this.#busyCount > 0) await new Promise<void>((resolve) => this.#idleWaiters.push(resolve));
   }
 
@@ -73,7 +73,7 @@ export class RecordingRunner implements CallRunner {
     let isBusy = true;
     let hasEnded = false;
     this.#busyCount += 1;
-    const rest = (): void => {
+    const markIdle = (): void => {
       if (!isBusy) return;
       isBusy = false;
       this.#busyCount -= 1;
@@ -87,9 +87,9 @@ export class RecordingRunner implements CallRunner {
     };
     const end = (): void => {
       hasEnded = true;
-      rest();
+      markIdle();
     };
-    return { rest, resume, end };
+    return { rest: markIdle, resume, end };
   }
 }
 

@@ -12,12 +12,12 @@ export interface ScaleInPod {
   /** The number of messages that its worker has in flight. */
   readonly held: number;
   /** Whether it was already cordoned when `held` was counted. */
-  readonly isResting: boolean;
+  readonly isCordoned: boolean;
   /**
    * Whether it obeys a cordon. Workers of version 0.1.0 continue to claim messages, so it is useless to wait until they
    * have none.
    */
-  readonly canRest: boolean;
+  readonly canBeCordoned: boolean;
   /** The pod deletion cost. Among the pods of one template, the one with the lowest cost is removed first. */
   readonly cost: number;
 }
@@ -34,7 +34,7 @@ export interface ScaleInTarget {
 /** The actions, in this order, that make Kubernetes remove only pods without work. */
 export interface ScaleInPlan {
   /** The UIDs of the pods to cordon. All others may claim messages. */
-  readonly resting: readonly string[];
+  readonly cordoned: readonly string[];
   /** New pod deletion costs, by UID. */
   readonly costs: ReadonlyMap<string, number>;
   /** The replica count to set. */
@@ -54,12 +54,12 @@ export type ScaleInWait = 'BusyPods' | 'Rollout' | 'Rest';
 export function planScaleIn(pods: readonly ScaleInPod[], { replicas, wanted, most }: ScaleInTarget): ScaleInPlan {
   const first = pods.toSorted(compareRemovalOrder).slice(0, Math.max(0, pods.length - wanted));
   // During a rollout there may temporarily be more pods than replicas. That is no reason to cordon a pod.
-  const chosen = replicas > wanted ? first : first.filter(({ isResting }) => isResting);
-  const resting = chosen.map(({ uid }) => uid);
+  const chosen = replicas > wanted ? first : first.filter(({ isCordoned: isResting }) => isResting);
+  const cordoned = chosen.map(({ uid }) => uid);
   // The maximum is enforced even if busy pods must be removed. But which pods are idle is known only once the chosen
   // ones are cordoned.
-  if (most < replicas && !chosen.every(({ isResting }) => isResting))
-    return { resting, costs: new Map(), replicas, waitsFor: 'Rest' };
+  if (most < replicas && !chosen.every(({ isCordoned: isResting }) => isResting))
+    return { cordoned, costs: new Map(), replicas, waitsFor: 'Rest' };
   const removable = chosen.filter(isRemovable);
   const remaining = Math.max(wanted, pods.length - countRemovable(pods, new Set(removable)));
   const next = replicas > wanted ? Math.min(replicas, remaining, most) : wanted;
@@ -69,7 +69,7 @@ export function planScaleIn(pods: readonly ScaleInPod[], { replicas, wanted, mos
   );
   const isLowered = next < Math.max(replicas, pods.length);
   const costs = deletionCostsOf(pods, new Set(isLowered ? toRemove : []));
-  return { resting, costs, replicas: next, ...(next > wanted ? { waitsFor: waitOf(chosen) } : {}) };
+  return { cordoned, costs, replicas: next, ...(next > wanted ? { waitsFor: waitOf(chosen) } : {}) };
 }
 
 function waitOf(chosen: readonly ScaleInPod[]): ScaleInWait {
@@ -85,14 +85,14 @@ function compareRemovalOrder(one: ScaleInPod, other: ScaleInPod): number {
   return (
     Number(one.isReady) - Number(other.isReady) ||
     Number(one.held > 0) - Number(other.held > 0) ||
-    Number(other.isResting) - Number(one.isResting) ||
+    Number(other.isCordoned) - Number(one.isCordoned) ||
     one.cost - other.cost ||
     one.held - other.held ||
     (one.uid < other.uid ? -1 : 1)
   );
 }
 
-function isRemovable({ isResting, held, canRest }: ScaleInPod): boolean {
+function isRemovable({ isCordoned: isResting, held, canBeCordoned: canRest }: ScaleInPod): boolean {
   return isResting && (held === 0 || !canRest);
 }
 

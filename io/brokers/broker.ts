@@ -142,7 +142,7 @@ export interface Broker {
    * resolved, none of their claims returns anything. They finish the messages that they hold. Workers of version 0.1.0
    * ignore this.
    */
-  rest(podUids: readonly string[], forMs: number): Promise<void>;
+  cordon(podUids: readonly string[], forMs: number): Promise<void>;
   /** Lets the workers of these pods claim messages again. */
   resume(podUids: readonly string[]): Promise<void>;
   /**
@@ -171,7 +171,7 @@ export interface Consumer {
    */
   claim(maxMessages: number, runningTasks?: number): Promise<readonly Delivery[]>;
   /** Whether the latest claim returned nothing because this pod is cordoned and will be removed soon. */
-  readonly isResting: boolean;
+  readonly isCordoned: boolean;
   /**
    * True if the latest claim is known to have emptied the queues. The worker may then call `awaitWork` without another,
    * empty claim.

@@ -20,7 +20,7 @@ const minCordonMs = 5_000;
 export interface WorkerPod extends ScaleInPod {
   readonly object: Pod;
   /** The remaining time of the worker's cordon, during which it takes no tasks. */
-  readonly restMs: number;
+  readonly cordonMs: number;
 }
 
 /** Returns the live pods among these. Undefined while it is unknown what workers have claimed. */
@@ -35,13 +35,13 @@ export function workerPodsOf(
   return pods.filter(isLivePod).map((object) => {
     const { uid = '', labels = {}, annotations = {} } = object.metadata;
     const { isReady, waitingReason } = podFactsOf(object);
-    const restMs = resting?.get(uid) ?? 0;
+    const cordonMs = resting?.get(uid) ?? 0;
     return {
-      ...{ object, uid, isReady, restMs },
+      ...{ object, uid, isReady, cordonMs },
       template: labels[templateLabel] ?? '',
       // The worker process has exited, so nothing works on what it had claimed. The next process requeues that.
       held: waitingReason === undefined ? (held.get(uid) ?? 0) : 0,
-      isResting: restMs >= minCordonMs,
+      isResting: cordonMs >= minCordonMs,
       canRest: !cannotCordon.has(uid),
       cost: costOf(annotations),
     };

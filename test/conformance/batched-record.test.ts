@@ -69,7 +69,7 @@ const revoke = (...members: string[]) => client.zadd(keys.revoked, ...members.fl
 
 describe.each<[string, () => Promise<unknown>, string, string?]>([
   ['a pause', () => broker.setRules(new Map([[queue, { isPaused: true }]])), 'Shut'],
-  ['a rest', () => broker.rest(['busy'], 60_000), 'Shut'],
+  ['a rest', () => broker.cordon(['busy'], 60_000), 'Shut'],
   ['a cancel', () => client.zadd(keys.marked, 1, 'two'), 'Withdrawn'],
   ['a revoke', () => revoke('two'), 'Withdrawn'],
   ['one of many revokes', () => revoke(...Array.from({ length: 500 }, (_, at) => `id-${at}`), 'two'), 'Withdrawn'],

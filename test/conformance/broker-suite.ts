@@ -145,9 +145,9 @@ export function brokerSuite(
     test('gives a pod that rests nothing, and others all, until it may take again', async () => {
       const { worker, broker, ids, podUid, queue, consume } = await queueOf(3);
       const [held] = await worker.claim(1);
-      await broker.rest([podUid], 60_000);
+      await broker.cordon([podUid], 60_000);
       expect(await worker.claim(9)).toEqual([]);
-      expect(worker.isResting).toBe(true);
+      expect(worker.isCordoned).toBe(true);
       const other = await consume(fresh('pod-'), [queue]);
       expect((await other.claim(1)).map(idOf)).toEqual([ids[1]]);
       // What it has is its own, and may go back.
@@ -157,7 +157,7 @@ export function brokerSuite(
       const restarted = await consume(podUid, [queue]);
       await broker.resume([podUid]);
       expect((await restarted.claim(9)).map(idOf)).toEqual([ids[0], ids[2]]);
-      expect(restarted.isResting).toBe(false);
+      expect(restarted.isCordoned).toBe(false);
     });
 
     test('tells who holds what', async () => {

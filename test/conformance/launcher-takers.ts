@@ -43,10 +43,10 @@ export async function startLauncherTakers() {
     const worker = (workers += 1);
     const taker: LauncherTaker & { isResting: boolean } = {
       ...(await call<{ incarnation: string; book: string }>(worker, 'open', url, podUid, queues)),
-      isResting: false,
+      isCordoned: false,
       async claim(most, atWork = 0) {
         const { taken, facts } = await call<Claimed>(worker, 'claim', most, atWork);
-        taker.isResting = facts.rests === true;
+        taker.isCordoned = facts.rests === true;
         return taken.map(({ tag, queue, text }, index) => {
           const suspect = facts.suspects?.find(({ at }) => at === index);
           const isWithdrawn = facts.withdrawn?.includes(index) === true;

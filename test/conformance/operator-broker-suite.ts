@@ -166,7 +166,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     const { broker, client, keys, queue } = await queueOf();
     const read = () => broker.readDepths({ queues: [queue], podUids: ['pod'] });
     await broker.records.setRules(new Map([[queue, { maxInFlight: 2 }]]));
-    await broker.records.rest(['pod'], 600_000);
+    await broker.records.cordon(['pod'], 600_000);
     const { rules, resting } = await read();
     expect([rules.get(queue)?.text, [...resting.keys()]]).toEqual(['0 2 0', ['pod']]);
     await broker.records.resume(['pod']);

@@ -6,7 +6,7 @@ import { lossesOf } from '#core/celery/redelivery.ts';
 import type { Broker, Consumer, Delivery, Settlement } from '#io/brokers/broker.ts';
 
 /** What the workers of both runtimes do with messages. */
-export type Taker = Pick<Consumer, 'incarnation' | 'isResting' | 'claim' | 'settle' | 'requeue'>;
+export type Taker = Pick<Consumer, 'incarnation' | 'isCordoned' | 'claim' | 'settle' | 'requeue'>;
 
 interface WithTakers {
   readonly broker: Broker;

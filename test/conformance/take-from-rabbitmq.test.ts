@@ -123,7 +123,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))('%s
   test('an equal call runs after the first, also if it has to go back to its queue', async () => {
     await first.take(one);
     await first.finish(one, 10);
-    await broker.rest([second.podUid], 60_000);
+    await broker.cordon([second.podUid], 60_000);
     expect(await second.take(one)).toBe('Shut');
     await broker.resume([second.podUid]);
     expect(await second.take(one, 'Again')).toBe('Run');

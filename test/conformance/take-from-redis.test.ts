@@ -147,10 +147,10 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
   test('gets nothing from the moment when its pod rests', async () => {
     const { send, broker, worker } = await lab();
     await send('a');
-    await broker.rest(['pod'], 60_000);
-    expect([await worker.claim(9), worker.isResting]).toEqual([[], true]);
+    await broker.cordon(['pod'], 60_000);
+    expect([await worker.claim(9), worker.isCordoned]).toEqual([[], true]);
     await broker.resume(['pod']);
-    expect([idsOf(await worker.claim(9)), worker.isResting]).toEqual([['a'], false]);
+    expect([idsOf(await worker.claim(9)), worker.isCordoned]).toEqual([['a'], false]);
   });
 
   test('hears with a message that its task was cancelled', async () => {

@@ -246,7 +246,7 @@ test('a resting worker finishes its task and takes no other, until it may again'
   await start('pod-a', { concurrency: 2 });
   await send('wait', 'one');
   await until(async () => expect(await begun()).toEqual(['one']));
-  await broker.records.rest(['pod-a'], 60_000);
+  await broker.records.cordon(['pod-a'], 60_000);
   await until(async () => expect((await read('pod-a')).resting.has('pod-a')).toBe(true));
   await send('wait', 'two');
   await client.set('open:one', '1');

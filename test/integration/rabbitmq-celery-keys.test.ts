@@ -297,7 +297,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
 
     test('a resting worker parks and takes nothing, and then does not run what was cancelled', async ({ expect }) => {
       const { row, send, haveBegun, areParked } = rowOn('main', 'rest', expect);
-      await operator.records.rest(['pod-main'], 600_000);
+      await operator.records.cordon(['pod-main'], 600_000);
       await send('a1 a2');
       await areParked(2);
       const read = () => operator.readDepths({ queues: [], podUids: ['pod-main'] });

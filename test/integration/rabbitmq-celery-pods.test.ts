@@ -144,7 +144,7 @@ test('a resting worker finishes its task and takes no other, until it may again'
   await start('pod-a', { concurrency: 2 });
   await send(['wait', 'one']);
   await until(async () => expect(await begun()).toEqual(['one']));
-  await broker.records.rest(['pod-a'], 60_000);
+  await broker.records.cordon(['pod-a'], 60_000);
   await until(async () => expect((await read('pod-a')).resting.has('pod-a')).toBe(true));
   await send(['wait', 'two']);
   await client.set('open:one', '1');
@@ -195,7 +195,7 @@ test.each<readonly [CeleryRelease, LaunchOptions['pool']]>([
   await until(async () => expect((await read('pod-a')).taken).toMatchObject([{ queue, count: 1 }]));
   const worker = pods.at(-1)?.child;
   worker?.kill('SIGSTOP');
-  await broker.records.rest(['pod-a'], 600_000);
+  await broker.records.cordon(['pod-a'], 600_000);
   await until(async () => expect(await client.del(keys.lease('pod-a.1'))).toBe(0));
   const { resting } = await read('pod-a').finally(() => worker?.kill('SIGCONT'));
   expect([...resting.keys()]).toEqual([]);
@@ -217,7 +217,7 @@ test.each<CeleryRelease>(['5.7.0', '5.2.7'])(
     await client.set('open', '1');
     await until(async () => expect((await read()).taken).toEqual([]));
     await client.del('open');
-    await broker.records.rest(['pod-a'], 600_000);
+    await broker.records.cordon(['pod-a'], 600_000);
     await until(async () => expect((await read('pod-a')).leases[0]?.isResting).toBe(true));
     await send(['wait', 'long']);
     await until(async () =>

@@ -7,7 +7,7 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { releasesSince } from '../released/releases.ts';
 import { kubectlOf, type Kubectl } from '../support/kubectl.ts';
-import { objectsAtRest, restoreObjects, type StoredObjects } from '../support/shared-clusters/stored-objects.ts';
+import { snapshotWhenSettled, restoreObjects, type StoredObjects } from '../support/shared-clusters/stored-objects.ts';
 
 /** Who has installed a released chart upgrades it with the values that he has, and keeps the manifests that he wrote. */
 
@@ -38,7 +38,7 @@ beforeAll(async () => {
   for (const name of ['arpeggio-system', 'other']) await kubectl(['create', 'namespace', name]);
   for (const kind of ['ServiceMonitor', 'PrometheusRule']) await kubectl(['create', '-f', '-'], monitoringKind(kind));
   await kubectl(['wait', '--for=condition=Established', 'crd', '--all']);
-  withoutChart = await objectsAtRest(cluster.storeUrl);
+  withoutChart = await snapshotWhenSettled(cluster.storeUrl);
 });
 afterAll(() => cluster.stop());
 

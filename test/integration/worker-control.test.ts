@@ -331,7 +331,7 @@ describe('a worker whose pod is to rest', () => {
     await harness.send('add', [1, 1], { eta });
     const claimed = (): Promise<number> => queues.hlen('unacked');
     await expect.poll(claimed, { timeout: 90_000 }).toBe(2);
-    await broker.rest(['pod-1'], 600_000);
+    await broker.cordon(['pod-1'], 600_000);
     await expect.poll(claimed, { timeout: 90_000 }).toBe(1);
     await queues.del('celery');
     const next = await harness.send('add', [1, 2]);

@@ -56,7 +56,7 @@ function onRabbit(release: RabbitRelease, type: 'classic' | 'quorum'): () => Pro
       requeueFromDeadWorkers: (podUid, end) => books.requeueFromDeadWorkers(podUid, end),
       retire: (podUid, end, upTo) => books.retire(podUid, end, upTo),
       requeueFromUnresponsive: (podUid) => books.requeueFromUnresponsive(podUid),
-      rest: (podUids, forMs) => books.rest(podUids, forMs),
+      cordon: (podUids, forMs) => books.cordon(podUids, forMs),
       resume: (podUids) => books.resume(podUids),
       setRules: (rules) => books.setRules(rules),
     };

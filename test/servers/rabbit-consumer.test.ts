@@ -334,7 +334,7 @@ describe('a worker on RabbitMQ', () => {
     expect(await worker.claim(1).finally(() => late.mockRestore())).toEqual([]);
     await expect.poll(left).toBe(1);
     expect(await worker.claim(1)).toEqual([]);
-    expect(worker.isResting).toBe(true);
+    expect(worker.isCordoned).toBe(true);
     await client.del(`${prefix}arp:rest:pod-rest`);
     const taken = await worker.claim(1);
     expect(idsOf(taken)).toEqual(['rest1']);

@@ -208,7 +208,7 @@ test.each(['drains', 'is cordoned', 'no longer serves the queue'])(
     await send('a b');
     const running = await take(leaving, 1);
     if (how === 'drains') leaving.drain?.();
-    else if (how === 'is cordoned') await broker.records.rest(['leaving'], 600_000);
+    else if (how === 'is cordoned') await broker.records.cordon(['leaving'], 600_000);
     else leaving.takeFrom([plain]);
     await expectRenewal(client, keys.activeWorker(queue), leaving);
     await finish(leaving, running);

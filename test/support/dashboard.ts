@@ -45,11 +45,11 @@ function emptyPage(folder: string): string {
 
 /** Yields the changes in a stream of server-sent events, until the caller stops. */
 export async function* changesIn(response: Response): AsyncGenerator<Change, void, undefined> {
-  let rest = '';
+  let partialEvent = '';
   if (response.body === null) return;
   for await (const piece of response.body.pipeThrough(new TextDecoderStream())) {
-    const events = (rest + piece).split('\n\n');
-    rest = events.pop() ?? '';
+    const events = (partialEvent + piece).split('\n\n');
+    partialEvent = events.pop() ?? '';
     for (const event of events) if (event.startsWith('data: ')) yield JSON.parse(event.slice(6)) as Change;
   }
 }

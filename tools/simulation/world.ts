@@ -58,7 +58,7 @@ const sentCalmMs = 900_000;
  */
 const settlesWithinMs = 300_000;
 /** How long the pool must then stay unchanged. */
-const restsMs = 5_000;
+const stableForMs = 5_000;
 
 export interface WorldOptions {
   readonly seed: number;
@@ -356,7 +356,7 @@ export class World implements Surroundings {
       if (!pool.isSettled) throw pool.unsettled;
       ({ changes } = pool.judge);
       // An operator may still receive an old edit. The pool must then settle again.
-      await timeline.run(() => false, timeline.nowMs + restsMs);
+      await timeline.run(() => false, timeline.nowMs + stableForMs);
     }
   }
 

@@ -197,7 +197,7 @@ export class TaskWorker implements ControlledWorker {
     // The worker was asked to stop while the claim was in progress.
     if (this.#stop.signal.aborted) return requeue(deliveries, this.#ports);
     // This pod is cordoned and will be removed soon. Another worker can wait until these messages are due.
-    if (consumer.isResting) await requeue(this.delayed.release(), this.#ports);
+    if (consumer.isCordoned) await requeue(this.delayed.release(), this.#ports);
     if (deliveries.length === 0) return consumer.awaitWork(this.#stop.signal);
     const minClaimSize = this.#minClaimSize;
     const isUseful = await this.#dispatch(deliveries);

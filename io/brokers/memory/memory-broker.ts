@@ -144,7 +144,7 @@ export class MemoryBroker implements Broker {
     return this.requeueFromDeadWorkers(podUid, end);
   }
 
-  rest(podUids: readonly string[], forMs: number): Promise<void> {
+  cordon(podUids: readonly string[], forMs: number): Promise<void> {
     for (const uid of podUids) this.#cordonedUntilMs.set(uid, this.#nowMs() + forMs);
     return Promise.resolve();
   }

@@ -16,7 +16,7 @@ export interface MemoryConsumerOptions {
 
 export class MemoryConsumer implements Consumer {
   readonly incarnation: string;
-  isResting = false;
+  isCordoned = false;
   readonly #options: MemoryConsumerOptions;
   #queues: readonly string[];
   #claimed = 0;
@@ -40,8 +40,8 @@ export class MemoryConsumer implements Consumer {
   claim(most: number, atWork = 0): Promise<readonly Delivery[]> {
     const { broker, podUid } = this.#options;
     const queues = this.#queues;
-    this.isResting = broker.cordonMsOf(podUid) > 0;
-    if (this.isResting) return Promise.resolve([]);
+    this.isCordoned = broker.cordonMsOf(podUid) > 0;
+    if (this.isCordoned) return Promise.resolve([]);
     const rotated = [...queues.slice(this.#firstQueueIndex), ...queues.slice(0, this.#firstQueueIndex)];
     const inOrder = broker.traffic.inOrder(rotated, () => processTimers.chance());
     const { incarnation } = this;
@@ -87,7 +87,7 @@ export class MemoryConsumer implements Consumer {
 
   async awaitWork(signal: AbortSignal): Promise<void> {
     const { broker } = this.#options;
-    const hasWork = !this.isResting && !this.#isBlocked && this.#queues.some((queue) => broker.count(queue) > 0);
+    const hasWork = !this.isCordoned && !this.#isBlocked && this.#queues.some((queue) => broker.count(queue) > 0);
     if (signal.aborted || this.#isClosed || hasWork) return;
     const { promise, resolve } = Promise.withResolvers<undefined>();
     this.#wake = () => resolve(undefined);

@@ -111,12 +111,12 @@ class ConsumerOnRabbit implements RabbitConsumer {
     this.#acknowledgeOld();
   }
 
-  get isResting(): boolean {
-    return this.#redisConsumer.isResting;
+  get isCordoned(): boolean {
+    return this.#redisConsumer.isCordoned;
   }
 
   get isDrained(): boolean {
-    return this.#redisConsumer.isDrained === true && !this.isResting && this.#feed.isDrained;
+    return this.#redisConsumer.isDrained === true && !this.isCordoned && this.#feed.isDrained;
   }
 
   async claim(maxMessages: number, runningTasks = 0): Promise<readonly Delivery[]> {
@@ -128,7 +128,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     if (this.#unchecked.length === 0) this.#unchecked = await this.#claimFromRedis(maxMessages, runningTasks);
     const returned = await this.#withoutCopies(this.#unchecked);
     this.#unchecked = [];
-    if (this.#redisConsumer.isResting || this.#redisConsumer.isFreeingSlots) return returned;
+    if (this.#redisConsumer.isCordoned || this.#redisConsumer.isFreeingSlots) return returned;
     const maxConcurrency = Math.min(...returned.map(({ suspicion }) => suspicion?.atOnce ?? Infinity));
     const freeSlots = Math.min(maxMessages, maxConcurrency - runningTasks) - returned.length;
     if (freeSlots <= 0) return returned;
@@ -187,7 +187,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   async awaitWork(signal: AbortSignal): Promise<void> {
-    if (this.#redisConsumer.isResting || this.#redisConsumer.isFreeingSlots)
+    if (this.#redisConsumer.isCordoned || this.#redisConsumer.isFreeingSlots)
       return this.#redisConsumer.awaitWork(signal);
     const end = new AbortController();
     const either = AbortSignal.any([signal, end.signal]);
@@ -233,8 +233,8 @@ class ConsumerOnRabbit implements RabbitConsumer {
     if (isQuiet) return [];
     this.#skipRedisUntilMs = 0;
     const returned = await this.#redisConsumer.claim(maxMessages, runningTasks);
-    if (!this.isResting) this.#parking.update(this.#redisConsumer.parking);
-    if (returned.length === 0 && this.#redisConsumer.isDrained === true && !this.isResting)
+    if (!this.isCordoned) this.#parking.update(this.#redisConsumer.parking);
+    if (returned.length === 0 && this.#redisConsumer.isDrained === true && !this.isCordoned)
       this.#skipRedisUntilMs = processTimers.nowMs() + SKIP_REDIS_CLAIM_MS;
     return returned;
   }

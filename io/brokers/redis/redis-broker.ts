@@ -195,7 +195,7 @@ export class RedisBroker implements Broker {
     return (await this.#unackedSets.requeueAll(podUid, 'Stopped')) + (await this.#deadWorkers.requeueAll(podUid));
   }
 
-  async rest(podUids: readonly string[], forMs: number): Promise<void> {
+  async cordon(podUids: readonly string[], forMs: number): Promise<void> {
     const writes = podUids.map((uid) => ['SET', this.#keys.cordon(uid), '1', 'PX', forMs] as const);
     if (writes.length > 0) await withBrokerErrors(writeBounded(this.#client, writes));
   }

@@ -77,7 +77,7 @@ export async function openRedisConsumer(options: RedisConsumerOptions): Promise<
 class ConsumerOnRedis implements RedisConsumer {
   readonly incarnation: string;
   readonly schedule: WorkerSchedule;
-  isResting = false;
+  isCordoned = false;
   isDrained = false;
   isFreeingSlots = false;
   readonly #options: RedisConsumerOptions;
@@ -144,7 +144,7 @@ class ConsumerOnRedis implements RedisConsumer {
     this.#isReplyMissing = true;
     const claimed = await this.#claims.claimMessages({ most, first, atWork });
     this.#isReplyMissing = false;
-    this.isResting = claimed === undefined;
+    this.isCordoned = claimed === undefined;
     const { deliveries, leavesSome, isFreeingSlots: makesRoom, left, againMs, parking } = claimed ?? emptyClaimResult;
     this.left = left;
     this.parking = parking;
@@ -204,7 +204,7 @@ class ConsumerOnRedis implements RedisConsumer {
   };
 
   awaitWork(signal: AbortSignal): Promise<void> {
-    if (this.isResting || this.#isBlocked) return this.#wake.waitPassively(signal);
+    if (this.isCordoned || this.#isBlocked) return this.#wake.waitPassively(signal);
     const exhausted = [...this.left].filter(([, { count }]) => count === 0);
     return this.#wake.wait(signal, new Map(exhausted.map(([queue, { againMs }]) => [queue, againMs])), this.againMs);
   }

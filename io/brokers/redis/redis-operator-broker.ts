@@ -94,7 +94,7 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
 function recordsOnRedis({ client, prefix }: RedisOperatorBrokerOptions, broker: RedisBroker, lists: QueueLists): BrokerRecords {
   const keys = new BrokerKeys(prefix);
   return {
-    rest: (podUids, forMs) => broker.rest(podUids, forMs),
+    cordon: (podUids, forMs) => broker.cordon(podUids, forMs),
     resume: (podUids) => broker.resume(podUids),
     setRules: (rules) => broker.setRules(rules),
     hasLease: async (incarnation) => (await withBrokerErrors(client.exists(keys.lease(incarnation)))) === 1,

@@ -45,12 +45,12 @@ export class PoolScaleIn {
     const most = spec.kind === 'Fixed' ? spec.replicas : spec.maxReplicas;
     const isKnown = workers !== undefined && connection?.state === 'Ready';
     if (!isKnown || (!isOpenToWorkers(connection) && wanted < replicas)) {
-      return { resting: [], costs: new Map(), replicas: Math.max(wanted, Math.min(replicas, most)) };
+      return { cordoned: [], costs: new Map(), replicas: Math.max(wanted, Math.min(replicas, most)) };
     }
-    for (const { uid, restMs } of workers) if (restMs === 0) this.#uncordoned.delete(uid);
-    const pods = workers.map((pod) => (this.#uncordoned.has(pod.uid) ? { ...pod, isResting: false } : pod));
+    for (const { uid, cordonMs } of workers) if (cordonMs === 0) this.#uncordoned.delete(uid);
+    const pods = workers.map((pod) => (this.#uncordoned.has(pod.uid) ? { ...pod, isCordoned: false } : pod));
     const plan = planScaleIn(pods, { replicas, wanted, most });
-    const cordoned = plan.resting.filter((uid) => !this.#uncordoned.has(uid));
+    const cordoned = plan.cordoned.filter((uid) => !this.#uncordoned.has(uid));
     await this.#syncCordons(connection.connection, workers, new Set(cordoned));
     await this.#setDeletionCosts(workers, plan.costs);
     return plan;
@@ -65,12 +65,12 @@ export class PoolScaleIn {
     workers: readonly WorkerPod[],
     cordoned: ReadonlySet<string>,
   ): Promise<void> {
-    const toCordon = workers.filter(({ uid, restMs }) => cordoned.has(uid) && restMs < renewBelowMs);
-    const toUncordon = workers.filter(({ uid, restMs }) => !cordoned.has(uid) && restMs > 0);
+    const toCordon = workers.filter(({ uid, cordonMs }) => cordoned.has(uid) && cordonMs < renewBelowMs);
+    const toUncordon = workers.filter(({ uid, cordonMs }) => !cordoned.has(uid) && cordonMs > 0);
     for (const { uid } of toUncordon) this.#uncordoned.add(uid);
     try {
       if (toCordon.length > 0) {
-        await broker.records.rest(
+        await broker.records.cordon(
           toCordon.map(({ uid }) => uid),
           cordonTtlMs,
         );

@@ -208,7 +208,7 @@ export class RunDriver {
       // A pass that was in progress when the driver was closed may have returned observations to the inbox, or reserved
       // more memory.
       if (this.#isOver) this.run.freeMemory();
-      else if (!this.#scheduled) this.run.supplies.work.rest();
+      else if (!this.#scheduled) this.run.supplies.work.releaseWhenIdle();
       this.#options.onChange();
     }
     if (this.#mayContinue()) this.#driveSoon();

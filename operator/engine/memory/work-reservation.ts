@@ -56,7 +56,7 @@ export class WorkReservation implements BudgetRequester {
   }
 
   /** Releases the reservation even if it is unused, because the run has nothing more to do for now. */
-  rest(): void {
+  releaseWhenIdle(): void {
     this.#isUnused = false;
     this.releaseAfterPass();
   }

@@ -2,7 +2,7 @@
 // cluster is reset to its initial objects, and stopped if it stays idle.
 import { errorText } from '#core/base/error-text.ts';
 import { startClusterWithChart, type ClusterWithChart } from '../chart.ts';
-import { objectsAtRest, restoreObjects, type StoredObjects } from './stored-objects.ts';
+import { snapshotWhenSettled, restoreObjects, type StoredObjects } from './stored-objects.ts';
 
 /** After this time, an idle cluster has used about as much CPU time as starting a new one would. */
 const KEPT_MS = 400_000;
@@ -53,7 +53,7 @@ export class ClusterStock {
     const cluster = await startClusterWithChart();
     this.#running.add(cluster);
     try {
-      return { cluster, whenNew: await objectsAtRest(cluster.storeUrl) };
+      return { cluster, whenNew: await snapshotWhenSettled(cluster.storeUrl) };
     } catch (error) {
       await this.#stop(cluster);
       throw error;

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 export type StoredObjects = ReadonlyMap<string, string>;
 
 /** Controllers react to a change within this time. If nothing has changed after it, the cluster has settled. */
-const REST_MS = 300;
+const SETTLE_MS = 300;
 const MOST_ROUNDS = 30;
 
 /** Keys that are left alone: the control plane's own leases, and the ServiceAccounts of its controllers. */
@@ -14,10 +14,10 @@ const ofControlPlane =
   /^\/registry\/(masterleases|peerserverleases|leases\/(kube-system\/apiserver-|kube-node-lease\/)|serviceaccounts\/kube-system\/)/;
 
 /** Reads all objects, once the controllers have stopped changing them. */
-export async function objectsAtRest(storeUrl: string): Promise<StoredObjects> {
+export async function snapshotWhenSettled(storeUrl: string): Promise<StoredObjects> {
   let before = await read(storeUrl);
   for (let round = 0; round < MOST_ROUNDS; round += 1) {
-    await sleep(REST_MS);
+    await sleep(SETTLE_MS);
     const now = await read(storeUrl);
     if (now.size === before.size && [...now].every(([key, value]) => before.get(key) === value)) return now;
     before = now;
@@ -45,7 +45,7 @@ export async function restoreObjects(storeUrl: string, wanted: StoredObjects): P
     // ReplicaSet forever.
     for (const change of changes) await call(storeUrl, 'txn', { success: [change] });
     // A controller that has not seen the changes yet may recreate a pod, so check again.
-    await sleep(REST_MS);
+    await sleep(SETTLE_MS);
   }
   throw new Error('the controllers keep changing objects');
 }

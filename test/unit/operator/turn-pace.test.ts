@@ -9,18 +9,18 @@ test.each([
   [20_000, 4],
   [100_000, 20],
   [250_000, 20],
-])('a run of %i slots rests for %i ms between turns', async (slots, restMs) => {
+])('a run of %i slots rests for %i ms between turns', async (slots, cordonMs) => {
   const clock = new HandClock();
   const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
   const turnsMs: number[] = [];
   const beganMs = clock.nowMs();
   pace.begin(() => turnsMs.push(clock.nowMs() - beganMs));
   await settle(2);
-  expect(pace.endPass(slots)).toBe(restMs > 0);
+  expect(pace.endPass(slots)).toBe(cordonMs > 0);
   pace.begin(() => turnsMs.push(clock.nowMs() - beganMs));
   await settle(2);
   await clock.advance(30);
-  expect(turnsMs).toEqual([0, restMs]);
+  expect(turnsMs).toEqual([0, cordonMs]);
 });
 
 test('a narrow run that always has more to do pauses once a second, so that its status is written', async () => {

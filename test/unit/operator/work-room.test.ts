@@ -71,7 +71,7 @@ describe('what runs are at that is large', () => {
     ended.end();
     busy.releaseAfterPass();
     expect(told).toEqual(['next']);
-    next.rest();
+    next.releaseWhenIdle();
     expect(room.taken).toBe(0);
   });
 
@@ -84,7 +84,7 @@ describe('what runs are at that is large', () => {
     expect([gone.covers(10 * mib), next.covers(10 * mib)]).toEqual([false, false]);
     busy.releaseAfterPass();
     expect(told).toEqual(['next']);
-    next.rest();
+    next.releaseWhenIdle();
     expect(room.taken).toBe(0);
   });
 
@@ -107,7 +107,7 @@ describe('what runs are at that is large', () => {
     const before = process.threadCpuUsage();
     const first = runs.filter((each) => each.covers(2 * mib));
     for (const each of first) each.releaseAfterPass();
-    for (const name of told) runs[Number(name)]?.rest();
+    for (const name of told) runs[Number(name)]?.releaseWhenIdle();
     expect([first.length + told.length, room.taken]).toEqual([2_000, 0]);
     // Of the processor, not of the clock: other programs may use it as well.
     expect(process.threadCpuUsage(before).user / 1_000).toBeLessThan(1_000);

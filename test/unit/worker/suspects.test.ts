@@ -106,7 +106,7 @@ test('a suspect does not wait for a busy neighbour while another worker has noth
   pods.start('busy');
   await expect.poll(() => pods.starts.get('hour')).toEqual(['busy']);
   const dying = new MemoryConsumer({ broker: pods.broker, results: pods.results, queues: ['q'], podUid: 'dying' });
-  await pods.broker.rest(['busy'], 1);
+  await pods.broker.cordon(['busy'], 1);
   await pods.send('good', 'a');
   await pods.send('good', 'b');
   await dying.claim(2);

@@ -81,7 +81,7 @@ async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Pro
   const untilDue = (tasks: number): Promise<void> =>
     until(`${tasks} tasks are due`, patienceMs(options), async () => (await dueIn(bench, withoutWorkers)) >= tasks);
   await quickSeconds();
-  const before = await atRest(bench);
+  const before = await idleUsage(bench);
 
   const runs = sized(options, usual);
   const due = runs - Math.floor(runs / 10);
@@ -89,7 +89,7 @@ async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Pro
   // The queue's status does not count the runs that wait for capacity in the engine. It also counts a worker-driven run with
   // a countdown, until a worker moves its message to the schedule.
   await untilDue(hasPool ? due : 1);
-  const after = await atRest(bench);
+  const after = await idleUsage(bench);
   const quick: number[] = [];
   while (quick.length < repeats(options, quickChains)) quick.push((await quickSeconds()) * 1000);
 
@@ -116,7 +116,7 @@ async function takenSeconds(bench: Bench, runs: number, sampleFor: (at: number) 
   return secondsOf(until('all are taken', patienceMs(bench.options), async () => (await queue.waiting()) === 0));
 }
 
-async function atRest(bench: Bench): Promise<{ readonly cpu: number; readonly rss: number; readonly redis: number }> {
+async function idleUsage(bench: Bench): Promise<{ readonly cpu: number; readonly rss: number; readonly redis: number }> {
   const { operatorPid, options, redis } = bench;
   const quietMs = waitMs(options, QUIET_MS);
   await steady(bench, waitMs(options, STEADY_MS));

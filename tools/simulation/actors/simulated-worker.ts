@@ -86,7 +86,7 @@ export class SimulatedWorker {
           around.broker.change(({ inquiries }) => inquiries.ask({ ...asked, podUid })),
         ),
       passOn: (delivery, text) => this.#untilDone('pass on', () => this.#passOn(delivery, text)),
-      rest: (ms) => this.#rest(ms, 'asks again'),
+      rest: (ms) => this.#sleep(ms, 'asks again'),
       timer: (ms, run) => around.timeline.timer(ms, this.actor, 'eta', run),
       nowMs: () => epochMs + around.timeline.nowMs,
       isDraining: () => this.#isDraining,
@@ -179,10 +179,10 @@ export class SimulatedWorker {
       });
     });
     const pausedMs = this.settings.pausedUntilMs - this.#around.timeline.nowMs;
-    if (pausedMs > 0) await this.#rest(pausedMs, 'paused');
+    if (pausedMs > 0) await this.#sleep(pausedMs, 'paused');
     while (!this.#isDraining) {
       const deliveries = await this.#claim();
-      if (deliveries.length === 0) await this.#rest(this.#idleMs * (0.5 + this.#around.chance.next()), 'idle', true);
+      if (deliveries.length === 0) await this.#sleep(this.#idleMs * (0.5 + this.#around.chance.next()), 'idle', true);
       await this.#workAll(this.#inOrder(deliveries));
     }
     await this.#leave();
@@ -321,7 +321,7 @@ export class SimulatedWorker {
         await this.#toBroker.call('end survivor', send);
         return;
       } catch {
-        await this.#rest(waitMs, 'again');
+        await this.#sleep(waitMs, 'again');
       }
     }
   }
@@ -463,7 +463,7 @@ export class SimulatedWorker {
       try {
         return await link.call(what, perform);
       } catch {
-        await this.#rest(500, 'again');
+        await this.#sleep(500, 'again');
       }
     }
   }
@@ -475,7 +475,7 @@ export class SimulatedWorker {
     if (wake !== undefined) this.#around.timeline.in(this.#around.latencyMs / 2, this.actor, 'bell', wake);
   }
 
-  #rest(ms: number, what: string, wakes = false): Promise<void> {
+  #sleep(ms: number, what: string, wakes = false): Promise<void> {
     const { timeline } = this.#around;
     return new Promise((resolve) => {
       const stop = timeline.timer(ms, this.actor, what, resolve);

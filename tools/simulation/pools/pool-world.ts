@@ -238,8 +238,8 @@ export class PoolWorld implements PoolPorts {
             .filter(({ tag }) => parseTag(tag)?.podUid === podUid)
             .flatMap(({ text }) => messageId(text) ?? []),
         ),
-      rest: (podUids, forMs) =>
-        toBroker.call('rest', () => broker.change(({ broker: queues }) => queues.rest(podUids, forMs))),
+      cordon: (podUids, forMs) =>
+        toBroker.call('rest', () => broker.change(({ broker: queues }) => queues.cordon(podUids, forMs))),
       resume: (podUids) => toBroker.call('resume', () => broker.change(({ broker: queues }) => queues.resume(podUids))),
       setRules: (rules) =>
         toBroker.call('set rules', () => broker.change(({ broker: queues }) => queues.setRules(rules))),
