@@ -60,7 +60,7 @@ export function firstRoundOf({ uid, rev, begunAtMs, slots, kept }: FirstRound): 
     retried: 0,
     cancelled: '',
   } as const;
-  return { head, slots, kept, outbox: [], maps: new Map(), ledger: new Map() };
+  return { head, slots, kept, outbox: [], maps: new Map(), backlogCounts: new Map() };
 }
 
 export function identityOf({ head: { uid, round, roundsAt } }: StoredRun): RunIdentity {

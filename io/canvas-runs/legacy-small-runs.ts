@@ -32,7 +32,7 @@ export interface LegacyRunStore {
   scanSmall(offset: number, count: number): Promise<readonly LegacyRunRecord[]>;
   readSmall(name: string): Promise<LegacyRunRecord | undefined>;
   /** Deletes their backlog counts, for which pools would otherwise stay scaled up forever. */
-  clearSmallLedger(): Promise<void>;
+  clearLegacyBacklogCounts(): Promise<void>;
 }
 
 interface StoredState {

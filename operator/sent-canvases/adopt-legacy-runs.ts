@@ -40,7 +40,7 @@ export class LegacyRunAdopter {
    * results are waiting.
    */
   async scan(): Promise<void> {
-    if (!this.#isBacklogCleared) await this.#store.clearSmallLedger();
+    if (!this.#isBacklogCleared) await this.#store.clearLegacyBacklogCounts();
     this.#isBacklogCleared = true;
     const records = await this.#store.scanSmall(this.#offset, SCAN_BATCH_SIZE);
     const nowMs = this.#scope.engine.storeNowMs();

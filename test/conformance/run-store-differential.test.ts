@@ -100,7 +100,7 @@ class Caller {
   async #restored(key: RunKey, what: Extract<Action, { does: 'restore' }>): Promise<unknown> {
     const known = this.#known.get(what.run);
     if (known === undefined) return undefined;
-    const { head, slots, kept, maps, ledger, outbox } = known;
+    const { head, slots, kept, maps, backlogCounts: ledger, outbox } = known;
     const request = { fence: this.#fence - what.back, head, slots, kept, maps, ledger, outbox };
     try {
       return await answered(this.opened.store.restore(key, request));
@@ -173,7 +173,7 @@ function slotAt(maps: ExpandedMaps, { map, member, inner }: Place): number {
 /** A run as it stands; the clocks of the two stores are their own. */
 function plain(stored: StoredRun | undefined): unknown {
   if (stored === undefined) return undefined;
-  const { head, slots, kept, maps, ledger, outbox } = stored;
+  const { head, slots, kept, maps, backlogCounts: ledger, outbox } = stored;
   const sorted = [kept, maps].map((map) => [...map].sort(([a], [b]) => a - b));
   return { head: { ...head, begunAtMs: 0 }, slots: [...slots], sorted, ledger, outbox };
 }

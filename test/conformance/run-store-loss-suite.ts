@@ -20,7 +20,7 @@ async function fullRun(store: RunStore): Promise<{ run: RunKey; fence: number; k
   const records = [succeeded(1, '"ü😀"'), succeeded(8, '1.0'), succeeded(37, '[ 2 ]')];
   const publishes = [outbox(5, 'e1'), outbox(6, 'e2')];
   const ledger = [{ queue: 'q', held: 4 }];
-  await store.advance(run, request(fence, 0, { expansions, records, publishes, ledger }));
+  await store.advance(run, request(fence, 0, { expansions, records, publishes, backlogCounts: ledger }));
   const { slots } = (await store.read(run))!;
   await store.advance(run, request(fence, 1, { newRound: { slots, atTicks: 12, retried: 1 } }));
   await store.advance(run, request(fence, 2, { cancel: 'Cancelled' }));
@@ -45,7 +45,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(begun.ok && begun.run).toEqual(run);
     const older = { expansions: [{ step: 40, base: 50, count: 2, width: 1 }], records: [succeeded(51, '"old"')] };
     const ledger = ['q', 'old'].map((queue) => ({ queue, held: 9 }));
-    await store.advance(run, request(fence, 0, { ...older, publishes: [outbox(2, 'old')], ledger }));
+    await store.advance(run, request(fence, 0, { ...older, publishes: [outbox(2, 'old')], backlogCounts: ledger }));
     expect(await store.restore(run, { ...known, fence })).toEqual({ ok: true, rev: 3 });
     expect(await store.read(run)).toEqual(known);
     expect([await held(run, 'q'), await held(run, 'old')]).toEqual([4, 0]);
@@ -137,7 +137,7 @@ function slotsSuite(open: () => Promise<OpenRunStore>): void {
     const { store } = await open();
     const { run, fence } = await begun(store);
     expect(await store.revisions([run])).toEqual([0]);
-    expect(await store.advance(run, request(fence, 0, { ledger: [{ queue: 'q', held: 1 }] }))).toMatchObject({
+    expect(await store.advance(run, request(fence, 0, { backlogCounts: [{ queue: 'q', held: 1 }] }))).toMatchObject({
       rev: 1,
     });
     const known = (await store.read(run))!;

@@ -176,9 +176,9 @@ test('a store in memory tells what it is made to tell, and holds again what it h
   const onChanged = vi.fn();
   const stop = store.watchServer(onChanged);
   const { run, fence } = await begun(store);
-  await store.advance(run, request(fence, 0, { ledger: [{ queue: 'q', held: 2 }] }));
+  await store.advance(run, request(fence, 0, { backlogCounts: [{ queue: 'q', held: 2 }] }));
   const then = store.snapshot();
-  await store.advance(run, request(fence, 1, { ledger: [{ queue: 'q', held: 3 }] }));
+  await store.advance(run, request(fence, 1, { backlogCounts: [{ queue: 'q', held: 3 }] }));
   expect(store.held(run.uid, run.run48, 'q')).toBe(3);
   store.revert(then);
   expect(onChanged).not.toHaveBeenCalled();

@@ -42,7 +42,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     });
     expect(begunAtMs).toBeGreaterThanOrEqual(now);
     expect(begunAtMs).toBeLessThanOrEqual(await store.nowMs());
-    const { slots, kept, maps, ledger, outbox: waiting } = answer.stored;
+    const { slots, kept, maps, backlogCounts: ledger, outbox: waiting } = answer.stored;
     expect([slots.length, kept.size, maps.size, ledger.size, waiting]).toEqual([0, 0, 0, 0, []]);
   });
 
@@ -203,9 +203,9 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     await store.advance(run, request(fence, 0, told(5, 1)));
     await store.advance(run, request(fence, 1, told(3, 0)));
     expect([await held(run, 'q'), await held(run, 'other')]).toEqual([3, 0]);
-    await store.advance(run, request(fence, 2, { ledger: [{ queue: 'other', held: 100_000 }] }));
+    await store.advance(run, request(fence, 2, { backlogCounts: [{ queue: 'other', held: 100_000 }] }));
     expect([await held(run, 'q'), await held(run, 'other')]).toEqual([3, 100_000]);
-    expect((await store.read(run))!.ledger).toEqual(
+    expect((await store.read(run))!.backlogCounts).toEqual(
       new Map([
         ['q', 3],
         ['other', 100_000],
@@ -255,7 +255,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
       records: [succeeded(1, '2')],
       publishes: [push(2, 'message', list), outbox(3, 'entry')],
       expansions: [{ step: 5, base: 9, count: 3, width: 1 }],
-      ledger: [{ queue: 'refused', held: 3 }],
+      backlogCounts: [{ queue: 'refused', held: 3 }],
       cancel: 'Cancelled',
     });
 
@@ -335,11 +335,11 @@ function endSuite(open: () => Promise<OpenRunStore>): void {
     const { store, held } = await open();
     const { run, fence } = await begun(store);
     const ledger = ['q', 'other'].map((queue) => ({ queue, held: 1 }));
-    await store.advance(run, request(fence, 0, { records: [succeeded(0, '1')], ledger }));
+    await store.advance(run, request(fence, 0, { records: [succeeded(0, '1')], backlogCounts: ledger }));
     for (const _ of [1, 2]) await store.end(run);
     expect(await store.registered(shard)).not.toContainEqual(run);
     expect([await held(run, 'q'), await held(run, 'other')]).toEqual([0, 0]);
-    expect((await store.read(run))!.ledger.size).toBe(0);
+    expect((await store.read(run))!.backlogCounts.size).toBe(0);
     expect((await store.read(run))!.kept.get(0)).toBe('1');
   });
 

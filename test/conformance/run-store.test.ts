@@ -57,7 +57,7 @@ describe('what the run store leaves in Redis', () => {
     const ledger = [{ queue: 'gpu', held: 2 }];
     const records = [succeeded(1, '1.0')];
     const expansions = [{ step: 3, base: 7, count: 2, width: 3 }];
-    await store.advance(run, request(fence, 0, { records, publishes: [outbox(2, 'e')], ledger, expansions }));
+    await store.advance(run, request(fence, 0, { records, publishes: [outbox(2, 'e')], backlogCounts: ledger, expansions }));
     await store.advance(run, request(fence, 1, { records: [succeeded(11, '[2]')] }));
     const { uid, run48 } = run;
     expect(await own.hgetall(`keys-arp:r:${uid}:h`)).toEqual({
@@ -84,7 +84,7 @@ describe('what the run store leaves in Redis', () => {
     expect(await own.hget('keys-arp:runs:171', run48)).toBe(uid);
     expect(await own.hget('keys-arp:q:171:gpu', uid)).toBe('2');
     expect(await own.get('keys-arp:fence:171')).toBe(String(fence));
-    await store.advance(run, request(fence, 2, { ledger: [{ queue: 'gpu', held: 0 }] }));
+    await store.advance(run, request(fence, 2, { backlogCounts: [{ queue: 'gpu', held: 0 }] }));
     expect(await own.exists('keys-arp:q:171:gpu')).toBe(0);
   });
 
@@ -140,7 +140,7 @@ describe('what the run store leaves in Redis', () => {
     expect(
       await store.advance(
         run,
-        request(fence, 0, { publishes, records: [succeeded(9, '9')], ledger: [{ queue: 'q', held: 1 }] }),
+        request(fence, 0, { publishes, records: [succeeded(9, '9')], backlogCounts: [{ queue: 'q', held: 1 }] }),
       ),
     ).toEqual({ ok: true, rev: 1 });
     const lists = [client(5), home, client(0)].map((each) => each.lrange(`far-${run.run48}`, 0, -1));

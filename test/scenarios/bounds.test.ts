@@ -179,7 +179,7 @@ describe('maxParallel of a map', () => {
     const [first, second] = [world.take(), world.take()];
     expect([first, second, ...takeAll(world)]).toMatchObject([{ args: [0] }, { args: [1] }, { task: 'c' }]);
     expect((await seen(world, driver)).status).toMatchObject({ held: 0, steps: [{ heldBack: 998 }, {}] });
-    expect(driver.run.remembered.ledger.size).toBe(0);
+    expect(driver.run.remembered.backlogCounts.size).toBe(0);
     await world.succeed(second, 1);
     const next = takeAll(world);
     expect(next).toMatchObject([{ task: 'b' }]);

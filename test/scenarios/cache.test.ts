@@ -25,7 +25,7 @@ describe('a hit', () => {
     const advance = world.store.advance.bind(world.store);
     const wanted: unknown[] = [];
     world.store.advance = (run, request) => {
-      wanted.push(...request.publishes, ...request.ledger, ...(engine.heldBack() ?? []));
+      wanted.push(...request.publishes, ...request.backlogCounts, ...(engine.heldBack() ?? []));
       return advance(run, request);
     };
     const second = await world.start(engine, 'b', spec);

@@ -16,7 +16,7 @@ export const shard = 0xab;
 export const json = (text: string): JsonText => text as JsonText;
 
 export function request(fence: number, rev: number, given: Partial<AdvanceRequest> = {}): AdvanceRequest {
-  return { fence, rev, records: [], publishes: [], expansions: [], ledger: [], ...given };
+  return { fence, rev, records: [], publishes: [], expansions: [], backlogCounts: [], ...given };
 }
 
 export function slot(state: Slot['state'], given: Partial<Slot> = {}): Slot {

@@ -298,7 +298,7 @@ export class World implements Surroundings {
     else this.oracle.check(() => this.client?.judge.pushed(message, by));
     const known = this.#knowledgeOf(queue);
     const runs = this.swarm.sent?.canvases ?? this.cases.length;
-    const { plain, parked } = this.keys?.judge.besideWindow(message) ?? { plain: 0, parked: 0 };
+    const { plain, parked } = this.keys?.judge.countExemptFromBackpressure(message) ?? { plain: 0, parked: 0 };
     this.oracle.waiting(queue, this.broker.data.broker.count(queue) - plain, {
       ...{ ...known, runs, parked },
       driven: this.client === undefined ? 0 : this.broker.data.broker.drivenIn(queue),

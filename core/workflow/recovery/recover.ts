@@ -102,7 +102,7 @@ function knownFromStatus(plan: Plan, from: StatusRecoveryInput): StoredRun | und
     kept: new Map(),
     maps,
     outbox: [],
-    ledger: new Map(),
+    backlogCounts: new Map(),
   };
   return stored === undefined ? remembered : merged(plan, stored, remembered);
 }

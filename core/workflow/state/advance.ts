@@ -49,7 +49,7 @@ export interface StoredRun {
    * The backlog count: how many due messages the engine holds back, by the queue's name in the broker, as last
    * recorded.
    */
-  readonly ledger: ReadonlyMap<string, number>;
+  readonly backlogCounts: ReadonlyMap<string, number>;
   /** Messages for brokers that the store cannot reach, encoded by `io/brokers/outbox-entry.ts`, oldest first. */
   readonly outbox: readonly string[];
 }
@@ -117,7 +117,7 @@ export interface AdvanceRequest {
   readonly publishes: readonly Publish[];
   readonly expansions: readonly Expansion[];
   /** The backlog counts that changed: the new count itself, not the difference. 0 removes the queue. */
-  readonly ledger: readonly { readonly queue: string; readonly held: number }[];
+  readonly backlogCounts: readonly { readonly queue: string; readonly held: number }[];
   /** If absent, nothing changes. A cancel cannot be undone within a round, and its first reason is final. */
   readonly cancel?: Exclude<Cancelled, ''>;
   /**
@@ -188,7 +188,7 @@ export function advance(
     slots: changes.length === 0 ? slots : writing.slots(slots, changes),
     kept: nextRetained(stored, accepted, request, writing),
     maps,
-    ledger: nextBacklogCounts(stored.ledger, request.ledger),
+    backlogCounts: nextBacklogCounts(stored.backlogCounts, request.backlogCounts),
     outbox: nextOutbox(stored.outbox, outboxEntries(request.publishes)),
   };
   return { answer: { ok: true, rev: head.rev }, next };
@@ -231,9 +231,9 @@ function nextRetained(
   return new Map<number, RetainedText>([...[...kept].filter(([at]) => !isForgotten(at)), ...texts]);
 }
 
-function nextBacklogCounts(ledger: StoredRun['ledger'], changed: AdvanceRequest['ledger']): StoredRun['ledger'] {
-  if (changed.length === 0) return ledger;
-  const all = new Map([...ledger, ...changed.map(({ queue, held }) => [queue, held] as const)]);
+function nextBacklogCounts(backlogCounts: StoredRun['backlogCounts'], changed: AdvanceRequest['backlogCounts']): StoredRun['backlogCounts'] {
+  if (changed.length === 0) return backlogCounts;
+  const all = new Map([...backlogCounts, ...changed.map(({ queue, held }) => [queue, held] as const)]);
   return new Map([...all].filter(([, held]) => held > 0));
 }
 

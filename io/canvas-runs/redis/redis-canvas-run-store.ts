@@ -101,7 +101,7 @@ export class RedisCanvasRunStore implements CanvasRunStore {
   readonly released: LegacyRunStore = {
     scanSmall: (offset, count) => this.#scanSmall(offset, count),
     readSmall: async (name) => (await this.#readBatch([name])).map(asLegacyRecord)[0],
-    clearSmallLedger: () => this.#clearSmallLedger(),
+    clearLegacyBacklogCounts: () => this.#clearLegacyBacklogCounts(),
   };
   readonly #client: Redis;
   readonly #key: (name: Parameters<typeof canvasRunKey>[1]) => string;
@@ -228,13 +228,13 @@ export class RedisCanvasRunStore implements CanvasRunStore {
     return (await this.#readBatch(names)).flatMap((texts) => asLegacyRecord(texts) ?? []);
   }
 
-  async #clearSmallLedger(): Promise<void> {
-    const [client, ledger] = [this.#client, this.#key('small-ledger')];
-    const queues = await withBrokerErrors(client.hkeys(ledger));
+  async #clearLegacyBacklogCounts(): Promise<void> {
+    const [client, backlogKey] = [this.#client, this.#key('small-ledger')];
+    const queues = await withBrokerErrors(client.hkeys(backlogKey));
     await withBrokerErrors(
       Promise.all(queues.map((queue) => client.hdel(this.#runKeys.backlogCounts(0, queue), this.#key('small')))),
     );
-    await withBrokerErrors(client.del(ledger));
+    await withBrokerErrors(client.del(backlogKey));
   }
 
   /**

@@ -29,7 +29,7 @@ export interface MemorySnapshot {
   readonly registry: ReadonlyMap<string, string>;
   /** The UIDs of ended runs, by `run48`, the 48-bit run id. */
   readonly ended: ReadonlyMap<string, string>;
-  readonly ledger: ReadonlyMap<string, number>;
+  readonly backlogCounts: ReadonlyMap<string, number>;
 }
 
 export class MemoryRunStore implements RunStore {
@@ -62,7 +62,7 @@ export class MemoryRunStore implements RunStore {
       const { answer, next } = advance(stored, this.#fence(shardOf(run.run48)), request, this.#copyOnWrite);
       if (next === undefined) return this.#markShared(answer);
       this.#write(run, next, request.fence);
-      this.#setBacklogCounts(run, request.ledger);
+      this.#setBacklogCounts(run, request.backlogCounts);
       for (const { dispatch } of request.publishes) {
         if (dispatch.by === 'Store') this.#options.push(dispatch.destination, dispatch.message);
       }
@@ -81,7 +81,7 @@ export class MemoryRunStore implements RunStore {
       this.#write(run, next, request.fence);
       this.#setBacklogCounts(
         run,
-        [...next.ledger].map(([queue, held]) => ({ queue, held })),
+        [...next.backlogCounts].map(([queue, held]) => ({ queue, held })),
       );
       return answer;
     });
@@ -164,7 +164,7 @@ export class MemoryRunStore implements RunStore {
       fences: new Map(this.#fences),
       registry: new Map(this.#registry),
       ended: new Map(this.#ended),
-      ledger: new Map(this.#backlogCounts),
+      backlogCounts: new Map(this.#backlogCounts),
     };
   }
 
@@ -177,7 +177,7 @@ export class MemoryRunStore implements RunStore {
     this.#fences = new Map(to?.fences);
     this.#registry = new Map(to?.registry);
     this.#ended = new Map(to?.ended);
-    this.#backlogCounts = new Map(to?.ledger);
+    this.#backlogCounts = new Map(to?.backlogCounts);
   }
 
   /** Notifies all watchers that the server may have changed. */
@@ -227,8 +227,8 @@ export class MemoryRunStore implements RunStore {
     return this.#fences.get(shard) ?? 0;
   }
 
-  #setBacklogCounts({ uid, run48 }: RunKey, ledger: AdvanceRequest['ledger']): void {
-    for (const { queue, held } of ledger) {
+  #setBacklogCounts({ uid, run48 }: RunKey, backlogCounts: AdvanceRequest['backlogCounts']): void {
+    for (const { queue, held } of backlogCounts) {
       const key = `${shardOf(run48)}/${queue}/${uid}`;
       if (held > 0) this.#backlogCounts.set(key, held);
       else this.#backlogCounts.delete(key);
@@ -240,15 +240,15 @@ export class MemoryRunStore implements RunStore {
     if (stored === undefined) return;
     this.#setBacklogCounts(
       run,
-      [...stored.ledger.keys()].map((queue) => ({ queue, held: 0 })),
+      [...stored.backlogCounts.keys()].map((queue) => ({ queue, held: 0 })),
     );
-    this.#runs.set(run.uid, { ...stored, ledger: new Map() });
+    this.#runs.set(run.uid, { ...stored, backlogCounts: new Map() });
   }
 }
 
 function newRun(fields: { uid: string; planVersion: number; digest: string; begunAtMs: number }): StoredRun {
   const head = { ...fields, rev: 0, round: 0, roundsAt: [], retried: 0, cancelled: '' } as const;
-  return { head, slots: new Uint8Array(0), kept: new Map(), maps: new Map(), ledger: new Map(), outbox: [] };
+  return { head, slots: new Uint8Array(0), kept: new Map(), maps: new Map(), backlogCounts: new Map(), outbox: [] };
 }
 
 /** Turns an exception into a rejection, as with a remote store. */

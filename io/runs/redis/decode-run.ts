@@ -36,7 +36,7 @@ export function decodeStoredRun(reply: readonly unknown[]): StoredRun | undefine
     slots: new Uint8Array(slots),
     kept: retainedTextsOf(maps, kept),
     maps,
-    ledger: backlogCountsOf(fields),
+    backlogCounts: backlogCountsOf(fields),
     outbox: list(outbox),
   };
 }

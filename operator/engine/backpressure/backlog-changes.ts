@@ -8,7 +8,7 @@ export function backlogChanges(
   written: ReadonlyMap<string, number>,
   { counts }: DueAttempts,
   published: readonly DueAttempt[],
-): AdvanceRequest['ledger'] {
+): AdvanceRequest['backlogCounts'] {
   const held = new Map([...written.keys()].map((queue) => [queue, 0]));
   for (const [queue, ofQueue] of counts) {
     held.set(

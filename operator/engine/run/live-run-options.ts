@@ -39,6 +39,6 @@ export interface LiveRunPorts
   readonly clientIds: ClientIdRegistry;
   /** The clock of the run's Redis. */
   readonly storeClock: Pick<StoreClock, 'nowMs' | 'latestMs'>;
-  readonly window: Backpressure;
+  readonly backpressure: Backpressure;
   readonly inboxBudget: InboxBudget;
 }

@@ -75,7 +75,7 @@ export class LiveRun {
     const context = { run: options.settings.run, payloadLimits, clock: storeClock, memory };
     this.#memory = new RunStateCache(options.plan, options.stored, context);
     this.supplies = new TextFetcher({ key: options.key, memory: this.#memory, store: ports.store, workBudget: memory.work });
-    this.#inFlight = new RunPermits(options.key.uid, ports.window);
+    this.#inFlight = new RunPermits(options.key.uid, ports.backpressure);
     this.given = new RunClientIds(this, ports);
     this.clientIdResults = new ClientIdResults(this, options.router, ports);
     this.cache = usesCache(this.plan) ? new RunCache(this, ports) : undefined;
@@ -242,7 +242,7 @@ export class LiveRun {
     const due = dueAttemptsOf(this.#sendable, { routes, suspended: isPaused(this), maxParallel });
     this.blocked = due.blocked;
     const granted = this.#inFlight.granted(due, this.inbox.hasFailure ? 0 : size.publishes);
-    const input = { decision, due, granted, ledger: this.#memory.ledger };
+    const input = { decision, due, granted, ledger: this.#memory.backlogCounts };
     const { changes, isEmpty, ...planned } = planPass(this, input, this.#ports);
     this.#inFlight.keep(planned.awaitingTexts);
     this.#inFlight.releaseUnused(planned.notSent);

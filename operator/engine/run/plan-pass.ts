@@ -11,7 +11,7 @@ import { publicationsOf, type PublicationPorts, type PublishingRun } from './pub
 /** What one pass of a run has to do. */
 export interface PlannedPass {
   /** What the store is to write, all of it or nothing. */
-  readonly changes: Pick<AdvanceRequest, 'records' | 'expansions' | 'ledger' | 'publishes'>;
+  readonly changes: Pick<AdvanceRequest, 'records' | 'expansions' | 'backlogCounts' | 'publishes'>;
   readonly isEmpty: boolean;
   /** Failures that must be in the result store before the messages are published. */
   readonly prerequisites: readonly StoredFailure[];
@@ -36,13 +36,13 @@ export interface PassInput {
   /** The due attempts that backpressure allows to be published now. */
   readonly granted: readonly DueAttempt[];
   /** The backlog counts as last written: how many due attempts are held back, by queue. */
-  readonly ledger: ReadonlyMap<string, number>;
+  readonly backlogCounts: ReadonlyMap<string, number>;
 }
 
 /** Builds the messages of the granted attempts, and the change of the run. */
 export function planPass(
   run: PublishingRun,
-  { decision, due, granted, ledger }: PassInput,
+  { decision, due, granted, backlogCounts: ledger }: PassInput,
   ports: Omit<PublicationPorts, 'stranded'>,
 ): PlannedPass {
   const { newTag, storeClock } = ports;

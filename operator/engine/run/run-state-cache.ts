@@ -78,7 +78,7 @@ export class RunStateCache {
     });
     this.#state = this.#stateOf(stored);
     this.#loadTexts(stored);
-    this.#backlogCounts = stored.ledger;
+    this.#backlogCounts = stored.backlogCounts;
     this.outbox.load(stored.outbox);
     this.#evaluation = this.#evaluated();
   }
@@ -96,7 +96,7 @@ export class RunStateCache {
     return { plan: this.plan, state: this.#state, evaluation: this.#evaluation, payloadLimits, blocks: this.#blocks };
   }
 
-  get ledger(): ReadonlyMap<string, number> {
+  get backlogCounts(): ReadonlyMap<string, number> {
     return this.#backlogCounts;
   }
 
@@ -130,7 +130,7 @@ export class RunStateCache {
       slots,
       maps,
       kept: this.texts.all,
-      ledger: this.#backlogCounts,
+      backlogCounts: this.#backlogCounts,
       outbox: this.outbox.texts,
     };
   }
@@ -142,7 +142,7 @@ export class RunStateCache {
     this.#loadTexts(stored);
     this.#blocks = new EvaluationCache();
     this.outbox.load(stored.outbox);
-    this.#backlogCounts = stored.ledger;
+    this.#backlogCounts = stored.backlogCounts;
     this.#evaluation = this.#evaluated();
   }
 
@@ -178,7 +178,7 @@ export class RunStateCache {
   }
 
   /** Commits: the store has written the request and is now at this revision. */
-  settle({ publishes, records, ledger }: AdvanceRequest, rev: number): void {
+  settle({ publishes, records, backlogCounts: ledger }: AdvanceRequest, rev: number): void {
     this.#before = undefined;
     this.texts.enforceLimits();
     this.#head = { ...this.#head, rev };

@@ -34,7 +34,7 @@ const stored: StoredRun = {
   ),
   kept: new Map(),
   maps: new Map(),
-  ledger: new Map(),
+  backlogCounts: new Map(),
   outbox: [],
 };
 

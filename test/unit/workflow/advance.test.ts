@@ -25,13 +25,13 @@ const stored: StoredRun = {
   ]),
   kept: new Map([[0, json('"first"')]]),
   maps: new Map(),
-  ledger: new Map([['q', 3]]),
+  backlogCounts: new Map([['q', 3]]),
   outbox: ['old'],
 };
 const cancelled: StoredRun = { ...stored, head: { ...head, cancelled: 'Cancelled' } };
 
 function request(given: Partial<AdvanceRequest> = {}): AdvanceRequest {
-  return { fence: 7, rev: 4, records: [], publishes: [], expansions: [], ledger: [], ...given };
+  return { fence: 7, rev: 4, records: [], publishes: [], expansions: [], backlogCounts: [], ...given };
 }
 
 function publish(at: number, isCleanUp = false): Publish {
@@ -116,8 +116,8 @@ describe('the deciding script takes', () => {
       { queue: 'q', held: 0 },
       { queue: 'gpu', held: 2 },
     ];
-    expect(advance(stored, 7, request()).next?.ledger).toEqual(stored.ledger);
-    expect(advance(stored, 7, request({ ledger })).next?.ledger).toEqual(new Map([['gpu', 2]]));
+    expect(advance(stored, 7, request()).next?.backlogCounts).toEqual(stored.backlogCounts);
+    expect(advance(stored, 7, request({ backlogCounts: ledger })).next?.backlogCounts).toEqual(new Map([['gpu', 2]]));
   });
 
   test('a map that expands, with what its members do in the same call', () => {

@@ -104,7 +104,7 @@ class TestRun {
       kept: new Map(kept as Map<number, JsonText>),
       maps: new Map(maps),
       outbox: [],
-      ledger: new Map(),
+      backlogCounts: new Map(),
     };
   }
 

@@ -3,7 +3,7 @@
 import { memberSlotOf } from '#core/workflow/state/layout.ts';
 import type { Allowed } from './allowances.ts';
 import type { EndedRun } from './ended-run.ts';
-import { usualWindow } from './window-size.ts';
+import { baseBackpressureLimit } from './window-size.ts';
 import { attemptKey, type Sent, type WorkflowCase } from './workflow-case.ts';
 import { cacheMsOf, mayWaitFor } from './judge-cache.ts';
 
@@ -21,7 +21,7 @@ export function reasonsToHoldBack(ended: EndedRun, sent: Sent, withinMs: number,
     QueueUnknown: queuesKnownAtMs >= sinceMs,
     Suspended: workflow.resumedAtMs >= sinceMs,
     MaxParallel: underWay(workflow).length >= (workflow.canvas.maxParallel ?? Infinity),
-    QueueFull: cases.flatMap(underWay).filter(({ queue }) => queue === sent.queue).length >= usualWindow(1),
+    QueueFull: cases.flatMap(underWay).filter(({ queue }) => queue === sent.queue).length >= baseBackpressureLimit(1),
     BatchesNoted: isOfCachedItems(workflow, sent) && Math.max(dueMs, workflow.resumedAtMs) + statusPauseMs >= sinceMs,
     SameCall: cases.some((of) => underWay(of).some((other) => mayWaitFor([workflow, sent], [of, other]))),
   };

@@ -45,7 +45,7 @@ export class KeyJudge implements KeyWitness {
    * Call it when a run has sent a message. Counts the waiting messages that no run has sent (`plain`), and those that
    * were sent while the queue had key rules (`parked`).
    */
-  besideWindow(text: string): { readonly plain: number; readonly parked: number } {
+  countExemptFromBackpressure(text: string): { readonly plain: number; readonly parked: number } {
     if (this.limits?.mayHaveKeys === true) this.#sentWhileKeyed.add(messageId(text) ?? '');
     const ids = this.#history.waiting.map(({ id }) => id);
     const plain = ids.filter((id) => decodeTaskId(id) === undefined).length;

@@ -31,7 +31,7 @@ import type { PromiseName } from './promises.ts';
 import { ResultJudge } from './result-judge.ts';
 import { same, Violation } from './violation.ts';
 import { FairnessChecker } from './turn-judge.ts';
-import { mostWaiting, type WindowCircumstances } from './window-size.ts';
+import { mostWaiting, type BackpressureInputs } from './window-size.ts';
 import { attemptKey, type Sent, type WorkflowCase } from './workflow-case.ts';
 
 type Change = Parameters<StoreWitness['advanced']>[0];
@@ -255,7 +255,7 @@ export class Oracle implements StoreWitness {
   waiting(
     queue: string,
     count: number,
-    { slots, handedBack, runs, driven, parked }: Omit<WindowCircumstances, 'takenLately'> & Beside,
+    { slots, handedBack, runs, driven, parked }: Omit<BackpressureInputs, 'takenLately'> & Beside,
   ): void {
     const { nowMs } = this.#surroundings;
     const sinceMs = nowMs() - paceMs;
@@ -341,7 +341,7 @@ export class Oracle implements StoreWitness {
     judgeChange({ ...change, before, suspendedAtMs, aftermath: this.aftermath }, this.findings);
     const isCalm = !this.aftermath.lasts(anyFault);
     for (const checker of this.#fairness) checker.took({ ...change, isCalm });
-    if (!before.ledger.has(retryQueue) && after.ledger.has(retryQueue)) this.coverage.add(escalated, 'Held back');
+    if (!before.backlogCounts.has(retryQueue) && after.backlogCounts.has(retryQueue)) this.coverage.add(escalated, 'Held back');
     // A new round begins with its own state slots.
     if (request.newRound === undefined) this.#judgeSlots({ workflow, number }, before, after);
   }

@@ -58,7 +58,7 @@ const leastDelayMs = 1_000;
  * The number of pods may reverse its direction at most `mostTurns` times within this time. Two simultaneous leaders may
  * disagree.
  */
-const windowMs = 1_000;
+const flapWindowMs = 1_000;
 const maxReversals = 8;
 /**
  * Faults that may occur between the choice of an idle pod and its deletion. After a crash or a failed reading, an
@@ -321,9 +321,9 @@ export class PoolJudge {
   #checkFlapping(direction: number): void {
     if (direction === this.#direction) return;
     this.#direction = direction;
-    this.#reversals = [...this.#reversals.filter((atMs) => atMs > this.#nowMs - windowMs), this.#nowMs];
+    this.#reversals = [...this.#reversals.filter((atMs) => atMs > this.#nowMs - flapWindowMs), this.#nowMs];
     const { length } = this.#reversals;
-    this.#hold('P8', length <= maxReversals, () => `the number of pods turned ${length} times within ${windowMs} ms`, {
+    this.#hold('P8', length <= maxReversals, () => `the number of pods turned ${length} times within ${flapWindowMs} ms`, {
       // While operators may disagree about the current limits, each scales the pool into its own.
       PoolEdited: this.#isEdited,
     });

@@ -6,7 +6,7 @@ import type { CanvasCase, Pushed } from '../sent/canvas-case.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { lateMs } from './judge-times.ts';
 import { delaying } from './result-judge.ts';
-import { usualWindow } from './window-size.ts';
+import { baseBackpressureLimit } from './window-size.ts';
 
 /** In a worker-driven run a worker sends the next step, so its faults delay that too. */
 const delayingWorkers = new RegExp(`${delaying.source}|^(WorkerDies|PodDrained)`);
@@ -47,7 +47,7 @@ export class SentTimes {
     const overMs = dueAtMs - readyMs - waitMs;
     oracle.hold('P32', overMs <= 2 * lateMs(swarm), () => `${name} was sent ${overMs} ms after its time`, {
       LateAfterFault: oracle.aftermath.touches(sent.recordStates.size > 0 ? delayingWorkers : delaying, readyMs),
-      QueueFull: this.#inFlightSince(readyMs + waitMs) >= usualWindow(1),
+      QueueFull: this.#inFlightSince(readyMs + waitMs) >= baseBackpressureLimit(1),
     });
   }
 

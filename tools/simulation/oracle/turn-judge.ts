@@ -104,7 +104,7 @@ export class FairnessChecker {
 }
 
 /** Whether the run has tasks that wait only for capacity in the queue. */
-function isHeld({ isDeleted }: WorkflowCase, { ledger, head }: StoredRun, queue: string): boolean {
+function isHeld({ isDeleted }: WorkflowCase, { backlogCounts: ledger, head }: StoredRun, queue: string): boolean {
   return !isDeleted && head.cancelled === '' && ledger.has(queue);
 }
 

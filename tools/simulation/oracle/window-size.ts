@@ -3,9 +3,9 @@
 import type { SlotRange } from './known-slots.ts';
 
 /** The limit for a queue with no known workers. */
-const unservedWindow = 64;
+const limitWithoutWorkers = 64;
 
-export interface WindowCircumstances {
+export interface BackpressureInputs {
   readonly slots: SlotRange;
   /** The number of messages that workers have claimed recently. A queue may hold as many. */
   readonly takenLately: number;
@@ -15,14 +15,14 @@ export interface WindowCircumstances {
 }
 
 /** The number of waiting messages at which a queue may accept no more for a time. */
-export function usualWindow(slots: number): number {
-  return slots === 0 ? unservedWindow : 2 * slots + 16;
+export function baseBackpressureLimit(slots: number): number {
+  return slots === 0 ? limitWithoutWorkers : 2 * slots + 16;
 }
 
 /** Maximum number of waiting messages, for an operator that assumes any number of slots in the range. */
-export function mostWaiting({ slots: { least, most }, takenLately, handedBack, runs }: WindowCircumstances): number {
+export function mostWaiting({ slots: { least, most }, takenLately, handedBack, runs }: BackpressureInputs): number {
   const mostWith = (slots: number): number => {
-    const usual = usualWindow(slots);
+    const usual = baseBackpressureLimit(slots);
     // Runs with little to do may exceed the limit by half the number of slots.
     const ahead = slots === 0 ? 0 : Math.max(1, Math.floor(slots / 2));
     // Free slots claim that many at once. And runs whose passes coincide may each take the capacity that one message

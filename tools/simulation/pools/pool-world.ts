@@ -264,7 +264,7 @@ export class PoolWorld implements PoolPorts {
   ): Promise<DepthReading> {
     const [{ mostByKey, ...depths }, held] = await Promise.all([
       toBroker.call('read depths', () => this.#depths(question, client)),
-      question.held === undefined ? toHome.call('read the ledger', () => this.#ledger()) : question.held,
+      question.held === undefined ? toHome.call('read the ledger', () => this.#backlogCounts()) : question.held,
     ]);
     const reading = { ...depths, held: new Map(question.queues.map((queue) => [queue, held.get(queue) ?? 0])) };
     this.judge.read(client, reading, mostByKey?.(held.get(usualQueue) ?? 0));
@@ -289,7 +289,7 @@ export class PoolWorld implements PoolPorts {
     return { waiting, leases, resting, unknown, rules, ...ofKeys, ...(isUnknown ? {} : { taken }) };
   }
 
-  #ledger(): ReadonlyMap<string, number> {
+  #backlogCounts(): ReadonlyMap<string, number> {
     const { oracle, home } = this.#world;
     const keys = oracle.cases.flatMap(({ uid }) => oracle.keyOf(uid) ?? []);
     const heldOf = (queue: string): number =>
