@@ -82,7 +82,7 @@ export const eventLimits = {
   errorCharacters: 200,
   inBatch: 500,
   /** A worker that runs more attempts than this writes no snapshot. */
-  inRollCall: 2_000,
+  inSnapshot: 2_000,
   /**
    * A longer traceback is truncated to the side with the innermost frame: the end in Python, the start in JavaScript.
    */

@@ -64,7 +64,7 @@ export class LegacyRunAdopter {
   }
 
   async #adopt(record: LegacyRunRecord, change: RunChange = (run) => run): Promise<boolean> {
-    const { shelf, reflectors, engine } = this.#scope;
+    const { liveRuns: shelf, reflectors, engine } = this.#scope;
     const [{ name, uid }, workflow, state] = [
       record,
       parseCanvasRun(record.head, record.spec),

@@ -16,7 +16,7 @@ export interface AuditScope extends Pick<
   readonly connection: OpenConnection;
   readonly engine: RunEngine;
   readonly store: CanvasRunStore;
-  readonly shelf: LiveCanvasRuns;
+  readonly liveRuns: LiveCanvasRuns;
 }
 
 export function readingContextOf({ connection: { ref, broker }, reflectors }: AuditScope): ReadingContext {

@@ -58,7 +58,7 @@ export class RunAudit {
   #isClosed = false;
 
   constructor(options: AuditOptions) {
-    const { engine, store, shelf, hasCapacity } = options;
+    const { engine, store, liveRuns: shelf, hasCapacity } = options;
     this.scope = options;
     this.capacity = new EngineCapacity(shelf, hasCapacity);
     this.released = store.released && new LegacyRunAdopter(options, store.released, this.capacity);

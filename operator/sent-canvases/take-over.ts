@@ -74,7 +74,7 @@ async function adopt(
   scope: AuditScope,
   change: RunChange,
 ) {
-  const { engine, shelf } = scope;
+  const { engine, liveRuns: shelf } = scope;
   const seen = await observeClaimed(record, scope);
   const openChords = await openChordsOf(record, plan, scope);
   const [context, nowMs] = [readingContextOf(scope), engine.storeNowMs()];

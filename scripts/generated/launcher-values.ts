@@ -192,7 +192,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     REPEAT_BEGUN_MS: eventTimes.repeatBegunMs,
     MAX_ERROR_CHARACTERS: eventLimits.errorCharacters,
     ROLL_CALL_MS: eventTimes.snapshotIntervalMs,
-    MAX_IN_ROLL_CALL: eventLimits.inRollCall,
+    MAX_IN_ROLL_CALL: eventLimits.inSnapshot,
     MAX_TRACEBACK_CHARACTERS: eventLimits.tracebackCharacters,
     MAX_TRACEBACKS: eventLimits.tracebacks,
     MAX_TRACEBACKS_OF_KIND: eventLimits.tracebacksOfKind,

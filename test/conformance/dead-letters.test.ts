@@ -87,7 +87,7 @@ test.each([mergedHeader, uniqueHeader])('a letter with the header %s is sent aga
   const letter = JSON.stringify({ reason: 'Failed', text: JSON.stringify({ headers: { id: 'a', [name]: 'x' } }) });
   const mark = createHash('sha1').update(`${letter.length}:${letter}`).digest('hex').slice(0, markLength);
   await client.lpush(list, letter);
-  await resendDeadLetter(client, { list, mark }, { list: 'mail', bell: undefined });
+  await resendDeadLetter(client, { list, mark }, { list: 'mail', wakeList: undefined });
   const { headers } = JSON.parse((await client.rpop('mail')) ?? '') as { readonly headers: object };
   expect([headers, name in headers]).toMatchObject([{ id: 'a' }, false]);
 });

@@ -220,7 +220,7 @@ test('a dead letter that is sent again runs, and its result takes the place of t
   await start('pod-a');
   await until(async () => expect(await client.get('celery-task-meta-sum')).toContain('PoisonMessage'));
   const [{ mark } = { mark: '' }] = await readEntries(client, 'arp:dead:celery');
-  await resendDeadLetter(client, { list: 'arp:dead:celery', mark }, { list: 'celery', bell: undefined });
+  await resendDeadLetter(client, { list: 'arp:dead:celery', mark }, { list: 'celery', wakeList: undefined });
   await until(async () => {
     expect(JSON.parse((await client.get('celery-task-meta-sum')) ?? '')).toMatchObject({
       status: 'SUCCESS',

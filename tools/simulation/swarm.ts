@@ -76,7 +76,7 @@ export interface Swarm {
   readonly hasNoCheckpoints?: boolean;
 }
 
-export interface SwarmWishes {
+export interface SwarmOptions {
   /** The kinds of faults to inject. If absent, they are chosen at random. */
   readonly kinds?: readonly FaultKind[] | undefined;
   /** Whether Redis may lose some or all of its data in every world. */
@@ -167,7 +167,7 @@ const longOutagesEndMs = 240_000;
  * Draws the configuration of a world. Each kind of fault is first switched on or off, so that a seed may concentrate on
  * one of them.
  */
-export function drawSwarm(chance: Chance, { kinds, forgets = false, pools = false }: SwarmWishes): Swarm {
+export function drawSwarm(chance: Chance, { kinds, forgets = false, pools = false }: SwarmOptions): Swarm {
   const isCelery = chance.happens(0.3) && !pools;
   const strengths = drawStrengths(chance, kinds);
   addLosses(strengths, chance, { kinds, forgets });
@@ -249,8 +249,8 @@ function addSome(
 
 function perhapsWithoutBroker(chance: Chance, drawn: Swarm): Swarm {
   if (!drawn.isElsewhere || drawn.pool !== undefined || !chance.happens(fractionWithBrokerOutage)) return drawn;
-  const wishes = { cancels: chance.pick([0, 0.7]), deadlines: chance.pick([0, 0.7]), bounds: chance.pick([0, 0.3]) };
-  return withoutBroker(drawn, wishes);
+  const overrides = { cancels: chance.pick([0, 0.7]), deadlines: chance.pick([0, 0.7]), bounds: chance.pick([0, 0.3]) };
+  return withoutBroker(drawn, overrides);
 }
 
 /** Makes a long outage of the broker the only fault. Runs must still end in time, by a time limit or a cancel. */
@@ -305,7 +305,7 @@ function drawStrengths(chance: Chance, kinds: readonly FaultKind[] | undefined):
 }
 
 /** Adds data loss in Redis to a fraction of the worlds that have faults, or to all worlds with `forgets`. */
-function addLosses(strengths: Map<FaultKind, number>, chance: Chance, { kinds, forgets }: SwarmWishes): void {
+function addLosses(strengths: Map<FaultKind, number>, chance: Chance, { kinds, forgets }: SwarmOptions): void {
   const ofLoss = chance.split('loss');
   const isDrawn = kinds === undefined && strengths.size > 0 && ofLoss.happens(fractionWithDataLoss);
   if (!isDrawn && forgets !== true) return;

@@ -17,26 +17,26 @@ type RunningAttempts = Pick<ReadonlyMap<unknown, ReportedAttempt>, 'size' | 'val
 export class AttemptEventBatcher {
   readonly #writer: EventBatchWriter;
   #serial = 0;
-  #rollCallAtMs: number;
+  #snapshotAtMs: number;
   #lostSinceMs: number | undefined;
   /** The tracebacks since the last roll call: the task and the type of error of each. */
   #tracebacks: string[] = [];
   /** True while the operator may show an attempt as running whose end will never be reported. */
-  needsRollCall = false;
+  needsSnapshot = false;
 
   constructor(writer: EventBatchWriter) {
     this.#writer = writer;
-    this.#rollCallAtMs = writer.startedAtMs;
+    this.#snapshotAtMs = writer.startedAtMs;
   }
 
   make(changed: readonly ReportedAttempt[], running: RunningAttempts, atMs: number): AttemptEventBatch[] {
-    const isNeeded = changed.length > 0 || running.size > 0 || this.needsRollCall;
-    const isRollCall = isNeeded && Math.abs(atMs - this.#rollCallAtMs) >= eventTimes.snapshotIntervalMs;
-    if (isRollCall) [this.#rollCallAtMs, this.#tracebacks, this.needsRollCall] = [atMs, [], false];
+    const isNeeded = changed.length > 0 || running.size > 0 || this.needsSnapshot;
+    const isSnapshot = isNeeded && Math.abs(atMs - this.#snapshotAtMs) >= eventTimes.snapshotIntervalMs;
+    if (isSnapshot) [this.#snapshotAtMs, this.#tracebacks, this.needsSnapshot] = [atMs, [], false];
     const batches: AttemptEventBatch[] = [];
-    for (let at = 0; at < Math.max(changed.length, Number(isRollCall)); at += eventLimits.inBatch) {
+    for (let at = 0; at < Math.max(changed.length, Number(isSnapshot)); at += eventLimits.inBatch) {
       const listsRunning =
-        isRollCall && at + eventLimits.inBatch >= changed.length && running.size <= eventLimits.inRollCall;
+        isSnapshot && at + eventLimits.inBatch >= changed.length && running.size <= eventLimits.inSnapshot;
       const runningEvents = listsRunning ? [...running.values()].map(({ event: note }) => note) : undefined;
       batches.push(this.#batchOf(changed.slice(at, at + eventLimits.inBatch), runningEvents, atMs));
     }
@@ -46,7 +46,7 @@ export class AttemptEventBatcher {
   /** Makes the next batch say that events were lost since this time. */
   recordLoss(sinceMs: number): void {
     this.#lostSinceMs = Math.min(this.#lostSinceMs ?? Infinity, Math.floor(sinceMs));
-    this.needsRollCall = true;
+    this.needsSnapshot = true;
   }
 
   #batchOf(

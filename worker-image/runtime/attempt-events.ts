@@ -80,7 +80,7 @@ export class AttemptEventReporter {
     if (attempt === undefined) return;
     this.#running.delete(delivery);
     if (end === undefined) {
-      this.#batches.needsRollCall = true;
+      this.#batches.needsSnapshot = true;
       return;
     }
     if (attempt.event.mergedInto === undefined) attempt.traceback = traceback ?? undefined;
@@ -114,8 +114,8 @@ export class AttemptEventReporter {
     this.#stopTimer ??= this.#options.after(eventTimes.batchMs, () => {
       void this.#write().then(() => {
         this.#stopTimer = undefined;
-        const owesRollCall = this.#batches.needsRollCall && !this.#isClosed;
-        if (this.#changed.length > 0 || this.#running.size > 0 || owesRollCall) this.#scheduleWrite();
+        const isSnapshotPending = this.#batches.needsSnapshot && !this.#isClosed;
+        if (this.#changed.length > 0 || this.#running.size > 0 || isSnapshotPending) this.#scheduleWrite();
       });
     });
   }

@@ -101,7 +101,7 @@ export function trackWorker(
   const { ended, tracebacks } = attempts;
   const failed = ended.filter(({ state }) => countedOutcomeOf(state) === 'failed').length;
   const counts = { ended: known.ended + ended.length, failed: known.failed + failed };
-  const running = [...attempts.running.values()].slice(0, eventLimits.inRollCall);
+  const running = [...attempts.running.values()].slice(0, eventLimits.inSnapshot);
   const worker = { ...known, startedAtMs, serial, heardAtMs: nowMs, ...counts, running, unexplained };
   return { worker, ended, tracebacks };
 }

@@ -56,9 +56,9 @@ export interface RabbitConsumer extends Consumer {
 /** Opens a consumer that combines RabbitMQ with a Redis consumer for requeued and parked messages. */
 export async function openRabbitConsumer(options: RabbitConsumerOptions): Promise<RabbitConsumer> {
   const taken = new ClaimedMessages({ ...options, keys: new BrokerKeys(options.prefix) });
-  const courier = openWorkerPublisher(options, taken);
-  const returned = await openRedisConsumer({ ...options, courier });
-  return new ConsumerOnRabbit(options, returned, taken, courier);
+  const workerPublisher = openWorkerPublisher(options, taken);
+  const returned = await openRedisConsumer({ ...options, courier: workerPublisher });
+  return new ConsumerOnRabbit(options, returned, taken, workerPublisher);
 }
 
 class ConsumerOnRabbit implements RabbitConsumer {

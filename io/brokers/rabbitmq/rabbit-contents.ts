@@ -54,7 +54,7 @@ export function contentsOnRabbit(
     // The leading operator publishes the messages in this list to RabbitMQ (`Republisher`).
     dead: deadLettersIn(client, keys.deadLetters(queue), () => ({
       list: keys.toRepublish,
-      bell: undefined,
+      wakeList: undefined,
       routingKey: queue,
     })),
   };

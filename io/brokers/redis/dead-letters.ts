@@ -59,14 +59,14 @@ export interface DeadLetterLocation {
 export interface ResendTarget {
   readonly list: string;
   /** The queue's wake-up list, if workers claim from `list`. */
-  readonly bell: string | undefined;
+  readonly wakeList: string | undefined;
   /** The queue, if the list holds the messages of all queues. A topic exchange may have routed the message by another key. */
   readonly routingKey?: string;
 }
 
 /** Sends a dead letter again, and removes it. Resolves to whether it was there. Throws `BrokerUnavailable`. */
 export function resendDeadLetter(client: Redis, location: DeadLetterLocation, target: ResendTarget): Promise<boolean> {
-  const { list, bell, routingKey } = target;
+  const { list, wakeList: bell, routingKey } = target;
   const keys = bell === undefined ? [list] : [list, bell];
   return takeEntry(client, location, {
     script: sendAgainScript,

@@ -46,7 +46,7 @@ export function contentsOnRedis(options: QueueListsOptions, queue: string): Queu
     parked,
     dead: deadLettersIn(client, keys.deadLetters(queue), (priority) => ({
       list: lists.listFor(queue, priority),
-      bell: keys.wakeList(queue),
+      wakeList: keys.wakeList(queue),
     })),
   };
 }

@@ -38,7 +38,7 @@ const PAGE_TIMEOUT_MS = 5_000;
 /** One list of runs in one Redis. The lists are read in the order of their keys. */
 interface RunListSource {
   readonly key: string;
-  readonly shelf: CanvasRunListName;
+  readonly listName: CanvasRunListName;
   readonly location: CanvasRunLocation;
   readonly asked: Omit<RunListQuery, 'after'>;
 }
@@ -138,12 +138,12 @@ function sourcesOf(
 ): readonly RunListSource[] {
   // One more than the limit shows that there is a next page.
   const asked = { most: Math.max(MIN_BATCH_SIZE, Math.min(MAX_BATCH_SIZE, limit + 1)), skipsSmall, smallWith };
-  const sources = shelves.flatMap((shelf) =>
+  const sources = shelves.flatMap((listName) =>
     locations.map((location) => ({
-      shelf,
+      shelf: listName,
       place: location,
       asked,
-      key: `${canvasRunListNames.indexOf(shelf)}/${location.namespace}/${location.connection}`,
+      key: `${canvasRunListNames.indexOf(listName)}/${location.namespace}/${location.connection}`,
     })),
   );
   return sources.sort((one, other) => (one.key < other.key ? -1 : 1));
@@ -169,7 +169,7 @@ function unreadableWarning({ connection }: CanvasRunLocation, error: unknown): s
 }
 
 async function* runsOf(
-  { key, shelf, location: place, asked }: RunListSource,
+  { key, listName: shelf, location: place, asked }: RunListSource,
   from: PageCursor | undefined,
 ): AsyncGenerator<{ readonly run: CanvasRun; readonly mark: PageCursor }> {
   for (let after = from; ;) {

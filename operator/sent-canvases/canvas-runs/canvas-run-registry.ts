@@ -65,7 +65,7 @@ export class CanvasRunRegistry {
    */
   workflowAt(key: string): Workflow | undefined {
     const connectionRuns = this.#connectionByRun.get(key);
-    const run = connectionRuns?.shelf.runs.get(nameOf(key).name);
+    const run = connectionRuns?.liveRuns.runs.get(nameOf(key).name);
     if (run !== undefined && connectionRuns?.handOvers.isPromoted(run) === false) return run;
     const object = this.#options.reflectors.workflows.get(key);
     return object !== undefined && this.#mayAwaitRun(object) ? undefined : object;
@@ -83,7 +83,7 @@ export class CanvasRunRegistry {
 
   /** Whether a run with this name, live or ended, was sent to this queue. Rejects when the store fails. */
   async hasRunNamed({ metadata: { namespace }, spec }: TaskQueue, name: string): Promise<boolean> {
-    const { store } = this.#connect({ namespace, name: spec.connection }).shelf;
+    const { store } = this.#connect({ namespace, name: spec.connection }).liveRuns;
     if (store === undefined) throw new Error(`connection ${spec.connection} is not open`);
     const [[record], run] = await Promise.all([store.records.read([name]), store.read(name)]);
     return (record ?? run) !== undefined;
@@ -91,7 +91,7 @@ export class CanvasRunRegistry {
 
   /** The records of a connection's worker-driven runs. Undefined while the connection is not open. */
   recordsOf(ref: ConnectionRef): RecordStore | undefined {
-    return this.#connections.get(connectionKeyOf(ref))?.shelf.store?.records;
+    return this.#connections.get(connectionKeyOf(ref))?.liveRuns.store?.records;
   }
 
   /** Whether a live run that was sent to this queue, and is not in the engine, was promised a Workflow. */
@@ -128,7 +128,7 @@ export class CanvasRunRegistry {
   }
 
   list(): StoredCanvasRun[] {
-    return [...this.#connections.values()].flatMap(({ shelf }) => [...shelf.runs.values()]);
+    return [...this.#connections.values()].flatMap(({ liveRuns: shelf }) => [...shelf.runs.values()]);
   }
 
   /**
@@ -159,7 +159,7 @@ export class CanvasRunRegistry {
     const { namespace = '', name } = wanted.metadata;
     const connectionRuns = this.#connect({ namespace, name: queue.spec.connection });
     const run = newRunOf(added, queue.spec, { uid: connectionRuns.newUid(), nowMs: this.#options.nowMs() });
-    const addToEngine = (): Promise<boolean> => connectionRuns.shelf.change(name, () => ({ is: 'Add', run, apart }));
+    const addToEngine = (): Promise<boolean> => connectionRuns.liveRuns.change(name, () => ({ is: 'Add', run, apart }));
     const canvas =
       small && run.objectless.isWanted !== true ? { queue, run, small, isEngineFull, addToEngine } : undefined;
     if (canvas !== undefined && (await connectionRuns.starter?.start(canvas)) === true) return true;
@@ -192,7 +192,7 @@ export class CanvasRunRegistry {
     const { namespace } = workflow.metadata;
     const name = isStoredCanvasRun(workflow) ? workflow.objectless.connection : promotionOriginOf(workflow)?.connection;
     if (name === undefined || connectionTagIn(runUidOf(workflow)) === undefined) return undefined;
-    const { store } = this.#connect({ namespace, name }).shelf;
+    const { store } = this.#connect({ namespace, name }).liveRuns;
     if (store === undefined) throw new Error(`connection ${name}, which stores the canvas, is not open`);
     return store.apart(runUidOf(workflow));
   }
@@ -227,7 +227,7 @@ export class CanvasRunRegistry {
     uids: readonly string[],
     kind: 'Live' | 'Any',
   ): Promise<ReadonlySet<string> | undefined> {
-    const { shelf } = [...this.#connections.values()].find((each) => each.tag === tag) ?? {};
+    const { liveRuns: shelf } = [...this.#connections.values()].find((each) => each.tag === tag) ?? {};
     const store = shelf?.store;
     if (shelf === undefined || store === undefined) {
       const isNamed = this.#options.reflectors.taskQueues
@@ -248,7 +248,7 @@ export class CanvasRunRegistry {
 
   async #change(read: StoredCanvasRun, change: (run: StoredCanvasRun) => StoredCanvasRun | undefined): Promise<void> {
     const connectionRuns = this.#connectionByRun.get(keyOf(read));
-    const isMade = await connectionRuns?.shelf.change(read.metadata.name, (run) => {
+    const isMade = await connectionRuns?.liveRuns.change(read.metadata.name, (run) => {
       const next =
         run?.metadata.uid !== read.metadata.uid || connectionRuns.handOvers.isFrozen(run) ? undefined : change(run);
       return next && { is: 'Change', run: next };
@@ -280,8 +280,8 @@ export class CanvasRunRegistry {
           for (const listener of this.#loadListeners) listener(ref);
         },
         hasCapacity: (more) =>
-          connectionRuns.shelf.runs.size + more <= engineLimits.runs ||
-          (connectionRuns.shelf.runs.size + more <= limits.runningCanvases &&
+          connectionRuns.liveRuns.runs.size + more <= engineLimits.runs ||
+          (connectionRuns.liveRuns.runs.size + more <= limits.runningCanvases &&
             (this.size + more) * engineLimits.bytesOfRun <= this.#options.config.memoryBytes / 4),
       });
     if (!this.#connections.has(connectionKeyOf(ref)))
@@ -293,12 +293,12 @@ export class CanvasRunRegistry {
   }
 }
 
-function liveUidsOf(shelf: LiveCanvasRuns | undefined): readonly string[] {
-  return [...(shelf?.runs.values() ?? [])].map(({ metadata }) => metadata.uid);
+function liveUidsOf(liveRuns: LiveCanvasRuns | undefined): readonly string[] {
+  return [...(liveRuns?.runs.values() ?? [])].map(({ metadata }) => metadata.uid);
 }
 
 async function retainedUidsIn(
-  shelf: LiveCanvasRuns,
+  liveRuns: LiveCanvasRuns,
   store: CanvasRunStore,
   uids: readonly string[],
   kind: 'Live' | 'Any',
@@ -306,6 +306,6 @@ async function retainedUidsIn(
   // The records are read first, because the engine may take a run over in the meantime.
   const recorded = (await store.records.read(uids.map(run48Of))).flatMap((record) => record?.uid ?? []);
   const needsStored = kind === 'Any' || (await store.poll()).hasReleased;
-  await shelf.sync();
-  return new Set([...recorded, ...liveUidsOf(shelf), ...(needsStored ? await store.uids() : [])]);
+  await liveRuns.sync();
+  return new Set([...recorded, ...liveUidsOf(liveRuns), ...(needsStored ? await store.uids() : [])]);
 }

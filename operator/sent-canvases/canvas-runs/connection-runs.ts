@@ -40,7 +40,7 @@ export interface ConnectionListener extends Pick<AuditOptions, 'hasCapacity'> {
 export class ConnectionRuns {
   readonly ref: ConnectionRef;
   readonly tag: string;
-  readonly shelf: LiveCanvasRuns;
+  readonly liveRuns: LiveCanvasRuns;
   readonly handOvers: Promotions;
   readonly search: PromotedRunSearch;
   readonly #options: CanvasRunOptions;
@@ -73,9 +73,9 @@ export class ConnectionRuns {
       this.handOvers.onRunChanged(change.key.slice(ref.namespace.length + 1));
       listener.onChange(change);
     };
-    this.shelf = new LiveCanvasRuns({ ...options, newRevision: () => this.newUid(), onChange });
-    this.handOvers = new Promotions(this.shelf, options, () => this.#hasReleased || (this.audit?.counts.live ?? 0) > 0);
-    this.search = new PromotedRunSearch(this.shelf, options.timers, listener.onLoaded);
+    this.liveRuns = new LiveCanvasRuns({ ...options, newRevision: () => this.newUid(), onChange });
+    this.handOvers = new Promotions(this.liveRuns, options, () => this.#hasReleased || (this.audit?.counts.live ?? 0) > 0);
+    this.search = new PromotedRunSearch(this.liveRuns, options.timers, listener.onLoaded);
     this.#grants = new PromotionPolicy(ref, options, this);
   }
 
@@ -105,7 +105,7 @@ export class ConnectionRuns {
   connect(connection: OpenConnection | undefined): void {
     if (connection === this.#connection) return;
     this.#connection = connection;
-    this.shelf.store = undefined;
+    this.liveRuns.store = undefined;
     this.#closeAudit();
     this.wake();
   }
@@ -119,7 +119,7 @@ export class ConnectionRuns {
   /** Moves an ended run out of the live set. A failed run is promoted instead, if the rate limit allows. */
   async settle(name: string): Promise<void> {
     const { nowMs, timers } = this.#options;
-    await this.shelf.change(name, (run) => {
+    await this.liveRuns.change(name, (run) => {
       if (run === undefined || isLive(run) || run.objectless.isWanted === true) return undefined;
       if (hasFailed(run) && !this.handOvers.areRefused && this.#failedRunLimiter.take(timers.nowMs()))
         return { is: 'Change', run: withPromotionRequested(run, true) };
@@ -132,7 +132,7 @@ export class ConnectionRuns {
     this.#stop();
     this.handOvers.close();
     this.#closeAudit();
-    this.shelf.store = undefined;
+    this.liveRuns.store = undefined;
   }
 
   async #poll(): Promise<void> {
@@ -143,7 +143,7 @@ export class ConnectionRuns {
     try {
       this.#grants.promoteDue(this.audit);
       this.handOvers.startDue();
-      const store = this.shelf.store ?? (await this.#open());
+      const store = this.liveRuns.store ?? (await this.#open());
       if (store !== undefined) await this.#reconcile(store);
       this.#isFailing = false;
     } catch (error) {
@@ -161,7 +161,7 @@ export class ConnectionRuns {
 
   #schedulePoll(ms: number): void {
     this.#stop();
-    const isNeeded = this.shelf.runs.size > 0 || (this.#connection !== undefined && this.#isUsed());
+    const isNeeded = this.liveRuns.runs.size > 0 || (this.#connection !== undefined && this.#isUsed());
     if (isNeeded && !this.#isClosed) this.#stop = this.#options.timers.after(ms, () => void this.#poll());
   }
 
@@ -171,9 +171,9 @@ export class ConnectionRuns {
    */
   #isUsed(): boolean {
     const queues = queuesOf(this.#options.reflectors, this.ref);
-    if (queues.length === 0 && this.#isFailing && this.#isLoaded && this.shelf.runs.size === 0) return false;
+    if (queues.length === 0 && this.#isFailing && this.#isLoaded && this.liveRuns.runs.size === 0) return false;
     return (
-      !this.#hasPolled || this.shelf.revision !== '' || this.#hasRecords || this.#hasReleased || this.#hasCanvasQueue()
+      !this.#hasPolled || this.liveRuns.revision !== '' || this.#hasRecords || this.#hasReleased || this.#hasCanvasQueue()
     );
   }
 
@@ -186,15 +186,15 @@ export class ConnectionRuns {
     const store = connection && (await this.#options.storeOn(connection));
     if (store === undefined) return undefined;
     // A new namespace of the same name does not inherit the runs of the old one.
-    if (store.namespaceUid !== this.#namespaceUid) await this.shelf.abandon();
+    if (store.namespaceUid !== this.#namespaceUid) await this.liveRuns.abandon();
     this.#namespaceUid = store.namespaceUid;
     if (connection !== this.#connection || this.#isClosed) return undefined;
-    this.shelf.store = store;
+    this.liveRuns.store = store;
     return store;
   }
 
   async #reconcile(store: CanvasRunStore): Promise<void> {
-    const { shelf, ref } = this;
+    const { liveRuns: shelf, ref } = this;
     if (!this.#isLoaded) {
       await shelf.sync();
       this.#isLoaded = true;
@@ -208,7 +208,7 @@ export class ConnectionRuns {
     [this.#hasRecords, this.#hasReleased, this.#hasPolled] = [hasRecords, hasReleased, true];
     if (!(await this.#runAudit(store))) return;
     const { audit } = this;
-    await handleRunRequests(asked, { ...this.#options, namespace: ref.namespace, shelf, store, audit });
+    await handleRunRequests(asked, { ...this.#options, namespace: ref.namespace, liveRuns: shelf, store, audit });
     await this.#grants.promoteEnded(owed, store, audit);
   }
 
@@ -225,17 +225,17 @@ export class ConnectionRuns {
   /** Returns undefined while the engine is opening. */
   async #openAudit(store: CanvasRunStore): Promise<RunAudit | undefined> {
     const [connection, { engines, isLeading }] = [this.#connection, this.#options];
-    const found = connection && store === this.shelf.store && isLeading() ? engines.get(connection) : undefined;
+    const found = connection && store === this.liveRuns.store && isLeading() ? engines.get(connection) : undefined;
     if (connection === undefined || found === undefined || 'waiting' in found) return undefined;
     if (this.#driven?.audit.scope.engine === found.engine) return this.#driven.audit;
     this.#closeAudit();
-    const audit = new RunAudit({ ...this.#options, ...this.#listener, ...found, connection, store, shelf: this.shelf });
+    const audit = new RunAudit({ ...this.#options, ...this.#listener, ...found, connection, store, liveRuns: this.liveRuns });
     // No canvas may be accepted until it is known which runs were promised a Workflow.
     await audit.scan().catch((error: unknown) => {
       audit.close();
       throw error;
     });
-    if (store !== this.shelf.store) {
+    if (store !== this.liveRuns.store) {
       audit.close();
       return undefined;
     }

@@ -11,7 +11,7 @@ import type { CanvasRunOptions } from './canvas-run-options.ts';
 
 interface RequestContext extends Pick<CanvasRunOptions, 'client' | 'reflectors'> {
   readonly namespace: string;
-  readonly shelf: LiveCanvasRuns;
+  readonly liveRuns: LiveCanvasRuns;
   readonly store: CanvasRunStore;
   /** Undefined if the connection has no runs outside the engine. */
   readonly audit: RunAudit | undefined;
@@ -28,7 +28,7 @@ export async function handleRunRequests(
 }
 
 async function handleRequest({ name, request }: PendingRunRequest, context: RequestContext): Promise<void> {
-  const { shelf, store, audit } = context;
+  const { liveRuns: shelf, store, audit } = context;
   const wasLive = shelf.runs.has(name);
   // A takeover carries the change to the engine. The next poll marks the request as handled.
   const change = { Cancel: cancel, Workflow: promote, Retry: undefined }[request];

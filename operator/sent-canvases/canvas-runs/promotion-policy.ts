@@ -40,7 +40,7 @@ export class PromotionPolicy {
   constructor(
     ref: ConnectionRef,
     options: CanvasRunOptions,
-    { shelf, handOvers }: { shelf: LiveCanvasRuns; handOvers: Promotions },
+    { liveRuns: shelf, handOvers }: { liveRuns: LiveCanvasRuns; handOvers: Promotions },
   ) {
     [this.#ref, this.#options, this.#liveRuns, this.#promotions] = [ref, options, shelf, handOvers];
   }

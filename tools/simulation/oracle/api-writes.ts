@@ -13,7 +13,7 @@ export interface WritesOf {
   statuses: number;
   events: number;
   /** The number of changes of its spec after its creation. */
-  wishes: number;
+  specChanges: number;
   /** How often its status began to name a pool that cannot run its pods. */
   stuckPools: number;
   /** When its status last changed to an ended state. */
@@ -49,13 +49,13 @@ export class ApiWrites {
         writtenAtMs: nowMs,
         statuses: 0,
         events: 0,
-        wishes: 0,
+        specChanges: 0,
         stuckPools: 0,
         endedAtMs: undefined,
       });
       return;
     }
-    if (generation !== before.metadata.generation) known.wishes += 1;
+    if (generation !== before.metadata.generation) known.specChanges += 1;
     if (stringifyJson(object.status ?? null) === stringifyJson(before.status ?? null)) return;
     known.statuses += 1;
     known.writtenAtMs = nowMs;

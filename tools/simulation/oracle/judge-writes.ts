@@ -21,7 +21,7 @@ const mostEvents = 3;
  * For each edit, the user sees that it was received, that it was carried out, and how the round and its handlers then
  * ended.
  */
-const perWish = { writes: 4, events: 3 };
+const perSpecChange = { writes: 4, events: 3 };
 /** An operator that takes over, or got no response, may repeat a write. */
 const perDisturbance = { writes: 2, events: 1 };
 
@@ -31,10 +31,10 @@ const disturbing =
 
 /** Throws a `Violation` if an ended Workflow exceeded its budget. */
 export function judgeWrites(key: string, writes: WritesOf, { swarm, oracle }: Surroundings): void {
-  const { createdAtMs, endedAtMs, writtenAtMs, statuses, events, wishes, stuckPools } = writes;
+  const { createdAtMs, endedAtMs, writtenAtMs, statuses, events, specChanges: wishes, stuckPools } = writes;
   if (endedAtMs === undefined) return;
   const disturbances = oracle.aftermath.count(disturbing, createdAtMs, writtenAtMs);
-  const dueEvents = mostEvents + wishes * perWish.events;
+  const dueEvents = mostEvents + wishes * perSpecChange.events;
   const why = (): string => `${key}: ${events} events were written, and ${dueEvents} at most are worth telling`;
   oracle.findings.hold('P11', events <= dueEvents, why, {
     // A pool whose pods keep dying becomes stuck anew each time. The limit on all writes, below, still applies.
@@ -43,9 +43,9 @@ export function judgeWrites(key: string, writes: WritesOf, { swarm, oracle }: Su
   });
   const tookMs = endedAtMs - createdAtMs;
   // An edit may start a further round, which gets as many writes as the first.
-  const ofWish = Math.max(perWish.writes, usual(tookMs));
+  const writesPerSpecChange = Math.max(perSpecChange.writes, usual(tookMs));
   const ofReports = swarm.reports === true ? Math.ceil(tookMs / (limits.reportSeconds * 1_000)) : 0;
-  const due = usual(tookMs) + ofReports + mostEvents + wishes * ofWish;
+  const due = usual(tookMs) + ofReports + mostEvents + wishes * writesPerSpecChange;
   // A second leader takes over each such round anew, and may write its status once more.
   const hadTwoLeaders = oracle.aftermath.touches(/^TwoLeaders/, createdAtMs, writtenAtMs);
   const more = disturbances * perDisturbance.writes + (hadTwoLeaders ? wishes : 0);

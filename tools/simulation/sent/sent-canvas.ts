@@ -26,7 +26,7 @@ export interface SentCanvas {
   readonly tasks: readonly SentTask[];
 }
 
-export interface CanvasWishes {
+export interface SentCanvasOptions {
   /** The prefix of each task's name. */
   readonly name: string;
   readonly givesIds: boolean;
@@ -61,8 +61,8 @@ export function uuidBy(chance: Chance): string {
 }
 
 /** Generates chains, groups and chords, only in shapes for which Celery and Arpeggio give the same value. */
-export function drawSentCanvas(chance: Chance, wishes: CanvasWishes): SentCanvas {
-  const draft = new Draft(chance, wishes);
+export function drawSentCanvas(chance: Chance, options: SentCanvasOptions): SentCanvas {
+  const draft = new Draft(chance, options);
   const { text, value } = draft.root();
   return { text, value, tasks: draft.tasks };
 }
@@ -70,15 +70,15 @@ export function drawSentCanvas(chance: Chance, wishes: CanvasWishes): SentCanvas
 class Draft {
   readonly tasks: SentTask[] = [];
   readonly #chance: Chance;
-  readonly #wishes: CanvasWishes;
+  readonly #options: SentCanvasOptions;
 
-  constructor(chance: Chance, wishes: CanvasWishes) {
+  constructor(chance: Chance, options: SentCanvasOptions) {
     this.#chance = chance;
-    this.#wishes = wishes;
+    this.#options = options;
   }
 
   root(): Part {
-    const { isEndless, isWide } = this.#wishes;
+    const { isEndless, isWide } = this.#options;
     const kind = isEndless
       ? 'chain'
       : this.#chance.weighed(
@@ -95,7 +95,7 @@ class Draft {
     const last = (): Part => parts.at(-1)!;
     for (let left = this.#chance.between(1, 2); left > 0; left -= 1)
       parts.push(this.#chance.happens(0.25) ? this.#chord(last()) : this.#task(last()));
-    if (this.#wishes.isEndless) parts.push(this.#task(last(), 3 * 86_400));
+    if (this.#options.isEndless) parts.push(this.#task(last(), 3 * 86_400));
     return chainOf(parts);
   }
 
@@ -105,20 +105,20 @@ class Draft {
   }
 
   #members(input: Part | undefined): Part {
-    const length = this.#wishes.isWide ? this.#chance.between(7, 10) : this.#chance.between(2, 3);
+    const length = this.#options.isWide ? this.#chance.between(7, 10) : this.#chance.between(2, 3);
     return listOf(Array.from({ length }, () => this.#task(input)));
   }
 
   #task(input: Part | undefined, waitSeconds?: number): Part {
     const chance = this.#chance;
     const own = chance.pick(values);
-    const task = `${this.#wishes.name}.t${this.tasks.length}`;
-    const id = this.#wishes.givesIds ? uuidBy(chance) : undefined;
+    const task = `${this.#options.name}.t${this.tasks.length}`;
+    const id = this.#options.givesIds ? uuidBy(chance) : undefined;
     const countdownSeconds = waitSeconds ?? (chance.happens(0.1) ? 2 : undefined);
-    const retries = this.#wishes.retries > 0 && chance.happens(this.#wishes.retries) ? chance.between(1, 2) : 0;
+    const retries = this.#options.retries > 0 && chance.happens(this.#options.retries) ? chance.between(1, 2) : 0;
     const args = input === undefined ? [own] : [input.value, own];
     const drawn = { task, id, args, countdownSeconds, needs: input?.last ?? [], retries };
-    const kinds = (['link', 'link_error'] as const).filter(() => chance.happens(this.#wishes.handlers));
+    const kinds = (['link', 'link_error'] as const).filter(() => chance.happens(this.#options.handlers));
     return addTask(this.tasks, drawn, kinds);
   }
 }

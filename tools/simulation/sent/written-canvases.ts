@@ -8,14 +8,14 @@ export interface WrittenCanvas {
   readonly failing: string | undefined;
 }
 
-interface Wishes extends Partial<Pick<SentTask, 'countdownSeconds' | 'retries'>> {
+interface TaskOptions extends Partial<Pick<SentTask, 'countdownSeconds' | 'retries'>> {
   readonly after?: Part;
   readonly handlers?: readonly HandlerKind[];
 }
 
-type NewTask = (name: string, wishes?: Wishes) => Part;
+type NewTask = (name: string, options?: TaskOptions) => Part;
 
-function chain(task: NewTask, second: Wishes = {}): Part {
+function chain(task: NewTask, second: TaskOptions = {}): Part {
   const a = task('a');
   const b = task('b', { after: a, ...second });
   return chainOf([a, b, task('c', { after: b })]);

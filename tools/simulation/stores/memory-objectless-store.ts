@@ -31,8 +31,8 @@ export class MemoryObjectlessStore implements CanvasRunStore {
     this.records = new MemoryRecordStore(this, around);
   }
 
-  list(shelf: CanvasRunList, { after, most }: RunListQuery): Promise<readonly ListedCanvasRun[]> {
-    const older = this.#on(shelf).filter((entry) => after === undefined || oldestFirst(entry, after) < 0);
+  list(runList: CanvasRunList, { after, most }: RunListQuery): Promise<readonly ListedCanvasRun[]> {
+    const older = this.#on(runList).filter((entry) => after === undefined || oldestFirst(entry, after) < 0);
     const page = older.toReversed().slice(0, most);
     return Promise.resolve(
       page.flatMap(({ atMs, head }) => [parseCanvasRun(head) ?? []].flat().map((run) => ({ atMs, run }))),
@@ -40,7 +40,7 @@ export class MemoryObjectlessStore implements CanvasRunStore {
   }
 
   counts(): Promise<Readonly<Record<CanvasRunList, number>>> {
-    const count = (shelf: CanvasRunList): number => this.#on(shelf).length;
+    const count = (list: CanvasRunList): number => this.#on(list).length;
     return Promise.resolve({ Live: count('Live'), Succeeded: count('Succeeded'), Failed: count('Failed') });
   }
 
@@ -151,7 +151,7 @@ export class MemoryObjectlessStore implements CanvasRunStore {
   }
 
   /** The entries of a list, oldest first. */
-  #on(shelf: CanvasRunList): readonly Entry[] {
-    return [...this.data.entries.values()].filter((entry) => entry.shelf === shelf).sort(oldestFirst);
+  #on(runList: CanvasRunList): readonly Entry[] {
+    return [...this.data.entries.values()].filter((entry) => entry.shelf === runList).sort(oldestFirst);
   }
 }
