@@ -66,7 +66,7 @@ export async function runTerm(
 ): Promise<void> {
   const { log, reflectors, term, telemetry, partition: share, timers, onTerm } = options;
   const deps = createTermDeps(options);
-  const { connections, engines, objectless, redisMemory } = deps;
+  const { connections, engines, canvasRuns: objectless, redisMemory } = deps;
   runJobs(jobs, deps);
   const controllers = setups.map((make) => {
     const setup = make(deps);
@@ -118,13 +118,13 @@ function createTermDeps({ isCertain, onTerm: _onTerm, tracing, ...shared }: Term
     areCopied: config.historyUrl !== undefined,
     timesStepsIn: (namespace) => reflectors.workerPools.group(aheadGroup(namespace)).length > 0,
   });
-  const objectless = new CanvasRunRegistry({
+  const canvasRuns = new CanvasRunRegistry({
     ...{ ...shared, connections, isLeading, engines, history },
     storeOn: (connection) => ports.canvasRunStoreOn(client, connection),
   });
   return {
-    ...{ ...shared, connections, depths, engines, objectless, history },
-    ...openCosts({ ...shared, objectless, depths }, term),
+    ...{ ...shared, connections, depths, engines, canvasRuns, history },
+    ...openCosts({ ...shared, canvasRuns, depths }, term),
     stuckPools: new StuckPools(),
     probedPools: new ProbedPools(),
     canvasQueueLimits: new CanvasQueueLimits(),

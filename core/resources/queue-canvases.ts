@@ -7,7 +7,7 @@ import { limitedDuration } from './scalar-schemas.ts';
 /** The defaults of `canvases`. They are not written into stored specs. */
 export const canvasDefaults = {
   maxRunning: 100,
-  maxRunningObjectless: 1_000,
+  maxRunningWithWorkflowAfter: 1_000,
   maxFinished: 1_000,
   ttlAfterFinished: '24h',
 } as const;
@@ -19,7 +19,7 @@ export const canvasesSchema = z.strictObject({
     .max(limits.runningCanvases)
     .exactOptional()
     .describe(
-      'How many canvases from this queue may run at once. Further messages wait in the queue. A run shares its ' + 'permit with one canvas at a time that its tasks send. Runs that only wait for a countdown or an eta do ' + `not count. Without this field canvases start immediately, and at most ${canvasDefaults.maxRunning} ` + `unfinished runs have a Workflow, or ${canvasDefaults.maxRunningObjectless} with workflowAfter. The ` + 'others get a Workflow later.',
+      'How many canvases from this queue may run at once. Further messages wait in the queue. A run shares its ' + 'permit with one canvas at a time that its tasks send. Runs that only wait for a countdown or an eta do ' + `not count. Without this field canvases start immediately, and at most ${canvasDefaults.maxRunning} ` + `unfinished runs have a Workflow, or ${canvasDefaults.maxRunningWithWorkflowAfter} with workflowAfter. The ` + 'others get a Workflow later.',
     ),
   maxFinished: z
     .int()

@@ -66,7 +66,7 @@ export interface ControllerDeps {
   /** The runs for which pools keep pods that `startAhead` has started. */
   readonly heldPods: Pick<HeldPods, 'setHolds'>;
   /** The live CanvasRuns: runs that have no Workflow object. */
-  readonly objectless: CanvasRunRegistry;
+  readonly canvasRuns: CanvasRunRegistry;
   readonly ports: TermPorts;
   readonly events: EventRecorder;
   readonly log: Log;

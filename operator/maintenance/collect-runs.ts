@@ -29,7 +29,7 @@ export const collectRuns: Job = (deps, scopesIn) => {
       if (previous !== undefined && previous.metadata.uid !== object?.metadata.uid)
         for (const collector of collectorsOf(key)) collector.onWorkflowDeleted(previous);
     }),
-    deps.objectless.subscribe(({ key, object, previous }) => {
+    deps.canvasRuns.subscribe(({ key, object, previous }) => {
       if (previous !== undefined && object === undefined)
         for (const collector of collectorsOf(key)) collector.onCanvasRunSettled(previous);
     }),
@@ -77,7 +77,7 @@ class RunCollector {
   }
 
   async collect(): Promise<void> {
-    const { reflectors, objectless, timers } = this.#deps;
+    const { reflectors, canvasRuns: objectless, timers } = this.#deps;
     const index = await this.#retention.list();
     // The Workflows are read after the index, so the Workflow of a run that has just begun is among them.
     const workflows = reflectors.workflows.group(this.#scope.connection.ref.namespace);

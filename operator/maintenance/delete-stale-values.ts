@@ -102,7 +102,7 @@ async function staleFolders(
 
 async function withoutListedOwner(
   runs: readonly string[],
-  { reflectors, objectless, nowMs }: JobDeps,
+  { reflectors, canvasRuns: objectless, nowMs }: JobDeps,
 ): Promise<readonly string[]> {
   return [...(await objectless.selectUnknownUids(notNeededBy(reflectors.workflows.list(), runs, nowMs()), 'Any'))];
 }

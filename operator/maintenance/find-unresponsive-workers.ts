@@ -95,7 +95,7 @@ async function examine(
   pod: Pod,
   watch: Watch,
   { connection: { broker } }: JobScope,
-  { timers, log, objectless }: JobDeps,
+  { timers, log, canvasRuns: objectless }: JobDeps,
 ): Promise<boolean> {
   const [{ uid = '', deletionTimestamp }, who, { sinceMs, sinceClockMs }] = [pod.metadata, podLocationOf(pod), watch];
   watch.lostSinceMs = isNodeLost(pod) ? (watch.lostSinceMs ?? timers.nowMs()) : undefined;
@@ -119,8 +119,8 @@ async function examine(
  * Moves the affected worker-driven runs to the engine, because such a run has no status that could name the
  * unresponsive worker.
  */
-function takeOverRuns(taskIds: readonly string[], namespace: string, objectless: JobDeps['objectless']): void {
-  for (const { run48 } of taskIds.flatMap((id) => decodeTaskId(id) ?? [])) objectless.takeOver(run48, namespace);
+function takeOverRuns(taskIds: readonly string[], namespace: string, canvasRuns: JobDeps['canvasRuns']): void {
+  for (const { run48 } of taskIds.flatMap((id) => decodeTaskId(id) ?? [])) canvasRuns.takeOver(run48, namespace);
 }
 
 /** When worker and node will both have been unresponsive for long enough. Undefined while the node responds. */

@@ -79,7 +79,7 @@ async function isStillEmpty({ ref, broker }: OpenConnection, deps: JobDeps): Pro
 }
 
 async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthReading> {
-  const { reflectors, depths, engines, objectless, timers, telemetry, ports } = deps;
+  const { reflectors, depths, engines, canvasRuns: objectless, timers, telemetry, ports } = deps;
   const { ref } = connection;
   // The engine is read before the broker, so a task that is published in between is counted twice instead of not at
   // all.

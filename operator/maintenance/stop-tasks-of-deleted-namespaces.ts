@@ -59,7 +59,7 @@ async function stop({ ref, broker }: OpenConnection, podUids: readonly string[],
 async function unwantedOf(
   namespace: string,
   ids: readonly string[],
-  { reflectors, objectless }: JobDeps,
+  { reflectors, canvasRuns: objectless }: JobDeps,
 ): Promise<ReadonlySet<string>> {
   const all = [...reflectors.workflows.list(), ...objectless.list()];
   const wanted = new Set(

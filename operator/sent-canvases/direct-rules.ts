@@ -46,7 +46,7 @@ export class DirectRules {
 
   /** Makes the stored rule match the queue, in the background. Call it each time that the queue is reconciled. */
   sync(queue: TaskQueue, ports: CanvasPorts): void {
-    const store = this.#deps.objectless.recordsOf(ports.connection.ref);
+    const store = this.#deps.canvasRuns.recordsOf(ports.connection.ref);
     if (store === undefined) return;
     const fresh = { text: undefined, storedAtMs: 0, next: undefined, isBusy: false, cancelTimer: () => undefined };
     const state = this.#states.get(keyOf(queue)) ?? { ...fresh, queue, store };

@@ -15,7 +15,7 @@ import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import { RecordWriter, currentResultKeyPrefix } from '#io/sent-canvases/redis/record-writer.ts';
 import { RedisStepClaims } from '#io/sent-canvases/redis/redis-step-claims.ts';
-import { MemoryObjectlessStore } from '../../tools/simulation/stores/memory-objectless-store.ts';
+import { MemoryCanvasRunStore } from '../../tools/simulation/stores/memory-objectless-store.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { recordSuite, type RecordPlace } from './record-suite.ts';
 
@@ -47,7 +47,7 @@ const namesOn = async (store: CanvasRunStore, shelf: CanvasRunList): Promise<str
   (await store.list(shelf, { most: 100 })).map(({ run }) => run.metadata.name);
 
 describe.each([
-  ['in memory', (): CanvasRunStore => new MemoryObjectlessStore()],
+  ['in memory', (): CanvasRunStore => new MemoryCanvasRunStore()],
   ['in Redis', () => inRedis()],
 ])('runs without an object %s', (_, open) => {
   test('a run is read as it was changed, and lists leave its canvas out', async () => {
@@ -142,7 +142,7 @@ test('a full Redis drops the runs that have succeeded, unless they are owed a Wo
 
 function recordsInMemory(): RecordPlace {
   const [results, runs, chords] = [new Map<string, string>(), new Set<string>(), new MemoryChordCounter()];
-  const store = new MemoryObjectlessStore({
+  const store = new MemoryCanvasRunStore({
     nowMs: Date.now,
     results,
     hasRun: (uid) => runs.has(uid),

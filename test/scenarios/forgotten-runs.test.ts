@@ -9,7 +9,7 @@ import { aWorkflow } from '../conformance/kube-objects-suite.ts';
 import type { KubeWorld } from '../conformance/kube-world.ts';
 import { openSimulatedKube } from '../conformance/simulated-kube-world.ts';
 import { RunWorld } from './run-world.ts';
-import { noObjectlessRuns } from '../support/no-objectless-runs.ts';
+import { emptyCanvasRunRegistry } from '../support/no-objectless-runs.ts';
 
 const silent: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const spec = { task: 'add', args: [1] };
@@ -50,7 +50,7 @@ describe('a run that has ended', () => {
     const uid = await endedWorkflow();
     const former = await world.engine();
     const leader = await world.engine();
-    const forgotten = new OrphanedRuns({ reflectors, objectless: noObjectlessRuns(), log: silent });
+    const forgotten = new OrphanedRuns({ reflectors, canvasRuns: emptyCanvasRunRegistry(), log: silent });
     forgotten.watch({ namespace: kube.namespace, name: 'arpeggio' }, leader);
     const driver = await world.begin(leader, spec, uid);
     await world.workAll();

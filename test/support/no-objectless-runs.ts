@@ -5,7 +5,7 @@ import { CanvasRunRegistry } from '#operator/sent-canvases/canvas-runs/canvas-ru
  * A `CanvasRunRegistry` without connections, and so without runs, for unit tests of code that requires one. `workflows`
  * is the reflector of Workflows that it subscribes to.
  */
-export function noObjectlessRuns(workflows: object = { subscribe: () => undefined }): CanvasRunRegistry {
+export function emptyCanvasRunRegistry(workflows: object = { subscribe: () => undefined }): CanvasRunRegistry {
   const silent = { subscribe: () => undefined };
   const options = {
     connections: silent,

@@ -12,7 +12,7 @@ import { isLive } from './workflow-settings.ts';
 /** The number of engine sweeps between two searches, which is about five minutes. */
 const sweepsPerSearch = 60;
 
-type Deps = Pick<ControllerDeps, 'reflectors' | 'objectless' | 'log'>;
+type Deps = Pick<ControllerDeps, 'reflectors' | 'canvasRuns' | 'log'>;
 
 /**
  * Searches when a home connection opens, after a Workflow was deleted (this leader may never have resumed its run), and
@@ -52,7 +52,7 @@ export class OrphanedRuns {
   }
 
   async #endOrphans(engine: RunEngine, ref: ConnectionRef): Promise<void> {
-    const { reflectors, objectless, log } = this.#deps;
+    const { reflectors, canvasRuns: objectless, log } = this.#deps;
     const registered = await engine.registered();
     // The Workflows are listed after the runs were read, so a run that starts in between has its Workflow in this list.
     const unlisted = missingFrom(reflectors.workflows.list(), registered);

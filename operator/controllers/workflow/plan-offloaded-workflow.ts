@@ -9,7 +9,7 @@ import { hasOffloadedCanvas, planWorkflow, type PlannedWorkflow } from './workfl
  */
 export async function planWithOffloadedCanvas(
   workflow: Workflow,
-  { objectless }: Pick<ControllerDeps, 'objectless'>,
+  { canvasRuns: objectless }: Pick<ControllerDeps, 'canvasRuns'>,
 ): Promise<Result<PlannedWorkflow, string>> {
   return planWorkflow(
     workflow,

@@ -20,7 +20,7 @@ const fallbackPollMs = 600_000;
 const message =
   "the operator has no memory for more runs, so this one starts when others have ended; to run more at once, " + "delete ended Workflows or raise the chart's resources.limits.memory, up to 4Gi";
 
-type Deps = Pick<ControllerDeps, 'config' | 'reflectors' | 'objectless'>;
+type Deps = Pick<ControllerDeps, 'config' | 'reflectors' | 'canvasRuns'>;
 
 interface Planned {
   readonly generation: number | undefined;
@@ -94,7 +94,7 @@ export class WorkflowAdmission {
 
   /** Accounts for the Workflow in its current state. Returns the memory that its run needs, if it is to have one. */
   #estimate(key: string, planned?: Planned): AdmissionRequest | undefined {
-    const [workflow, before] = [this.#deps.objectless.workflowAt(key), this.#estimates.get(key)];
+    const [workflow, before] = [this.#deps.canvasRuns.workflowAt(key), this.#estimates.get(key)];
     this.#countCopy(before, -1);
     if (workflow === undefined) {
       this.#estimates.delete(key);

@@ -52,7 +52,7 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
         onConnectionChange(deps, enqueueOn),
         ...onBlockingChange(deps, enqueueLive),
         ...onCanvasRunChange(deps, changed, enqueueOn),
-        deps.objectless.onLoaded(({ namespace }) => orphanedRuns.searchSoon(namespace)),
+        deps.canvasRuns.onLoaded(({ namespace }) => orphanedRuns.searchSoon(namespace)),
         onNewTemplate(deps, enqueue),
         onListed(reflectors, enqueue),
         onWorkflowChange(deps, changed, orphanedRuns),
@@ -112,7 +112,7 @@ function onWorkflowChange(
 }
 
 function onCanvasRunChange(
-  { objectless }: ControllerDeps,
+  { canvasRuns: objectless }: ControllerDeps,
   changed: (key: string) => void,
   loaded: (ref: ConnectionRef) => void,
 ): readonly (() => void)[] {

@@ -60,7 +60,7 @@ const slotsPerDelayMs = 100;
  */
 const canvasRunThrottle = { msPerRun: 20, mostMs: 10_000 };
 
-type WriterDeps = Pick<ControllerDeps, 'client' | 'reflectors' | 'objectless' | 'nowMs' | 'telemetry'>;
+type WriterDeps = Pick<ControllerDeps, 'client' | 'reflectors' | 'canvasRuns' | 'nowMs' | 'telemetry'>;
 
 /** Decides when the status of each run is due, and writes it. */
 export class WorkflowStatusWriter {
@@ -137,7 +137,7 @@ export class WorkflowStatusWriter {
   /** The additional delay for a CanvasRun, which grows with the number of live CanvasRuns. */
   canvasRunDelayMs(workflow: Workflow): number {
     if (!isStoredCanvasRun(workflow)) return 0;
-    const { objectless, nowMs } = this.#deps;
+    const { canvasRuns: objectless, nowMs } = this.#deps;
     const { uid } = workflow.metadata;
     const intervalMs = Math.min(canvasRunThrottle.mostMs, objectless.size * canvasRunThrottle.msPerRun);
     return intervalMs - (nowMs() - Math.max(this.#writtenAtMs.get(uid) ?? 0, this.#computedAtMs.get(uid) ?? 0));
@@ -179,7 +179,7 @@ export class WorkflowStatusWriter {
   }
 
   async #store(workflow: Workflow, patch: object): Promise<void> {
-    const { client, reflectors, objectless } = this.#deps;
+    const { client, reflectors, canvasRuns: objectless } = this.#deps;
     if (isStoredCanvasRun(workflow)) await objectless.patchStatus(workflow, patch);
     else reflectors.workflows.adopt(await this.#patch(client, workflow, patch));
   }

@@ -41,7 +41,7 @@ export function workflowWakers(deps: ControllerDeps, enqueue: (key: string) => v
   };
 }
 
-function liveIn(group: string, { reflectors, objectless }: ControllerDeps): readonly Workflow[] {
+function liveIn(group: string, { reflectors, canvasRuns: objectless }: ControllerDeps): readonly Workflow[] {
   const canvasRuns = objectless.list().filter((each) => workflowGroups(each).includes(group));
   return [...reflectors.workflows.group(group), ...canvasRuns].filter(isLive);
 }

@@ -82,7 +82,7 @@ export class WorkflowController implements Controller {
 
   /** A Workflow counts as deleted as soon as its namespace is being deleted. */
   #workflowAt(key: string): Workflow | undefined {
-    const workflow = this.#deps.objectless.workflowAt(key);
+    const workflow = this.#deps.canvasRuns.workflowAt(key);
     return workflow !== undefined && this.#deps.deletedNamespaces.isTerminating(workflow) ? undefined : workflow;
   }
 

@@ -45,7 +45,7 @@ export interface EngineRunFacts {
 
 export interface RunCostsDeps {
   readonly reflectors: Pick<Reflectors, 'workflows'>;
-  readonly objectless: Pick<CanvasRunRegistry, 'subscribe' | 'sentAtMs'>;
+  readonly canvasRuns: Pick<CanvasRunRegistry, 'subscribe' | 'sentAtMs'>;
   readonly nowMs: () => number;
   /** Whether pools have pods whose time has not been fully charged. */
   readonly hasPods: (namespace: string) => boolean;
@@ -78,7 +78,7 @@ export class RunCosts {
     this.#deps = deps;
     this.#stops = [
       deps.reflectors.workflows.subscribe((change) => this.#onChange(change, true)),
-      deps.objectless.subscribe((change) => this.#onChange(change, false)),
+      deps.canvasRuns.subscribe((change) => this.#onChange(change, false)),
     ];
   }
 
@@ -90,7 +90,7 @@ export class RunCosts {
   lifeOf(namespace: string, run: string): { readonly startMs: number; readonly isLive: boolean } | undefined {
     const known = this.get(namespace, run);
     if (known !== undefined) return { startMs: Date.parse(known.startedAt), isLive: known.endedAtMs === undefined };
-    const startMs = this.#deps.objectless.sentAtMs(run, namespace);
+    const startMs = this.#deps.canvasRuns.sentAtMs(run, namespace);
     return startMs === undefined ? undefined : { startMs, isLive: true };
   }
 

@@ -27,7 +27,7 @@ export function remainingWorkflowQuota(
 ): number {
   const { maxRunning, workflowAfter } = canvases;
   if (maxRunning !== undefined) return Math.min(maxRunning - running, limits.runningCanvases - live);
-  return (workflowAfter === undefined ? canvasDefaults.maxRunning : canvasDefaults.maxRunningObjectless) - live;
+  return (workflowAfter === undefined ? canvasDefaults.maxRunning : canvasDefaults.maxRunningWithWorkflowAfter) - live;
 }
 
 /** How many succeeded CanvasRuns a connection with these TaskQueues retains. */

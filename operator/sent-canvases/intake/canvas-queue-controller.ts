@@ -18,7 +18,7 @@ import { capacityOf } from './canvas-queue-capacity.ts';
 
 /** Creates the controller and the subscriptions that trigger it. */
 export function createCanvasQueueController(deps: ControllerDeps): ControllerSetup {
-  const { reflectors, connections, objectless } = deps;
+  const { reflectors, connections, canvasRuns: objectless } = deps;
   const ports = new CanvasPortsRegistry(connections, deps.ports.resultsOn);
   const loads = new CanvasRunCounts(deps);
   /** The keys of the queues that had reached a limit when they were last reconciled. */
@@ -70,7 +70,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
 
 /** A queue is reconciled when its spec, depth or connection changes, and when one of its runs frees capacity. */
 function subscribeToChanges(
-  { reflectors, connections, depths, objectless, partition: share }: ControllerDeps,
+  { reflectors, connections, depths, canvasRuns: objectless, partition: share }: ControllerDeps,
   running: RunningController,
   { loads, full }: { readonly loads: CanvasRunCounts; readonly full: ReadonlySet<string> },
 ): readonly (() => void)[] {

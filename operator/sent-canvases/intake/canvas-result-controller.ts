@@ -65,7 +65,7 @@ export class CanvasResultController implements Controller {
   }
 
   async reconcile(key: string): Promise<Requeue | undefined> {
-    const workflow = this.#deps.objectless.workflowAt(key);
+    const workflow = this.#deps.canvasRuns.workflowAt(key);
     const deleted = this.#deleted.get(key);
     if (workflow === undefined && deleted !== undefined) await this.#syncResult(key, this.#asCancelled(deleted));
     this.#deleted.delete(key);
@@ -94,7 +94,7 @@ export class CanvasResultController implements Controller {
     const text = this.#skipsStoring(key, workflow) ? undefined : await this.#resultTextOf(workflow, canvas, ports);
     const requeue =
       text === undefined ? undefined : await this.#storeResult(workflow, { id: canvas.taskId, text }, ports);
-    if (requeue === undefined && !isLive(workflow)) await this.#deps.objectless.settle(workflow);
+    if (requeue === undefined && !isLive(workflow)) await this.#deps.canvasRuns.settle(workflow);
     return requeue;
   }
 
@@ -138,7 +138,7 @@ export class CanvasResultController implements Controller {
   }
 
   async #cancelIfRevoked(workflow: Workflow, { taskId }: SentCanvas): Promise<void> {
-    const { client, revoked, objectless } = this.#deps;
+    const { client, revoked, canvasRuns: objectless } = this.#deps;
     if (!revoked.has(taskId) || !isLive(workflow) || settingsOf(workflow).cancel) return;
     if (isStoredCanvasRun(workflow)) await objectless.patchSpec(workflow, { cancel: true });
     else await patchSpec(client, resources.workflows, workflow, { cancel: true });
@@ -228,11 +228,11 @@ function isResultIgnored(workflow: Workflow): boolean {
 
 /** The keys of the Workflows that were made for these ids. */
 export function keysOfCanvases(
-  deps: Pick<ControllerDeps, 'reflectors' | 'objectless'>,
+  deps: Pick<ControllerDeps, 'reflectors' | 'canvasRuns'>,
   namespace: string,
   ids: readonly string[],
 ): readonly string[] {
   return ids
     .map((id) => `${namespace}/${workflowNameOf(id)}`)
-    .filter((key) => deps.objectless.workflowAt(key) !== undefined);
+    .filter((key) => deps.canvasRuns.workflowAt(key) !== undefined);
 }

@@ -12,7 +12,7 @@ import { RevokedCanvases } from './revoked-canvases.ts';
 
 /** Creates a `CanvasResultController` and the subscriptions that trigger it. */
 export function createCanvasResultController(deps: ControllerDeps): ControllerSetup {
-  const { reflectors, connections, objectless } = deps;
+  const { reflectors, connections, canvasRuns: objectless } = deps;
   const { taskQueues, workflows } = reflectors;
   const ports = new CanvasPortsRegistry(connections, deps.ports.resultsOn);
   let running: RunningController | undefined;
@@ -59,7 +59,7 @@ export function createCanvasResultController(deps: ControllerDeps): ControllerSe
 }
 
 function onRunChange(
-  { reflectors, objectless }: ControllerDeps,
+  { reflectors, canvasRuns: objectless }: ControllerDeps,
   controller: CanvasResultController,
   running: RunningController,
 ): readonly (() => void)[] {

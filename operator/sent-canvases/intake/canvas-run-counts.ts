@@ -37,7 +37,7 @@ export class CanvasRunCounts {
       throw error;
     });
     const objectless = { ...(this.#canvasRunCounts.get(key) ?? emptyRunCounts()) };
-    return { objects, objectless, owesRecords: this.#deps.objectless.hasPromisedRecords(queue) };
+    return { objects, objectless, owesRecords: this.#deps.canvasRuns.hasPromisedRecords(queue) };
   }
 
   /** Invalidates the cached count. Call it when a TaskQueue or one of its Workflow objects has changed. */

@@ -26,7 +26,7 @@ const maxPauseMs = 10_000;
 /** The fraction of the operator's memory that all searches together may use. */
 const memoryFraction = 1 / 16;
 
-type Deps = Pick<ControllerDeps, 'engines' | 'objectless' | 'reflectors' | 'timers' | 'config'>;
+type Deps = Pick<ControllerDeps, 'engines' | 'canvasRuns' | 'reflectors' | 'timers' | 'config'>;
 
 interface ChildCanvas {
   readonly message: FoundMessage;
@@ -148,7 +148,7 @@ export class ChildCanvasSearch {
 
   #knowsAllRuns({ metadata: { namespace }, spec }: TaskQueue): boolean {
     const ref = { namespace, name: spec.connection };
-    return this.#deps.objectless.isLoaded(ref) && this.#deps.engines.held(ref) !== undefined;
+    return this.#deps.canvasRuns.isLoaded(ref) && this.#deps.engines.held(ref) !== undefined;
   }
 
   /** A search may use no more memory than remains of the shared budget. */
@@ -169,7 +169,7 @@ function stateAfter(
   return hasMemory ? 'Done' : 'Stopped';
 }
 
-function runningIn(namespace: string, { objectless, reflectors }: Deps): (name: string) => boolean {
+function runningIn(namespace: string, { canvasRuns: objectless, reflectors }: Deps): (name: string) => boolean {
   const expected = new Set(reflectors.workflows.expected.list().map(keyOf));
   const known = new Map<string, boolean>();
   const checkRunning = (name: string): boolean => {

@@ -30,7 +30,7 @@ type ExpiringOutcome = Unsuccessful & Pick<ClientIdResult, 'expiry'>;
 
 interface FailIdsContext {
   readonly ports: CanvasPorts;
-  readonly deps: Pick<ControllerDeps, 'reflectors' | 'objectless' | 'nowMs'>;
+  readonly deps: Pick<ControllerDeps, 'reflectors' | 'canvasRuns' | 'nowMs'>;
 }
 
 /**

@@ -7,7 +7,7 @@ import type { ControllerDeps } from '../../controllers/controller-deps.ts';
 import { sentCanvasOf } from './canvas-workflow.ts';
 import { sendersOfMessage } from './read-canvas.ts';
 
-type Deps = Pick<ControllerDeps, 'engines' | 'objectless'>;
+type Deps = Pick<ControllerDeps, 'engines' | 'canvasRuns'>;
 
 export interface ParentRun {
   readonly name: string;
@@ -25,7 +25,7 @@ export function parentRunsOf(
   return sendersOfMessage(text, onSkipped).flatMap((id) => runOfTask(id, namespace, deps) ?? []);
 }
 
-function runOfTask(id: string, namespace: string, { engines, objectless }: Deps): ParentRun | undefined {
+function runOfTask(id: string, namespace: string, { engines, canvasRuns: objectless }: Deps): ParentRun | undefined {
   for (const engine of engines.engines()) {
     const run48 = decodeTaskId(engine.encodedIdOf(id))?.run48;
     if (run48 === undefined) continue;
@@ -39,7 +39,7 @@ function runOfTask(id: string, namespace: string, { engines, objectless }: Deps)
 function runOfDriver(
   driver: RunDriver | undefined,
   namespace: string,
-  objectless: Deps['objectless'],
+  objectless: Deps['canvasRuns'],
 ): ParentRun | undefined {
   const workflow = driver && objectless.workflowAt(`${namespace}/${driver.run.settings.run.name}`);
   if (workflow === undefined || runUidOf(workflow) !== driver?.run.key.uid) return undefined;

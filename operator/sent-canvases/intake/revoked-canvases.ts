@@ -14,7 +14,7 @@ const maxRevokedIds = 50_000;
 
 const revokedOutcome = { status: 'REVOKED', exception: celeryException('TaskRevokedError', 'revoked') } as const;
 
-type Deps = Pick<ControllerDeps, 'reflectors' | 'objectless' | 'log' | 'engines' | 'nowMs'>;
+type Deps = Pick<ControllerDeps, 'reflectors' | 'canvasRuns' | 'log' | 'engines' | 'nowMs'>;
 type Listener = (namespace: string, ids: readonly string[]) => void;
 
 /** The task ids that Celery clients have recently revoked. */

@@ -143,7 +143,7 @@ type StoreContext = QueueContext & Pick<IntakeContext, 'createAttempts' | 'recor
 type StoreResult = CanvasRejection | 'EngineFull' | undefined;
 
 async function storeIfNew(reading: Accepted, context: StoreContext): Promise<StoreResult> {
-  if (context.deps.objectless.has(keyOf(reading.wanted))) return undefined;
+  if (context.deps.canvasRuns.has(keyOf(reading.wanted))) return undefined;
   return reading.call === undefined ? storeRun(reading, context) : storeFromTemplate(reading, reading.call, context);
 }
 
@@ -163,11 +163,11 @@ async function storeRun(parsed: Accepted, context: StoreContext): Promise<StoreR
   const { wanted, notes, apart, small } = reading;
   // A message may be read again after its run has already started and ended as a CanvasRun.
   if (storage === 'Workflow')
-    return (await deps.objectless.hasRunNamed(queue, wanted.metadata.name))
+    return (await deps.canvasRuns.hasRunNamed(queue, wanted.metadata.name))
       ? undefined
       : createWorkflow(reading, context);
   if (hasWorkflow(keyOf(wanted), deps)) return checkExistingWorkflow(reading.id, context);
-  const isAdded = await deps.objectless.add(queue, {
+  const isAdded = await deps.canvasRuns.add(queue, {
     wanted,
     notes,
     apart,

@@ -13,7 +13,7 @@ import { DeletedNamespaces } from '#operator/observed/deleted-namespaces.ts';
 import { workflowGroups } from '#operator/observed/object-groups.ts';
 import { hasWorker } from '#operator/observed/serving-workers.ts';
 import { copiesOf, CountingCopy } from '../../support/object-copies.ts';
-import { noObjectlessRuns } from '../../support/no-objectless-runs.ts';
+import { emptyCanvasRunRegistry } from '../../support/no-objectless-runs.ts';
 
 const objectOf = (name: string, spec: object, generation: number): unknown => {
   const versions = { generation, resourceVersion: String(generation), creationTimestamp: '2026-01-01T00:00:00Z' };
@@ -45,7 +45,7 @@ async function aCluster(waiting = 0) {
       timers: processTimers,
       probedPools: silent,
       canvasQueueLimits: silent,
-      objectless: noObjectlessRuns(reflectors.workflows),
+      objectless: emptyCanvasRunRegistry(reflectors.workflows),
     },
     redisMemoryVerdicts: silent,
     runCosts: { statusCostOf: () => undefined },

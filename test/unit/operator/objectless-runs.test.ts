@@ -8,8 +8,8 @@ import { LiveCanvasRuns } from '#operator/sent-canvases/canvas-runs/live-canvas-
 import type { CanvasRunOptions } from '#operator/sent-canvases/canvas-runs/canvas-run-options.ts';
 import { CanvasRunRegistry } from '#operator/sent-canvases/canvas-runs/canvas-run-registry.ts';
 import { newCanvasRunUid, connectionTagOf } from '#operator/sent-canvases/canvas-runs/canvas-run-uid.ts';
-import { MemoryObjectlessStore } from '../../../tools/simulation/stores/memory-objectless-store.ts';
-import { noObjectlessData } from '../../../tools/simulation/stores/objectless-data.ts';
+import { MemoryCanvasRunStore } from '../../../tools/simulation/stores/memory-objectless-store.ts';
+import { emptyCanvasRunData } from '../../../tools/simulation/stores/objectless-data.ts';
 
 const queueIn = (namespace: string): TaskQueue =>
   ({
@@ -23,7 +23,7 @@ afterEach(() => {
 });
 
 /** An operator whose connection of `shop` works. That of `bank` has a TaskQueue, and does not. */
-async function operate(store: MemoryObjectlessStore, objects = new Map<string, object>()): Promise<CanvasRunRegistry> {
+async function operate(store: MemoryCanvasRunStore, objects = new Map<string, object>()): Promise<CanvasRunRegistry> {
   const subscribe = () => () => undefined;
   const queues = [queueIn('shop'), queueIn('bank')];
   const connection = { ref: { namespace: 'shop', name: 'main' }, broker: { traits: {} } };
@@ -55,7 +55,7 @@ function add(runs: CanvasRunRegistry, name: string): Promise<boolean> {
 const namesOf = (runs: CanvasRunRegistry): string[] => runs.list().map(({ metadata }) => metadata.name);
 
 test('two operators that take the same canvas make one run of it', async () => {
-  const store = new MemoryObjectlessStore();
+  const store = new MemoryCanvasRunStore();
   const [one, other] = [await operate(store), await operate(store)];
   await Promise.all([add(one, 'a'), add(other, 'a'), add(other, 'b')]);
   expect(await store.uids()).toEqual(other.list().map(({ metadata }) => metadata.uid));
@@ -64,7 +64,7 @@ test('two operators that take the same canvas make one run of it', async () => {
 });
 
 test('a Workflow that another leader has made for a run is no run of its own, unless that run is gone', async () => {
-  const [store, objects] = [new MemoryObjectlessStore(), new Map<string, object>()];
+  const [store, objects] = [new MemoryCanvasRunStore(), new Map<string, object>()];
   const [one, other] = [await operate(store), await operate(store, objects)];
   await add(one, 'a');
   const [uid] = await store.uids();
@@ -79,19 +79,19 @@ test('a Workflow that another leader has made for a run is no run of its own, un
 });
 
 test('a change of a run outlives an older backup of the store', async () => {
-  const store = new MemoryObjectlessStore();
+  const store = new MemoryCanvasRunStore();
   const runs = await operate(store);
   await add(runs, 'a');
   const backup = structuredClone(store.data);
   await Promise.all(runs.list().map((run) => runs.patchSpec(run, { cancel: true })));
-  for (const data of [backup, noObjectlessData()]) {
+  for (const data of [backup, emptyCanvasRunData()]) {
     store.data = data;
     await expect.poll(async () => (await store.read('a'))?.spec).toMatchObject({ task: 'a', cancel: true });
   }
 });
 
 test('runs that are abandoned while the connection is closed leave the store when it is open again', async () => {
-  const store = new MemoryObjectlessStore();
+  const store = new MemoryCanvasRunStore();
   await add(await operate(store), 'a');
   const shelf = new LiveCanvasRuns({
     nowMs: () => 0,
@@ -111,7 +111,7 @@ test('runs that are abandoned while the connection is closed leave the store whe
 });
 
 test('sweeps leave the runs that are kept, and those whose store cannot be read', async () => {
-  const store = new MemoryObjectlessStore();
+  const store = new MemoryCanvasRunStore();
   const runs = await operate(store);
   await Promise.all([add(runs, 'ended'), add(runs, 'live')]);
   const [ended, live] = runs.list().map(({ metadata }) => metadata.uid) as [string, string];

@@ -9,7 +9,7 @@ import { readCanvas, type ParsedCanvas } from '#operator/sent-canvases/intake/re
 import { takeCanvases, type IntakeContext } from '#operator/sent-canvases/intake/take-canvas.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import { canvasFacts, group, runMessage, sig, workflowOf } from '../../support/sent-canvas.ts';
-import { noObjectlessRuns } from '../../support/no-objectless-runs.ts';
+import { emptyCanvasRunRegistry } from '../../support/no-objectless-runs.ts';
 
 const { queue } = canvasFacts;
 const mib = 2 ** 20;
@@ -114,7 +114,7 @@ test.each([
   };
   const deps = {
     reflectors: { workflows },
-    objectless: noObjectlessRuns(),
+    objectless: emptyCanvasRunRegistry(),
     term: AbortSignal.abort(),
   } as unknown as ControllerDeps;
   expect(capacityOf(queue, await new CanvasRunCounts(deps).of(queue), 'Any')).toMatchObject(room);

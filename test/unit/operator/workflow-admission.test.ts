@@ -5,7 +5,7 @@ import { WorkflowAdmission } from '#operator/controllers/workflow/workflow-admis
 import { planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import { CountingCopy } from '../../support/object-copies.ts';
 import { canvasFacts } from '../../support/sent-canvas.ts';
-import { noObjectlessRuns } from '../../support/no-objectless-runs.ts';
+import { emptyCanvasRunRegistry } from '../../support/no-objectless-runs.ts';
 
 const workflow = (name: string, status: object = {}, resourceVersion = '1') =>
   ({ metadata: { namespace: 'a', name, uid: name, resourceVersion }, spec: {}, status }) as Workflow;
@@ -22,7 +22,7 @@ const small = outlineOf({ task: 'a' });
 function fullOperator(isInRedis = false) {
   const workflows = new CountingCopy<Workflow>(() => []);
   const woken: string[] = [];
-  const deps = { config: { memoryBytes: 30_000 }, reflectors: { workflows }, objectless: noObjectlessRuns(workflows) };
+  const deps = { config: { memoryBytes: 30_000 }, reflectors: { workflows }, objectless: emptyCanvasRunRegistry(workflows) };
   const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
   workflows.subscribe(({ key }) => admission.onWorkflowChange(key));
   workflows.put(workflow('first', { home: {} }));
@@ -52,7 +52,7 @@ test('a run that an earlier leader stored and did not show is taken over at once
 test('a map that waits counts with its members, so that one free place begins one', () => {
   const workflows = new CountingCopy<Workflow>(() => []);
   const woken: string[] = [];
-  const deps = { config: { memoryBytes: 2 ** 25 }, reflectors: { workflows }, objectless: noObjectlessRuns(workflows) };
+  const deps = { config: { memoryBytes: 2 ** 25 }, reflectors: { workflows }, objectless: emptyCanvasRunRegistry(workflows) };
   const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
   const wide = outlineOf({ map: { task: 'a', range: 100_000 } });
   const waits = Array.from({ length: 8 }, (_, index) => {

@@ -4,7 +4,7 @@ import { RunEngine } from '#operator/engine/run-engine.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { Link } from '../kernel/link.ts';
-import { canvasDepths, linkedCanvases, linkedObjectless } from '../sent/canvas-parts.ts';
+import { canvasDepths, linkedCanvases, linkedCanvasRunStore } from '../sent/canvas-parts.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 import {
   failures,
@@ -40,7 +40,7 @@ export class SimulatedPorts {
       ...this.#depths(),
       open: this.opener.open,
       engineOn: (...given) => this.#engineOn(...given),
-      canvasRunStoreOn: () => Promise.resolve(linkedObjectless(home, this.#linkTo(home, failures.broker))),
+      canvasRunStoreOn: () => Promise.resolve(linkedCanvasRunStore(home, this.#linkTo(home, failures.broker))),
       resultsOn: () => this.#results(),
       pastRuns: linkedPastRuns(home, this.#linkTo(home, failures.broker)),
       newToken: () => `${this.#actor.name} ${timeline.nowMs} ${(this.#tokens += 1)}`,

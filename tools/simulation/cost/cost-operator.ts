@@ -85,7 +85,7 @@ export class CostOperator {
     };
     const objectless = { subscribe: () => () => undefined, sentAtMs: () => undefined };
     const { signal: term } = new AbortController();
-    const costs = openCosts({ ...deps, depths, objectless, nowMs }, term);
+    const costs = openCosts({ ...deps, depths, canvasRuns: objectless, nowMs }, term);
     const results = redis.client(linkToRedis(this.#around, this.actor, this.#options.witness));
     const connection = { ref, results, settings: { resultKeyPrefix: '' } } as OpenConnection;
     const aggregator = new AttemptAggregator(connection, {

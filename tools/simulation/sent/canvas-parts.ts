@@ -3,7 +3,7 @@
 import type { CanvasBroker, WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import type { CanvasRunStore } from '#io/canvas-runs/canvas-run-store.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
-import { MemoryObjectlessStore } from '../stores/memory-objectless-store.ts';
+import { MemoryCanvasRunStore } from '../stores/memory-objectless-store.ts';
 import { MemoryRecordStore } from '../stores/memory-record-store.ts';
 import type { Link } from '../kernel/link.ts';
 import { canvasQueue } from '../queues.ts';
@@ -35,7 +35,7 @@ export function linkedCanvases(redis: FakeRedis, link: Link, tasks: readonly str
 const changing = /^(write|trim|ask|remove|add|poll|freeze|defer|finish|request|set)/;
 
 /** The store of CanvasRuns and of the records of worker-driven runs. It forwards every method of both. */
-export function linkedObjectless(redis: FakeRedis, link: Link): CanvasRunStore {
+export function linkedCanvasRunStore(redis: FakeRedis, link: Link): CanvasRunStore {
   const linked = (prototype: object, storeIn: (data: RedisData) => object): object => {
     const methods = Object.getOwnPropertyNames(prototype).filter((name) => name !== 'constructor');
     const call = (method: string, args: unknown[]): Promise<unknown> => {
@@ -48,7 +48,7 @@ export function linkedObjectless(redis: FakeRedis, link: Link): CanvasRunStore {
     return Object.fromEntries(methods.map((method) => [method, (...args: unknown[]) => call(method, args)]));
   };
   const records = linked(MemoryRecordStore.prototype, ({ objectless }) => objectless.records);
-  return { ...linked(MemoryObjectlessStore.prototype, ({ objectless }) => objectless), records } as CanvasRunStore;
+  return { ...linked(MemoryCanvasRunStore.prototype, ({ objectless }) => objectless), records } as CanvasRunStore;
 }
 
 /** Reads the depth of the canvas queue, and of no other. */

@@ -7,7 +7,7 @@ import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { MemoryJoinCounter } from '#io/values/memory/memory-join-counter.ts';
 import { MemoryInquiries } from '../stores/memory-inquiries.ts';
-import { MemoryObjectlessStore } from '../stores/memory-objectless-store.ts';
+import { MemoryCanvasRunStore } from '../stores/memory-objectless-store.ts';
 import { FakeChords } from './fake-chords.ts';
 import { FakeResults } from './fake-results.ts';
 import { WatchedBroker } from './watched-broker.ts';
@@ -20,7 +20,7 @@ export interface RedisData {
   readonly cache: MemoryCacheStore;
   readonly joins: MemoryJoinCounter;
   readonly inquiries: MemoryInquiries;
-  readonly objectless: MemoryObjectlessStore;
+  readonly objectless: MemoryCanvasRunStore;
   /** The history of ended runs, by UID. */
   readonly pastRuns: Map<string, NewPastRun>;
   /** The messages in the canvas queue, oldest first. */
@@ -37,7 +37,7 @@ export function emptyData(nowMs: () => number, pushed: (message: string, queue: 
   const inquiries = new MemoryInquiries(nowMs);
   const runs = new MemoryRunStore({ push, nowMs });
   const [results, chords] = [new FakeResults(), new FakeChords(nowMs)];
-  const objectless = new MemoryObjectlessStore({
+  const objectless = new MemoryCanvasRunStore({
     nowMs,
     results: results.texts,
     hasRun: (uid) => runs.snapshot().runs.has(uid),

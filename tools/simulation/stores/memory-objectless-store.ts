@@ -19,11 +19,11 @@ import { oldestFirst, type CanvasRunRequest, type RunListQuery } from '#io/canva
 import { headText, parseCanvasRun, specText } from '#io/canvas-runs/canvas-run-codec.ts';
 import { MemoryRecordStore, type RecordSurroundings } from './memory-record-store.ts';
 import { findEntry, removeEntry } from './record-data.ts';
-import { noObjectlessData, type Entry } from './objectless-data.ts';
+import { emptyCanvasRunData, type Entry } from './objectless-data.ts';
 
 /** To simulate a data loss, replace `data`. */
-export class MemoryObjectlessStore implements CanvasRunStore {
-  data = noObjectlessData();
+export class MemoryCanvasRunStore implements CanvasRunStore {
+  data = emptyCanvasRunData();
   readonly records: MemoryRecordStore;
 
   /** Only the records of worker-driven runs need the other contents of their Redis. */

@@ -16,7 +16,7 @@ import type {
   PollRequest,
 } from '#io/sent-canvases/record-store.ts';
 import type { RecordStore, StepClaims } from '#io/sent-canvases/record-store.ts';
-import type { ObjectlessData } from './objectless-data.ts';
+import type { CanvasRunData } from './objectless-data.ts';
 import { findEntry, removeEntry, type RecordData, type RecordEntry } from './record-data.ts';
 
 /** The other contents of the same Redis. */
@@ -30,11 +30,11 @@ export interface RecordSurroundings {
 }
 
 export class MemoryRecordStore implements RecordStore, StepClaims {
-  readonly #store: { readonly data: ObjectlessData };
+  readonly #store: { readonly data: CanvasRunData };
   readonly #around: RecordSurroundings;
 
   /** Records share names and requests with the runs of `store`. */
-  constructor(store: { readonly data: ObjectlessData }, around: Partial<RecordSurroundings> = {}) {
+  constructor(store: { readonly data: CanvasRunData }, around: Partial<RecordSurroundings> = {}) {
     this.#store = store;
     this.#around = { nowMs: () => 0, results: new Map(), hasRun: () => false, expectChord: () => undefined, ...around };
   }

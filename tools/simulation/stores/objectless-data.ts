@@ -15,7 +15,7 @@ export interface Entry {
 }
 
 /** All contents of the store. It is plain data, so `structuredClone` copies it. */
-export interface ObjectlessData {
+export interface CanvasRunData {
   revision: string;
   readonly entries: Map<string, Entry>;
   readonly taken: Map<string, number>;
@@ -24,7 +24,7 @@ export interface ObjectlessData {
   readonly records: RecordData;
 }
 
-export function noObjectlessData(): ObjectlessData {
+export function emptyCanvasRunData(): CanvasRunData {
   const maps = { entries: new Map(), taken: new Map(), asked: new Map(), apart: new Map() };
   return { revision: '', records: noRecordData(), ...maps };
 }
