@@ -117,21 +117,21 @@ export class TestWorker {
 
   #begin(begin: JobBegin): BeginDecision {
     const { clock, durationsMs } = this.#options;
-    const given = this.#delivered.get(begin.tag);
+    const delivered = this.#delivered.get(begin.tag);
     this.#delivered.delete(begin.tag);
     this.#begun = this.#released.get(begin.tag);
-    if (this.#released.delete(begin.tag) || given === undefined) return { does: 'Run' };
+    if (this.#released.delete(begin.tag) || delivered === undefined) return { does: 'Run' };
     const order = this.#callWorker('begin', begin) as BeginDecision;
-    const begun = { ...begin, queue: given.job.queue, atMs: clock.nowMs(), isOverdue: false };
+    const begun = { ...begin, queue: delivered.job.queue, atMs: clock.nowMs(), isOverdue: false };
     this.#begun = begun;
     const durationMs = durationsMs.get(begin.task);
     if (order.does !== 'Run' || durationMs === undefined) return order;
     const release = (isOverdue: boolean): void => {
-      this.#drop(given.pid);
+      this.#drop(delivered.pid);
       this.#released.set(begin.tag, { ...begun, isOverdue });
-      this.#deliver({ job: withoutExpiry(given.job) });
+      this.#deliver({ job: withoutExpiry(delivered.job) });
     };
-    this.#delayed.set(given.pid, { release, stop: clock.after(durationMs, () => release(false)) });
+    this.#delayed.set(delivered.pid, { release, stop: clock.after(durationMs, () => release(false)) });
     return { does: 'Wait' };
   }
 

@@ -36,8 +36,8 @@ export function callOf({ op, args }: SyntaxNode): Call | undefined {
     return { name, args: callArgs };
   }
   if (op !== 'rcall') return undefined;
-  const [name, receiver, given] = args as [string, SyntaxNode, SyntaxNode[]];
-  return { name, receiver, args: given };
+  const [name, receiver, methodArgs] = args as [string, SyntaxNode, SyntaxNode[]];
+  return { name, receiver, args: methodArgs };
 }
 
 /** Reads an access to a field whose name is written out: `a.b` or `a["b"]`. Returns undefined for any other node. */

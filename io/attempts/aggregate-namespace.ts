@@ -130,9 +130,9 @@ async function storeWorkers(
     (pod) => !known.has(pod) || known.get(pod)?.hasGivenUp === true,
   );
   const reading = mayHaveLostAttempts.map(async (pod) => [pod, await aggregation.kept.lostAttemptsIn(pod)] as const);
-  const givenUp = new Map(await Promise.all(reading));
+  const abandoned = new Map(await Promise.all(reading));
   for (const [pod, verdict] of verdicts) {
-    storeWorker(aggregation, pod, verdict, givenUp.get(pod) ?? []);
+    storeWorker(aggregation, pod, verdict, abandoned.get(pod) ?? []);
     aggregation.late.push(...(verdict.explained ?? []));
   }
 }
@@ -145,7 +145,7 @@ function storeWorker(
   before: readonly string[],
 ): void {
   const { kept, writes } = aggregation;
-  const { first, late, givenUp } = classifyEnds(ended, before);
+  const { first, late, abandoned: givenUp } = classifyEnds(ended, before);
   for (const attempt of first) aggregation.ended.push(attempt);
   for (const attempt of late) aggregation.late.push(attempt);
   for (const name of givenUp) writes.push(['SADD', kept.lostAttemptsKeyOf(pod), name]);

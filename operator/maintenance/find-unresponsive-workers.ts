@@ -111,7 +111,7 @@ async function examine(
   const taskIds = atMs === undefined && deletionTimestamp !== undefined ? [] : await broker.records.heldIds(uid);
   takeOverRuns(taskIds, who.namespace, objectless);
   const [before, clockAtMs] = [watch.shown, atMs === undefined ? undefined : sinceClockMs + atMs - sinceMs];
-  watch.shown = { pod: who.pod, node: who.node, sinceMs: sinceClockMs, givenUpAtMs: clockAtMs, taskIds };
+  watch.shown = { pod: who.pod, node: who.node, sinceMs: sinceClockMs, requeueAtMs: clockAtMs, taskIds };
   return !isSameReport(before, watch.shown);
 }
 
@@ -129,7 +129,7 @@ function requeueTimeOf({ sinceMs, lostSinceMs }: Watch): number | undefined {
 }
 
 function isSameReport(before: UnresponsiveWorker | undefined, now: UnresponsiveWorker): boolean {
-  return before?.givenUpAtMs === now.givenUpAtMs && before?.taskIds.join() === now.taskIds.join();
+  return before?.requeueAtMs === now.requeueAtMs && before?.taskIds.join() === now.taskIds.join();
 }
 
 function podLocationOf({ metadata: { name, namespace = '' }, spec }: Pod) {

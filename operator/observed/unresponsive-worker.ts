@@ -8,6 +8,6 @@ export interface UnresponsiveWorker {
   /** When it became unresponsive, in milliseconds since 1970. */
   readonly sinceMs: number;
   /** When its messages will be requeued if it stays unresponsive. Undefined while its node responds. */
-  readonly givenUpAtMs: number | undefined;
+  readonly requeueAtMs: number | undefined;
   readonly taskIds: readonly string[];
 }

@@ -45,11 +45,11 @@ export async function startCeleryPod(options: CeleryPodOptions): Promise<CeleryP
     const key = valueFrom?.secretKeyRef?.key as keyof typeof connection | undefined;
     return [name, value ?? (key === undefined ? fields[valueFrom?.fieldRef?.fieldPath ?? ''] : connection[key]) ?? ''];
   });
-  const given = { ...(Object.fromEntries(variables) as Record<string, string>), ARPEGGIO_CONNECTION_DIR: folder };
+  const podEnv = { ...(Object.fromEntries(variables) as Record<string, string>), ARPEGGIO_CONNECTION_DIR: folder };
   const words = [...command, ...args].map((word) => word.replaceAll('$$', '$'));
   const process = startBoundProcess(words as [string, ...string[]], {
     cwd: options.workdir,
-    env: { PYTHONDONTWRITEBYTECODE: '1', C_FORCE_ROOT: '1', ...options.env, ...given },
+    env: { PYTHONDONTWRITEBYTECODE: '1', C_FORCE_ROOT: '1', ...options.env, ...podEnv },
   });
   return {
     uid,

@@ -29,8 +29,8 @@ export interface ObjectStore {
 
 /** The path of `minio`: `ARPEGGIO_TEST_MINIO` if set, or else a package that `micromamba` installs. */
 async function minioProgram(): Promise<string> {
-  const given = process.env['ARPEGGIO_TEST_MINIO'];
-  if (given !== undefined && given !== '') return given;
+  const configured = process.env['ARPEGGIO_TEST_MINIO'];
+  if (configured !== undefined && configured !== '') return configured;
   try {
     return join(await condaPackages('minio', ['minio-server=2025.01.20.14.49.07']), 'bin', 'minio');
   } catch (cause) {

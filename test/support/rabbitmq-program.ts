@@ -25,8 +25,8 @@ export type RabbitProgram = {
  * machine's own, if that has the same major version, or a package that `micromamba` installs into the cache folder.
  */
 export async function rabbitProgram(release: RabbitRelease): Promise<RabbitProgram> {
-  const given = process.env[variableOf(release)];
-  if (given !== undefined && given !== '') return programAt(given);
+  const configured = process.env[variableOf(release)];
+  if (configured !== undefined && configured !== '') return programAt(configured);
   return machinesOwn(release) ?? programAt(await installed(release));
 }
 

@@ -23,8 +23,8 @@ export const otherServers = Object.keys(packages) as readonly OtherServer[];
 export async function otherServerPath(server: OtherServer): Promise<string> {
   const words = server.replace(' ', '-');
   const variable = `ARPEGGIO_TEST_${words.toUpperCase().replaceAll(/[-.]/g, '_')}`;
-  const given = process.env[variable];
-  if (given !== undefined) return given;
+  const configured = process.env[variable];
+  if (configured !== undefined) return configured;
   const wanted = packages[server];
   try {
     return join(await condaPackages(words.toLowerCase(), [wanted]), 'bin', wanted.replace(/=.*/, ''));

@@ -15,12 +15,12 @@ export function newUid(): string {
 export const shard = 0xab;
 export const json = (text: string): JsonText => text as JsonText;
 
-export function request(fence: number, rev: number, given: Partial<AdvanceRequest> = {}): AdvanceRequest {
-  return { fence, rev, records: [], publishes: [], expansions: [], backlogCounts: [], ...given };
+export function request(fence: number, rev: number, overrides: Partial<AdvanceRequest> = {}): AdvanceRequest {
+  return { fence, rev, records: [], publishes: [], expansions: [], backlogCounts: [], ...overrides };
 }
 
-export function slot(state: Slot['state'], given: Partial<Slot> = {}): Slot {
-  return { state, lost: 0, carried: false, attempt: 0, atTicks: 4_000_000, ...given };
+export function slot(state: Slot['state'], overrides: Partial<Slot> = {}): Slot {
+  return { state, lost: 0, carried: false, attempt: 0, atTicks: 4_000_000, ...overrides };
 }
 
 export function succeeded(at: number, text: string): SlotRecord {

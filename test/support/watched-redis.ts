@@ -81,7 +81,7 @@ export async function startWatchedRedis(options: WatchedRedisOptions = {}): Prom
       sentinelPorts.map((port) => call(port, 'SENTINEL', 'SET', masterName, 'down-after-milliseconds', `${ms}`)),
     );
   /** Shortens the Sentinels' timeout only while a failover is expected, so that a busy machine does not cause one. */
-  const untilGivenUp = async (before: number): Promise<void> => {
+  const untilFailedOver = async (before: number): Promise<void> => {
     // Sentinel does not promote a replica that has been disconnected for ten times this long.
     await giveUpAfter(1_000);
     await untilChanged(before);
@@ -122,12 +122,12 @@ export async function startWatchedRedis(options: WatchedRedisOptions = {}): Prom
     killMaster: async () => {
       const port = await master();
       await running.get(port)?.stop(0);
-      await untilGivenUp(port);
+      await untilFailedOver(port);
     },
     hangMaster: async () => {
       const port = await master();
       running.get(port)?.child.kill('SIGSTOP');
-      await untilGivenUp(port);
+      await untilFailedOver(port);
     },
     startKilled: async () => {
       const port = await master();

@@ -24,8 +24,8 @@ export async function setRules({ client, redis, options }: Bench, rules: Rules):
     contentType: 'application/json-patch+json',
     body: JSON.stringify(patch),
   });
-  const given = trafficRulesOf(rules);
-  const wanted = given === undefined ? null : encodeTrafficRules(given);
+  const trafficRules = trafficRulesOf(rules);
+  const wanted = trafficRules === undefined ? null : encodeTrafficRules(trafficRules);
   const isKeyed = (rules.perKey ?? rules.unique) !== undefined;
   await until(`the queue has the rules ${JSON.stringify(rules)}`, patienceMs(options), async () => {
     const stored = await redis.hget(keys.traffic, benchQueue);

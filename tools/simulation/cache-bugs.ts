@@ -62,11 +62,11 @@ export const cacheBugs: Readonly<Record<string, PlantedBug>> = {
 
 function spoilt<Name extends 'find' | 'put'>(
   name: Name,
-  instead: (real: CacheStore[Name], ...given: Parameters<CacheStore[Name]>) => unknown,
+  instead: (real: CacheStore[Name], ...args: Parameters<CacheStore[Name]>) => unknown,
 ): () => void {
   return replaced(MemoryCacheStore.prototype, name, (real) => {
-    return function (this: MemoryCacheStore, ...given: Parameters<CacheStore[Name]>) {
-      return instead(real.bind(this) as CacheStore[Name], ...given);
+    return function (this: MemoryCacheStore, ...args: Parameters<CacheStore[Name]>) {
+      return instead(real.bind(this) as CacheStore[Name], ...args);
     } as MemoryCacheStore[Name];
   });
 }

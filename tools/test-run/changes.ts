@@ -12,12 +12,12 @@ export interface Changes {
 }
 
 /** The files that differ, committed or not, from the merge base with `given`, by default main. */
-export function changesIn(clone: string, given: string | undefined): Changes {
+export function changesIn(clone: string, base: string | undefined): Changes {
   const git = (...args: readonly string[]): string[] | undefined => {
     const { status, stdout } = spawnSync('git', args, { cwd: clone, encoding: 'utf8', maxBuffer: 2 ** 26 });
     return status === 0 ? stdout.split(/[\0\n]/).filter((line) => line !== '') : undefined;
   };
-  const candidates = given === undefined ? ['origin/main', 'main'] : [given];
+  const candidates = base === undefined ? ['origin/main', 'main'] : [base];
   const [found] = candidates.flatMap((since) => {
     const [commit] = git('merge-base', '--end-of-options', since, 'HEAD') ?? [];
     return commit === undefined ? [] : [{ since, commit }];
@@ -25,7 +25,7 @@ export function changesIn(clone: string, given: string | undefined): Changes {
   if (found === undefined) {
     const isShallow = git('rev-parse', '--is-shallow-repository')?.[0] === 'true';
     const way = isShallow ? "run 'git fetch --unshallow'" : 'name another, as in --changed=HEAD';
-    throw new Error(`git finds no commit that ${given ?? 'main'} shares with this branch; ${way}`);
+    throw new Error(`git finds no commit that ${base ?? 'main'} shares with this branch; ${way}`);
   }
   const untracked = git('ls-files', '-z', '--others', '--exclude-standard') ?? [];
   const paths = [...(git('diff', '-z', '--name-only', '--no-renames', found.commit) ?? []), ...untracked];

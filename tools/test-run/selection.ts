@@ -28,8 +28,8 @@ export function select({ suites, changed, failed }: Request): Selection {
   return { suites: suites.filter(hasWork), files, reasons: parts.map(({ reason }) => reason) };
 }
 
-function reached(given: string | undefined, all: readonly TestFile[]): Part {
-  const { since, paths, sources } = changesIn(ROOT, given);
+function reached(base: string | undefined, all: readonly TestFile[]): Part {
+  const { since, paths, sources } = changesIn(ROOT, base);
   if (paths.length === 0)
     return { hasStatic: false, files: [], reason: `nothing has changed since ${since}; try --changed=HEAD~1` };
   const { tests, unknown } = reachOf(all, sources)(paths);

@@ -36,6 +36,6 @@ export async function prepareCall(call: TaskCall, host: CallHost): Promise<Prepa
   const named: [string, unknown][] = [];
   for (const [name, each] of Object.entries(decodeValue(call.kwargsText) as object))
     named.push([name, await (streamed.has(name) ? reader.streamed(each) : reader.resolve(each))]);
-  const given = { args: args.flat(), named: Object.fromEntries(named) };
-  return { ...call, given, tensors: binary === undefined ? undefined : new TensorWriter() };
+  const decodedArguments = { args: args.flat(), named: Object.fromEntries(named) };
+  return { ...call, given: decodedArguments, tensors: binary === undefined ? undefined : new TensorWriter() };
 }

@@ -59,10 +59,10 @@ export async function selectLogs(
  * is too large to be in its Workflow.
  */
 function clientIdStepsOf(workflow: Workflow, tasks: readonly LoggedTask[]): TaskLogFilter['given'] {
-  const given = stepsByClientId(workflow);
+  const clientIdSteps = stepsByClientId(workflow);
   for (const { taskId, step } of tasks)
-    if (taskId !== undefined && decodeTaskId(taskId) === undefined) given.set(taskId, step);
-  return given.size === 0 ? undefined : given;
+    if (taskId !== undefined && decodeTaskId(taskId) === undefined) clientIdSteps.set(taskId, step);
+  return clientIdSteps.size === 0 ? undefined : clientIdSteps;
 }
 
 const failedStates: ReadonlySet<string> = new Set(['Failed', 'Lost', 'Continued']);

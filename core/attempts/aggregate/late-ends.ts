@@ -11,12 +11,12 @@ export interface ClassifiedEnds {
   /** Later ends of attempts that were already abandoned. */
   readonly late: readonly EndedAttempt[];
   /** The names of the newly abandoned attempts. */
-  readonly givenUp: readonly string[];
+  readonly abandoned: readonly string[];
 }
 
 /** Separates first ends from late ones. `before` has the names of the attempts that were abandoned earlier. */
 export function classifyEnds(ended: readonly EndedAttempt[], before: readonly string[]): ClassifiedEnds {
-  if (before.length === 0 && !ended.some(isAbandoned)) return { first: ended, late: [], givenUp: [] };
+  if (before.length === 0 && !ended.some(isAbandoned)) return { first: ended, late: [], abandoned: [] };
   const counted = new Set(before);
   const classified = { first: [] as EndedAttempt[], late: [] as EndedAttempt[], givenUp: [] as string[] };
   for (const attempt of ended) {

@@ -51,7 +51,7 @@ export function evaluate(plan: Plan, state: RunState, context: EvaluationContext
     states: context.blocks?.statesOf(count) ?? new Array<ElementState>(count),
     nextDueTicks: undefined,
     openHandlers: 0,
-    givenUp: undefined,
+    abortedStep: undefined,
     stopping: 0,
   };
   const rootEnded = isOver(visit(walk, 0, outsideMaps, 'Open'));
@@ -79,14 +79,14 @@ function visit(walk: EvaluationWalk, index: number, spot: MemberPosition, admiss
 
 /** Handlers run even within an element that aborted, as they do after a cancel. */
 function visitHandlers(walk: EvaluationWalk, step: PlanStep, spot: MemberPosition, state: ElementState): void {
-  const { givenUp } = walk;
-  walk.givenUp = undefined;
+  const { abortedStep: givenUp } = walk;
+  walk.abortedStep = undefined;
   for (const link of step.links) visit(walk, link, spot, readinessOfCallbacks(state));
   if (step.linkErrors.length > 0) {
     const ofErrbacks = readinessOfErrbacks(walk, { step: step.index, member: spot.member }, state);
     for (const errback of step.linkErrors) visit(walk, errback, spot, ofErrbacks);
   }
-  walk.givenUp = givenUp;
+  walk.abortedStep = givenUp;
 }
 
 /**
@@ -117,7 +117,7 @@ function applyOnFailure(step: PlanStep, state: ElementState): ElementState {
  */
 function isAdmitted(walk: EvaluationWalk, step: PlanStep, spot: MemberPosition): boolean {
   const at = step.index + spot.offset;
-  if (walk.state.cancelled !== '' || walk.givenUp !== undefined || walk.state.admitted.has(at)) return true;
+  if (walk.state.cancelled !== '' || walk.abortedStep !== undefined || walk.state.admitted.has(at)) return true;
   if (walk.changes.length >= maxChangesPerEvaluation || walk.fetch.length >= maxFetchesPerEvaluation) return false;
   const conditionResult = walk.judge(step, spot.member, walk.states);
   if (conditionResult === 'Holds') walk.state.admitted.add(at);

@@ -14,7 +14,7 @@ export interface EvaluatedBlock {
   readonly openHandlers: number;
   readonly admission: Readiness;
   readonly isCancelled: boolean;
-  readonly givenUp: number | undefined;
+  readonly abortedStep: number | undefined;
   readonly stopping: number;
   /** How many of its members were allowed to be in progress. */
   readonly permits: number;

@@ -68,17 +68,17 @@ function exceeds(
 
 /** Visits the members of an element that aborted. It fails once none of them can act any more. */
 export function visitAborted(walk: EvaluationWalk, step: PlanStep, visitMembers: () => ElementState): ElementState {
-  const outer = walk.givenUp;
-  walk.givenUp = step.index;
+  const outer = walk.abortedStep;
+  walk.abortedStep = step.index;
   const hasStopped = isOver(visitMembers());
-  walk.givenUp = outer;
+  walk.abortedStep = outer;
   if (hasStopped) return failedAs(step);
   walk.stopping += 1;
   return 'Active';
 }
 
 /** The failure of a member that counts towards `maxFailures` is no longer tolerated once its element has aborted. */
-export function countedState({ givenUp }: EvaluationWalk, step: PlanStep, state: ElementState): ElementState {
+export function countedState({ abortedStep: givenUp }: EvaluationWalk, step: PlanStep, state: ElementState): ElementState {
   return givenUp === step.parent && state === 'Continued' && step.isCounted === true ? 'Failed' : state;
 }
 
@@ -102,13 +102,13 @@ export function stoppedState(
   { offset }: MemberPosition,
   state: ElementState,
 ): ElementState {
-  if (walk.givenUp === undefined || state !== 'Skipped' || step.kind === 'Map') return state;
+  if (walk.abortedStep === undefined || state !== 'Skipped' || step.kind === 'Map') return state;
   return membersOf(step).some((index) => walk.states[index + offset] !== 'Skipped') ? 'Cancelled' : state;
 }
 
 /** Like `stoppedState`, from the summary of a map's members. */
 export function stoppedMapState(
-  { givenUp }: EvaluationWalk,
+  { abortedStep: givenUp }: EvaluationWalk,
   { skipped, members }: MemberSummary,
   state: ElementState,
 ): ElementState {

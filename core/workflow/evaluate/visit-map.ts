@@ -31,7 +31,7 @@ export function visitMap(walk: EvaluationWalk, step: MapStep, { spot, admission,
   const row: ParallelMembers = {
     count,
     slotOf: (member) => base + member * width,
-    places: walk.givenUp === undefined ? step.maxParallel : undefined,
+    places: walk.abortedStep === undefined ? step.maxParallel : undefined,
     isInner: step.map !== -1,
     evaluateRange: (within, first, end, permits) =>
       admitInOrder({ first, end, admission }, permits, (items) =>
@@ -50,7 +50,7 @@ function visitUnexpanded(
   admission: Readiness,
 ): ElementState {
   if (admission !== 'Open') return admission === 'Closed' ? 'Waiting' : 'Skipped';
-  if (walk.givenUp !== undefined) return 'Skipped';
+  if (walk.abortedStep !== undefined) return 'Skipped';
   if (walk.state.cancelled !== '' && step.role === 'Member') return 'Cancelled';
   if (walk.toExpand.length < maxChangesPerEvaluation) walk.toExpand.push(step.index + offset);
   return 'Active';

@@ -76,7 +76,7 @@ function blockAt(
   const block: EvaluatedBlock = {
     ...{ summary, admission, isCancelled: walk.state.cancelled !== '', sinceTicks: walk.nowTicks },
     ...{ openHandlers: blockWalk.openHandlers, nextDueTicks: blockWalk.nextDueTicks },
-    ...{ givenUp: walk.givenUp, stopping: blockWalk.stopping, permits: places },
+    ...{ abortedStep: walk.abortedStep, stopping: blockWalk.stopping, permits: places },
     ...(blockWalk.due.slots.length === 0 ? {} : { due: blockWalk.due }),
   };
   if (pendingWorkOf(walk) === unfinished && !hasReachedLimit(walk)) blocks.evaluated.store(from, to, block);
@@ -103,11 +103,11 @@ function admitsSameMembers(block: EvaluatedBlock, permits: number): boolean {
 }
 
 function isBlockValid(
-  { state, nowTicks, givenUp }: EvaluationWalk,
+  { state, nowTicks, abortedStep: givenUp }: EvaluationWalk,
   block: EvaluatedBlock,
   admission: Readiness,
 ): boolean {
-  if (block.givenUp !== givenUp) return false;
+  if (block.abortedStep !== givenUp) return false;
   if (block.admission !== admission || block.isCancelled !== (state.cancelled !== '')) return false;
   return nowTicks >= block.sinceTicks && nowTicks < (block.nextDueTicks ?? Infinity);
 }

@@ -26,7 +26,7 @@ export function isPlain(step: PlanStep): step is TaskStep {
 export function visitTask(walk: EvaluationWalk, step: TaskStep, at: number, admission: Readiness): ElementState {
   const settled = settledState(walk.state.slots, at);
   if (settled !== undefined) return countedState(walk, step, settled);
-  if (walk.givenUp !== undefined) return stateAfterAbort(walk, at);
+  if (walk.abortedStep !== undefined) return stateAfterAbort(walk, at);
   const isWaiting = slotStateAt(walk.state.slots, at) === 'Waiting';
   return isWaiting ? visitWaiting(walk, step, at, admission) : visitScheduled(walk, step, at);
 }
@@ -104,7 +104,7 @@ export function visitPlainMembers(
 }
 
 /** Whether every waiting member is due now, and all have the same routing class. */
-function isDueAtOnce({ state, givenUp }: EvaluationWalk, step: TaskStep, admission: Readiness): boolean {
+function isDueAtOnce({ state, abortedStep: givenUp }: EvaluationWalk, step: TaskStep, admission: Readiness): boolean {
   if (admission !== 'Open' || state.cancelled !== '' || givenUp !== undefined || countsFromDue(step)) return false;
   return step.countdownMs === undefined && step.etaMs === undefined && step.retry?.escalateTo === undefined;
 }

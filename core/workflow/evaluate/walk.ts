@@ -30,7 +30,7 @@ export interface EvaluationWalk extends EvaluationContext {
   /** Handlers that have not ended. */
   openHandlers: number;
   /** The innermost aborted step that encloses the visited one. Undefined if there is none. */
-  givenUp: number | undefined;
+  abortedStep: number | undefined;
   /** The number of aborted elements that still have tasks in flight. */
   stopping: number;
 }

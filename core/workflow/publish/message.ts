@@ -93,8 +93,8 @@ export function hasClientId(run: RunIdentity, { given, attempt, state, atTicks }
  * status.
  */
 export function displayedTaskIdOf(run: RunIdentity, plan: Plan, at: StepMember, slot: Slot): string {
-  const givenId = hasClientId(run, slot) ? clientIdOf(plan, at) : undefined;
-  return givenId !== undefined && givenId.length <= 255 ? givenId : endedTaskId(run, at, slot);
+  const clientId = hasClientId(run, slot) ? clientIdOf(plan, at) : undefined;
+  return clientId !== undefined && clientId.length <= 255 ? clientId : endedTaskId(run, at, slot);
 }
 
 /** Returns the round that was running at a given time. */
@@ -132,7 +132,7 @@ export interface DueMessage {
   /** The current time, by the clock of the run's Redis. */
   readonly nowMs: number;
   /** The client id, if the message is to have it. */
-  readonly givenId?: string | undefined;
+  readonly clientId?: string | undefined;
 }
 
 /** The complete message of a due step. `deliveryTag` is unique for each publication. */
@@ -146,7 +146,7 @@ export function messageFor(
   const { attempt } = readSlot(view.state.slots, slotOf(view.plan, view.state.maps, step.index, member));
   const own: AttemptRef = { step: step.index, member, attempt };
   const common = commonFieldsOf(run, view, due, form);
-  if (call.form === 'Plain') return plain(taskIdOf(run, own), call.call, common, due.givenId);
+  if (call.form === 'Plain') return plain(taskIdOf(run, own), call.call, common, due.clientId);
   const { failed } = call;
   const slot = readSlot(view.state.slots, slotOf(view.plan, view.state.maps, failed.step, failed.member));
   const failedId = endedTaskId(run, failed, slot);
@@ -156,7 +156,7 @@ export function messageFor(
   if (!form.carriesErrbacks || !isLoneErrback(step)) {
     const { headers = [], ...told } = plainErrback(errback, { isForCelery: form.carriesErrbacks });
     const marked = { ...common, headers: new Map([...(common.headers ?? []), ...headers]) };
-    return plain(taskIdOf(run, own), told, marked, due.givenId);
+    return plain(taskIdOf(run, own), told, marked, due.clientId);
   }
   // A client may delete what is stored under a client id, with `forget()`.
   if (!slot.given && staysStored(slot.state, failed.failure))
@@ -228,9 +228,9 @@ type CommonFields = Omit<TaskMessageDraft, 'id' | 'task' | 'argsText' | 'kwargsT
   readonly isNew: boolean;
 };
 
-function plain(id: TaskId, { task, args, kwargs }: Call, common: CommonFields, givenId?: string): StepMessage {
-  const draft = { ...common, id: givenId ?? id, task, argsText: listText(args), kwargsText: kwargs };
-  if (givenId !== undefined) draft.headers = new Map(common.headers).set(stepIdHeader, encodeStepIdHeader(id, givenId));
+function plain(id: TaskId, { task, args, kwargs }: Call, common: CommonFields, clientId?: string): StepMessage {
+  const draft = { ...common, id: clientId ?? id, task, argsText: listText(args), kwargsText: kwargs };
+  if (clientId !== undefined) draft.headers = new Map(common.headers).set(stepIdHeader, encodeStepIdHeader(id, clientId));
   return { message: encodeTaskMessage(withMarkedValues(draft, common)), carried: false };
 }
 

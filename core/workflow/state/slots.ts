@@ -111,9 +111,9 @@ export function readSlot(slots: Slots, index: number): Slot {
     atTicks: ticksAt(slots, index),
   };
   if ((flags & (clientIdFlag | cachedFlag)) === 0) return slot;
-  const withGiven: Slot = (flags & clientIdFlag) === 0 ? slot : { ...slot, given: true };
-  if (isOfOtherImageAt(slots, index)) return { ...withGiven, cached: true, ofOtherImage: true };
-  return isCachedAt(slots, index) ? { ...withGiven, cached: true } : withGiven;
+  const withClientId: Slot = (flags & clientIdFlag) === 0 ? slot : { ...slot, given: true };
+  if (isOfOtherImageAt(slots, index)) return { ...withClientId, cached: true, ofOtherImage: true };
+  return isCachedAt(slots, index) ? { ...withClientId, cached: true } : withClientId;
 }
 
 export function isOfOtherImageAt(slots: Slots, index: number): boolean {

@@ -61,7 +61,7 @@ interface Tally {
   readonly active: Set<string>;
   readonly failures: FailedSlot[];
   /** Elements that aborted. They do not count as tasks. */
-  readonly givenUp: FailedSlot[];
+  readonly aborted: FailedSlot[];
   readonly cancelled: TaskSlot[];
 }
 
@@ -75,7 +75,7 @@ const ended: ReadonlySet<ElementState> = new Set(['Succeeded', 'PassedOver', 'Co
 function tallyOf(view: RunView, failedHandlers: FailedHandlers): Tally {
   const { plan, state } = view;
   const none = { done: 0, total: 0, running: 0, failed: 0, succeeded: 0, passedOver: 0 };
-  const tally: Tally = { ...none, active: new Set(), failures: [], givenUp: [], cancelled: [] };
+  const tally: Tally = { ...none, active: new Set(), failures: [], aborted: [], cancelled: [] };
   forEachTaskSlot(plan, state.maps, (step, member, at) => {
     if (step.role === 'Member') count(tally, view, { step, member, at });
     else countIfFailed(view, failedHandlers, { step, member, at });
@@ -115,7 +115,7 @@ export function summarise(run: RunIdentity, view: RunDisplayView, reports: Repor
     held: [...evaluation.dueCounts.values()].reduce((sum, each) => sum + each, 0),
     ...(first === undefined ? {} : { step: others === 0 ? first : `${first} +${others}` }),
     steps: stepRowsOf(run, view, reports),
-    failures: [...tally.givenUp, ...tally.failures]
+    failures: [...tally.aborted, ...tally.failures]
       .slice(0, limits.statusFailures)
       .map((each) => failureRow(run, view, each)),
     notStopped: tally.cancelled
@@ -165,7 +165,7 @@ function countFailedItself(tally: Tally, { plan, state }: RunView, composite: Pl
     const own = slotStateAt(state.slots, at);
     if (own !== 'Failed' && own !== 'Continued') return;
     if (hasAborted(state.slots, at)) {
-      addUpToLimit(tally.givenUp, { step, member, at });
+      addUpToLimit(tally.aborted, { step, member, at });
       return;
     }
     tally.total += 1;

@@ -56,10 +56,10 @@ export class RedisSettlements {
     this.#options = options;
   }
 
-  async perform(given: readonly Settlement[]): Promise<void> {
+  async perform(settlements: readonly Settlement[]): Promise<void> {
     const { results, courier } = this.#options;
     const isOneCall = courier === undefined && 'db' in results;
-    const remaining = isOneCall ? given : await this.#storeRetries(given);
+    const remaining = isOneCall ? settlements : await this.#storeRetries(settlements);
     const forRedis = await courier?.send(remaining.flatMap(({ publications }) => publications));
     const batch = forRedis === undefined ? remaining : remaining.map((each) => withOnlyPublications(each, forRedis));
     if ('db' in results) return this.#call(batch, { ...results, isHere: true });

@@ -14,11 +14,11 @@ export function unresponsiveWorkerOf(
   { run: { identity, plan } }: RunDriver,
   unresponsive: ControllerDeps['silent'],
 ): WorkflowStatus['silentWorker'] {
-  for (const { taskIds, pod, node, sinceMs, givenUpAtMs } of unresponsive.in(namespace).flat()) {
+  for (const { taskIds, pod, node, sinceMs, requeueAtMs } of unresponsive.in(namespace).flat()) {
     const task = taskIds.map(decodeTaskId).find((id) => id?.run48 === identity.run48 && id.round === identity.round);
     if (task === undefined) continue;
     const path = plan.steps[task.step]?.path ?? 'spec';
-    const rerun = givenUpAtMs === undefined ? {} : { againAt: formatConditionTime(givenUpAtMs) };
+    const rerun = requeueAtMs === undefined ? {} : { againAt: formatConditionTime(requeueAtMs) };
     return { path, pod, node, since: formatConditionTime(sinceMs), ...rerun };
   }
   return undefined;

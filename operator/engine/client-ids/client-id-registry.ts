@@ -19,7 +19,7 @@ export interface HoldingRun {
 interface Holder {
   readonly run: HoldingRun;
   readonly slot: number;
-  readonly givenId: string;
+  readonly clientId: string;
   readonly encodedId: string;
 }
 
@@ -40,33 +40,33 @@ export class ClientIdRegistry {
     return this.#byRun.size === 0;
   }
 
-  encodedIdOf(givenId: string): string | undefined {
-    return this.#byClientId.get(givenId)?.encodedId;
+  encodedIdOf(clientId: string): string | undefined {
+    return this.#byClientId.get(clientId)?.encodedId;
   }
 
   clientIdOf(encodedId: string): string | undefined {
-    return this.#byEncoded.get(encodedId)?.givenId;
+    return this.#byEncoded.get(encodedId)?.clientId;
   }
 
   /** Whether a task other than the one in this slot still needs the id. */
-  isHeldByOther(givenId: string, run: HoldingRun, slot: number | undefined): boolean {
-    const holder = this.#byClientId.get(givenId);
+  isHeldByOther(clientId: string, run: HoldingRun, slot: number | undefined): boolean {
+    const holder = this.#byClientId.get(clientId);
     if (holder === undefined || (holder.run === run && holder.slot === slot)) return false;
     const { identity, view, isAhead } = holder.run;
     return identity.round === 0 && (isAhead || !isOver(view.evaluation.states[holder.slot] ?? 'Skipped'));
   }
 
   /** Assigns the id to a task's first attempt. Returns false if another task still needs it. */
-  take(givenId: string, run: HoldingRun, at: StepMember & { readonly slot: number }): boolean {
-    if (this.isHeldByOther(givenId, run, at.slot)) return false;
-    const holder = { run, slot: at.slot, givenId, encodedId: firstIdOf(run, at) };
-    const before = this.#byClientId.get(givenId);
+  take(clientId: string, run: HoldingRun, at: StepMember & { readonly slot: number }): boolean {
+    if (this.isHeldByOther(clientId, run, at.slot)) return false;
+    const holder = { run, slot: at.slot, clientId, encodedId: firstIdOf(run, at) };
+    const before = this.#byClientId.get(clientId);
     if (before?.run === run && before.slot === at.slot) return true;
     if (before !== undefined) this.#byEncoded.delete(before.encodedId);
     const [isFirst, ofRun] = [this.isEmpty, this.#byRun.get(run) ?? []];
     ofRun.push(holder);
     this.#byRun.set(run, ofRun);
-    this.#byClientId.set(givenId, holder);
+    this.#byClientId.set(clientId, holder);
     this.#byEncoded.set(holder.encodedId, holder);
     if (isFirst) this.onFirst();
     return true;
@@ -83,7 +83,7 @@ export class ClientIdRegistry {
 
   release(run: HoldingRun): void {
     for (const holder of this.#byRun.get(run) ?? []) {
-      if (this.#byClientId.get(holder.givenId) === holder) this.#byClientId.delete(holder.givenId);
+      if (this.#byClientId.get(holder.clientId) === holder) this.#byClientId.delete(holder.clientId);
       if (this.#byEncoded.get(holder.encodedId) === holder) this.#byEncoded.delete(holder.encodedId);
     }
     this.#byRun.delete(run);

@@ -47,10 +47,10 @@ function underEitherId<Found>(
   if (ids.isEmpty) return look(encodedIds);
   return look(encodedIds).then(async (byEncodedId) => {
     const open = encodedIds.flatMap((id, at) => {
-      const [givenId, found] = [ids.clientIdOf(id), byEncodedId[at]];
-      return givenId === undefined || (found !== undefined && mayHaveEnded(headOf(found))) ? [] : [{ at, givenId }];
+      const [clientId, found] = [ids.clientIdOf(id), byEncodedId[at]];
+      return clientId === undefined || (found !== undefined && mayHaveEnded(headOf(found))) ? [] : [{ at, clientId }];
     });
-    const others = open.length === 0 ? [] : await look(open.map(({ givenId }) => givenId));
+    const others = open.length === 0 ? [] : await look(open.map(({ clientId }) => clientId));
     const all = [...byEncodedId];
     open.forEach(({ at }, index) => (all[at] = others[index] ?? all[at]));
     return all;

@@ -56,7 +56,7 @@ export class LiveRun {
   readonly inbox: Inbox;
   readonly reported: TaskTelemetry;
   readonly supplies: TextFetcher;
-  readonly given: RunClientIds;
+  readonly clientIds: RunClientIds;
   readonly clientIdResults: ClientIdResults;
   /** Undefined if no task has `cache`. */
   readonly cache: RunCache | undefined;
@@ -76,7 +76,7 @@ export class LiveRun {
     this.#memory = new RunStateCache(options.plan, options.stored, context);
     this.supplies = new TextFetcher({ key: options.key, memory: this.#memory, store: ports.store, workBudget: memory.work });
     this.#inFlight = new RunPermits(options.key.uid, ports.backpressure);
-    this.given = new RunClientIds(this, ports);
+    this.clientIds = new RunClientIds(this, ports);
     this.clientIdResults = new ClientIdResults(this, options.router, ports);
     this.cache = usesCache(this.plan) ? new RunCache(this, ports) : undefined;
     ports.clientIds.takeRecorded(this);

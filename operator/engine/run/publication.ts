@@ -53,7 +53,7 @@ export interface PublishingRun {
   readonly outbox: Pick<Outbox, 'hasCapacity'>;
   readonly supplies: { readonly work: Pick<WorkReservation, 'covers'> };
   readonly reported: Pick<TaskTelemetry, 'trace'>;
-  readonly given: Pick<RunClientIds, 'take' | 'revokeOf'>;
+  readonly clientIds: Pick<RunClientIds, 'take' | 'revokeOf'>;
 }
 
 export interface PublicationPorts {
@@ -80,7 +80,7 @@ export function publicationsOf(
   attempts: readonly DueAttempt[],
   { stranded, newTag, storeClock }: PublicationPorts,
 ): Publications {
-  const { identity, view, nowTicks, outbox, supplies, reported, given } = run;
+  const { identity, view, nowTicks, outbox, supplies, reported, clientIds: given } = run;
   const context: Context = {
     ...{
       identity,
@@ -88,7 +88,7 @@ export function publicationsOf(
       nowTicks,
       newTag,
       reported,
-      given,
+      clientIds: given,
       nowMs: storeClock.nowMs(),
       outcome: () => outcomeOf(identity, view),
     },
@@ -122,11 +122,11 @@ export function publicationsOf(
 
 function addPublished(
   made: { readonly publishes: Publish[]; readonly prerequisites: StoredFailure[]; readonly clientIds: string[] },
-  { publish, prerequisite, givenId }: Published,
+  { publish, prerequisite, clientId }: Published,
 ): void {
   made.publishes.push(publish);
   if (prerequisite !== undefined) made.prerequisites.push(prerequisite);
-  if (givenId !== undefined) made.clientIds.push(givenId);
+  if (clientId !== undefined) made.clientIds.push(clientId);
 }
 
 interface Lacking {
@@ -170,7 +170,7 @@ type Built = Failed | MissingInput | Published | 'Full';
 interface Published {
   readonly publish: Publish;
   readonly prerequisite: StoredFailure | undefined;
-  readonly givenId: string | undefined;
+  readonly clientId: string | undefined;
 }
 
 function publicationOf(context: Context, attempt: DueAttempt, before: number): Built {
@@ -180,7 +180,7 @@ function publicationOf(context: Context, attempt: DueAttempt, before: number): B
   const current = readSlot(state.slots, at);
   const keepsDue = current.state === 'Scheduled' && countsFromDue(step);
   const slot = { ...current, atTicks: keepsDue ? current.atTicks : nowTicks };
-  if (context.given.revokeOf({ step: step.index, member }) !== undefined)
+  if (context.clientIds.revokeOf({ step: step.index, member }) !== undefined)
     return { at, slot: { ...slot, state: 'Cancelled' }, keep: encodeFailure(revokedFailure) };
   const called = tryBuildCall(view, () => callOf(view, step, member, outcome));
   if ('runAgain' in called || 'fetch' in called) return called;
@@ -201,18 +201,18 @@ function publishedAs(
   const { identity, view, nowMs } = context;
   const { at, step, member, route } = attempt;
   // A carrier is not the errback's own message.
-  const givenId = route.carriesErrbacks && isLoneErrback(step) ? undefined : context.given.take(attempt);
+  const clientId = route.carriesErrbacks && isLoneErrback(step) ? undefined : context.clientIds.take(attempt);
   const { trace } = context.reported;
   const form = { ...formFor(view, attempt), deliveryTag: context.newTag(), ...defined({ trace }) };
-  const due = { step, member, call, nowMs, givenId };
+  const due = { step, member, call, nowMs, clientId };
   const { message, carried, prerequisite } = messageFor(identity, view, due, form);
   const publish: Publish = {
     at,
-    slot: { ...slot, state: 'Published', carried, ...(givenId === undefined ? {} : { given: true }) },
+    slot: { ...slot, state: 'Published', carried, ...(clientId === undefined ? {} : { given: true }) },
     dispatch: dispatchTo(attempt, message),
     isCleanUp: step.role !== 'Member',
   };
-  return { publish, prerequisite, givenId };
+  return { publish, prerequisite, clientId };
 }
 
 /** The outbox may lead to RabbitMQ, where all headers share one frame of 128 KiB. Chain and callbacks each get this much. */

@@ -82,7 +82,7 @@ describe('a worker that says nothing and has messages', () => {
     world.speaks = false;
     await pass(600);
     expect(world.retiredAfterS).toEqual([]);
-    const named = { pod: 'w-1', node: 'n', sinceMs: beganMs + 20_000, givenUpAtMs: undefined, taskIds: ['task-1'] };
+    const named = { pod: 'w-1', node: 'n', sinceMs: beganMs + 20_000, requeueAtMs: undefined, taskIds: ['task-1'] };
     expect([silent.in('ml'), silent.in('other'), world.told]).toEqual([[named], [], 1]);
     world.speaks = true;
     await pass(1);
@@ -102,10 +102,10 @@ describe('a worker that says nothing and has messages', () => {
     await pass(40);
     world.isNodeLost = true;
     await pass(10);
-    const [{ givenUpAtMs = 0 } = {}] = silent.in('ml');
-    expect((givenUpAtMs - beganMs) / 1_000).toBeGreaterThanOrEqual(100);
+    const [{ requeueAtMs = 0 } = {}] = silent.in('ml');
+    expect((requeueAtMs - beganMs) / 1_000).toBeGreaterThanOrEqual(100);
     await pass(600);
-    expect(world.retiredAfterS[0]).toBeGreaterThanOrEqual((givenUpAtMs - beganMs) / 1_000);
+    expect(world.retiredAfterS[0]).toBeGreaterThanOrEqual((requeueAtMs - beganMs) / 1_000);
     expect(world.retiredAfterS[0]).toBeLessThan(110);
   });
 

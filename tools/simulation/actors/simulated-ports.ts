@@ -39,7 +39,7 @@ export class SimulatedPorts {
     return {
       ...this.#depths(),
       open: this.opener.open,
-      engineOn: (...given) => this.#engineOn(...given),
+      engineOn: (...args) => this.#engineOn(...args),
       canvasRunStoreOn: () => Promise.resolve(linkedCanvasRunStore(home, this.#linkTo(home, failures.broker))),
       resultsOn: () => this.#results(),
       pastRuns: linkedPastRuns(home, this.#linkTo(home, failures.broker)),

@@ -22,7 +22,7 @@ export function withValues(
   run: (message: TaskMessage) => Performed,
 ): Performed | Promise<Performed> {
   if (!message.headers.has(referenceArgumentsHeader) && !message.headers.has(joinHeader)) return run(message);
-  return given(around, message).then((whole) =>
+  return resolveArguments(around, message).then((whole) =>
     whole === undefined ? gone(message.id) : stored(around, message, run(whole)),
   );
 }
@@ -30,7 +30,7 @@ export function withValues(
 class Gone extends Error {}
 
 /** Returns the message with its references resolved, or undefined if Redis has lost results of a list. */
-async function given({ results, values }: Around, message: TaskMessage): Promise<TaskMessage | undefined> {
+async function resolveArguments({ results, values }: Around, message: TaskMessage): Promise<TaskMessage | undefined> {
   const [mark = ''] = JSON.parse(message.headers.get(referenceArgumentsHeader) ?? '[]') as readonly string[];
   const kept = async (fields: readonly string[]): Promise<readonly JsonText[]> => {
     const texts = (await results.data.joins.kept(runOf(message), fields)).filter((text) => text !== undefined);

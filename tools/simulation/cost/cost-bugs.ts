@@ -63,8 +63,8 @@ function accountsLost(): () => void {
 
 function gapUntold(): () => void {
   return replaced(AttemptEventBatcher.prototype, 'make', (real) => {
-    return function (this: AttemptEventBatcher, ...given) {
-      return real.apply(this, given).map(({ lostSinceMs: _lost, ...batch }) => ({ ...batch, serial: 0 }));
+    return function (this: AttemptEventBatcher, ...args) {
+      return real.apply(this, args).map(({ lostSinceMs: _lost, ...batch }) => ({ ...batch, serial: 0 }));
     };
   });
 }

@@ -27,11 +27,11 @@ export class RecordRedis implements Server {
 
   /** Returns a client whose calls go over the link. Without a link, they are answered immediately. */
   client(link?: Pick<Link, 'call'>): Redis {
-    const call = (command: string, given: readonly unknown[]): Promise<unknown> => {
-      const perform = (): unknown => this.perform(command, given.map(String));
+    const call = (command: string, values: readonly unknown[]): Promise<unknown> => {
+      const perform = (): unknown => this.perform(command, values.map(String));
       return link?.call(command, perform) ?? Promise.resolve(perform());
     };
-    const methods = commands.map((name) => [name, (...given: unknown[]) => call(name, given)] as const);
+    const methods = commands.map((name) => [name, (...values: unknown[]) => call(name, values)] as const);
     return {
       ...Object.fromEntries(methods),
       call,

@@ -29,9 +29,9 @@ const RealDate = Date;
 
 /** Allows a date for a given time, which is only arithmetic, but not `new Date()`, which reads the clock. */
 class TrappedDate extends RealDate {
-  constructor(...given: ConstructorParameters<typeof RealDate> | []) {
-    if (given.length === 0) throw new Trapped('new Date() was called inside a simulated world');
-    super(...given);
+  constructor(...args: ConstructorParameters<typeof RealDate> | []) {
+    if (args.length === 0) throw new Trapped('new Date() was called inside a simulated world');
+    super(...args);
   }
 }
 

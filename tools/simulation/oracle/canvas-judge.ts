@@ -121,11 +121,11 @@ export class CanvasJudge implements SentSurroundings {
   get isOver(): boolean {
     const { timeline } = this.#world;
     const isQuiet = timeline.nowMs - this.#lastResultAtMs >= quietMs;
-    const isEnded = (each: CanvasCase): boolean => this.isGivenUp(each) || this.#faultOf(each) === undefined;
+    const isEnded = (each: CanvasCase): boolean => this.isAbandoned(each) || this.#faultOf(each) === undefined;
     return isQuiet && this.cases.every(isEnded);
   }
 
-  isGivenUp(sent: CanvasCase): boolean {
+  isAbandoned(sent: CanvasCase): boolean {
     const { timeline, swarm } = this.#world;
     return (
       sent.mayBeLost && timeline.nowMs > swarm.faultsEndMs + (sent.hasLostRecord ? unrecordedPatienceMs : patienceMs)
@@ -141,7 +141,7 @@ export class CanvasJudge implements SentSurroundings {
     return (
       sent !== undefined &&
       sent.fate.isCancelled &&
-      this.isGivenUp(sent) &&
+      this.isAbandoned(sent) &&
       !ends.has(statusOf(sent.heard.get(sent.id) ?? ''))
     );
   }
@@ -191,7 +191,7 @@ export class CanvasJudge implements SentSurroundings {
   judgeEnds(): void {
     for (const sent of this.cases) {
       const { findings } = this.#world.oracle;
-      const hasGivenIds = sent.canvas.tasks.some(({ id }) => id !== undefined);
+      const hasClientIds = sent.canvas.tasks.some(({ id }) => id !== undefined);
       const lost = this.#excusesOf(sent);
       const [end, left, ids, object] = [
         this.#faultOfEnd(sent),
@@ -209,7 +209,7 @@ export class CanvasJudge implements SentSurroundings {
         ErrbackLost: this.#mayHaveLostErrback(sent),
       });
       findings.hold('P34', left === undefined, () => `${sent.label} ${left ?? ''}`, lost);
-      if (hasGivenIds) findings.hold('P36', ids === undefined, () => `${sent.label}: ${ids ?? ''}`, lost);
+      if (hasClientIds) findings.hold('P36', ids === undefined, () => `${sent.label}: ${ids ?? ''}`, lost);
       findings.hold('P37', object === undefined, () => `${sent.label} ${object ?? ''}`, lost);
       if (this.#isQuickSuccess(sent))
         findings.hold(
@@ -285,9 +285,9 @@ export class CanvasJudge implements SentSurroundings {
   }
 
   #judgeFirstId({ canvas }: CanvasCase, { task, id, round, attempt }: Pushed, hasLost: boolean): void {
-    const given = canvas.tasks.find((each) => each.task === task)?.id;
-    if (given === undefined || round > 0 || attempt > 0) return;
-    this.#world.oracle.hold('P36', id === given, () => `the first attempt of ${task} has the id ${id}, not ${given}`, {
+    const clientId = canvas.tasks.find((each) => each.task === task)?.id;
+    if (clientId === undefined || round > 0 || attempt > 0) return;
+    this.#world.oracle.hold('P36', id === clientId, () => `the first attempt of ${task} has the id ${id}, not ${clientId}`, {
       NewRound: hasLost,
     });
   }

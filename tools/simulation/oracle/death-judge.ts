@@ -71,13 +71,13 @@ export class DeathJudge {
   }
 
   /** Called when a worker starts a task, or fails it as poison without running it. */
-  judge(text: string, isGivenUp: boolean): void {
-    if (isGivenUp) this.#world.oracle.coverage.add('Task', 'Given up');
-    this.#judgeGivenUp(text, isGivenUp);
-    this.#judgeRunAgain(text, isGivenUp);
+  judge(text: string, isPoison: boolean): void {
+    if (isPoison) this.#world.oracle.coverage.add('Task', 'Given up');
+    this.#checkPoison(text, isPoison);
+    this.#judgeRunAgain(text, isPoison);
   }
 
-  #judgeGivenUp(text: string, isGivenUp: boolean): void {
+  #checkPoison(text: string, isPoison: boolean): void {
     const past = this.#pastOf(text);
     const { alone, among, asked, unheard } = past;
     const { oracle } = this.#world;
@@ -88,12 +88,12 @@ export class DeathJudge {
       CountsForgotten: oracle.brokerLosses > past.lossesBefore,
     };
     const why = (): string => `${messageId(text)} is given up, though only ${textOf(past)}`;
-    const isKept = !isGivenUp || alone >= most;
+    const isKept = !isPoison || alone >= most;
     if (among > 0) oracle.hold('P23', isKept || alone + among < most, why, allowed);
-    if (isGivenUp || asked > 0) oracle.hold('P24', isKept, why, allowed);
+    if (isPoison || asked > 0) oracle.hold('P24', isKept, why, allowed);
   }
 
-  #judgeRunAgain(text: string, isGivenUp: boolean): void {
+  #judgeRunAgain(text: string, isPoison: boolean): void {
     const { oracle } = this.#world;
     const past = this.#pastOf(text);
     const { alone, lastDeath } = past;
@@ -103,7 +103,7 @@ export class DeathJudge {
       past.uncounted += 1;
     past.lastDeath = undefined;
     const most = mostDeathsOf(text);
-    oracle.hold('P23', isGivenUp || alone < most, () => `${messageId(text)} is run again, though ${textOf(past)}`, {
+    oracle.hold('P23', isPoison || alone < most, () => `${messageId(text)} is run again, though ${textOf(past)}`, {
       CountsForgotten: oracle.brokerLosses > past.lossesBefore,
       DeathUncounted: this.#world.swarm.isCelery || (past.uncounted > 0 && alone - past.uncounted < most),
     });

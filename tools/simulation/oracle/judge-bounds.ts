@@ -19,7 +19,7 @@ interface JudgedChange {
 }
 
 /** P6: nothing is sent within an element that has aborted, not even by the change that records the abort. */
-export function judgeGivenUp({ workflow: { plan }, request, after }: JudgedChange, findings: Findings): void {
+export function checkNothingSentAfterAbort({ workflow: { plan }, request, after }: JudgedChange, findings: Findings): void {
   if (plan.hasFailureLimits !== true) return;
   for (const { at, isCleanUp } of request.publishes) {
     const { step, member } = stepMemberOfSlot(after.maps, at);

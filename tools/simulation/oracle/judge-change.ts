@@ -6,7 +6,7 @@ import { isInFlight, slotStateAt, tickMs } from '#core/workflow/state/slots.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import { hindering, type Aftermath } from './aftermath.ts';
 import type { Findings } from './findings.ts';
-import { judgeGivenUp, judgeMapParallel } from './judge-bounds.ts';
+import { checkNothingSentAfterAbort, judgeMapParallel } from './judge-bounds.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
 /** One change of a run, and the state of its world at that time. */
@@ -26,7 +26,7 @@ export interface JudgedChange {
 export function judgeChange(change: JudgedChange, findings: Findings): void {
   judgeCancelled(change, findings);
   judgeParallel(change, findings);
-  judgeGivenUp(change, findings);
+  checkNothingSentAfterAbort(change, findings);
   judgeMapParallel(change, findings);
   judgeSuspended(change, findings);
   judgeDeadline(change, findings);

@@ -38,7 +38,7 @@ export function judgeTimes(ended: EndedRun, reference: Reference): void {
   // due.
   if (findings.excuses('P15', { CountsForgotten: losses > 0, NewRound: stored.head.round > 0 })) return;
   for (const sent of workflow.sent) judgeSent(ended, reference, sent);
-  for (const call of reference.calls.values()) judgeGivenUp(ended, reference, call);
+  for (const call of reference.calls.values()) checkExpired(ended, reference, call);
   for (const claim of workflow.claims) judgeClaim(ended, reference, claim);
 }
 
@@ -82,14 +82,14 @@ function holdToNotEarly(
 }
 
 /** Checks that an attempt which failed for `expires` or `waitLimit` really waited that long. */
-function judgeGivenUp(ended: EndedRun, reference: Reference, call: ExpectedCall): void {
+function checkExpired(ended: EndedRun, reference: Reference, call: ExpectedCall): void {
   const { workflow, stored } = ended;
   const { step, member } = call;
   const slot = slotAt(ended, step, member);
   const at = slot === undefined ? -1 : slotOf(workflow.plan, stored.maps, step, member);
   const atMs = workflow.endedAtMs.get(at);
   if (slot === undefined || atMs === undefined || slot.state === 'Succeeded') return;
-  const type = givenUpAs(stored.kept.get(at));
+  const type = exceededLimitOf(stored.kept.get(at));
   const limit = type && limitOf(ended, reference, { step, member, attempt: slot.attempt })?.[type];
   if (limit === undefined) return;
   const why = (): string =>
@@ -97,7 +97,7 @@ function judgeGivenUp(ended: EndedRun, reference: Reference, call: ExpectedCall)
   holdToNotEarly(ended, { atMs, dueMs: limit.fromMs }, why);
 }
 
-function givenUpAs(kept: RetainedText | undefined): 'expires' | 'waitLimit' | undefined {
+function exceededLimitOf(kept: RetainedText | undefined): 'expires' | 'waitLimit' | undefined {
   const { exc } = decodeFailure(kept);
   if (!exc.includes('"exc_module":"arpeggio"')) return undefined;
   if (exc.includes('"exc_type":"Expired"')) return 'expires';

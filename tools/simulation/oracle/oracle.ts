@@ -234,11 +234,11 @@ export class Oracle implements StoreWitness {
     if (workflow === undefined) return;
     workflow.sent.push({ ...this.#sentOf(fields, queue), lossesWhenMade: this.#lossesWhenMade.get(id) });
     if (queue === retryQueue) this.coverage.add(escalated, 'Sent');
-    if (!byScript) this.#judgeGivenUp(workflow, fields);
+    if (!byScript) this.#checkNotSentAfterEnd(workflow, fields);
   }
 
   /** P6: a message that was withdrawn, or never sent, must not reach a queue after its task has ended. */
-  #judgeGivenUp(workflow: WorkflowCase, { step, member, round }: TaskIdFields): void {
+  #checkNotSentAfterEnd(workflow: WorkflowCase, { step, member, round }: TaskIdFields): void {
     const { stored, plan, endedAtMs } = workflow;
     if (stored === undefined || stored.head.round !== round) return;
     const at = slotOf(plan, stored.maps, step, member);
@@ -346,10 +346,10 @@ export class Oracle implements StoreWitness {
     if (request.newRound === undefined) this.#judgeSlots({ workflow, number }, before, after);
   }
 
-  #judgeFence({ run48 }: RunKey, given: number, client: string): void {
+  #judgeFence({ run48 }: RunKey, used: number, client: string): void {
     const shard = Number.parseInt(run48.slice(0, 2), 16);
     const fence = this.#fences.get(shard) ?? 0;
-    if (given < fence) throw new Violation('P9', `fence ${given} decided after ${fence} was taken`);
+    if (used < fence) throw new Violation('P9', `fence ${used} decided after ${fence} was taken`);
     const taker = this.#takers.get(shard) ?? client;
     this.findings.hold('P9', client === taker, () => `${client} decided after ${taker} took over`, {
       // A Redis that has lost its fences restarts its count, and cannot distinguish an old fence from one that it has

@@ -156,14 +156,14 @@ class Interpreter {
     return this.#states.get(keyOf(this.#stepOf(element), member)) ?? 'Skipped';
   }
 
-  #hasGivenUp(element: Element, member: number): boolean {
+  #isAborted(element: Element, member: number): boolean {
     return element.maxFailures !== undefined && this.#options.hasGivenUp?.(this.#stepOf(element), member) === true;
   }
 
   /** Runs the members of a group, header or map under its `maxFailures`. */
   #bounded(element: Element, where: Where, run: (where: Where) => readonly Outcome[]): Outcome {
     if (element.maxFailures === undefined) return this.#combine(run(where));
-    const isStopped = this.#hasGivenUp(element, where.member);
+    const isStopped = this.#isAborted(element, where.member);
     const outcomes = run({ ...where, ...(isStopped ? { isStopped, counted: 'TooMany' } : { counted: 'Allowed' }) });
     const members = this.#within(element, where.member).slice(0, outcomes.length);
     const failed = members.filter(([inner, of]) => inner.continues !== true && hasFailed(this.#stateOf(inner, of)));
@@ -389,7 +389,7 @@ class Interpreter {
   #firstIn(element: Element, member: number, wanted: 'Failed' | 'Cancelled'): ExpectedCall['failed'] {
     const step = this.#stepOf(element);
     const state = this.#states.get(keyOf(step, member)) ?? 'Skipped';
-    if (element.kind === 'task' || this.#hasGivenUp(element, member) || !this.#isExpanded(element, member, state)) {
+    if (element.kind === 'task' || this.#isAborted(element, member) || !this.#isExpanded(element, member, state)) {
       return (state === 'Cancelled') === (wanted === 'Cancelled') ? { step, member } : undefined;
     }
     for (const [inner, of] of this.#within(element, member)) {

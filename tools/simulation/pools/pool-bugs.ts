@@ -118,8 +118,8 @@ interface Changes {
 }
 
 export function clientWith(client: KubeClient, { asked = (same) => same, told = (same) => same }: Changes): KubeClient {
-  async function* watch(...given: Parameters<KubeClient['watch']>): AsyncGenerator<string, void, undefined> {
-    for await (const line of client.watch(...given)) yield told(line);
+  async function* watch(...args: Parameters<KubeClient['watch']>): AsyncGenerator<string, void, undefined> {
+    for await (const line of client.watch(...args)) yield told(line);
   }
   const call = async (request: KubeRequest): Promise<string> => told(await client.call(await asked(request)));
   return { call, watch, close: () => client.close() } as unknown as KubeClient;

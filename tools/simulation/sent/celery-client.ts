@@ -118,7 +118,7 @@ export class CeleryClient {
     this.#world.timeline.in(afterMs, this.#actor, `asks ${request} of ${sent.name}`, () => {
       void this.#ask(sent, request).then((isAccepted) => {
         if (isAccepted) sent.asked.add(request);
-        else if (!this.judge.isGivenUp(sent)) this.#askLater(sent, request, againMs);
+        else if (!this.judge.isAbandoned(sent)) this.#askLater(sent, request, againMs);
       });
     });
   }

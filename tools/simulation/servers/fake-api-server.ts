@@ -142,15 +142,15 @@ export class FakeApiServer {
     return { continue: token };
   }
 
-  #create(at: ApiPath, given: StoredObject): ApiAnswer {
+  #create(at: ApiPath, submitted: StoredObject): ApiAnswer {
     const { newUid, nowText } = this.#options;
-    const name = newNameOf(given, at, () => newUid(at.collection).slice(-5));
+    const name = newNameOf(submitted, at, () => newUid(at.collection).slice(-5));
     const target = { ...at, name };
     if (this.#known(target) !== undefined) return refusal(409, 'AlreadyExists', `"${name}" already exists`);
-    const { status: _status, ...rest } = given;
+    const { status: _status, ...rest } = submitted;
     const counted = hasGeneration(at) ? { generation: 1 } : {};
     const metadata = {
-      ...{ ...given.metadata, name, namespace: at.namespace, uid: newUid(at.collection) },
+      ...{ ...submitted.metadata, name, namespace: at.namespace, uid: newUid(at.collection) },
       ...{ ...counted, creationTimestamp: nowText() },
     };
     return { status: 201, body: this.#write(target, { ...rest, metadata }, undefined) };

@@ -22,9 +22,9 @@ export function hasGeneration({ collection }: ApiPath): boolean {
 }
 
 /** The name of a new object: its own, or `generateName` with a random suffix. Throws `ApiRefusal`. */
-export function newNameOf(given: StoredObject, at: ApiPath, suffix: () => string): string {
-  const { name, namespace = at.namespace, resourceVersion } = given.metadata;
-  const { generateName } = given.metadata as { readonly generateName?: string };
+export function newNameOf(submitted: StoredObject, at: ApiPath, suffix: () => string): string {
+  const { name, namespace = at.namespace, resourceVersion } = submitted.metadata;
+  const { generateName } = submitted.metadata as { readonly generateName?: string };
   if (namespace !== at.namespace) {
     throw new ApiRefusal(400, 'BadRequest', 'the namespace of the object does not match that of the request');
   }

@@ -45,8 +45,8 @@ export class WatchedBroker extends KeyedMemoryBroker {
     this.#recordingRequeues(() => super.requeue(delivery));
   }
 
-  override requeueFromDeadWorkers(...given: Parameters<KeyedMemoryBroker['requeueFromDeadWorkers']>): Promise<number> {
-    return this.#recordingRequeues(() => super.requeueFromDeadWorkers(...given));
+  override requeueFromDeadWorkers(...args: Parameters<KeyedMemoryBroker['requeueFromDeadWorkers']>): Promise<number> {
+    return this.#recordingRequeues(() => super.requeueFromDeadWorkers(...args));
   }
 
   override requeueFromUnresponsive(podUid: string): Promise<number> {

@@ -15,16 +15,16 @@ function appendToJournal(what: string, key: string): void {
   appendFileSync(ENDURANCE_JOURNAL, `${what} ${key} ${ENDURANCE_START} ${Date.now()}\n`);
 }
 
-async function run(given: readonly unknown[], { key, hold = 0 }: Named): Promise<string> {
-  const whole = key.endsWith('/') ? `${key}${String(given.at(-1))}` : key;
+async function run(args: readonly unknown[], { key, hold = 0 }: Named): Promise<string> {
+  const whole = key.endsWith('/') ? `${key}${String(args.at(-1))}` : key;
   appendToJournal('began', whole);
   await sleep(hold);
   appendToJournal('ended', whole);
   return whole;
 }
 
-export function work(...given: readonly unknown[]): Promise<string> {
-  return run(given.slice(0, -1), given.at(-1) as Named);
+export function work(...args: readonly unknown[]): Promise<string> {
+  return run(args.slice(0, -1), args.at(-1) as Named);
 }
 
 export async function gather(keys: readonly unknown[], named: Named): Promise<number> {
@@ -32,8 +32,8 @@ export async function gather(keys: readonly unknown[], named: Named): Promise<nu
   return new Set(keys.map(String)).size;
 }
 
-export const insist = task({ name: 'insist', maxRetries: 10 }, async (...given: readonly unknown[]) => {
-  const { retryAfterMs, ...named } = given.at(-1) as Named & { readonly retryAfterMs: readonly number[] };
+export const insist = task({ name: 'insist', maxRetries: 10 }, async (...args: readonly unknown[]) => {
+  const { retryAfterMs, ...named } = args.at(-1) as Named & { readonly retryAfterMs: readonly number[] };
   const { request, retry } = current();
   await run([], request.retries === 0 ? named : { ...named, key: `${named.key}~${String(request.retries)}` });
   const afterMs = retryAfterMs[request.retries];
