@@ -59,7 +59,7 @@ export class Twins {
   }
 
   report(header: string, id: string, outcome: string | undefined, isUnshared: boolean): Promise<void> {
-    this.memory.endSurvivor(header, id, outcome, isUnshared);
+    this.memory.endPrimary(header, id, outcome, isUnshared);
     return this.#redis.report({ header, id, outcome, isUnshared });
   }
 

@@ -80,7 +80,7 @@ export class MessageProcessor {
     this.#performPorts = { ...ports, settler: this.#settler, onChordFailure };
     const { survivors } = ports.consumer;
     const terminate = (ids: ReadonlySet<string>): void => void runs.terminate(ids);
-    this.#primaryWatcher = survivors && new PrimaryWatcher({ ...ports, survivors, isRevoked, terminate });
+    this.#primaryWatcher = survivors && new PrimaryWatcher({ ...ports, primaries: survivors, isRevoked, terminate });
     const write = ports.writeAttemptEvents;
     this.#attemptEvents =
       write && new AttemptEventReporter({ ...ports, write, worker: settings.hostname, pod: settings.pod });

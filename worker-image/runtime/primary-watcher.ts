@@ -20,7 +20,7 @@ const TICK_MS = 200;
 const BATCH_SIZE = 50;
 
 export interface PrimaryWatcherPorts extends Pick<WorkerPorts, 'results' | 'log' | 'nowMs' | 'after'> {
-  readonly survivors: Pick<RunningPrimaries, 'pollPrimary'>;
+  readonly primaries: Pick<RunningPrimaries, 'pollPrimary'>;
   readonly isRevoked: (id: string) => boolean;
   readonly terminate: (ids: ReadonlySet<string>) => void;
 }
@@ -108,7 +108,7 @@ export class PrimaryWatcher {
   }
 
   async #poll(watch: Watch): Promise<void> {
-    const { survivors, results, terminate, nowMs } = this.#ports;
+    const { primaries: survivors, results, terminate, nowMs } = this.#ports;
     const { call, running } = watch;
     const isActive = watch.wasActive || running.size > 0;
     watch.wasActive = false;

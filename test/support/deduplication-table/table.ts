@@ -58,7 +58,7 @@ type Start = 'zero' | 'running';
 const targetOf = ({ task }: Cell, start: Start): number => (task === 'keep_last' ? 3 : start === 'zero' ? 1 : 2);
 
 /** For each of the three calls, the number of the primary call whose outcome it gets, or 0 if it ends as revoked. */
-function survivorsOf(cell: Cell, start: Start): readonly number[] {
+function primariesOf(cell: Cell, start: Start): readonly number[] {
   const isRemoved = cell.ending === 'revoke' || cell.ending === 'expiry';
   if (cell.task === 'keep_last') {
     const newest = isRemoved ? 2 : 3;
@@ -70,18 +70,18 @@ function survivorsOf(cell: Cell, start: Start): readonly number[] {
 }
 
 function executionsOf(cell: Cell, start: Start): readonly number[] {
-  const survivors = [...new Set(survivorsOf(cell, start))].filter((call) => call !== 0);
+  const primaries = [...new Set(primariesOf(cell, start))].filter((call) => call !== 0);
   const runsTwice = (at: number): boolean => cell.ending === 'retry' || (cell.ending === 'lost' && at === 0);
-  return survivors.flatMap((call, at) => (runsTwice(at) ? [call, call] : [call]));
+  return primaries.flatMap((call, at) => (runsTwice(at) ? [call, call] : [call]));
 }
 
 /** The state and value of a call, and of the task that follows it in a canvas, as native Celery would store them. */
-function outcomesOf({ cell, way, ending }: Cell, call: number, survivor: number): Record<string, unknown> {
-  const [id, value] = [`${cell}:${call}`, `${cell}:${survivor}`];
+function outcomesOf({ cell, way, ending }: Cell, call: number, primary: number): Record<string, unknown> {
+  const [id, value] = [`${cell}:${call}`, `${cell}:${primary}`];
   const failure = ['FAILURE', expect.stringContaining(value)];
-  const own = survivor === 0 ? ['REVOKED', expect.anything()] : ending === 'failure' ? failure : ['SUCCESS', value];
+  const own = primary === 0 ? ['REVOKED', expect.anything()] : ending === 'failure' ? failure : ['SUCCESS', value];
   const hasSucceeded = own[0] === 'SUCCESS';
-  if (way === 'chain') return { [id]: own, [`${id}:next`]: survivor === 0 ? ['PENDING', null] : own };
+  if (way === 'chain') return { [id]: own, [`${id}:next`]: primary === 0 ? ['PENDING', null] : own };
   if (way !== 'chord') return { [id]: own };
   return { [id]: own, [`${id}:next`]: hasSucceeded ? ['SUCCESS', [value, 'beside']] : ['FAILURE', expect.anything()] };
 }
@@ -133,7 +133,7 @@ async function runCells(pool: TablePool, client: Client, start: Start): Promise<
       }),
     );
   const untilEnded = async (some: readonly Cell[]): Promise<void> => {
-    const rows = some.flatMap((cell) => survivorsOf(cell, start).map((each, at) => outcomesOf(cell, at + 1, each)));
+    const rows = some.flatMap((cell) => primariesOf(cell, start).map((each, at) => outcomesOf(cell, at + 1, each)));
     const expected = Object.assign({}, ...rows) as Record<string, unknown>;
     const stored = Object.keys(expected).filter((id) => (expected[id] as unknown[])[0] !== 'PENDING');
     await until(async () => {

@@ -315,7 +315,7 @@ export class SimulatedWorker {
 
   async #report(id: string, { header, outcome }: Report): Promise<void> {
     if (this.#diesHere('WorkerDiesBeforeResult')) return this.#never();
-    const send = (): void => this.#around.broker.change(({ broker }) => broker.endSurvivor(header, id, outcome));
+    const send = (): void => this.#around.broker.change(({ broker }) => broker.endPrimary(header, id, outcome));
     for (const waitMs of reportsAgainMs) {
       try {
         await this.#toBroker.call('end survivor', send);

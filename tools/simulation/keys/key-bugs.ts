@@ -40,9 +40,9 @@ export const keyBugs: Readonly<Record<string, PlantedBug>> = {
   survivorForgotten: bug('an equal call may begin as soon as a worker has the survivor', last, () =>
     replaced(MemoryCalls.prototype, 'noteTaken', (real) => {
       return function (this: MemoryCalls, entry, tag) {
-        const isSurvivor = real.call(this, entry, tag);
-        this.endSurvivor(entry.call?.name ?? '', entry.id, undefined);
-        return isSurvivor;
+        const isPrimary = real.call(this, entry, tag);
+        this.endPrimary(entry.call?.name ?? '', entry.id, undefined);
+        return isPrimary;
       };
     }),
   ),

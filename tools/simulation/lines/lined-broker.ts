@@ -70,9 +70,9 @@ export class KeyedMemoryBroker extends MemoryBroker {
   }
 
   /** Mirrors `end-unique.lua`. */
-  endSurvivor(header: string, id: string, outcome: string | undefined, isUnshared = false): void {
+  endPrimary(header: string, id: string, outcome: string | undefined, isUnshared = false): void {
     const [name = '', queue = ''] = header.split(' ');
-    this.lines.get(queue)?.calls.endSurvivor(name, id, outcome, isUnshared);
+    this.lines.get(queue)?.calls.endPrimary(name, id, outcome, isUnshared);
   }
 
   /** Mirrors `claim.lua`. A worker with a keyed queue must have no other queue, and no running tasks. */

@@ -54,10 +54,10 @@ export class MemoryCalls {
     return Math.min(...this.#timers.values());
   }
 
-  isSurvivorBack(message: ReadMessage): boolean {
-    const survivor = this.#groupOf(message)?.running;
-    if (survivor?.id !== message.id || survivor.where.entry !== undefined) return false;
-    return message.retries > survivor.retries || !this.#around.isHeld(survivor.where.tag ?? '');
+  isReturningPrimary(message: ReadMessage): boolean {
+    const primary = this.#groupOf(message)?.running;
+    if (primary?.id !== message.id || primary.where.entry !== undefined) return false;
+    return message.retries > primary.retries || !this.#around.isHeld(primary.where.tag ?? '');
   }
 
   recordLocation(message: ReadMessage, where: Running['where']): void {
@@ -69,10 +69,10 @@ export class MemoryCalls {
   admit(entry: Entry, { name, rule }: NonNullable<Entry['call']>): void {
     const group = this.#groups.get(name) ?? { name, keepsLast: false };
     const { waiting, running } = group;
-    const survivor = waiting ?? running;
+    const primary = waiting ?? running;
     const joins = entry.isOld || joinsRunning(group, entry, rule);
     if (running !== undefined && running.id === entry.behind) this.#merge(running, entry);
-    else if (survivor !== undefined && joins) this.#merge(survivor, entry);
+    else if (primary !== undefined && joins) this.#merge(primary, entry);
     else this.#wait(group, entry, rule);
   }
 
@@ -99,7 +99,7 @@ export class MemoryCalls {
     this.ended.delete(entry);
     const group = this.#groupOf(entry);
     if (group === undefined) return;
-    for (const survivor of [group.waiting, group.running]) survivor?.merged.delete(entry);
+    for (const primary of [group.waiting, group.running]) primary?.merged.delete(entry);
     if (group.waiting?.entry === entry) this.lose(group, 'waiting');
     else if (group.running?.where.entry === entry) this.lose(group, 'running');
     this.#settle(group);
@@ -121,7 +121,7 @@ export class MemoryCalls {
   }
 
   /** Ends a primary call. If there is no outcome, one of its duplicates runs instead. */
-  endSurvivor(name: string, id: string, outcome: string | undefined, isUnshared = false): void {
+  endPrimary(name: string, id: string, outcome: string | undefined, isUnshared = false): void {
     const group = this.#groups.get(name);
     if (group?.running?.id !== id) return;
     const copy = group.running.where.entry;

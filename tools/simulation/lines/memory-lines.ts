@@ -68,7 +68,7 @@ export class MemoryKeyQueues {
 
   admit(text: string, { list, rank }: { readonly list: string; readonly rank: number }, rules: KeyRules): void {
     const message = readMessage(text, rules);
-    const isSurvivor = this.calls.isSurvivorBack(message);
+    const isPrimary = this.calls.isReturningPrimary(message);
     const before = this.roundRobin.placeIfBack(message);
     const back = wayBack(text, message.key, before);
     if (back.isUnbegun === true) this.roundRobin.giveStartBack(message.key, before!.startMs);
@@ -79,10 +79,10 @@ export class MemoryKeyQueues {
     const entry = { ...message, text, list, score, mark };
     this.entries.set(mark, entry);
     if (entry.hasOutcome) this.calls.ended.set(entry, '');
-    else if (entry.call !== undefined && !isSurvivor) this.calls.admit(entry, entry.call);
+    else if (entry.call !== undefined && !isPrimary) this.calls.admit(entry, entry.call);
     else {
       this.roundRobin.enqueue(entry, score, back.isFirst);
-      if (isSurvivor) this.calls.recordLocation(entry, { entry });
+      if (isPrimary) this.calls.recordLocation(entry, { entry });
     }
   }
 
@@ -132,8 +132,8 @@ export class MemoryKeyQueues {
     if (entry === undefined) return undefined;
     this.entries.delete(entry.mark);
     const header = `${entry.call?.name} ${this.#options.queue}`;
-    const isSurvivor = this.calls.noteTaken(entry, taker.tag);
-    return { text: isSurvivor ? withHeader(entry.text, uniqueHeader, header) : entry.text, isMerged: false };
+    const isPrimary = this.calls.noteTaken(entry, taker.tag);
+    return { text: isPrimary ? withHeader(entry.text, uniqueHeader, header) : entry.text, isMerged: false };
   }
 
   #takeMerged({ mayRun }: Taker) {
