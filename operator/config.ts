@@ -193,8 +193,8 @@ const gib = 1024 * mib;
 
 function parsePayloadLimits(env: Environment): PayloadLimits {
   const { resultBytes, listBytes } = defaultPayloadLimits;
-  const result = parseBytes(env, 'ARPEGGIO_MAX_RESULT_BYTES', { fallback: resultBytes, mostMib: 64 });
-  const list = parseBytes(env, 'ARPEGGIO_MAX_LIST_BYTES', { fallback: listBytes, mostMib: 256 });
+  const result = parseBytes(env, 'ARPEGGIO_MAX_RESULT_BYTES', { fallback: resultBytes, maxMib: 64 });
+  const list = parseBytes(env, 'ARPEGGIO_MAX_LIST_BYTES', { fallback: listBytes, maxMib: 256 });
   if (list >= result) return { resultBytes: result, listBytes: list };
   const minimum = `ARPEGGIO_MAX_RESULT_BYTES, ${result}`;
   throw new ConfigError(
@@ -215,11 +215,11 @@ function parseMemory(env: Environment, name: string): number {
 function parseBytes(
   env: Environment,
   name: string,
-  { fallback, mostMib }: { readonly fallback: number; readonly mostMib: number },
+  { fallback, maxMib }: { readonly fallback: number; readonly maxMib: number },
 ): number {
   const text = env[name] ?? String(fallback);
   const bytes = /^\d+$/.test(text) ? Number(text) : NaN;
-  if (bytes >= kib && bytes <= mostMib * mib) return bytes;
-  const range = `${kib} (1 KiB) to ${mostMib * mib} (${mostMib} MiB)`;
+  if (bytes >= kib && bytes <= maxMib * mib) return bytes;
+  const range = `${kib} (1 KiB) to ${maxMib * mib} (${maxMib} MiB)`;
   throw new ConfigError(`${name} is "${text}"; it must be a whole number of bytes, ${range}`);
 }

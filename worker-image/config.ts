@@ -164,13 +164,13 @@ interface IntegerLimits {
 function integerOf(
   env: Environment,
   name: string,
-  { fallback: otherwise, min: least, max: most }: IntegerLimits,
+  { fallback: otherwise, min: min, max: max }: IntegerLimits,
 ): number {
   const text = env[name];
   if (text === undefined || text === '') return otherwise;
   const value = Number(text);
-  if (Number.isInteger(value) && value >= least && value <= most) return value;
-  throw new ConfigError(`${name} is ${text}; give a whole number from ${least} to ${most}`);
+  if (Number.isInteger(value) && value >= min && value <= max) return value;
+  throw new ConfigError(`${name} is ${text}; give a whole number from ${min} to ${max}`);
 }
 
 function booleanOf(env: Environment, name: string): boolean | undefined {

@@ -62,7 +62,7 @@ function asWorkflow(manifest: Manifest, spec: object): Manifest {
 
 /** Formats the rule of a schedule and its next run times, in its time zone. */
 export function formatNextTimes({ manifest, spec, timetable }: CheckedSchedule, nowMs: number): string {
-  const times = timesIn(timetable, { afterMs: nowMs, throughMs: Infinity, most: shownTimes }).map((ms) => {
+  const times = timesIn(timetable, { afterMs: nowMs, throughMs: Infinity, maxCount: shownTimes }).map((ms) => {
     const weekday = new Date(ms + timetable.zone.offsetMsAt(ms)).toUTCString().slice(0, 3);
     return `  ${weekday} ${zonedText(ms, timetable.zone)}`;
   });

@@ -103,7 +103,7 @@ async function findNewerCanvasRun<T extends KubeObject>(
   const { namespace } = call.cluster;
   const firsts: KubeObject[] = than === undefined ? [] : [than];
   for (const fieldSelector of canvasRunListSelectors)
-    firsts.push(...(await listCanvasRuns(call, { namespace, most: 1, fieldSelector })).runs);
+    firsts.push(...(await listCanvasRuns(call, { namespace, maxRuns: 1, fieldSelector })).runs);
   const newest = sortOldestFirst(firsts).at(-1);
   // Reads the run again, because list responses omit the canvas.
   return newest === undefined || newest === than ? undefined : findCanvas<T>(call, kind, newest.metadata.name);

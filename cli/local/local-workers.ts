@@ -98,7 +98,7 @@ export class LocalWorkers {
     while (shouldWait());
     clearTimeout(notice);
     for (const [task, calls] of Map.groupBy(this.#delayedTasks(python), (each) => each.task)) {
-      const dueIn = formatDuration(calls.reduce((least, { inMs }) => Math.min(least, inMs), Infinity));
+      const dueIn = formatDuration(calls.reduce((minMs, { inMs }) => Math.min(minMs, inMs), Infinity));
       say(`not run: ${task}, ${calls.length === 1 ? 'which is' : `${calls.length} calls, the first`} due in ${dueIn}`);
     }
     return broken;

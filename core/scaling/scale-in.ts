@@ -28,7 +28,7 @@ export interface ScaleInTarget {
   /** The number of pods that is enough for the work. */
   readonly wanted: number;
   /** The configured maximum number of pods, which applies even if they are busy. */
-  readonly most: number;
+  readonly maxReplicas: number;
 }
 
 /** The actions, in this order, that make Kubernetes remove only pods without work. */
@@ -51,7 +51,7 @@ export type ScaleInWait = 'BusyPods' | 'Rollout' | 'Rest';
  * as they have no messages. A busy pod is removed only if the pool exceeds its maximum. The plan depends only on
  * observations, so any operator can continue it.
  */
-export function planScaleIn(pods: readonly ScaleInPod[], { replicas, wanted, most }: ScaleInTarget): ScaleInPlan {
+export function planScaleIn(pods: readonly ScaleInPod[], { replicas, wanted, maxReplicas: most }: ScaleInTarget): ScaleInPlan {
   const first = pods.toSorted(compareRemovalOrder).slice(0, Math.max(0, pods.length - wanted));
   // During a rollout there may temporarily be more pods than replicas. That is no reason to cordon a pod.
   const chosen = replicas > wanted ? first : first.filter(({ isCordoned: isResting }) => isResting);

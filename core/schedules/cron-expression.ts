@@ -17,8 +17,8 @@ export interface CronExpression {
 
 export interface CronField {
   readonly name: string;
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
   /** The names of the values, starting with the minimum. */
   readonly words?: readonly string[];
 }
@@ -27,14 +27,14 @@ const monthNames = 'january february march april may june july august september 
 
 /** In the order in which they appear in an expression. */
 export const cronFields = {
-  minute: { name: 'minute', least: 0, most: 59 },
-  hour: { name: 'hour', least: 0, most: 23 },
-  day: { name: 'day of the month', least: 1, most: 31 },
-  month: { name: 'month', least: 1, most: 12, words: monthNames.split(' ') },
+  minute: { name: 'minute', min: 0, max: 59 },
+  hour: { name: 'hour', min: 0, max: 23 },
+  day: { name: 'day of the month', min: 1, max: 31 },
+  month: { name: 'month', min: 1, max: 12, words: monthNames.split(' ') },
   weekday: {
     name: 'weekday',
-    least: 0,
-    most: 6,
+    min: 0,
+    max: 6,
     words: ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday'],
   },
 } as const satisfies Record<string, CronField>;
@@ -94,7 +94,7 @@ export function parseCronField(text: string, field: CronField): Result<readonly 
   return ok([...values].toSorted((one, other) => one - other));
 }
 
-function syntaxAdvice({ least, most, words }: CronField): string {
+function syntaxAdvice({ min: least, max: most, words }: CronField): string {
   const names = words === undefined ? '' : `, a name such as ${words[1]?.slice(0, 3) ?? ''}`;
   return `write *, a number from ${least} to ${most}${names}, a range such as 1-5, a step such as */2, or a list of these`;
 }
@@ -103,16 +103,16 @@ function valuesOfPart(part: string, field: CronField): readonly number[] | undef
   const match = /^(?:[*?]|(\w+)(?:-(\w+))?)(?:\/(0*[1-9]\d*))?$/.exec(part);
   if (match === null) return undefined;
   const [first, last, step] = [match.at(1), match.at(2), match.at(3)];
-  const from = first === undefined ? field.least : valueOf(first, field);
+  const from = first === undefined ? field.min : valueOf(first, field);
   // `5/15` runs to the end of the field, as `*/15` does.
   const end = last ?? (step === undefined ? first : undefined);
-  const to = end === undefined ? field.most : valueOf(end, field);
+  const to = end === undefined ? field.max : valueOf(end, field);
   if (from === undefined || to === undefined) return undefined;
   return cronRangeOf(from, to, field).filter((_, at) => at % Number(step ?? 1) === 0);
 }
 
 /** Returns the values from `from` to `to`, inclusive. The range wraps from the field's maximum to its minimum. */
-export function cronRangeOf(from: number, to: number, { least, most }: CronField): readonly number[] {
+export function cronRangeOf(from: number, to: number, { min: least, max: most }: CronField): readonly number[] {
   const size = most - least + 1;
   const length = to - from + 1 + (to < from ? size : 0);
   return Array.from({ length }, (_, at) => least + ((from - least + at) % size));
@@ -121,10 +121,10 @@ export function cronRangeOf(from: number, to: number, { least, most }: CronField
 function valueOf(text: string, field: CronField): number | undefined {
   if (!/^\d+$/.test(text)) {
     const at = field.words?.findIndex((word) => word === text || word.slice(0, 3) === text) ?? -1;
-    return at === -1 ? undefined : field.least + at;
+    return at === -1 ? undefined : field.min + at;
   }
   const value = Number(text);
   // 7 is Sunday, too.
-  const max = field === cronFields.weekday ? 7 : field.most;
-  return value >= field.least && value <= max ? value : undefined;
+  const max = field === cronFields.weekday ? 7 : field.max;
+  return value >= field.min && value <= max ? value : undefined;
 }

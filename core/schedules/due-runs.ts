@@ -49,7 +49,7 @@ export function dueAtMs(timeMs: number, { schedule, timetable }: Omit<DueFacts, 
 export function findDueRuns(status: CronWorkflowStatus, facts: DueFacts): DueRuns {
   const { timetable, nowMs } = facts;
   const afterMs = msOf(status.cursor ?? '');
-  const passed = timesIn(timetable, { afterMs, throughMs: nowMs, most: timesPerPass });
+  const passed = timesIn(timetable, { afterMs, throughMs: nowMs, maxCount: timesPerPass });
   const hasMore = passed.length === timesPerPass;
   const due = passed.filter((timeMs, at) => at < passed.length - 1 || dueAtMs(timeMs, facts) <= nowMs);
   const wanted = hasMore ? due.slice(-scheduleLimits.madeUp) : notSuperseded(due, facts);

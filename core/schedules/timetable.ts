@@ -109,7 +109,7 @@ function readInterval({ every = '', offset = '0s' }: Timing, zone: TimeZone): Pa
 /** Returns the first times after `afterMs`, up to and including `throughMs`. */
 export function timesIn(
   { after }: Timetable,
-  { afterMs, throughMs, most }: { readonly afterMs: number; readonly throughMs: number; readonly most: number },
+  { afterMs, throughMs, maxCount: most }: { readonly afterMs: number; readonly throughMs: number; readonly maxCount: number },
 ): readonly number[] {
   const times: number[] = [];
   for (let ms = after(afterMs); ms !== undefined && ms <= throughMs && times.length < most; ms = after(ms))

@@ -20,7 +20,7 @@ export interface AttemptSearch {
   readonly sinceMs: number;
   readonly untilMs: number;
   /** The search stops once it has this many matches. */
-  readonly most: number;
+  readonly maxMatches: number;
   /** A prefilter: a packed entry is only unpacked if it contains one of these strings. */
   readonly clues?: readonly string[] | undefined;
   readonly isWanted: (attempt: EndedAttempt) => boolean;
@@ -34,7 +34,7 @@ export async function searchRing(
   ring: AttemptRing,
   search: AttemptSearch,
 ): Promise<EndedAttempt[]> {
-  const { sinceMs, untilMs, most, clues } = search;
+  const { sinceMs, untilMs, maxMatches: most, clues } = search;
   const found: EndedAttempt[] = [];
   let cutoffMs = -Infinity;
   for await (const { atMs, text } of store.entries(ring, sinceMs, untilMs + entrySpanMs)) {

@@ -80,7 +80,7 @@ export interface DeadLetterEntries extends QueueEntries {
 }
 
 export interface DeadLetterRetention {
-  readonly most: number;
+  readonly maxCount: number;
   /** Dead letters from before this time are deleted. Undefined for no age limit. */
   readonly sinceMs: number | undefined;
 }

@@ -17,7 +17,7 @@ export function oldestFirst(one: RunListCursor, other: RunListCursor): number {
 export interface RunListQuery {
   /** The last run of the previous page. */
   readonly after?: RunListCursor | undefined;
-  readonly most: number;
+  readonly limit: number;
   /** Omits legacy small runs, each of which has to be planned to be listed. Default false. */
   readonly skipsSmall?: boolean;
   /** Omits the legacy small runs whose head lacks this lower-case text. Default: none is omitted. */

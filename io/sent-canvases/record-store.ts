@@ -82,7 +82,7 @@ export interface RecordReader {
   /** Reads live or finished runs, each by its name or run id. Undefined where this connection has none. */
   read(runs: readonly string[], parts?: 'WithMessage'): Promise<readonly (RunRecord | undefined)[]>;
   /** Latest first. A page may have more than `most`. */
-  list(order: 'Live' | 'Succeeded', page: Pick<RunListQuery, 'after' | 'most'>): Promise<readonly RunListCursor[]>;
+  list(order: 'Live' | 'Succeeded', page: Pick<RunListQuery, 'after' | 'limit'>): Promise<readonly RunListCursor[]>;
   /** The operator's setting `showResults`, as it last stored it. The data API does not have that setting itself. */
   showsResults(): Promise<boolean>;
   /** Leaves a request for the operator. False if there is no such record. */

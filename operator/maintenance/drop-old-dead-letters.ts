@@ -27,8 +27,8 @@ export const dropOldDeadLetters: Job = ({ log, nowMs }) => ({
 async function dropFrom({ broker }: OpenConnection, queue: TaskQueue, nowMs: number): Promise<number> {
   const { deadLetters } = queue.spec;
   if (deadLetters === undefined) return 0;
-  const { maxKept: most = limits.deadLetters, ttl = '' } = deadLetters;
+  const { maxKept: maxCount = limits.deadLetters, ttl = '' } = deadLetters;
   const ttlMs = parseDurationMs(ttl);
   const sinceMs = ttlMs === undefined ? undefined : nowMs - ttlMs;
-  return broker.contentsOf(wireNameOf(queue)).dead.dropOld({ most, sinceMs });
+  return broker.contentsOf(wireNameOf(queue)).dead.dropOld({ maxCount, sinceMs });
 }

@@ -53,13 +53,13 @@ describe('old dead letters', () => {
   ])('$why', async ({ hours, most, sinceHours, kept }) => {
     await bury(...hours);
     const sinceMs = sinceHours === undefined ? undefined : nowMs - sinceHours * hourMs;
-    expect(await pruneDeadLetters(redis.client(), list, { most, sinceMs })).toBe(hours.length - kept.length);
+    expect(await pruneDeadLetters(redis.client(), list, { maxCount: most, sinceMs })).toBe(hours.length - kept.length);
     expect(await left()).toEqual(kept);
   });
 
   test('are dropped at once, however many are old', async () => {
     await bury(...new Array<number>(1_700).fill(3), 1);
-    expect(await pruneDeadLetters(redis.client(), list, { most: 10_000, sinceMs: nowMs - 2 * hourMs })).toBe(1_700);
+    expect(await pruneDeadLetters(redis.client(), list, { maxCount: 10_000, sinceMs: nowMs - 2 * hourMs })).toBe(1_700);
     expect(await left()).toEqual(['1']);
   });
 

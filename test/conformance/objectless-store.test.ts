@@ -44,7 +44,7 @@ const ended = (name: string, state: string, expiresAtMs = 1e6): CanvasRunWrite[]
   { is: 'End', run: runOf(name, state), expiresAtMs },
 ];
 const namesOn = async (store: CanvasRunStore, shelf: CanvasRunList): Promise<string[]> =>
-  (await store.list(shelf, { most: 100 })).map(({ run }) => run.metadata.name);
+  (await store.list(shelf, { limit: 100 })).map(({ run }) => run.metadata.name);
 
 describe.each([
   ['in memory', (): CanvasRunStore => new MemoryCanvasRunStore()],
@@ -57,7 +57,7 @@ describe.each([
     const read = await store.read('a');
     expect(stringifyJson(read?.spec)).toBe('{"task":"add","args":[1.0],"ttlAfterFinished":"1h","cancel":true}');
     expect((await store.load()).runs).toEqual([read]);
-    expect(await store.list('Live', { most: 5 })).toEqual([{ atMs: 1, run: changed }]);
+    expect(await store.list('Live', { limit: 5 })).toEqual([{ atMs: 1, run: changed }]);
     await write(store, 2, { is: 'Remove', name: 'a' });
     expect([await store.read('a'), await store.uids(), await store.apart('uid-a')]).toEqual([undefined, [], 'large']);
     await store.removeOffloadedCanvas('uid-a');
@@ -83,7 +83,7 @@ describe.each([
     const store = open();
     await write(store, 1, add('z'));
     await write(store, 2, add('a'), add('c'), add('b'));
-    const page = await store.list('Live', { after: { atMs: 2, name: 'b' }, most: 2 });
+    const page = await store.list('Live', { after: { atMs: 2, name: 'b' }, limit: 2 });
     expect(page.map(({ run }) => run.metadata.name)).toEqual(['a', 'z']);
   });
 

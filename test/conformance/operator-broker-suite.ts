@@ -125,8 +125,8 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     test('are dropped when they are too many or too old', async () => {
       const { dead, bury } = await queueOf();
       for (const day of [1, 2, 3, 4]) await bury(`day ${day}`, new Date(Date.UTC(2026, 0, day)));
-      expect(await dead.dropOld({ most: 3, sinceMs: undefined })).toBe(1);
-      expect(await dead.dropOld({ most: 3, sinceMs: Date.UTC(2026, 0, 4) })).toBe(2);
+      expect(await dead.dropOld({ maxCount: 3, sinceMs: undefined })).toBe(1);
+      expect(await dead.dropOld({ maxCount: 3, sinceMs: Date.UTC(2026, 0, 4) })).toBe(2);
       expect(parseDeadLetterEntry((await dead.find(await markOf(dead, 1)))!.entry).message).toBe('day 4');
     });
   });

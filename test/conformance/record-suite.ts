@@ -78,8 +78,8 @@ export function recordSuite(open: () => RecordPlace): void {
       claims: new Map(),
     });
     expect(await records.read([run48Of(uidOf('a')), 'c'])).toEqual([{ ...whole, message: '' }, undefined]);
-    const [newest] = await records.list('Live', { most: 1 });
-    expect([newest, ...(await records.list('Live', { after: newest, most: 5 }))]).toMatchObject([
+    const [newest] = await records.list('Live', { limit: 1 });
+    expect([newest, ...(await records.list('Live', { after: newest, limit: 5 }))]).toMatchObject([
       { name: 'b' },
       { name: 'a' },
     ]);

@@ -4,7 +4,7 @@ import { borrowCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const hastyWorker = new URL('./worker/hasty-worker.ts', import.meta.url).pathname;
 const deaths: EnduranceOptions = {
-  ...{ tasks: 300, lengthMs: 12_000, faultEveryMs: 2_500, faults: 'Deaths', interruptions: 0, seed: 1 },
+  ...{ tasks: 300, lengthMs: 12_000, faultIntervalMs: 2_500, faults: 'Deaths', interruptions: 0, seed: 1 },
   ...{ broker: 'redis', pods: { prefork: 1, threads: 1, node: 1 }, tell: () => undefined, openCluster: borrowCluster },
   isPlain: true,
 };

@@ -266,7 +266,7 @@ test('many failures get a bounded number of Workflows, and the others can be fou
   const ids = await Promise.all(Array.from({ length: 250 }, () => site.send(call('fickle', 'flood'))));
   for (const id of ids) await site.untilEnd(id, 'FAILURE');
   await expect.poll(async () => (await site.store.counts()).Live).toBe(0);
-  const left = await site.store.list('Failed', { most: 1_000 });
+  const left = await site.store.list('Failed', { limit: 1_000 });
   expect(left.length).toBeGreaterThan(0);
   expect((await site.objects()).length - before).toBe(250 - left.length);
   const name = left[0]?.run.metadata.name ?? '';

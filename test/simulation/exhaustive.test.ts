@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Canvas, Task } from '../../tools/simulation/canvas/canvas.ts';
-import { tryEveryOrder } from '../../tools/simulation/every-order.ts';
+import { tryAllInterleavings } from '../../tools/simulation/every-order.ts';
 import { crashedAt, effectsOf, smallWorld } from '../../tools/simulation/exhaustive.ts';
 
 function task(name: string, more: Partial<Task> = {}): Task {
@@ -80,7 +80,7 @@ describe('every crash point', () => {
 
 describe('every order with at most two preemptions', () => {
   test.each(scenarios)('$name', async ({ canvas }) => {
-    const { orders, violations } = await tryEveryOrder(canvas);
+    const { orders, violations } = await tryAllInterleavings(canvas);
     expect(violations).toEqual([]);
     expect(orders).toBeGreaterThan(100);
   });

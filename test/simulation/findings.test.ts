@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Findings } from '../../tools/simulation/oracle/findings.ts';
-import { leastChecked, promiseNames } from '../../tools/simulation/oracle/promises.ts';
+import { minCheckedPercent, promiseNames } from '../../tools/simulation/oracle/promises.ts';
 import { emptyTally } from '../../tools/simulation/report.ts';
 import { tooSeldomChecked } from '../../tools/simulation/strictness.ts';
 
@@ -30,6 +30,6 @@ test('no allowance excuses a judge that falls over', () => {
 test.each(promiseNames)('%s is reported when it is checked in fewer worlds than its recorded share', (promise) => {
   const seeds = 10_000;
   const checked = Object.fromEntries(promiseNames.map((each) => [each, seeds]));
-  checked[promise] = Math.floor((seeds * leastChecked[promise]) / 200);
+  checked[promise] = Math.floor((seeds * minCheckedPercent[promise]) / 200);
   expect(tooSeldomChecked({ ...emptyTally(), seeds, checked })).toEqual([expect.stringMatching(`^${promise} `)]);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { KnownSlots } from '../../tools/simulation/oracle/known-slots.ts';
-import { mostWaiting } from '../../tools/simulation/oracle/window-size.ts';
+import { maxWaiting } from '../../tools/simulation/oracle/window-size.ts';
 
 describe('the slots that an operator may know of', () => {
   const known = new KnownSlots();
@@ -35,5 +35,5 @@ test.each([
   { least: 2, most: 2, takenLately: 0, may: 2 * 2 + 16 + 1 + 3, why: 'few are, for long' },
   { least: 2, most: 2, takenLately: 50, may: 50 + 1 + 3, why: 'they are so fast' },
 ])('$may messages of three runs may wait where $why', ({ least, most, takenLately, handedBack = 0, may }) => {
-  expect(mostWaiting({ slots: { least, most }, takenLately, handedBack, runs: 3 })).toBe(may);
+  expect(maxWaiting({ slots: { min: least, max: most }, takenLately, handedBack, runs: 3 })).toBe(may);
 });

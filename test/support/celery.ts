@@ -13,7 +13,7 @@ import { pythonWith } from './python-venv.ts';
 
 const READY_WITHIN_MS = 150_000;
 const PYTHON_WITHIN_MS = 170_000;
-const MOST_PRINTED_BYTES = 64 * 1024 * 1024;
+const MAX_OUTPUT_BYTES = 64 * 1024 * 1024;
 
 /**
  * Each Celery release with dependencies from the time of its release. Exact versions keep the environment the same in
@@ -138,7 +138,7 @@ export async function runPython(options: PythonOptions, source: string): Promise
     cwd: dirname(options.app),
     env: { ...process.env, ...environment(options), ...options.env },
     timeout: PYTHON_WITHIN_MS,
-    maxBuffer: MOST_PRINTED_BYTES,
+    maxBuffer: MAX_OUTPUT_BYTES,
   });
   running.child.stdin?.end(options.input ?? '');
   return (await running).stdout.trim();

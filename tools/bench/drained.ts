@@ -13,7 +13,7 @@ import { Standstill } from './standstill.ts';
 const A_CALL = 500;
 const POLL_INTERVAL_MS = 5;
 /** A worker may be slow on a busy machine, so a measurement fails only after this long without progress. */
-const MOST_STILL_MS = 60_000;
+const STALL_TIMEOUT_MS = 60_000;
 
 /** Tasks per second. */
 export async function drained(of: WorkerQueue, task: string, tasks: number): Promise<number> {
@@ -66,7 +66,7 @@ export async function timedDrain(of: WorkerQueue, calls: Calls): Promise<{ sentM
 }
 
 async function untilStored(redis: Redis, queue: StagedQueue, ids: readonly string[]): Promise<void> {
-  const standstill = new Standstill(MOST_STILL_MS);
+  const standstill = new Standstill(STALL_TIMEOUT_MS);
   let left = ids;
   while (left.length > 0) {
     const some = left.slice(-A_CALL).map(resultKey);
@@ -98,7 +98,7 @@ async function refuseFailures(redis: Redis, task: string, ids: readonly string[]
 async function stillText(redis: Redis, queue: StagedQueue, ids: readonly string[]): Promise<string> {
   const stored = await redis.exists(...ids.map(resultKey));
   const waiting = await queue.waiting();
-  return `nothing has moved for ${MOST_STILL_MS / 1000} s: ${stored} of ${ids.length} tasks have a result, and ${waiting} messages wait in the queue`;
+  return `nothing has moved for ${STALL_TIMEOUT_MS / 1000} s: ${stored} of ${ids.length} tasks have a result, and ${waiting} messages wait in the queue`;
 }
 
 export function resultKey(id: string): string {

@@ -2,16 +2,16 @@
 // objects.
 
 /** How many requests the benchmark has in flight by default. */
-const AT_ONCE = 32;
+const DEFAULT_CONCURRENCY = 32;
 
 export async function each<T>(
   items: readonly T[],
   act: (item: T) => Promise<unknown>,
-  atOnce = AT_ONCE,
+  concurrency = DEFAULT_CONCURRENCY,
 ): Promise<void> {
   const left = items.values();
   const work = async (): Promise<void> => {
     for (const item of left) await act(item);
   };
-  await Promise.all(Array.from({ length: atOnce }, work));
+  await Promise.all(Array.from({ length: concurrency }, work));
 }

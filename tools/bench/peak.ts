@@ -1,4 +1,4 @@
-const EVERY_MS = 100;
+const SAMPLE_INTERVAL_MS = 100;
 
 /**
  * Measures the peak of a value, such as memory use, by sampling it while `run` is running. Returns the largest sample
@@ -16,7 +16,7 @@ export async function peakWhile<T>(
     void Promise.resolve(sample())
       .then((value) => (peak = Math.max(peak, value)))
       .finally(() => (isSampling = false));
-  }, EVERY_MS);
+  }, SAMPLE_INTERVAL_MS);
   try {
     const value = await run();
     return { peak: Math.max(peak, await sample()), value };

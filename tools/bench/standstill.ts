@@ -3,18 +3,18 @@
  * only for the latter.
  */
 export class Standstill {
-  readonly #mostMs: number;
+  readonly #timeoutMs: number;
   #seen: string | undefined;
   #sinceMs = 0;
 
-  constructor(mostMs: number) {
-    this.#mostMs = mostMs;
+  constructor(timeoutMs: number) {
+    this.#timeoutMs = timeoutMs;
   }
 
   /** Whether `seen` has been unchanged for longer than the timeout. It must change whenever there is progress. */
   holds(seen: string, nowMs: number): boolean {
     if (seen !== this.#seen) this.#sinceMs = nowMs;
     this.#seen = seen;
-    return nowMs - this.#sinceMs > this.#mostMs;
+    return nowMs - this.#sinceMs > this.#timeoutMs;
   }
 }

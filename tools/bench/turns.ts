@@ -9,7 +9,7 @@ export type Values = Readonly<Record<string, number>>;
  * Runs `round` repeatedly, alternating with the other sides, at most `most` times. Resolves to the median of each
  * value.
  */
-export type MeasureRounds = (round: () => Promise<Values>, most?: number) => Promise<Values>;
+export type MeasureRounds = (round: () => Promise<Values>, maxRounds?: number) => Promise<Values>;
 
 /** Arpeggio or a peer in one row. It prepares, calls `inTurns` or measures only once, and cleans up. */
 export interface Side {
@@ -40,9 +40,9 @@ export function runInterleaved(sides: readonly Side[], rules: RoundOptions): Pro
       await before;
       await rules.settle();
     };
-    const measureRounds: MeasureRounds = async (round, most = Infinity) => {
+    const measureRounds: MeasureRounds = async (round, maxRounds = Infinity) => {
       const all: Values[] = [];
-      while (all.length < Math.min(most, rules.rounds)) {
+      while (all.length < Math.min(maxRounds, rules.rounds)) {
         await reacquireLock();
         const values = await round();
         rules.onRound(name, values);

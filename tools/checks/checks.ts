@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { durationText, ROOT, runQuietly, type Command, type Outcome } from '../../scripts/command.ts';
 
-const AT_ONCE = 2;
+const CONCURRENCY = 2;
 const REMIND_AFTER_MS = 10_000;
 
 const bin = (name: string): string => join(ROOT, 'node_modules', '.bin', name);
@@ -59,7 +59,7 @@ export async function runChecks(checks: readonly Command[]): Promise<Outcome[]> 
       );
     }
   }
-  await Promise.all(Array.from({ length: AT_ONCE }, work));
+  await Promise.all(Array.from({ length: CONCURRENCY }, work));
   clearInterval(reminder);
   for (const { name, code, output } of outcomes) {
     if (code !== 0) console.log(`\n── ${name} failed (exit code ${code}) ──\n${output.trimEnd()}`);

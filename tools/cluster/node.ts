@@ -16,7 +16,7 @@ import type { NodeName, Slot } from './slot.ts';
 
 const GPU_COUNT = 2;
 const GPU_PRODUCT = 'NVIDIA-A100-SXM4-40GB';
-const MOST_STARTS = 5;
+const MAX_STARTS = 5;
 
 /** A node's certificate: its identity towards the API server, and the server certificate of its kubelet. */
 export function nodeCertificate(slot: Slot, node: NodeName): CertificateRequest {
@@ -60,7 +60,7 @@ export async function startKubelet(parts: ClusterParts, node: NodeName): Promise
   // one exits.
   const restartIfEnded: StartedKubelet['restartIfEnded'] = () => {
     if (isRunning(pid)) return 'Runs';
-    if (starts === MOST_STARTS) return 'GivenUp';
+    if (starts === MAX_STARTS) return 'GivenUp';
     [pid, starts] = [launcher.launch(kubelet), starts + 1];
     return 'Restarted';
   };
@@ -134,7 +134,7 @@ export async function untilNodesReady(controlPlane: ControlPlane, kubelets: read
         kubelet.state = restartIfEnded();
         return kubelet.state === 'Runs' ? isReady(controlPlane, node) : kubelet.state === 'GivenUp';
       });
-      if (kubelet.state === 'GivenUp') throw new Error(`node ${node} does not start in ${MOST_STARTS} attempts`);
+      if (kubelet.state === 'GivenUp') throw new Error(`node ${node} does not start in ${MAX_STARTS} attempts`);
     } catch (error) {
       const said = tailOf(controlPlane.folder, `kubelet-${node}`);
       throw new Error(`${errorText(error)}; its kubelet says:\n${said}`, { cause: error });

@@ -1,7 +1,7 @@
 // Progress messages on stderr for the slow steps of the developer tools.
 
 const QUIET_FOR_MS = 2_000;
-const REPEAT_EVERY_MS = 10_000;
+const REPEAT_INTERVAL_MS = 10_000;
 
 /** Prints one line for the user on standard error. */
 export function say(line: string): void {
@@ -17,7 +17,7 @@ export async function withProgress<T>(what: string, work: () => Promise<T>): Pro
   const age = (): number => Date.now() - startedAtMs;
   const seconds = (): string => `${Math.round(age() / 1000)} s`;
   const first = setTimeout(() => say(`${what} …`), QUIET_FOR_MS);
-  const repeated = setInterval(() => say(`${what} … (${seconds()})`), REPEAT_EVERY_MS);
+  const repeated = setInterval(() => say(`${what} … (${seconds()})`), REPEAT_INTERVAL_MS);
   try {
     const result = await work();
     if (age() >= QUIET_FOR_MS) say(`${what}: done in ${seconds()}`);

@@ -9,8 +9,8 @@ import { workOf } from './load.ts';
 import { setUp } from './setup.ts';
 import { Watched } from './watched.ts';
 
-const SUBMIT_EVERY_MS = 10_000;
-const DISTURB_EVERY_MS = 35_000;
+const SUBMIT_INTERVAL_MS = 10_000;
+const DISTURB_INTERVAL_MS = 35_000;
 const POLL_INTERVAL_MS = 2_000;
 /** How long the last Workflows may take to end. */
 const END_WITHIN_MS = 900_000;
@@ -25,8 +25,8 @@ export async function endureCluster(lengthMs: number): Promise<boolean> {
   let disturbing: Promise<void> = Promise.resolve();
   while (atMs() < lengthMs) {
     await watched.poll();
-    if (atMs() >= submitted * SUBMIT_EVERY_MS) await watched.create(workOf(submitted++));
-    if (atMs() >= (disturbed + 1) * DISTURB_EVERY_MS) {
+    if (atMs() >= submitted * SUBMIT_INTERVAL_MS) await watched.create(workOf(submitted++));
+    if (atMs() >= (disturbed + 1) * DISTURB_INTERVAL_MS) {
       const number = disturbed++;
       // One disturbance at a time, so that the cause of each repeated execution is known.
       disturbing = disturbing.then(async () => {

@@ -18,7 +18,7 @@ const OPEN_WORKFLOWS = 4;
 const BUSY_WITHIN_MS = 120_000;
 const END_WITHIN_MS = 900_000;
 /** The time limit for each pod to be interrupted. If it is exceeded, something is wrong with the cluster. */
-const MOST_FOR_ONE_MS = 120_000;
+const MAX_MS_PER_POD = 120_000;
 
 type Interruption = (on: Disturber) => Promise<void>;
 
@@ -78,7 +78,7 @@ async function interrupt(
   watched: Watched,
   { count, tell }: { readonly count: number; readonly tell: (text: string) => void },
 ): Promise<void> {
-  const endMs = performance.now() + count * MOST_FOR_ONE_MS;
+  const endMs = performance.now() + count * MAX_MS_PER_POD;
   for (let at = 0; performance.now() < endMs; at += 1) {
     await untilBusy(watched);
     const gone = sizeOf(busyPodsGone(await watched.lines(), watched.asked));

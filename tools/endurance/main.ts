@@ -11,7 +11,7 @@ import { endureMemory } from './memory/endure-memory.ts';
 import { parseOptions, usage, type EndureOptions } from './options.ts';
 
 /** The average time between two faults. A Celery worker needs some seconds to start. */
-const FAULT_EVERY_MS = 4_000;
+const FAULT_INTERVAL_MS = 4_000;
 
 async function celery(options: EndureOptions): Promise<boolean> {
   const { minutes, tasks, seed, broker, interrupt, evidence } = options;
@@ -29,7 +29,7 @@ async function celery(options: EndureOptions): Promise<boolean> {
   const began = performance.now();
   const tell = (text: string): void => console.log(`${durationText(performance.now() - began).padStart(10)}  ${text}`);
   const ended = await endureCelery({
-    ...{ tasks, seed, broker, evidence, tell, lengthMs: minutes * 60_000, faultEveryMs: FAULT_EVERY_MS },
+    ...{ tasks, seed, broker, evidence, tell, lengthMs: minutes * 60_000, faultIntervalMs: FAULT_INTERVAL_MS },
     ...{ interruptions: 1, interrupted: interrupt, pods: { prefork: 2, threads: 1, node: 2 } },
   });
   for (const line of reportOf(ended)) console.log(line);

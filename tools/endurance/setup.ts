@@ -13,7 +13,7 @@ export const NAMESPACE = 'endurance';
 export const POOL = 'workers';
 /** The images of two releases of the same tasks. The second has one more task. */
 export const RELEASES = ['arpeggio.dev/effects:1', 'arpeggio.dev/effects:2'] as const;
-const MOST_PODS = 6;
+const MAX_PODS = 6;
 
 /** Brings up the cluster with the operator and both releases of the tasks, and an empty namespace with its pools. */
 export async function setUp(folder: string): Promise<Kubectl> {
@@ -33,7 +33,7 @@ export async function setUp(folder: string): Promise<Kubectl> {
   await installArpeggio(cluster, kubectl, { namespaces: [NAMESPACE], operator });
   await kubectl.run(['delete', 'workflows,workerpools,taskqueues', '--all', '-n', NAMESPACE, '--wait']);
   await redis(kubectl, 'DEL', `${NAMESPACE}:effects:${RUN}`);
-  await apply(kubectl, { kind: 'TaskQueue', metadata: { name: 'default' }, spec: {} }, poolOf(RELEASES[0], MOST_PODS), {
+  await apply(kubectl, { kind: 'TaskQueue', metadata: { name: 'default' }, spec: {} }, poolOf(RELEASES[0], MAX_PODS), {
     kind: 'WorkerPool',
     metadata: { name: 'cannot-run' },
     spec: { queues: ['default'], image: 'arpeggio.dev/no-such-image:1', replicas: 2 },
@@ -56,9 +56,9 @@ export function poolOf(image: string, maxReplicas: number) {
 
 /** The same pool with a fixed number of pods and a short drain timeout. */
 export function steadyPool() {
-  const { spec, ...pool } = poolOf(RELEASES[0], MOST_PODS);
+  const { spec, ...pool } = poolOf(RELEASES[0], MAX_PODS);
   const { autoscaling: _, ...rest } = spec;
-  return { ...pool, spec: { ...rest, replicas: MOST_PODS, drainTimeout: '15s' } };
+  return { ...pool, spec: { ...rest, replicas: MAX_PODS, drainTimeout: '15s' } };
 }
 
 export async function apply(kubectl: Kubectl, ...objects: readonly object[]): Promise<void> {

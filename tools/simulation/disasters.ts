@@ -67,7 +67,7 @@ export class Disasters {
 
   #strike(kind: DisasterKind, key: string): void {
     const { leadership, api, faults } = this.#world;
-    const ms = (least: number, most: number): number => faults.lasts(key, faults.size(`${key}/ms`, least, most));
+    const ms = (min: number, max: number): number => faults.lasts(key, faults.size(`${key}/ms`, min, max));
     const strikes: Record<DisasterKind, () => void> = {
       OperatorCrash: () => this.#onOperator(key, (operator) => leadership.crash(operator, ms(10, 8_000))),
       OperatorPause: () => this.#onOperator(key, (operator) => leadership.pause(operator, ms(20, 20_000))),

@@ -6,7 +6,7 @@ import { inThread, newCounter } from './world-threads.ts';
  * Simulates a canvas under every interleaving of its processes that has at most two preemptions, using two threads.
  * Returns the number of interleavings and the invariant violations that were found.
  */
-export async function tryEveryOrder(canvas: Canvas): Promise<OrdersTried> {
+export async function tryAllInterleavings(canvas: Canvas): Promise<OrdersTried> {
   const job = { canvas, taken: newCounter() };
   const whole = { orders: 0, violations: [] as string[] };
   const work = async (): Promise<void> => {

@@ -68,7 +68,7 @@ export async function crashedAt(seed: number, point: CrashPoint, options: SeedOp
 
 /** These calls are made once for each of the 256 shards. After the first few, crashing at one tests nothing new. */
 const likeCalls: ReadonlySet<string> = new Set(['takeShard', 'registered']);
-const mostLikeCalls = 3;
+const maxRepetitiveCalls = 3;
 
 /** Returns a function that says whether a call of an operator is worth crashing at. */
 function countsCalls(): (client: string, what: string) => boolean {
@@ -78,7 +78,7 @@ function countsCalls(): (client: string, what: string) => boolean {
     if (!likeCalls.has(what)) return true;
     const times = (seen.get(`${client} ${what}`) ?? 0) + 1;
     seen.set(`${client} ${what}`, times);
-    return times <= mostLikeCalls;
+    return times <= maxRepetitiveCalls;
   };
 }
 

@@ -5,29 +5,29 @@ import { slotStateAt } from '#core/workflow/state/slots.ts';
 import type { RunStore } from '#io/runs/run-store.ts';
 
 /** Wraps a store, so that its responses have lengths in place of the results that are longer than `maxLength`. */
-export function leavingStore(store: RunStore, longest = 0): RunStore {
+export function leavingStore(store: RunStore, maxLength = 0): RunStore {
   return new Proxy(store, {
     get: (target, name) => {
       const member: unknown = Reflect.get(target, name);
       if (typeof member !== 'function') return member;
       return (...args: unknown[]): unknown => {
         const answer: unknown = Reflect.apply(member, target, args);
-        return answer instanceof Promise ? answer.then((value: unknown) => withLengths(value, longest)) : answer;
+        return answer instanceof Promise ? answer.then((value: unknown) => withLengths(value, maxLength)) : answer;
       };
     },
   });
 }
 
 /** Replaces long results by their lengths in any response: a run, or an object that has one as `stored`. */
-export function withLengths(answer: unknown, longest = 0): unknown {
+export function withLengths(answer: unknown, maxLength = 0): unknown {
   if (typeof answer !== 'object' || answer === null) return answer;
-  if ('stored' in answer) return { ...answer, stored: withLengths(answer.stored, longest) };
-  return 'kept' in answer ? leftRun(answer as StoredRun, longest) : answer;
+  if ('stored' in answer) return { ...answer, stored: withLengths(answer.stored, maxLength) };
+  return 'kept' in answer ? leftRun(answer as StoredRun, maxLength) : answer;
 }
 
-function leftRun(run: StoredRun, longest: number): StoredRun {
+function leftRun(run: StoredRun, maxLength: number): StoredRun {
   const kept = [...run.kept].map(([at, text]) => {
-    const isLeft = typeof text === 'string' && text.length > longest;
+    const isLeft = typeof text === 'string' && text.length > maxLength;
     return [at, isLeft && slotStateAt(run.slots, at) === 'Succeeded' ? text.length : text] as const;
   });
   return { ...run, kept: new Map(kept) };

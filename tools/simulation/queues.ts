@@ -5,7 +5,7 @@ export const usualQueue = 'default';
 export const retryQueue = 'large';
 /** The queues that a pool may serve in addition to the default one. */
 export const furtherQueues = ['orders', 'mail'] as const;
-export const everyQueue: readonly string[] = [usualQueue, retryQueue, ...furtherQueues];
+export const allQueueNames: readonly string[] = [usualQueue, retryQueue, ...furtherQueues];
 
 /** The virtual time at which the TaskQueue is created, in worlds where it comes late. */
 export const lateQueueMs = 3_000;

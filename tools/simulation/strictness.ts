@@ -1,7 +1,7 @@
 // Reports how strict the simulation's checkers were over many seeds: in what percentage of the worlds each invariant
 // was checked, and how often each allowance was used.
 import { allowanceNames } from './oracle/allowances.ts';
-import { leastChecked, promiseNames, type PromiseName } from './oracle/promises.ts';
+import { minCheckedPercent, promiseNames, type PromiseName } from './oracle/promises.ts';
 import type { Tally } from './report.ts';
 
 /** The two tables, as `npm run simulate` prints them. */
@@ -20,7 +20,7 @@ export function strictnessText(tally: Tally): string {
 /** One line for each invariant that was checked in fewer worlds than its minimum. */
 export function tooSeldomChecked(tally: Tally): readonly string[] {
   return promiseNames
-    .filter((promise) => checkedPercentOf(tally, promise) < leastChecked[promise])
+    .filter((promise) => checkedPercentOf(tally, promise) < minCheckedPercent[promise])
     .map((promise) => formatCheckedPercent(tally, promise));
 }
 
@@ -29,5 +29,5 @@ function checkedPercentOf({ checked, seeds }: Tally, promise: PromiseName): numb
 }
 
 function formatCheckedPercent(tally: Tally, promise: PromiseName): string {
-  return `${promise.padEnd(3)} ${checkedPercentOf(tally, promise).toFixed(2).padStart(6)} %, at least ${leastChecked[promise]} %`;
+  return `${promise.padEnd(3)} ${checkedPercentOf(tally, promise).toFixed(2).padStart(6)} %, at least ${minCheckedPercent[promise]} %`;
 }

@@ -241,8 +241,8 @@ function addSome(
   { kinds, share }: { readonly kinds: Readonly<Partial<Record<FaultKind, number>>>; readonly share: number },
 ): void {
   if (!chance.happens(share)) return;
-  for (const [kind, most] of Object.entries(kinds) as [FaultKind, number][]) {
-    const count = chance.between(0, most);
+  for (const [kind, max] of Object.entries(kinds) as [FaultKind, number][]) {
+    const count = chance.between(0, max);
     if (count > 0) strengths.set(kind, count);
   }
 }
@@ -295,9 +295,9 @@ function drawStrengths(chance: Chance, kinds: readonly FaultKind[] | undefined):
   const isCalm = chance.happens(0.1);
   const fraction = chance.next() * 0.5;
   const strengths = new Map<FaultKind, number>();
-  for (const [kind, most] of Object.entries({ ...occasions, ...plans }) as [FaultKind, number][]) {
+  for (const [kind, max] of Object.entries({ ...occasions, ...plans }) as [FaultKind, number][]) {
     const isDrawn = !isCalm && chance.happens(fraction);
-    const strength = kind in plans ? chance.between(1, most) : most * chance.next();
+    const strength = kind in plans ? chance.between(1, max) : max * chance.next();
     const isOn = kinds?.includes(kind) ?? isDrawn;
     if (isOn) strengths.set(kind, strength);
   }
@@ -309,8 +309,8 @@ function addLosses(strengths: Map<FaultKind, number>, chance: Chance, { kinds, f
   const ofLoss = chance.split('loss');
   const isDrawn = kinds === undefined && strengths.size > 0 && ofLoss.happens(fractionWithDataLoss);
   if (!isDrawn && forgets !== true) return;
-  for (const [kind, most] of Object.entries(losses) as [FaultKind, number][]) {
-    const count = ofLoss.between(0, most);
+  for (const [kind, max] of Object.entries(losses) as [FaultKind, number][]) {
+    const count = ofLoss.between(0, max);
     if (count > 0) strengths.set(kind, count);
   }
 }
@@ -321,9 +321,9 @@ function addStrengths(
   kinds: readonly FaultKind[] | undefined,
 ): void {
   const fraction = strengths.size === 0 ? 0 : chance.next() * 0.5;
-  for (const [kind, most] of Object.entries(poolOccasions) as [FaultKind, number][]) {
+  for (const [kind, max] of Object.entries(poolOccasions) as [FaultKind, number][]) {
     const isDrawn = chance.happens(fraction);
-    const strength = most * chance.next();
+    const strength = max * chance.next();
     if (kinds?.includes(kind) ?? isDrawn) strengths.set(kind, strength);
   }
   const isHomeless = kinds?.includes('PoolHomeless') ?? chance.split('homeless').happens(fractionWithUnschedulablePool);

@@ -119,7 +119,7 @@ export class World implements Surroundings {
       chance: this.chance.split('ties'),
       ...(options.agenda === undefined ? {} : { agenda: options.agenda }),
       tell: options.tell,
-      ...(isLong(swarm) ? { mostInAll: 300_000 } : {}),
+      ...(isLong(swarm) ? { maxEvents: 300_000 } : {}),
       afterEach: () => {
         this.keys?.afterEvent();
         this.client?.judge.afterEvent();
@@ -308,7 +308,7 @@ export class World implements Surroundings {
 
   #knowledgeOf(queue: string): ReturnType<PoolWorld['knowledgeOf']> {
     const alive = this.fleet.capacityOf(queue) ?? 0;
-    return this.pool?.knowledgeOf(queue) ?? { slots: { least: alive, most: alive }, handedBack: 0 };
+    return this.pool?.knowledgeOf(queue) ?? { slots: { min: alive, max: alive }, handedBack: 0 };
   }
 
   /** Injects no more faults, and restores everything that is down. */

@@ -35,10 +35,10 @@ export function keepAsUsual(times: readonly FileTime[], existing: readonly strin
 }
 
 /** A table of the files that used the most CPU time. */
-export function dearestFiles(times: readonly FileTime[], most: number): string[] {
+export function dearestFiles(times: readonly FileTime[], maxFiles: number): string[] {
   const row = (...[processor, whole, path]: readonly [string, string, string]): string =>
     `  ${processor.padStart(9)} ${whole.padStart(9)}   ${path}`;
-  const dearest = times.toSorted((one, other) => other.processorSeconds - one.processorSeconds).slice(0, most);
+  const dearest = times.toSorted((one, other) => other.processorSeconds - one.processorSeconds).slice(0, maxFiles);
   return [
     row('processor', 'elapsed', 'the dearest files'),
     ...dearest.map((each) => row(`${each.processorSeconds.toFixed(0)} s`, `${each.seconds.toFixed(0)} s`, each.path)),

@@ -8,7 +8,7 @@ import type { SuiteName } from './request.mjs';
  */
 export type Batch = {
   readonly suites: readonly SuiteName[];
-  readonly filesAtOnce: number;
+  readonly fileConcurrency: number;
   /** How late the timers of its processes may fire (`tools/cluster/timer-slack.ts`). */
   readonly timerSlackMs?: number;
 };
@@ -27,17 +27,17 @@ export type Stage = readonly Lane[];
  * time.
  */
 const STAGES: readonly Stage[] = [
-  [[{ suites: ['static'], filesAtOnce: 1 }], [{ suites: ['unit'], filesAtOnce: 2 }]],
+  [[{ suites: ['static'], fileConcurrency: 1 }], [{ suites: ['unit'], fileConcurrency: 2 }]],
   [
     [
-      { suites: ['golden', 'scenarios', 'conformance', 'end-to-end'], filesAtOnce: 3 },
+      { suites: ['golden', 'scenarios', 'conformance', 'end-to-end'], fileConcurrency: 3 },
       // Its files use the same two threads, which are fast only once V8 has compiled the engine in them.
-      { suites: ['simulation'], filesAtOnce: 1 },
-      { suites: ['servers'], filesAtOnce: 3 },
+      { suites: ['simulation'], fileConcurrency: 1 },
+      { suites: ['servers'], fileConcurrency: 3 },
     ],
-    [{ suites: ['cluster'], filesAtOnce: 1, timerSlackMs: 2 }],
+    [{ suites: ['cluster'], fileConcurrency: 1, timerSlackMs: 2 }],
   ],
-  [[{ suites: ['integration'], filesAtOnce: 4, timerSlackMs: 2 }]],
+  [[{ suites: ['integration'], fileConcurrency: 4, timerSlackMs: 2 }]],
 ];
 
 /** The stages, reduced to these suites. */

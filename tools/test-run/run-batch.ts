@@ -53,7 +53,7 @@ async function runStatic(): Promise<Counted> {
 }
 
 async function runVitest(batch: Batch, files: readonly string[], isAlone: boolean): Promise<Counted> {
-  const { suites, filesAtOnce, timerSlackMs = 0 } = batch;
+  const { suites, fileConcurrency, timerSlackMs = 0 } = batch;
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-test-'));
   const [reportFile, timesFile] = [join(folder, 'report.json'), join(folder, 'times.jsonl')];
   const paths = files.map((file) => join(ROOT, file));
@@ -69,7 +69,7 @@ async function runVitest(batch: Batch, files: readonly string[], isAlone: boolea
         'run',
         ...paths,
         ...suites.map((name) => `--project=${name}`),
-        `--maxWorkers=${filesAtOnce}`,
+        `--maxWorkers=${fileConcurrency}`,
         ...['--reporter=default', '--reporter=json', `--outputFile.json=${reportFile}`],
       ],
     };

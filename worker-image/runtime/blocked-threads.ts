@@ -12,7 +12,7 @@ export class BlockedThreads {
   readonly #maxBlocked: number;
   readonly #timers = new Map<ThreadSlot, NodeJS.Timeout>();
 
-  constructor({ log, most }: { readonly log: Pick<WorkerLog, 'warn'> | undefined; readonly most: number }) {
+  constructor({ log, maxBlocked: most }: { readonly log: Pick<WorkerLog, 'warn'> | undefined; readonly maxBlocked: number }) {
     this.#log = log;
     this.#maxBlocked = most;
   }

@@ -20,13 +20,13 @@ interface Entry extends DelayedMessage {
 
 export interface DelayedLimits {
   /** Maximum number of waiting messages. */
-  readonly most: number;
+  readonly maxMessages: number;
   /** Maximum number of characters in all their texts together. */
   readonly maxTextLength: number;
 }
 
 /** Small enough for the memory of the smallest pod. */
-export const delayedLimits: DelayedLimits = { most: 10_000, maxTextLength: 32 * 1024 * 1024 };
+export const delayedLimits: DelayedLimits = { maxMessages: 10_000, maxTextLength: 32 * 1024 * 1024 };
 
 export class DelayBuffer {
   readonly #limits: DelayedLimits;
@@ -51,7 +51,7 @@ export class DelayBuffer {
    * Holds a message and calls `call` when it is due. Returns the messages that no longer fit, which are those due last.
    */
   hold(due: DelayedMessage, call: (delivery: Delivery) => void): readonly Delivery[] {
-    const { most, maxTextLength } = this.#limits;
+    const { maxMessages: most, maxTextLength } = this.#limits;
     const isOver = (): boolean => this.#entries.size > most || this.#textLength > maxTextLength;
     const wouldBe = this.#textLength + due.delivery.text.length;
     if (

@@ -70,7 +70,7 @@ export class ThreadRunner implements CallRunner {
 
   private constructor(options: ThreadOptions, tasks: readonly TaskInfo[], terminator: ThreadTerminator) {
     this.#options = options;
-    this.#blocked = new BlockedThreads({ log: options.log, most: Math.max(4, options.concurrency ?? 1) });
+    this.#blocked = new BlockedThreads({ log: options.log, maxBlocked: Math.max(4, options.concurrency ?? 1) });
     this.#terminator = terminator;
     this.tasks = tasks;
   }

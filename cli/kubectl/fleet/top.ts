@@ -66,7 +66,7 @@ function staleWarning({ signal }: Invocation, error: unknown): readonly string[]
 
 async function renderScreen(call: Invocation, maxRows: number): Promise<readonly string[]> {
   const [{ runs, hasMore }, queues, pools] = await Promise.all([
-    listRuns(call, { most: maxCanvasRuns, fieldSelector: 'ended=false' }),
+    listRuns(call, { maxRuns: maxCanvasRuns, fieldSelector: 'ended=false' }),
     listAll<TaskQueue & KubeObject>(call, kinds.queue),
     listAll<WorkerPool & KubeObject>(call, kinds.pool),
   ]);

@@ -34,7 +34,7 @@ export async function readCanvasRun(
 export interface RunQuery {
   /** Undefined for all namespaces. */
   readonly namespace: string | undefined;
-  readonly most: number;
+  readonly maxRuns: number;
   /** Without a selector, active runs come first, then failed ones, then successful ones. */
   readonly fieldSelector?: string;
 }
@@ -47,7 +47,7 @@ export interface RunList {
 const pageSize = 500;
 
 /** Lists the newest CanvasRuns. If the data API fails, returns those read so far and may print a warning. */
-export async function listCanvasRuns(call: Invocation, { namespace, most, fieldSelector }: RunQuery): Promise<RunList> {
+export async function listCanvasRuns(call: Invocation, { namespace, maxRuns: most, fieldSelector }: RunQuery): Promise<RunList> {
   const runs: Run[] = [];
   const path = collectionPath(canvasRuns, namespace);
   let after: string | undefined;

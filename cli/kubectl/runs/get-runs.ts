@@ -39,7 +39,7 @@ const maxCanvasRunsInTable = 500;
 /** The newest run comes last, next to the prompt. */
 async function showRuns(call: Invocation): Promise<number> {
   const isTable = (outputFormatOf(call) ?? 'wide') === 'wide';
-  const { runs, hasMore } = await listRuns(call, { most: isTable ? maxCanvasRunsInTable : Infinity });
+  const { runs, hasMore } = await listRuns(call, { maxRuns: isTable ? maxCanvasRunsInTable : Infinity });
   const code = await printObjectList<Workflow & KubeObject>(call, resources.workflows, runs, runColumns);
   if (hasMore)
     call.terminal.err(

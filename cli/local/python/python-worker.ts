@@ -144,10 +144,10 @@ export class PythonWorker {
     this.#options.processes?.setDemand(Math.min(freeSlots(), this.#due.length));
   }
 
-  #claim(most: number): void {
-    if (most <= 0) return;
+  #claim(maxMessages: number): void {
+    if (maxMessages <= 0) return;
     const { local, queues } = this.#options;
-    const request = { incarnation: 'python.1', queues: queues.names, most, atWork: 0, firstTag: this.#claimed };
+    const request = { incarnation: 'python.1', queues: queues.names, most: maxMessages, atWork: 0, firstTag: this.#claimed };
     const deliveries = claimMessages(local.broker.python, request);
     this.#claimed += deliveries.length;
     this.#due.push(...deliveries.map(({ tag, queue, text }) => ({ tag, queue, text, requeues: 0 })));

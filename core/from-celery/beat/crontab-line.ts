@@ -30,7 +30,7 @@ export function crontabLine(printed: string): Result<string, string> {
 
 function fieldText(text: string, field: CronField): string | undefined {
   const values = collectionValues(text) ?? textValues(text, field);
-  if (values.length === 0 || !values.every((value) => value >= field.least && value <= field.most)) return undefined;
+  if (values.length === 0 || !values.every((value) => value >= field.min && value <= field.max)) return undefined;
   const sorted = [...new Set(values)].toSorted((one, other) => one - other);
   const parsed = parseCronField(text, field);
   return parsed.ok && parsed.value.join() === sorted.join() ? text : sorted.join();
@@ -56,8 +56,8 @@ function textValues(text: string, field: CronField): readonly number[] {
     const match = /^(?:(\w+?)-(\w+)|\*)(?:\/(\w+))?/.exec(part);
     if (match === null) return [numberOf(part)];
     const [first, last, step] = [match.at(1), match.at(2), Number(match.at(3) ?? 1)];
-    const [from, to] = first === undefined ? [field.least, field.most] : [numberOf(first), numberOf(last ?? '')];
-    if (![from, to].every((value) => value >= field.least && value <= field.most)) return [Number.NaN];
+    const [from, to] = first === undefined ? [field.min, field.max] : [numberOf(first), numberOf(last ?? '')];
+    if (![from, to].every((value) => value >= field.min && value <= field.max)) return [Number.NaN];
     return cronRangeOf(from, to, field).filter((_, at) => at % step === 0);
   });
 }

@@ -7,7 +7,7 @@ export interface QueueCapacity {
   /** The number of tasks for which more preferred pools have capacity. */
   readonly elsewhere: number;
   /** The maximum number of tasks that the queue's rules allow to start at once. */
-  readonly most: number;
+  readonly maxStarts: number;
 }
 
 /** The work that a pool has now. */
@@ -23,7 +23,7 @@ export interface CurrentLoad {
 
 /** Minimum assumed duration of a task, so that delayed messages of the same second count as concurrent. */
 const minTaskMs = 1_000;
-const unlimitedCapacity: QueueCapacity = { elsewhere: 0, most: Infinity };
+const unlimitedCapacity: QueueCapacity = { elsewhere: 0, maxStarts: Infinity };
 
 /** The number of tasks that a pool has at each moment at which some expected work begins. */
 export class ExpectedLoad {
@@ -43,7 +43,7 @@ export class ExpectedLoad {
   add(work: ExpectedWork): number {
     const { capacities: rooms, taskMs = Infinity } = this.#current;
     const { queue, atMs, tasks, untilMs = atMs + Math.max(minTaskMs, taskMs) } = work;
-    const { elsewhere, most } = rooms.get(queue) ?? unlimitedCapacity;
+    const { elsewhere, maxStarts: most } = rooms.get(queue) ?? unlimitedCapacity;
     const forThisPool = (count: number): number => Math.max(0, Math.min(count, most) - elsewhere);
     let peak = 0;
     for (const moment of this.#moments) {

@@ -70,7 +70,7 @@ export function planAhead(
   nowMs: number,
 ): AheadPlan {
   const mayCome = ({ source, atMs, queue }: ExpectedWork): boolean =>
-    (source === 'History' || atMs > nowMs) && seen.present.capacities.get(queue)?.most !== 0;
+    (source === 'History' || atMs > nowMs) && seen.present.capacities.get(queue)?.maxStarts !== 0;
   const coming = new Map(seen.expected.filter(mayCome).map((work) => [work.id, work]));
   const planning = { spec, seen, nowMs, coming, times: aheadTimesOf(spec.limitMs, spec.startMs) };
   const before = withinLimit(known, coming).map((prediction) => withGoneSince(prediction, planning));

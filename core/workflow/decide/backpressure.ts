@@ -14,7 +14,7 @@ export interface BackpressureFacts {
    * An upper bound on the engine's messages that are still waiting, according to the broker. Undefined if it was not
    * queried.
    */
-  readonly mostWaiting?: number | undefined;
+  readonly maxWaiting?: number | undefined;
 }
 
 /** The limit is `messagesPerSlot` for each worker slot, plus `extraMessages`. */
@@ -33,8 +33,8 @@ export function allowedUnclaimed({ slots = 0, recentlyEnded }: BackpressureFacts
  * Estimates how many messages of a queue are unclaimed. A worker with a free slot claims at once, so published messages
  * fill the slots first. If the broker has fewer waiting than that implies, unknown workers are claiming too.
  */
-export function unclaimedOf({ slots = 0, inFlight, mostWaiting = Infinity }: BackpressureFacts): number {
-  return Math.min(inFlight - Math.min(inFlight, slots), mostWaiting);
+export function unclaimedOf({ slots = 0, inFlight, maxWaiting = Infinity }: BackpressureFacts): number {
+  return Math.min(inFlight - Math.min(inFlight, slots), maxWaiting);
 }
 
 /** Returns how many more messages may be published now. Negative if the limit is exceeded. */

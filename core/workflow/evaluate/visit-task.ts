@@ -84,7 +84,7 @@ export function visitPlainMembers(
   const { states, due } = walk;
   const { slots } = walk.state;
   const summary = newMemberSummary();
-  const routingClass = isDueAtOnce(walk, step, admission) ? (walk.alike[step.index] ?? -1) : undefined;
+  const routingClass = isDueImmediately(walk, step, admission) ? (walk.alike[step.index] ?? -1) : undefined;
   let last: ElementState = 'Succeeded';
   let streak = 0;
   for (let at = base; at < base + count; at += 1) {
@@ -104,7 +104,7 @@ export function visitPlainMembers(
 }
 
 /** Whether every waiting member is due now, and all have the same routing class. */
-function isDueAtOnce({ state, abortedStep: givenUp }: EvaluationWalk, step: TaskStep, admission: Readiness): boolean {
+function isDueImmediately({ state, abortedStep: givenUp }: EvaluationWalk, step: TaskStep, admission: Readiness): boolean {
   if (admission !== 'Open' || state.cancelled !== '' || givenUp !== undefined || countsFromDue(step)) return false;
   return step.countdownMs === undefined && step.etaMs === undefined && step.retry?.escalateTo === undefined;
 }

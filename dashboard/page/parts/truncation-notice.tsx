@@ -7,11 +7,11 @@ interface TruncationNoticeProps {
 }
 
 /** A notice below a list that has reached its limit, which says that there may be more items. */
-export function TruncationNotice({ shown, limit: most, command }: TruncationNoticeProps) {
-  if (shown < most) return null;
+export function TruncationNotice({ shown, limit: limit, command }: TruncationNoticeProps) {
+  if (shown < limit) return null;
   return (
     <p className="faint">
-      The page shows up to {most.toLocaleString('en')} entries per namespace. To list all of them, run: <code>{command}</code>
+      The page shows up to {limit.toLocaleString('en')} entries per namespace. To list all of them, run: <code>{command}</code>
     </p>
   );
 }

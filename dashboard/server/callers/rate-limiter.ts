@@ -38,9 +38,9 @@ export class KeyedRateLimiter {
   }
 
   #tokensIn(bucket: Bucket | undefined, atMs: number): number {
-    const { capacity: most, perSecond } = this.#options;
-    if (bucket === undefined) return most;
-    return Math.min(most, bucket.tokens + ((atMs - bucket.atMs) / 1_000) * perSecond);
+    const { capacity: capacity, perSecond } = this.#options;
+    if (bucket === undefined) return capacity;
+    return Math.min(capacity, bucket.tokens + ((atMs - bucket.atMs) / 1_000) * perSecond);
   }
 
   #evict(atMs: number): void {

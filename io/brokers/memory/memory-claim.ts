@@ -11,7 +11,7 @@ export interface ClaimRequest {
   readonly incarnation: string;
   /** The queues, in the order in which they are searched. */
   readonly queues: readonly string[];
-  readonly most: number;
+  readonly maxMessages: number;
   /** The number of tasks that this worker runs. */
   readonly atWork: number;
   /** The number in the first message's tag. The others follow it. */
@@ -58,7 +58,7 @@ function claimSuspect(broker: MemoryBroker, source: PriorityList, claim: Claim):
 
 /** Claims messages that may run concurrently with the worker's tasks, in the order of the list. */
 function takeFrom(broker: MemoryBroker, { queue, list }: PriorityList, claim: Claim): void {
-  const { most, atWork, deliveries, incarnation, firstTag } = claim;
+  const { maxMessages: most, atWork, deliveries, incarnation, firstTag } = claim;
   const fits = (text: string): boolean =>
     atWork + deliveries.length < (broker.deaths.suspicionOf(text)?.atOnce ?? Infinity);
   while (deliveries.length < most && atWork + deliveries.length < claim.maxConcurrency && broker.traffic.mayStart(queue)) {

@@ -37,7 +37,7 @@ export class MemoryConsumer implements Consumer {
     this.#unsubscribeWake = options.broker.onWake(() => (this.#isBlocked = false));
   }
 
-  claim(most: number, atWork = 0): Promise<readonly Delivery[]> {
+  claim(maxMessages: number, atWork = 0): Promise<readonly Delivery[]> {
     const { broker, podUid } = this.#options;
     const queues = this.#queues;
     this.isCordoned = broker.cordonMsOf(podUid) > 0;
@@ -45,7 +45,7 @@ export class MemoryConsumer implements Consumer {
     const rotated = [...queues.slice(this.#firstQueueIndex), ...queues.slice(0, this.#firstQueueIndex)];
     const inOrder = broker.traffic.inOrder(rotated, () => processTimers.chance());
     const { incarnation } = this;
-    const deliveries = claimMessages(broker, { incarnation, queues: inOrder, most, atWork, firstTag: this.#claimed });
+    const deliveries = claimMessages(broker, { incarnation, queues: inOrder, maxMessages, atWork, firstTag: this.#claimed });
     this.#claimed += deliveries.length;
     for (const { tag, suspicion } of deliveries) if (suspicion !== undefined) this.#suspects.set(tag, suspicion.death);
     this.#isBlocked = deliveries.length === 0 && queues.some((queue) => broker.count(queue) > 0);

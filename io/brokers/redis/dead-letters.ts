@@ -102,7 +102,7 @@ return before - redis.call('LLEN', KEYS[1])
 export async function pruneDeadLetters(
   client: Redis,
   list: string,
-  { most, sinceMs }: DeadLetterRetention,
+  { maxCount: most, sinceMs }: DeadLetterRetention,
 ): Promise<number> {
   const since = sinceMs === undefined ? '' : new Date(sinceMs).toISOString();
   let dropped = 0;

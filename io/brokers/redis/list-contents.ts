@@ -70,8 +70,8 @@ export async function findEntry(
 ): Promise<{ readonly entry: ListEntry | undefined; readonly count: number }> {
   for (let count = 0; ;) {
     // The first batch is small, because a caller that removes all entries in order finds each among the oldest.
-    const most = count === 0 ? 4 : ENTRY_BATCH_SIZE;
-    const entries = await readEntries(client, list, { passed: count, most });
+    const maxEntries = count === 0 ? 4 : ENTRY_BATCH_SIZE;
+    const entries = await readEntries(client, list, { passed: count, most: maxEntries });
     if (entries.length === 0) return { entry: undefined, count };
     const at = entries.findIndex((each) => each.mark === mark);
     if (at !== -1) return { entry: entries[at], count: count + at + 1 };

@@ -26,8 +26,8 @@ async function* readLists(
   for (const list of lists) {
     const length = await withBrokerErrors(client.llen(list));
     for (let passed = Math.min(length, Math.max(0, start - before)); ;) {
-      const most = last - before - passed;
-      const entries = most > 0 ? await readEntries(client, list, { passed, most }) : [];
+      const maxEntries = last - before - passed;
+      const entries = maxEntries > 0 ? await readEntries(client, list, { passed, most: maxEntries }) : [];
       for (const entry of entries) yield { entry, position: before + (passed += 1) };
       if (entries.length === 0) {
         before += passed;

@@ -136,13 +136,13 @@ class ConsumerOnRedis implements RedisConsumer {
     this.#wake = this.#watch(queues);
   }
 
-  async claim(most: number, atWork = 0): Promise<readonly Delivery[]> {
+  async claim(maxMessages: number, atWork = 0): Promise<readonly Delivery[]> {
     await this.#requeueOrphans();
     const first = this.#nextTagNumber;
     // The tag numbers count as used before the reply arrives, because a call whose reply is lost may have used them.
-    this.#nextTagNumber += most;
+    this.#nextTagNumber += maxMessages;
     this.#isReplyMissing = true;
-    const claimed = await this.#claims.claimMessages({ most, first, atWork });
+    const claimed = await this.#claims.claimMessages({ most: maxMessages, first, atWork });
     this.#isReplyMissing = false;
     this.isCordoned = claimed === undefined;
     const { deliveries, leavesSome, isFreeingSlots: makesRoom, left, againMs, parking } = claimed ?? emptyClaimResult;
@@ -152,7 +152,7 @@ class ConsumerOnRedis implements RedisConsumer {
     this.isFreeingSlots = makesRoom;
     this.#isBlocked = leavesSome && deliveries.length === 0;
     const isLimited = leavesSome || left.size > 0 || deliveries.some(({ suspicion }) => suspicion !== undefined);
-    this.isDrained = deliveries.length < most && !isLimited && againMs === undefined;
+    this.isDrained = deliveries.length < maxMessages && !isLimited && againMs === undefined;
     for (const { tag, suspicion } of deliveries) this.#inFlight.set(tag, suspicion?.death);
     return deliveries;
   }

@@ -125,7 +125,7 @@ export class RedisCanvasRunStore implements CanvasRunStore {
       this.#names(list, query),
       list === 'Live' && query.skipsSmall !== true ? this.#names('small', query) : [],
     ]);
-    const page = [...engineRuns, ...small].sort((one, other) => oldestFirst(other, one)).slice(0, query.most);
+    const page = [...engineRuns, ...small].sort((one, other) => oldestFirst(other, one)).slice(0, query.limit);
     if (page.length === 0) return [];
     const runs = await this.#readListed(
       page.map(({ name }) => name),
@@ -133,8 +133,8 @@ export class RedisCanvasRunStore implements CanvasRunStore {
     );
     const listed = page.flatMap(({ atMs }, at) => (runs[at] === undefined ? [] : [{ atMs, run: runs[at] }]));
     // A short page would look like the end.
-    if (listed.length === page.length || page.length < query.most) return listed;
-    return [...listed, ...(await this.list(list, { ...query, after: page.at(-1) }))].slice(0, query.most);
+    if (listed.length === page.length || page.length < query.limit) return listed;
+    return [...listed, ...(await this.list(list, { ...query, after: page.at(-1) }))].slice(0, query.limit);
   }
 
   async counts(): Promise<Readonly<Record<CanvasRunList, number>>> {

@@ -64,7 +64,7 @@ export class RedisRecordStore implements RecordStore {
     return texts.map(parseRecord);
   }
 
-  list(order: 'Live' | 'Succeeded', page: Pick<RunListQuery, 'after' | 'most'>): Promise<readonly RunListCursor[]> {
+  list(order: 'Live' | 'Succeeded', page: Pick<RunListQuery, 'after' | 'limit'>): Promise<readonly RunListCursor[]> {
     return readListPage(this.#location.client, this.#location.indexPrefix + orders[order], page);
   }
 

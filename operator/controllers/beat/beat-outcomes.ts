@@ -78,7 +78,7 @@ export class BeatOutcomes {
     const times = { sinceMs: fromMs - maxAggregationDelayMs, untilMs: Infinity };
     const found = await searchRing(attemptStore, 'others', {
       ...times,
-      most: Infinity,
+      maxMatches: Infinity,
       isWanted: ({ id }) => ids.has(id),
     });
     for (const run of runs) this.#searchedUntilMs.set(run, nowMs);

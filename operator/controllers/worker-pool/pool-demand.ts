@@ -107,8 +107,8 @@ export function findQueueCapacities(
       .filter(({ queues }) => queues.includes(queue))
       .map(({ key, capacity, stuck }) => (stuck?.running ?? capacity) - sumDemand(demands.get(key) ?? noDemand));
     const inFlight = loads.get(queue)?.inFlight ?? new Map<string, number>();
-    const most = isTooOldForQueue(own, queue, sources) ? 0 : maxStartsOf(sources.reading, queue, inFlight);
-    return { elsewhere: free.reduce((sum, tasks) => sum + Math.max(0, tasks), 0), most };
+    const maxStarts = isTooOldForQueue(own, queue, sources) ? 0 : maxStartsOf(sources.reading, queue, inFlight);
+    return { elsewhere: free.reduce((sum, tasks) => sum + Math.max(0, tasks), 0), maxStarts };
   };
   return new Map(own.queues.queueNames.map((queue) => [queueKey(own.queues.ref.name, queue), capacityOf(queue)]));
 }

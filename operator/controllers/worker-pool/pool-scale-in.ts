@@ -42,14 +42,14 @@ export class PoolScaleIn {
     wanted: number,
     spec: ScalingSpec,
   ): Promise<ScaleInPlan> {
-    const most = spec.kind === 'Fixed' ? spec.replicas : spec.maxReplicas;
+    const maxReplicas = spec.kind === 'Fixed' ? spec.replicas : spec.maxReplicas;
     const isKnown = workers !== undefined && connection?.state === 'Ready';
     if (!isKnown || (!isOpenToWorkers(connection) && wanted < replicas)) {
-      return { cordoned: [], costs: new Map(), replicas: Math.max(wanted, Math.min(replicas, most)) };
+      return { cordoned: [], costs: new Map(), replicas: Math.max(wanted, Math.min(replicas, maxReplicas)) };
     }
     for (const { uid, cordonMs } of workers) if (cordonMs === 0) this.#uncordoned.delete(uid);
     const pods = workers.map((pod) => (this.#uncordoned.has(pod.uid) ? { ...pod, isCordoned: false } : pod));
-    const plan = planScaleIn(pods, { replicas, wanted, most });
+    const plan = planScaleIn(pods, { replicas, wanted, maxReplicas });
     const cordoned = plan.cordoned.filter((uid) => !this.#uncordoned.has(uid));
     await this.#syncCordons(connection.connection, workers, new Set(cordoned));
     await this.#setDeletionCosts(workers, plan.costs);

@@ -39,11 +39,11 @@ export async function* pastRuns(
   warnings: string[],
 ): AsyncGenerator<PastRun> {
   const locations = await historyLocationsOf(history, namespace, warnings);
-  const atOnce = Math.max(
+  const batchSize = Math.max(
     MIN_BATCH_SIZE,
     Math.min(MAX_BATCH_SIZE, Math.floor(MAX_TOTAL_BATCH_SIZE / locations.length)),
   );
-  const streams = locations.map((location) => runsOf(location, { ...range, atOnce }, warnings));
+  const streams = locations.map((location) => runsOf(location, { ...range, batchSize }, warnings));
   const heads = await Promise.all(streams.map((stream) => stream.next()));
   let before: string | undefined;
   for (;;) {
@@ -60,7 +60,7 @@ export async function* pastRuns(
 
 async function* runsOf(
   location: NamespaceHistoryStore,
-  { last: after, workflow, atOnce }: Omit<PastRunRange, 'namespace'> & { readonly atOnce: number },
+  { last: after, workflow, batchSize: atOnce }: Omit<PastRunRange, 'namespace'> & { readonly batchSize: number },
   warnings: string[],
 ): AsyncGenerator<PastRun, undefined> {
   let last = after;

@@ -112,7 +112,7 @@ async function itemsOfFailed(
 async function readStored(
   { run, location: place }: OpenRun,
   tasks: readonly TaskSlot[],
-  { isAlone, maxBytes: mostBytes }: DetailLevel,
+  { isAlone, maxBytes: maxBytes }: DetailLevel,
 ): Promise<ReadonlyMap<number, StoredResult>> {
   const slots = new Map(
     tasks.flatMap((task) => {
@@ -122,7 +122,7 @@ async function readStored(
   );
   const stored = new Map<number, StoredResult>();
   if (place === undefined || slots.size === 0) return stored;
-  for (const { id, text, isWhole } of await readStoredResults(place, [...slots.keys()], mostBytes)) {
+  for (const { id, text, isWhole } of await readStoredResults(place, [...slots.keys()], maxBytes)) {
     const decoded = isWhole ? decodeResultMeta(text) : undefined;
     if (decoded?.ok === true) stored.set(slots.get(id) ?? -1, { ...decoded.value, worker: workerOf(decoded.value) });
   }

@@ -19,7 +19,7 @@ export interface AttemptPageQuery {
   readonly asked: TaskSelection;
   /** The sort key (`attemptSortKeyOf`) of the last attempt of the previous page. Empty for the first page. */
   readonly after: string;
-  readonly most: number;
+  readonly maxMatches: number;
   readonly nowMs: number;
 }
 
@@ -56,7 +56,7 @@ export async function searchAttempts(
       kept.trimmedUntilMs(ring),
     ]);
     ended = ended.concat(found);
-    if (found.length < search.most && trimmedUntilMs >= search.sinceMs)
+    if (found.length < search.maxMatches && trimmedUntilMs >= search.sinceMs)
       warnings.push(
         `attempts ${ringTexts[ring]} before ${formatTimeToSecond(trimmedUntilMs + 999)} can no longer be ` + 'listed, except the last few of each task; they are still included in the counts',
       );
@@ -81,12 +81,12 @@ function ringsFor({ allows }: TaskSelection): readonly AttemptRing[] {
   ];
 }
 
-function searchFor({ asked, after, most }: AttemptPageQuery, namespace: string): AttemptSearch {
+function searchFor({ asked, after, maxMatches: most }: AttemptPageQuery, namespace: string): AttemptSearch {
   const lastMs = endTimeOfSortKey(after) ?? Infinity;
   const exact = ['taskId', 'task', 'pod', 'queue'].map(asked.valuesOf).find((values) => values !== undefined);
   const hasName = asked.keys.includes('metadata.name');
   return {
-    ...{ sinceMs: asked.sinceMs ?? 0, untilMs: Math.min(asked.untilMs ?? Infinity, lastMs), most },
+    ...{ sinceMs: asked.sinceMs ?? 0, untilMs: Math.min(asked.untilMs ?? Infinity, lastMs), maxMatches: most },
     clues: exact?.map((value) => JSON.stringify(value)),
     // Called for every stored attempt, so it avoids building the API object.
     isWanted: (attempt) => {

@@ -32,7 +32,7 @@ interface ScheduleSearch {
   readonly hasQueue: (name: string) => boolean;
   readonly isWanted: (attempt: TaskAttempt) => boolean;
   /** Maximum number of attempts that are kept in memory, however many queues there are. */
-  readonly most: number;
+  readonly maxMatches: number;
 }
 
 /** Scheduled attempts are listed only if a selector asks for that state. */
@@ -58,7 +58,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
     const asked = parseTaskSelection(selection, selectors, nowMs);
     let found: readonly TaskAttempt[] = [];
     const { warnings } = await this.#records.visit({ namespace, sinceMs: asked.sinceMs }, async (location) => {
-      const own = await searchAttempts(location, { asked, after, most: size + 1, nowMs });
+      const own = await searchAttempts(location, { asked, after, maxMatches: size + 1, nowMs });
       found = found.concat(own.items);
       return own.warnings;
     });
@@ -66,7 +66,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
       const scheduled = await this.#scheduled(namespace, warnings, {
         hasQueue: (queue) => asked.allows('queue', queue),
         isWanted: (each) => isAttemptWanted(asked, each) && attemptSortKeyOf(each) > after,
-        most: size + 1,
+        maxMatches: size + 1,
       });
       found = found.concat(scheduled);
     }
@@ -86,7 +86,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
     });
     const isWanted = ({ metadata, taskId }: TaskAttempt): boolean => metadata.name === name || taskId === name;
     const attempt =
-      inOrder(found)[0]?.item ?? (await this.#scheduled(namespace, [], { hasQueue: () => true, isWanted, most: 1 }))[0];
+      inOrder(found)[0]?.item ?? (await this.#scheduled(namespace, [], { hasQueue: () => true, isWanted, maxMatches: 1 }))[0];
     const run48 = decodeTaskId(attempt?.taskId ?? '')?.run48;
     const workflow = run48 && (await this.#contents.workflows.nameOfRun(namespace, run48));
     return foundOrUnavailable(attempt && { ...attempt, ...defined({ workflow }) }, visited);
@@ -95,7 +95,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
   async #scheduled(
     namespace: string | undefined,
     warnings: string[],
-    { hasQueue, isWanted, most }: ScheduleSearch,
+    { hasQueue, isWanted, maxMatches: most }: ScheduleSearch,
   ): Promise<readonly TaskAttempt[]> {
     const { gateway: door } = this.#contents;
     let items: readonly TaskAttempt[] = [];

@@ -233,9 +233,9 @@ export class QueueLimiter {
   }
 
   #facts({ slots, nowMs }: Now): BackpressureFacts {
-    const mostWaiting =
+    const maxWaiting =
       this.#waiting === undefined ? undefined : this.#waiting + this.#grantedSince + this.#grantedBefore;
-    return { slots, inFlight: this.#inFlight, recentlyEnded: this.#ended.sum(nowMs), mostWaiting };
+    return { slots, inFlight: this.#inFlight, recentlyEnded: this.#ended.sum(nowMs), maxWaiting };
   }
 
   /**

@@ -75,7 +75,7 @@ export class RunPermits {
       if (grant === undefined || !isFor(grant, attempt)) {
         const key = keyOf(attempt);
         const kept = permits.get(key) ?? 0;
-        grant = grants.get(key) ?? this.#grant(attempt, { attempts, kept, most: maxCount - granted.length });
+        grant = grants.get(key) ?? this.#grant(attempt, { attempts, kept, maxCount: maxCount - granted.length });
         grants.set(key, grant);
       }
       if (grant.left === 0) continue;
@@ -125,7 +125,7 @@ export class RunPermits {
 
   #grant(
     { route: { queue }, priority }: DueAttempt,
-    { attempts, kept, most }: Pick<DueAttempts, 'attempts'> & { readonly kept: number; readonly most: number },
+    { attempts, kept, maxCount: most }: Pick<DueAttempts, 'attempts'> & { readonly kept: number; readonly maxCount: number },
   ): Grant {
     const named = attempts.filter((each) => each.route.queue === queue && each.priority === priority).length;
     const count = this.#backpressure.grant(this.#uid, queue, priority, Math.max(0, Math.min(named, most - kept)));

@@ -96,7 +96,7 @@ export class Sweep {
     }
     this.#isRunning = true;
     try {
-      await this.#once(everything);
+      await this.#sweepOnce(everything);
     } catch (error) {
       // When a namespace moves to another operator, its connection is closed during the sweep. That operator sweeps
       // again.
@@ -111,7 +111,7 @@ export class Sweep {
     }
   }
 
-  async #once(everything: boolean): Promise<void> {
+  async #sweepOnce(everything: boolean): Promise<void> {
     const [silent, replaced]: [Outstanding[], Outstanding[]] = [[], []];
     for (const batch of batchesOf([...this.#drivers()], everything)) {
       const found = await this.#unexplained(batch);

@@ -19,7 +19,7 @@ function printedBy(python: string, script: string, input: unknown = null): unkno
 function ourTimes(timing: Timing, after: number, most: number): readonly number[] {
   const timetable = readTimetable(timing);
   if (!timetable.ok) throw new Error(JSON.stringify(timetable.error));
-  return timesIn(timetable.value, { afterMs: after * 1_000, throughMs: Infinity, most }).map((ms) => ms / 1_000);
+  return timesIn(timetable.value, { afterMs: after * 1_000, throughMs: Infinity, maxCount: most }).map((ms) => ms / 1_000);
 }
 
 describe('the times of a cron line', () => {

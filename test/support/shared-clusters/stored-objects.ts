@@ -7,7 +7,7 @@ export type StoredObjects = ReadonlyMap<string, string>;
 
 /** Controllers react to a change within this time. If nothing has changed after it, the cluster has settled. */
 const SETTLE_MS = 300;
-const MOST_ROUNDS = 30;
+const MAX_ROUNDS = 30;
 
 /** Keys that are left alone: the control plane's own leases, and the ServiceAccounts of its controllers. */
 const ofControlPlane =
@@ -16,7 +16,7 @@ const ofControlPlane =
 /** Reads all objects, once the controllers have stopped changing them. */
 export async function snapshotWhenSettled(storeUrl: string): Promise<StoredObjects> {
   let before = await read(storeUrl);
-  for (let round = 0; round < MOST_ROUNDS; round += 1) {
+  for (let round = 0; round < MAX_ROUNDS; round += 1) {
     await sleep(SETTLE_MS);
     const now = await read(storeUrl);
     if (now.size === before.size && [...now].every(([key, value]) => before.get(key) === value)) return now;
@@ -30,7 +30,7 @@ export async function snapshotWhenSettled(storeUrl: string): Promise<StoredObjec
  * admission policies cannot block it. The API server and the controllers see the changes through their watches.
  */
 export async function restoreObjects(storeUrl: string, wanted: StoredObjects): Promise<void> {
-  for (let round = 0; round < MOST_ROUNDS; round += 1) {
+  for (let round = 0; round < MAX_ROUNDS; round += 1) {
     const now = await read(storeUrl);
     const deletions = [...now.keys()]
       .filter((key) => !wanted.has(key))

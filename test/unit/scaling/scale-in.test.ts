@@ -11,15 +11,15 @@ const deaf = { ...busy, isResting: true, canRest: false };
 
 type Pods = Readonly<Record<string, Omit<ScaleInPod, 'uid'>>>;
 
-function plan(pods: Pods, { replicas, wanted, most = 100 }: Omit<ScaleInTarget, 'most'> & { most?: number }) {
+function plan(pods: Pods, { replicas, wanted, most = 100 }: Omit<ScaleInTarget, 'maxReplicas'> & { most?: number }) {
   const seen = Object.entries(pods).map(([uid, pod]) => ({ uid, ...pod }));
-  return planScaleIn(seen, { replicas, wanted, most });
+  return planScaleIn(seen, { replicas, wanted, maxReplicas: most });
 }
 
 interface Case {
   readonly why: string;
   readonly pods: Pods;
-  readonly target: Omit<ScaleInTarget, 'most'> & { most?: number };
+  readonly target: Omit<ScaleInTarget, 'maxReplicas'> & { most?: number };
   readonly want: Partial<Omit<ScaleInPlan, 'costs'>> & { costs?: Readonly<Record<string, number>> };
 }
 

@@ -26,7 +26,7 @@ test.each<[string, Timing, string, string[]]>([
 ])('%s', (_, timing, after, wanted) => {
   const timetable = readTimetable(timing);
   if (!timetable.ok) throw new Error(summariseProblems(timetable.error));
-  const times = timesIn(timetable.value, { afterMs: Date.parse(after), throughMs: Infinity, most: wanted.length });
+  const times = timesIn(timetable.value, { afterMs: Date.parse(after), throughMs: Infinity, maxCount: wanted.length });
   expect(times.map((ms) => zonedText(ms, timetable.value.zone))).toEqual(wanted);
   expect(times.slice(1).map((ms) => timeBefore(timetable.value, ms))).toEqual(times.slice(0, -1));
 });

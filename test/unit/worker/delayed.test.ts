@@ -109,7 +109,7 @@ describe('messages that wait for their eta', () => {
         concurrency: 2,
         hostname: 'w@h',
         trackStarted: false,
-        delayed: { most: 3, maxTextLength: 9_999 },
+        delayed: { maxMessages: 3, maxTextLength: 9_999 },
       },
     );
     const ids = Array.from({ length: 1_540 }, (_each, index) =>

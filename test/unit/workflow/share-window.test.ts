@@ -20,8 +20,8 @@ describe('room in a queue', () => {
     ['while no worker is known sixty-four may wait', { slots: undefined }, 64],
     ['the same of a pool without pods', { slots: 0 }, 64],
     ['who ended a hundred within 100 ms finds a hundred', { inFlight: 10, recentlyEnded: 100 }, 100],
-    ['the broker tells of workers that nobody knows', { slots: undefined, inFlight: 64, mostWaiting: 0 }, 64],
-    ['messages of others in the broker take no room from ours', { inFlight: 10, mostWaiting: 9_000 }, 36],
+    ['the broker tells of workers that nobody knows', { slots: undefined, inFlight: 64, maxWaiting: 0 }, 64],
+    ['messages of others in the broker take no room from ours', { inFlight: 10, maxWaiting: 9_000 }, 36],
   ];
   test.each(cases)('%s', (_name, facts, room) => {
     expect(Math.max(0, publishCapacityOf({ ...idle, ...facts }))).toBe(room);
@@ -32,16 +32,16 @@ describe('room in a queue', () => {
       slots: fc.option(fc.nat(1_000), { nil: undefined }),
       inFlight: fc.nat(5_000),
       recentlyEnded: fc.nat(3_000),
-      mostWaiting: fc.option(fc.nat(5_000), { nil: undefined }),
+      maxWaiting: fc.option(fc.nat(5_000), { nil: undefined }),
     });
     fc.assert(
       fc.property(facts, (before) => {
         const room = Math.max(0, publishCapacityOf(before));
-        const { mostWaiting } = before;
+        const { maxWaiting } = before;
         const after = {
           ...before,
           inFlight: before.inFlight + room,
-          mostWaiting: mostWaiting === undefined ? undefined : mostWaiting + room,
+          maxWaiting: maxWaiting === undefined ? undefined : maxWaiting + room,
         };
         if (room > 0) expect(unclaimedOf(after)).toBe(allowedUnclaimed(after));
         else expect(unclaimedOf(before)).toBeGreaterThanOrEqual(allowedUnclaimed(before));

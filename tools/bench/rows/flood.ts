@@ -14,7 +14,7 @@ import { waitMs } from '../size.ts';
 const namespace = 'flood';
 const BETWEEN_MS = 250;
 /** Enough to keep an API server on two cores busy. More would only measure the API server's own queueing. */
-const AT_ONCE = 4;
+const REQUEST_CONCURRENCY = 4;
 /**
  * Keep measuring for this long after the API server has accepted a flood, because the operator may still be processing
  * it.
@@ -111,7 +111,7 @@ async function send(bench: Bench, flood: Flood, method: 'POST' | 'PATCH' | 'DELE
     };
     await bench.client.call({ method, ...requests[method] });
   };
-  await each(names, sendOne, AT_ONCE);
+  await each(names, sendOne, REQUEST_CONCURRENCY);
   await sleep(waitMs(bench.options, AFTERWARDS_MS));
 }
 

@@ -26,7 +26,7 @@ export const entries: Readonly<Record<string, EntryRule>> = {
 /** A task gets its timestamp a moment after the scheduler has read its clock. */
 const STAMP_SECONDS = 0.5;
 /** The longest time for which no pod may send: a killed pod's lease must expire, and the next pod must start. */
-const LONGEST_GAP_SECONDS = 50;
+const MAX_GAP_SECONDS = 50;
 
 export interface EntrySeen {
   /** The times at which its tasks were sent, in order. All times are seconds since 1970. */
@@ -47,7 +47,7 @@ export function judgeEntry(rule: EntryRule, seen: EntrySeen): readonly string[] 
 function ofCrontab({ seconds, phase = 0 }: EntryRule, { times, from, until, shown }: EntrySeen): readonly string[] {
   const periodOf = (time: number): number => Math.floor((time - phase) / seconds);
   const byPeriod = Map.groupBy(times, periodOf);
-  const count = Math.max(0, periodOf(until - LONGEST_GAP_SECONDS) - periodOf(from));
+  const count = Math.max(0, periodOf(until - MAX_GAP_SECONDS) - periodOf(from));
   const due = Array.from({ length: count }, (_, at) => periodOf(from) + 1 + at);
   const when = (period: number): string => new Date((period * seconds + phase) * 1000).toISOString();
   return [
@@ -62,14 +62,14 @@ function ofInterval({ seconds }: EntryRule, { times, from, until, shown }: Entry
   const gaps = gapsOf(times);
   const missedWith = (slack: number): number =>
     gaps.reduce((sum, gap) => sum + Math.max(0, Math.floor((gap + slack) / seconds) - 1), 0);
-  const [least, most] = [missedWith(-STAMP_SECONDS), missedWith(STAMP_SECONDS)];
+  const [minMissed, maxMissed] = [missedWith(-STAMP_SECONDS), missedWith(STAMP_SECONDS)];
   const { missed = -1 } = shown ?? {};
   return [
     ...gaps.filter((gap) => gap < seconds - STAMP_SECONDS).map((gap) => `a run came ${gap.toFixed(1)} s after another`),
     ...gapsOf([from, ...times, until])
-      .filter((gap) => gap > seconds + LONGEST_GAP_SECONDS)
+      .filter((gap) => gap > seconds + MAX_GAP_SECONDS)
       .map((gap) => `nothing was sent for ${gap.toFixed(0)} s`),
-    ...(missed >= least && missed <= most ? [] : [`${missed} runs are shown as missed, and ${least} to ${most} were`]),
+    ...(missed >= minMissed && missed <= maxMissed ? [] : [`${missed} runs are shown as missed, and ${minMissed} to ${maxMissed} were`]),
   ];
 }
 

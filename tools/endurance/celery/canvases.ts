@@ -57,10 +57,10 @@ export function canvasesOf({ tasks, lengthMs, queues, sender: only }: LoadOption
 
 type Shape = Pick<Canvas, 'name' | 'kind' | 'steps'>;
 
-function canvasOf(name: string, most: number, queues: readonly string[], chance: Chance): Shape {
+function canvasOf(name: string, maxSteps: number, queues: readonly string[], chance: Chance): Shape {
   // At least three steps, because Celery turns a chord whose header has one task into a chain.
-  const kind = most < 3 ? 'task' : chance.pick(['task', 'task', 'chain', 'group', 'chord'] as const);
-  const size = kind === 'task' ? 1 : Math.min(most, chance.between(3, kind === 'chain' ? 6 : 20));
+  const kind = maxSteps < 3 ? 'task' : chance.pick(['task', 'task', 'chain', 'group', 'chord'] as const);
+  const size = kind === 'task' ? 1 : Math.min(maxSteps, chance.between(3, kind === 'chain' ? 6 : 20));
   // Half of the canvases have all their steps in one queue.
   const only = chance.happens(0.5) ? [chance.pick(queues)] : queues;
   const steps = Array.from({ length: size }, (_, index): Step => {

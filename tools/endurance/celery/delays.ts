@@ -8,7 +8,7 @@ export const seldomQueues = { 'seldom-celery': 'seldom-python', 'seldom-node': '
 
 /** Longer than a pool needs to start a pod, finish the other tasks of a wave, and scale to zero. */
 export const LONG_COUNTDOWN_MS = 45_000;
-const WAVE_EVERY_MS = 90_000;
+const WAVE_INTERVAL_MS = 90_000;
 /**
  * The maximum duration of a task in a replacement. A longer one could see three worker deaths in a row, and would then
  * rightly fail as a poison message.
@@ -50,7 +50,7 @@ function replaced(step: Step, kind: Replacement['kind'], queueOf: () => string):
  * pods up.
  */
 export function wavesOf(lengthMs: number): readonly Canvas[] {
-  const gaps = Math.max(1, Math.floor(lengthMs / WAVE_EVERY_MS));
+  const gaps = Math.max(1, Math.floor(lengthMs / WAVE_INTERVAL_MS));
   return Array.from({ length: gaps + 1 }, (_, wave) =>
     (['Client', 'Workflow'] as const).flatMap((sender) =>
       firstStepsOfWave.map((firstOf, index): Canvas => {

@@ -24,7 +24,7 @@ export interface EnduranceOptions extends EnvironmentOptions {
   /** The period over which tasks are sent and faults are injected. */
   readonly lengthMs: number;
   /** The average time between two faults. */
-  readonly faultEveryMs: number;
+  readonly faultIntervalMs: number;
   /** Default: all. */
   readonly faults?: FaultKinds;
   /** How many times a server is killed and restarted with its data. */
@@ -147,13 +147,13 @@ async function createAll(
  * connections to the broker were cut.
  */
 async function disturb(environment: EnduranceEnvironment, options: EnduranceOptions, chance: Chance): Promise<readonly Span[]> {
-  const { lengthMs, faultEveryMs, interruptions, interrupted = 'broker', faults = 'All', tell } = options;
+  const { lengthMs, faultIntervalMs, interruptions, interrupted = 'broker', faults = 'All', tell } = options;
   const reportFailedFault = (error: unknown): void => tell(`no fault: ${String(error)}`);
   const endMs = performance.now() + lengthMs;
   const outages: Span[] = [];
   let left = interruptions;
   while (performance.now() < endMs) {
-    await sleep(chance.between(0, 2 * faultEveryMs));
+    await sleep(chance.between(0, 2 * faultIntervalMs));
     const passed = 1 - (endMs - performance.now()) / lengthMs;
     const fromMs = Date.now();
     if (left > 0 && passed > 1 - left / (interruptions + 1)) {

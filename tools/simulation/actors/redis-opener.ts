@@ -25,7 +25,7 @@ export type SimulatedBroker = Partial<Omit<OperatorBroker, 'records'>> & {
   readonly records?: Partial<OperatorBroker['records']>;
 };
 
-const everyRedis: Partial<OperatorBroker> = {
+const commonBrokerMembers: Partial<OperatorBroker> = {
   traits: redisTraits,
   findFailure: () => Promise.resolve(undefined),
   close: () => Promise.resolve(),
@@ -52,7 +52,7 @@ export class RedisOpener {
         settings,
         version,
         namespaceUid: cluster,
-        broker: { ...everyRedis, ...broker, records },
+        broker: { ...commonBrokerMembers, ...broker, records },
         brokerClient: queues,
         results: Object.defineProperties(results, Object.getOwnPropertyDescriptors(home.record.client())),
       };

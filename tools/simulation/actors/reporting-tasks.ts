@@ -4,7 +4,7 @@ import { Actor } from '../kernel/actor.ts';
 import { ReportJudge } from '../oracle/report-judge.ts';
 import type { Surroundings } from '../surroundings.ts';
 
-const everyMs = 5_000;
+const reportIntervalMs = 5_000;
 const running: ReadonlySet<string | undefined> = new Set(['STARTED', 'PROGRESS']);
 
 /**
@@ -24,7 +24,7 @@ export class ReportingTasks {
 
   /** Starts a timer that repeats until the world ends. */
   begin(): void {
-    this.#world.timeline.timer(everyMs, this.#actor, 'tasks tell how far they are', () => {
+    this.#world.timeline.timer(reportIntervalMs, this.#actor, 'tasks tell how far they are', () => {
       const { home } = this.#world;
       const ids = [...home.data.results.texts].flatMap(([id, text]) => (running.has(statusOf(text)) ? [id] : []));
       this.#judge.beforeReports(ids);

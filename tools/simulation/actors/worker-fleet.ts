@@ -218,11 +218,11 @@ export class WorkerFleet {
     });
   }
 
-  #restoreLater(podUid: string, leastMs: number, end: WorkerEnd): void {
+  #restoreLater(podUid: string, minMs: number, end: WorkerEnd): void {
     const { timeline, broker } = this.#world;
-    timeline.in(leastMs + this.#chance.between(0, 5_000), this.#actor, `${podUid} is gone`, () => {
+    timeline.in(minMs + this.#chance.between(0, 5_000), this.#actor, `${podUid} is gone`, () => {
       if (!broker.isUp) {
-        this.#restoreLater(podUid, leastMs, end);
+        this.#restoreLater(podUid, minMs, end);
         return;
       }
       if (!this.#workers.some(({ settings }) => settings.podUid === podUid)) this.#gone.set(podUid, end);

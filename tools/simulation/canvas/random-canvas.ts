@@ -240,17 +240,17 @@ class Draft {
     return members;
   }
 
-  #members(scope: Scope, least: number): readonly Element[] {
+  #members(scope: Scope, min: number): readonly Element[] {
     if (this.#size.graphs !== true || this.#chance.happens(0.3))
-      return Array.from({ length: this.#count(least) }, () => this.#element(scope));
+      return Array.from({ length: this.#count(min) }, () => this.#element(scope));
     return randomGraph(this.#chance, this.#count(2), (ended) => ({
       name: `n${(this.#names += 1)}`,
       ...this.#element({ ...scope, names: [...scope.names, ...ended], hasInput: scope.hasInput || ended.length > 0 }),
     }));
   }
 
-  #count(least: number): number {
-    return this.#chance.between(least, Math.max(least, Math.min(this.#size.width, this.#left)));
+  #count(min: number): number {
+    return this.#chance.between(min, Math.max(min, Math.min(this.#size.width, this.#left)));
   }
 
   #argument(names: readonly string[]): Argument {

@@ -44,8 +44,8 @@ function boundsText({
   batch,
   maxParallel,
 }: Pick<MapElement, 'maxFailures' | 'batch' | 'maxParallel'>): string {
-  const most = typeof maxFailures === 'object' ? `${maxFailures.percent}%` : maxFailures;
-  const fields = JSON.stringify({ maxFailures: most, batch, maxParallel }).slice(1, -1);
+  const failures = typeof maxFailures === 'object' ? `${maxFailures.percent}%` : maxFailures;
+  const fields = JSON.stringify({ maxFailures: failures, batch, maxParallel }).slice(1, -1);
   return fields === '' ? '' : `,${fields}`;
 }
 

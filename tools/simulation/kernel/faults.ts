@@ -163,12 +163,12 @@ export class Faults {
   }
 
   /** Draws how long a fault is active from now on. */
-  duration(key: string, leastMs: number, mostMs: number): number {
-    return this.lasts(key, this.size(key, leastMs, mostMs));
+  duration(key: string, minMs: number, maxMs: number): number {
+    return this.lasts(key, this.size(key, minMs, maxMs));
   }
 
   /** Draws a parameter of an injected fault, such as a duration or an amount, from `min` to `max` inclusive. */
-  size(key: string, least: number, most: number): number {
-    return least + Math.floor((hashOf(`${key}/size`, this.#options.seed) / 4_294_967_296) * (most - least + 1));
+  size(key: string, min: number, max: number): number {
+    return min + Math.floor((hashOf(`${key}/size`, this.#options.seed) / 4_294_967_296) * (max - min + 1));
   }
 }

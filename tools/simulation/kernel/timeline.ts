@@ -11,8 +11,8 @@ import { flushMicrotasks } from './next-turn.ts';
 export const epochMs = Date.UTC(2026, 0, 1);
 
 /** More events than this at one virtual time count as a livelock. */
-const mostAtOnce = 2_000;
-const usualMostInAll = 30_000;
+const maxEventsPerInstant = 2_000;
+const defaultMaxEvents = 30_000;
 
 /** Thrown for a livelock: events keep firing, but the world makes no progress. */
 export class Spinning extends Error {
@@ -23,7 +23,7 @@ export interface TimelineOptions {
   readonly chance: Chance;
   readonly agenda?: Agenda;
   /** Maximum number of events. A world that needs more has a process that never becomes idle. Default 30,000. */
-  readonly mostInAll?: number;
+  readonly maxEvents?: number;
   /** Receives each line of the trace. If absent, only the hash is kept. */
   readonly tell?: ((atMs: number, who: string, what: string) => void) | undefined;
   /** Called after each event and its microtasks. It may throw to end the run. */
@@ -135,10 +135,10 @@ export class Timeline {
       this.#spins = 0;
     }
     this.#spins += 1;
-    const { mostInAll = usualMostInAll } = this.#options;
-    if (this.count > mostInAll)
-      throw new Spinning(`${mostInAll} happenings and no end: now ${actor.name} does ${what}`);
-    if (this.#spins > mostAtOnce) throw new Spinning(`${actor.name} spins: ${what} for ever, and no time passes`);
+    const { maxEvents = defaultMaxEvents } = this.#options;
+    if (this.count > maxEvents)
+      throw new Spinning(`${maxEvents} happenings and no end: now ${actor.name} does ${what}`);
+    if (this.#spins > maxEventsPerInstant) throw new Spinning(`${actor.name} spins: ${what} for ever, and no time passes`);
   }
 
   #record({ actor, what }: Happening): void {

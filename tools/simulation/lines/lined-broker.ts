@@ -86,11 +86,11 @@ export class KeyedMemoryBroker extends MemoryBroker {
     return rules.isPaused === true || isEmpty ? [] : this.#claimFrom(lines, queue, request);
   }
 
-  #claimFrom(lines: MemoryKeyQueues, queue: string, { incarnation, most, firstTag }: ClaimRequest): readonly Delivery[] {
+  #claimFrom(lines: MemoryKeyQueues, queue: string, { incarnation, maxMessages: most, firstTag }: ClaimRequest): readonly Delivery[] {
     const deliveries: Delivery[] = [];
-    const atOnceWith = (text = ''): number => this.deaths.suspicionOf(text)?.atOnce ?? Infinity;
-    const mayRun = (text: string): boolean => deliveries.length < atOnceWith(text);
-    let capacity = Math.min(most, this.traffic.mayStart(queue) ? atOnceWith(lines.roundRobin.nextEntry?.text) : Infinity);
+    const maxConcurrentWith = (text = ''): number => this.deaths.suspicionOf(text)?.atOnce ?? Infinity;
+    const mayRun = (text: string): boolean => deliveries.length < maxConcurrentWith(text);
+    let capacity = Math.min(most, this.traffic.mayStart(queue) ? maxConcurrentWith(lines.roundRobin.nextEntry?.text) : Infinity);
     while (deliveries.length < capacity) {
       const tag = `${workerTagPrefix(incarnation)}${queue}:${firstTag + deliveries.length}`;
       const taken = lines.take({ worker: incarnation, tag, mayStart: this.traffic.mayStart(queue), mayRun });
@@ -99,7 +99,7 @@ export class KeyedMemoryBroker extends MemoryBroker {
       else this.traffic.recordStart(queue);
       const [delivery, suspicion] = [this.hold({ tag, queue, text: taken.text }), this.deaths.suspicionOf(taken.text)];
       deliveries.push({ ...delivery, isLined: true, ...(suspicion === undefined ? {} : { suspicion }) });
-      capacity = Math.min(capacity, atOnceWith(taken.text));
+      capacity = Math.min(capacity, maxConcurrentWith(taken.text));
     }
     lines.finish();
     return deliveries;

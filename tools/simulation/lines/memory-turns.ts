@@ -173,8 +173,8 @@ export class MemoryRoundRobin {
   }
 
   freePlacesOf(key: string): number {
-    const most = key === noKey ? undefined : this.#around.rules()?.maxInFlight;
-    return (most ?? Infinity) - [...this.#permits].filter(({ entry }) => entry.key === key).length;
+    const max = key === noKey ? undefined : this.#around.rules()?.maxInFlight;
+    return (max ?? Infinity) - [...this.#permits].filter(({ entry }) => entry.key === key).length;
   }
 
   nextStartOf(key: string): number {

@@ -367,9 +367,9 @@ export class CanvasJudge implements SentSurroundings {
     const { swarm, oracle } = this.#world;
     const { workflowAfterMs = 0 } = this.#sent;
     if (fate.isPromoted || fate.failing !== undefined || statusOf(heard.get(id) ?? '') !== 'SUCCESS') return false;
-    const longestMs = canvas.tasks.length * (2 * swarm.taskMs + 10 * swarm.latencyMs);
+    const maxDurationMs = canvas.tasks.length * (2 * swarm.taskMs + 10 * swarm.latencyMs);
     const isCalm = !oracle.aftermath.touches(anyFault, sentAtMs, (pushed.at(-1)?.atMs ?? sentAtMs) + workflowAfterMs);
-    return workflowAfterMs === neverMs || (longestMs < workflowAfterMs && isCalm);
+    return workflowAfterMs === neverMs || (maxDurationMs < workflowAfterMs && isCalm);
   }
 
   #written(object: StoredObject): void {

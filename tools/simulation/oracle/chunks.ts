@@ -4,7 +4,7 @@ import { elements } from '#core/base/json-span.ts';
 import { same } from './violation.ts';
 
 /** Hits, misses, repeated items and those of older entries may each leave a short chunk. */
-const mostShort = 4;
+const maxShortChunks = 4;
 
 /** Any grouping is valid in which each item is in exactly one chunk, none is too long, and few are short. */
 export class Chunks {
@@ -30,7 +30,7 @@ export class Chunks {
     same(
       'P4',
       'the short chunks beyond those allowed',
-      indexes.filter(({ length }) => length < size).slice(mostShort),
+      indexes.filter(({ length }) => length < size).slice(maxShortChunks),
       [],
     );
     this.items = indexes.map((own) => own.map((at) => items[at]!));

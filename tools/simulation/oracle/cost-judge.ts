@@ -53,13 +53,13 @@ export function judgeCosts(costs: JudgedCosts, findings: Findings): void {
 function judgePod(pod: RealPod, use: PoolUsage, findings: Findings): void {
   const lifeMs = pod.untilMs - pod.fromMs;
   // An operator that starts later gets the start time of a pod from Kubernetes, in whole seconds.
-  const mostMs = lifeMs + lagMs + (sawStart(pod) ? 0 : 1_000);
+  const maxMs = lifeMs + lagMs + (sawStart(pod) ? 0 : 1_000);
   for (const kind of ['slots', 'gpus'] as const) {
     const chargedMs = sumOf(costParts, (part) => use[kind][part]);
     const why = (): string =>
       `${pod.pool} had ${pod[kind]} ${kind} for ${lifeMs} ms, and has ${JSON.stringify(use[kind])}`;
     const lacksMs = pod[kind] * (lifeMs - lagMs) - chargedMs;
-    findings.hold('P38', chargedMs <= pod[kind] * mostMs + 1, why);
+    findings.hold('P38', chargedMs <= pod[kind] * maxMs + 1, why);
     findings.hold('P38', lacksMs <= 0, why, { PodUnwatched: lacksMs > 0 && lacksMs <= pod[kind] * unwatchedMsOf(pod) });
     findings.hold('P38', use[kind].unknown === 0 || !hasAllEvents(pod), () => `${why()}, though no note was lost`);
   }

@@ -32,14 +32,14 @@ const uncounting = new RegExp(`${hindering.source}|^(WorkerThoughtDead|Message)`
  * The number of workers that a task may kill before it fails as poison. One that is then retried elsewhere may kill
  * only one.
  */
-const mostDeaths = 3;
+const maxDeaths = 3;
 
 function textOf({ alone, among, asked }: Past): string {
   return `${alone} workers died that ran it alone, ${among} that ran others, too, ${asked} were asked to go`;
 }
 
-function mostDeathsOf(text: string): number {
-  return text.includes(`"${maxDeathsHeader}"`) ? 1 : mostDeaths;
+function maxDeathsOf(text: string): number {
+  return text.includes(`"${maxDeathsHeader}"`) ? 1 : maxDeaths;
 }
 
 export class DeathJudge {
@@ -60,7 +60,7 @@ export class DeathJudge {
         past.alone += 1;
         past.lastDeath = { atMs: this.#world.timeline.nowMs, isPodRemoved };
       }
-      if (past.asked >= mostDeaths) this.#world.oracle.coverage.add('Task', 'Cut off by three planned stops');
+      if (past.asked >= maxDeaths) this.#world.oracle.coverage.add('Task', 'Cut off by three planned stops');
       if (end === 'Died' && texts.length > 1) this.#world.oracle.coverage.add('Task', 'Died with its neighbours');
     }
   }
@@ -81,15 +81,15 @@ export class DeathJudge {
     const past = this.#pastOf(text);
     const { alone, among, asked, unheard } = past;
     const { oracle } = this.#world;
-    const most = mostDeathsOf(text);
+    const max = maxDeathsOf(text);
     const allowed = {
-      DeathBeforeAck: unheard > 0 && alone + unheard >= most,
+      DeathBeforeAck: unheard > 0 && alone + unheard >= max,
       // A death that Redis lost may have been counted, and may be counted again.
       CountsForgotten: oracle.brokerLosses > past.lossesBefore,
     };
     const why = (): string => `${messageId(text)} is given up, though only ${textOf(past)}`;
-    const isKept = !isPoison || alone >= most;
-    if (among > 0) oracle.hold('P23', isKept || alone + among < most, why, allowed);
+    const isKept = !isPoison || alone >= max;
+    if (among > 0) oracle.hold('P23', isKept || alone + among < max, why, allowed);
     if (isPoison || asked > 0) oracle.hold('P24', isKept, why, allowed);
   }
 
@@ -102,10 +102,10 @@ export class DeathJudge {
     if (lastDeath && (lastDeath.isPodRemoved() || oracle.aftermath.touches(uncounting, lastDeath.atMs)))
       past.uncounted += 1;
     past.lastDeath = undefined;
-    const most = mostDeathsOf(text);
-    oracle.hold('P23', isPoison || alone < most, () => `${messageId(text)} is run again, though ${textOf(past)}`, {
+    const max = maxDeathsOf(text);
+    oracle.hold('P23', isPoison || alone < max, () => `${messageId(text)} is run again, though ${textOf(past)}`, {
       CountsForgotten: oracle.brokerLosses > past.lossesBefore,
-      DeathUncounted: this.#world.swarm.isCelery || (past.uncounted > 0 && alone - past.uncounted < most),
+      DeathUncounted: this.#world.swarm.isCelery || (past.uncounted > 0 && alone - past.uncounted < max),
     });
   }
 

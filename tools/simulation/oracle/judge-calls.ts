@@ -25,7 +25,7 @@ export function judgeCalls(ended: EndedRun, reference: Reference): void {
   }
   for (const call of reference.calls.values())
     judgeRan(call, executed.has(keyOf(call.step, call.member)) || isHit(ended, call));
-  judgeSentOnce(ended);
+  checkSentOnce(ended);
   judgeAllSent(ended, reference);
 }
 
@@ -35,7 +35,7 @@ function judgeRan({ isCertain, isNever = false, task, step, member }: ExpectedCa
   if (isNever && hasRun) throw new Violation('P5', `${name} ran with what is no list of arguments`);
 }
 
-function judgeSentOnce({ workflow, findings, losses, hasOutbox }: EndedRun): void {
+function checkSentOnce({ workflow, findings, losses, hasOutbox }: EndedRun): void {
   const sent = new Set<string>();
   for (const { step, member, round, attempt, isHindered } of workflow.sent) {
     const key = `${keyOf(step, member)}.${attempt} of round ${round}`;

@@ -15,13 +15,13 @@ import { reasonsToHoldBack } from './held-back.ts';
 import type { Sent } from './workflow-case.ts';
 
 /** The delay that is allowed without faults, on top of the latency of calls. */
-const mostLateMs = 100;
+const maxLateMs = 100;
 /** Maximum number of round trips between a cause and its effect. A new run is first written to three stores. */
-const mostCalls = 20;
+const maxCalls = 20;
 /** The schema's default for a retry that sets no maximum backoff. */
-const longestBackoffMs = 600_000;
+const maxBackoffMs = 600_000;
 /** The duration of the slowest reply, plus some calls after it. */
-const longestCallMs = 10_000;
+const maxCallMs = 10_000;
 
 /** The interval of virtual time in which an attempt is due. It has a length because of jitter. */
 interface Due {
@@ -74,10 +74,10 @@ function holdToNotEarly(
 ): void {
   const earlyMs = dueMs - atMs - tickMs - latencyMs;
   const isHeldUp = ({ fromMs, untilMs }: Spell): boolean =>
-    earlyMs <= untilMs - fromMs && earlyMs < atMs - fromMs && atMs - fromMs < longestCallMs;
+    earlyMs <= untilMs - fromMs && earlyMs < atMs - fromMs && atMs - fromMs < maxCallMs;
   const followsSlowCall =
     (earlyMs > 0 && lostCalls.some(isHeldUp)) ||
-    slowCallsAtMs.some((slowMs) => atMs - slowMs > Math.max(0, earlyMs) && atMs - slowMs < longestCallMs);
+    slowCallsAtMs.some((slowMs) => atMs - slowMs > Math.max(0, earlyMs) && atMs - slowMs < maxCallMs);
   findings.hold('P15', earlyMs <= 0, why, { EarlyAfterSlowCall: followsSlowCall });
 }
 
@@ -185,7 +185,7 @@ function againDue(
   if (last === undefined) return undefined;
   if (last.isLost || retry === undefined) return { fromMs: last.atMs, toMs: last.atMs };
   const failures = before.filter((each) => each?.isLost === false).length;
-  const fullMs = Math.min(retry.backoffMs * 2 ** (failures - 1), longestBackoffMs);
+  const fullMs = Math.min(retry.backoffMs * 2 ** (failures - 1), maxBackoffMs);
   return { fromMs: last.atMs + (retry.jitter ? fullMs / 2 : fullMs), toMs: last.atMs + fullMs };
 }
 
@@ -200,7 +200,7 @@ function nameOf({ step, member, attempt }: Attempt): string {
 
 /** The maximum delay between a cause and its effect. */
 export function lateMs({ latencyMs }: Pick<EndedRun, 'latencyMs'>): number {
-  return mostLateMs + mostCalls * latencyMs;
+  return maxLateMs + maxCalls * latencyMs;
 }
 
 function textOf(ms: number): string {

@@ -8,15 +8,15 @@ import type { WritesOf } from './api-writes.ts';
  * Maximum number of writes for a short undisturbed run, by its duration. A longer run gets a fixed budget, plus one for
  * each hour.
  */
-const most = [
+const shortRunBudgets = [
   { withinMs: 1_000, writes: 2 },
   { withinMs: 5_000, writes: 5 },
 ] as const;
-const mostOfLong = 25;
-const mostAnHour = 6;
+const longRunBudget = 25;
+const budgetPerHour = 6;
 
 /** One Event each for a failed run, for lost tasks and for a failed handler. Each is also an extra write. */
-const mostEvents = 3;
+const maxEvents = 3;
 /**
  * For each edit, the user sees that it was received, that it was carried out, and how the round and its handlers then
  * ended.
@@ -34,7 +34,7 @@ export function judgeWrites(key: string, writes: WritesOf, { swarm, oracle }: Su
   const { createdAtMs, endedAtMs, writtenAtMs, statuses, events, specChanges: wishes, stuckPools } = writes;
   if (endedAtMs === undefined) return;
   const disturbances = oracle.aftermath.count(disturbing, createdAtMs, writtenAtMs);
-  const dueEvents = mostEvents + wishes * perSpecChange.events;
+  const dueEvents = maxEvents + wishes * perSpecChange.events;
   const why = (): string => `${key}: ${events} events were written, and ${dueEvents} at most are worth telling`;
   oracle.findings.hold('P11', events <= dueEvents, why, {
     // A pool whose pods keep dying becomes stuck anew each time. The limit on all writes, below, still applies.
@@ -45,7 +45,7 @@ export function judgeWrites(key: string, writes: WritesOf, { swarm, oracle }: Su
   // An edit may start a further round, which gets as many writes as the first.
   const writesPerSpecChange = Math.max(perSpecChange.writes, usual(tookMs));
   const ofReports = swarm.reports === true ? Math.ceil(tookMs / (limits.reportSeconds * 1_000)) : 0;
-  const due = usual(tookMs) + ofReports + mostEvents + wishes * writesPerSpecChange;
+  const due = usual(tookMs) + ofReports + maxEvents + wishes * writesPerSpecChange;
   // A second leader takes over each such round anew, and may write its status once more.
   const hadTwoLeaders = oracle.aftermath.touches(/^TwoLeaders/, createdAtMs, writtenAtMs);
   const more = disturbances * perDisturbance.writes + (hadTwoLeaders ? wishes : 0);
@@ -56,6 +56,6 @@ export function judgeWrites(key: string, writes: WritesOf, { swarm, oracle }: Su
 }
 
 function usual(tookMs: number): number {
-  const short = most.find(({ withinMs }) => tookMs <= withinMs);
-  return short?.writes ?? mostOfLong + Math.ceil((mostAnHour * tookMs) / 3_600_000);
+  const short = shortRunBudgets.find(({ withinMs }) => tookMs <= withinMs);
+  return short?.writes ?? longRunBudget + Math.ceil((budgetPerHour * tookMs) / 3_600_000);
 }

@@ -92,7 +92,7 @@ export class KeyJudge implements KeyWitness {
    * Returns a function that says how many tasks their keys allow to be in flight soon, given the number that Workflows
    * have not sent yet. No other tasks need pods. Undefined if the rules have changed recently.
    */
-  mostSoon(): ((held: number) => number) | undefined {
+  maxStartableSoon(): ((held: number) => number) | undefined {
     const { model, waiting, inFlight: booked } = this.#history;
     if (!model.hasRules || this.#storedAtMs > this.#world.timeline.nowMs - knownWithinMs) return undefined;
     const [byRate, atWork] = [

@@ -6,7 +6,7 @@ import { mergedHeader } from '#core/celery/merged-call.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import type { KeyedSpec } from '#core/resources/key-rules-of.ts';
-import { everyMsOf } from './limit-judge.ts';
+import { rateIntervalMsOf } from './limit-judge.ts';
 
 /** A message as its sender and a worker see it. */
 export interface Call {
@@ -57,7 +57,7 @@ export class KeyModel {
     const { perKey, unique } = (this.#spec = spec);
     this.hasRules = perKey !== undefined || unique !== undefined;
     this.maxInFlight = perKey?.maxInFlight ?? Infinity;
-    this.everyMs = perKey?.rateLimit === undefined ? 0 : everyMsOf(perKey.rateLimit);
+    this.everyMs = perKey?.rateLimit === undefined ? 0 : rateIntervalMsOf(perKey.rateLimit);
     this.sorting = JSON.stringify([perKey?.key, unique]);
   }
 

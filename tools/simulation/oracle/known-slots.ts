@@ -3,8 +3,8 @@
 
 /** The lowest and highest number of slots that an operator may assume. */
 export interface SlotRange {
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
 }
 
 /** The values of a number over time. */
@@ -47,6 +47,6 @@ export class KnownSlots {
   since(atMs: number): SlotRange {
     const ready = this.#ready.since(atMs);
     // Workers whose pods are deleted no longer count, however recently they reported.
-    return { least: Math.min(...ready), most: Math.max(...ready, ...this.#reported.since(atMs)) };
+    return { min: Math.min(...ready), max: Math.max(...ready, ...this.#reported.since(atMs)) };
   }
 }

@@ -77,11 +77,11 @@ export class LimitJudge {
       });
       oracle.coverage.add('Limited queue', 'Taken from');
     }
-    this.#judgeRate(leastEveryMs(limits), leastEveryMs(older));
+    this.#judgeRate(minIntervalMs(limits), minIntervalMs(older));
   }
 
   /** How many of `all` tasks may be in flight soon. No pods may be requested for the others. */
-  mostSoon({ all, inFlight }: { readonly all: number; readonly inFlight: number }): number {
+  maxStartableSoon({ all, inFlight }: { readonly all: number; readonly inFlight: number }): number {
     const soon = this.#limitsOfLate(false).map(({ paused, maxInFlight, everyMs }) => {
       if (paused) return inFlight;
       const begin = everyMs === 0 ? Infinity : Math.max(1, togetherMs / everyMs) + soonMs / everyMs;
@@ -153,8 +153,8 @@ export class LimitJudge {
     this.#ahead = Math.max(0, this.#ahead - (timeline.nowMs - this.#countedAtMs) / everyMs) + 1;
     this.#countedAtMs = timeline.nowMs;
     // Times are stored as whole milliseconds.
-    const most = Math.max(1, Math.floor(togetherMs / everyMs)) + 2 / everyMs;
-    const earlyMs = (this.#ahead - most) * everyMs;
+    const maxBurst = Math.max(1, Math.floor(togetherMs / everyMs)) + 2 / everyMs;
+    const earlyMs = (this.#ahead - maxBurst) * everyMs;
     oracle.hold(
       'P27',
       earlyMs <= 0,
@@ -163,17 +163,17 @@ export class LimitJudge {
   }
 }
 
-function leastEveryMs(limits: readonly Limits[]): number {
+function minIntervalMs(limits: readonly Limits[]): number {
   return Math.min(...limits.map(({ everyMs }) => everyMs));
 }
 
 function limitsOf({ paused = false, maxInFlight = Infinity, rateLimit }: QueueLimits): Limits {
-  const everyMs = rateLimit === undefined ? 0 : everyMsOf(rateLimit);
+  const everyMs = rateLimit === undefined ? 0 : rateIntervalMsOf(rateLimit);
   if (!paused && maxInFlight === Infinity && everyMs === 0) return unlimited;
   return { paused, maxInFlight, everyMs };
 }
 
-export function everyMsOf(rateLimit: string): number {
+export function rateIntervalMsOf(rateLimit: string): number {
   const [count = '', unit = 's'] = rateLimit.split('/');
   return (unitMs[unit] ?? NaN) / Number(count);
 }

@@ -18,7 +18,7 @@ import type { StoredObject } from '../servers/object-rules.ts';
 import type { StoreWitness } from '../servers/redis-ports.ts';
 import { canary } from '../canvas/random-canvas.ts';
 import type { Spell } from '../kernel/faults.ts';
-import { everyQueue, retryQueue } from '../queues.ts';
+import { allQueueNames, retryQueue } from '../queues.ts';
 import { Aftermath, anyFault, hindering } from './aftermath.ts';
 import type { Allowed } from './allowances.ts';
 import { ApiWrites } from './api-writes.ts';
@@ -31,7 +31,7 @@ import type { PromiseName } from './promises.ts';
 import { ResultJudge } from './result-judge.ts';
 import { same, Violation } from './violation.ts';
 import { FairnessChecker } from './turn-judge.ts';
-import { mostWaiting, type BackpressureInputs } from './window-size.ts';
+import { maxWaiting, type BackpressureInputs } from './window-size.ts';
 import { attemptKey, type Sent, type WorkflowCase } from './workflow-case.ts';
 
 type Change = Parameters<StoreWitness['advanced']>[0];
@@ -94,10 +94,10 @@ export class Oracle implements StoreWitness {
   readonly #sentIds = new Set<string>();
   readonly #claimedIds = new Set<string>();
   /** By queue: the times at which workers claimed messages. */
-  readonly #takenAtMs = new Map<string, number[]>(everyQueue.map((queue) => [queue, []]));
+  readonly #takenAtMs = new Map<string, number[]>(allQueueNames.map((queue) => [queue, []]));
   /** By operator and run: since when the operator knows that the run is suspended. */
   readonly #suspended = new Map<string, number>();
-  readonly #fairness = everyQueue.map((queue) => new FairnessChecker(queue, this));
+  readonly #fairness = allQueueNames.map((queue) => new FairnessChecker(queue, this));
   readonly #results: ResultJudge;
   readonly #surroundings: OracleSurroundings;
   #changes = 0;
@@ -261,11 +261,11 @@ export class Oracle implements StoreWitness {
     const sinceMs = nowMs() - paceMs;
     const takenAtMs = this.#takenAtMs.get(queue) ?? [];
     const takenLately = takenAtMs.length - 1 - takenAtMs.findLastIndex((atMs) => atMs < sinceMs);
-    const most = mostWaiting({ slots, takenLately, handedBack: 0, runs });
-    this.hold('P18', count <= most, () => `${count} messages wait in queue ${queue}, and ${most} may`, {
-      HandedBack: count > most && count <= most + handedBack,
-      DrivenBesideWindow: count > most && count <= most + driven,
-      ParkedBesideWindow: count > most && count <= most + parked,
+    const max = maxWaiting({ slots, takenLately, handedBack: 0, runs });
+    this.hold('P18', count <= max, () => `${count} messages wait in queue ${queue}, and ${max} may`, {
+      HandedBack: count > max && count <= max + handedBack,
+      DrivenBesideWindow: count > max && count <= max + driven,
+      ParkedBesideWindow: count > max && count <= max + parked,
       // The messages of a deleted Workflow no longer count towards the limit, and are withdrawn a moment later.
       DeletedMessages: this.cases.some(({ deletedAtMs }) => deletedAtMs > sinceMs),
       UnevenAfterFault: this.aftermath.lasts(anyFault),

@@ -36,7 +36,7 @@ interface Read {
   /** Whether a worker had asked who knows some task. A pool whose image may know it gets a pod to answer. */
   readonly isAsked: boolean;
   /** How many tasks their keys allow to be in flight soon. */
-  readonly mostByKey: number;
+  readonly maxByKey: number;
 }
 
 /** The parts of a Kubernetes object that the checker reads. */
@@ -53,7 +53,7 @@ interface Seen {
  */
 const freshMs = 20_000;
 /** The minimum scale-down delay, whatever the spec says. */
-const leastDelayMs = 1_000;
+const minDelayMs = 1_000;
 /**
  * The number of pods may reverse its direction at most `mostTurns` times within this time. Two simultaneous leaders may
  * disagree.
@@ -105,7 +105,7 @@ export class PoolJudge {
   }
 
   /** Called after a complete reading of the queue depths. */
-  read(by: Actor, reading: DepthReading, mostByKey = Infinity): void {
+  read(by: Actor, reading: DepthReading, maxByKey = Infinity): void {
     const { leases } = reading;
     const atMs = this.#nowMs;
     this.#reads = this.#reads.filter((each) => each.atMs > atMs - freshMs);
@@ -122,7 +122,7 @@ export class PoolJudge {
       queues: new Map(queues),
       slots: leases.reduce((sum, lease) => sum + lease.slots, 0),
       busy: leases.reduce((sum, lease) => sum + lease.busy, 0),
-      mostByKey,
+      maxByKey,
       isAsked: (reading.unknown ?? []).length > 0,
     });
   }
@@ -288,7 +288,7 @@ export class PoolJudge {
    * The maximum number of tasks (waiting, held or in flight) that operators may have read recently, if nothing has
    * failed.
    */
-  get mostTasksOfLate(): number {
+  get maxRecentTasks(): number {
     return Math.max(
       ...this.#readsOfLate.map(({ queues }) => [...queues.values()].reduce((sum, queue) => sum + allOf(queue), 0)),
     );
@@ -303,15 +303,15 @@ export class PoolJudge {
     const { concurrency, tasksPerSlot } = this.#swarm;
     const tasks = this.#readsOfLate.map(({ queues }) =>
       [...queues]
-        .map(([name, queue]) => this.#limits.get(name)!.mostSoon({ all: allOf(queue), inFlight: queue.inFlight ?? 0 }))
+        .map(([name, queue]) => this.#limits.get(name)!.maxStartableSoon({ all: allOf(queue), inFlight: queue.inFlight ?? 0 }))
         .reduce((sum, each) => sum + each, 0),
     );
-    const byKey = Math.max(...this.#readsOfLate.map(({ mostByKey }) => mostByKey));
+    const byKey = Math.max(...this.#readsOfLate.map(({ maxByKey }) => maxByKey));
     const slots = Math.min(Math.max(...tasks) / tasksPerSlot, byKey);
-    const most = Math.max(this.#latestBounds.minReplicas, Math.ceil(slots / concurrency));
+    const max = Math.max(this.#latestBounds.minReplicas, Math.ceil(slots / concurrency));
     const why = (): string =>
-      `the number of pods went from ${was} to ${is}, and ${most} suffice for all that may begin soon`;
-    this.#hold('P28', is <= Math.max(was, most) + this.#podsAhead, why, {
+      `the number of pods went from ${was} to ${is}, and ${max} suffice for all that may begin soon`;
+    this.#hold('P28', is <= Math.max(was, max) + this.#podsAhead, why, {
       PodForUnknownTask: is === 1 && this.#readsOfLate.some(({ isAsked }) => isAsked),
       PoolEdited: this.#hasNewBounds(),
       UnevenAfterFault: this.#world.oracle.aftermath.lasts(anyFault),
@@ -332,12 +332,12 @@ export class PoolJudge {
   /** The number of pods must be within the limits of the spec, or of an earlier one that an operator may still use. */
   #judgeBounds(was: number, is: number): void {
     // While its connection is being opened, a pool is not scaled up. But it is never scaled down below its minimum.
-    const isWithin = (least: number, most: number): boolean => is <= most && (is >= least || is >= was);
+    const isWithin = (min: number, max: number): boolean => is <= max && (is >= min || is >= was);
     const { minReplicas: least, maxReplicas: most } = this.#latestBounds;
-    const leastOfLate = this.#mayBePaused ? 0 : Math.min(...this.#boundsOfLate.map(({ minReplicas }) => minReplicas));
-    const mostOfLate = Math.max(...this.#boundsOfLate.map(({ maxReplicas }) => maxReplicas));
+    const recentMin = this.#mayBePaused ? 0 : Math.min(...this.#boundsOfLate.map(({ minReplicas }) => minReplicas));
+    const recentMax = Math.max(...this.#boundsOfLate.map(({ maxReplicas }) => maxReplicas));
     const why = (): string => `the number of pods went from ${was} to ${is}, and the bounds are ${least} and ${most}`;
-    this.#hold('P8', isWithin(least, most), why, { PoolEdited: this.#isEdited && isWithin(leastOfLate, mostOfLate) });
+    this.#hold('P8', isWithin(least, most), why, { PoolEdited: this.#isEdited && isWithin(recentMin, recentMax) });
   }
 
   /** Whether the limits were edited recently, or some operator may believe that the pool is paused. */
@@ -358,7 +358,7 @@ export class PoolJudge {
   /** Pods that were added are kept for `scaleDownDelay`, whichever operator leads. */
   #judgeDecrease(was: number, is: number): void {
     const allowed = { PoolEdited: this.#isEdited };
-    const delayMs = Math.max(leastDelayMs, this.#swarm.scaleDownDelayMs);
+    const delayMs = Math.max(minDelayMs, this.#swarm.scaleDownDelayMs);
     const afterMs = this.#nowMs - this.#raisedAtMs;
     const why = (): string =>
       `the number of pods went from ${was} to ${is} ${afterMs} ms after it was raised, and scaleDownDelay is ${delayMs} ms`;

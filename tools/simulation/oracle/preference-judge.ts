@@ -30,12 +30,12 @@ export class PreferenceJudge {
     const { minReplicas, maxReplicas, concurrency, tasksPerSlot, edits, pause } = this.#swarm;
     // Pods up to `minReplicas` are started whatever the work is.
     if (is <= Math.max(was, minReplicas)) return;
-    const most = maxReplicas * concurrency * tasksPerSlot;
-    const tasks = this.#judge.mostTasksOfLate;
+    const capacity = maxReplicas * concurrency * tasksPerSlot;
+    const tasks = this.#judge.maxRecentTasks;
     const isSecond = name === this.#second;
     if (isSecond) this.#world.oracle.coverage.add('Pool', 'Leaves work to the next');
-    const why = `though the pool that is preferred can do ${most} tasks, and there are ${tasks}`;
-    this.#world.oracle.hold('P30', !isSecond || tasks > most, () => `${name} went from ${was} to ${is} pods, ${why}`, {
+    const why = `though the pool that is preferred can do ${capacity} tasks, and there are ${tasks}`;
+    this.#world.oracle.hold('P30', !isSecond || tasks > capacity, () => `${name} went from ${was} to ${is} pods, ${why}`, {
       // The user may have asked for pods, or for fewer in the preferred pool.
       PoolEdited: edits > 0 || pause !== undefined,
       UnevenAfterFault: this.#world.oracle.aftermath.lasts(anyFault),

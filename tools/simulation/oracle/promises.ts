@@ -4,7 +4,7 @@
  * minimum. Each minimum is somewhat below the value in the fixed worlds, because worlds shift when the operator
  * changes.
  */
-export const leastChecked = {
+export const minCheckedPercent = {
   P1: 93,
   P2: 91,
   P3: 86,
@@ -50,9 +50,9 @@ export const leastChecked = {
   P43: 0.9,
 } as const;
 
-export type PromiseName = keyof typeof leastChecked;
+export type PromiseName = keyof typeof minCheckedPercent;
 
-export const promiseNames = Object.keys(leastChecked) as readonly PromiseName[];
+export const promiseNames = Object.keys(minCheckedPercent) as readonly PromiseName[];
 
 /** The invariants of `perKey` and `unique`. */
 export const keyPromises: ReadonlySet<PromiseName> = new Set(['P40', 'P41', 'P42', 'P43']);

@@ -47,11 +47,11 @@ interface Stretch {
  * Maximum lead, in messages, of one run over another with equal priority. It may first get as many as the other has in
  * flight.
  */
-const mostAhead = 72;
+const maxLead = 72;
 /** How long permits are reserved for a run until it uses them. */
 const keptForMs = 250;
 /** Maximum number of calls between finding a task due and its message reaching the queue. */
-const mostCalls = 4;
+const maxCalls = 4;
 
 /** A task has the priority of its run. */
 export class FairnessChecker {
@@ -119,7 +119,7 @@ function checkPair(taken: QueueSample, other: WorkflowCase, stretch: Stretch): v
   const urgency = priorityOf(workflow) - priorityOf(other);
   if (urgency === 0) judgeAlike(taken, other, stretch);
   else if (urgency > 0) judgeUrgent(taken, other, stretch);
-  else if (count > 0 && taken.nowMs > stretch.sinceMs + keptForMs + mostCalls * taken.latencyMs) {
+  else if (count > 0 && taken.nowMs > stretch.sinceMs + keptForMs + maxCalls * taken.latencyMs) {
     stretch.overtookAtMs ??= taken.nowMs;
   }
 }
@@ -129,12 +129,12 @@ function recordExpired(
   { sentAtMs, expired }: Stretch,
   { workflow: { uid }, request, nowMs, latencyMs }: FairnessSample,
 ): void {
-  const sinceMs = nowMs - tickMs - mostCalls * latencyMs;
-  const atOnce = request.records.filter(
+  const sinceMs = nowMs - tickMs - maxCalls * latencyMs;
+  const expiredNow = request.records.filter(
     ({ at, keep }) =>
       keep?.includes('"exc_type":"Expired"') === true && (sentAtMs.get(`${uid} ${at}`) ?? -Infinity) >= sinceMs,
   );
-  expired.set(uid, (expired.get(uid) ?? 0) + atOnce.length);
+  expired.set(uid, (expired.get(uid) ?? 0) + expiredNow.length);
 }
 
 function queueOf({ dispatch }: AdvanceRequest['publishes'][number]): string {
@@ -148,8 +148,8 @@ function judgeAlike(taken: QueueSample, other: WorkflowCase, stretch: Stretch): 
   const expired = stretch.expired.get(workflow.uid) ?? 0;
   const why = (): string =>
     `${workflow.key} is ${ahead} messages ahead of ${other.key} while tasks of both are held back, which are as urgent`;
-  findings.hold('P19', ahead <= mostAhead, why, {
-    ExpiredAtOnce: ahead > mostAhead && ahead - expired <= mostAhead,
+  findings.hold('P19', ahead <= maxLead, why, {
+    ExpiredAtOnce: ahead > maxLead && ahead - expired <= maxLead,
     ...allowedIn(taken, other, stretch),
   });
 }
@@ -163,7 +163,7 @@ function judgeUrgent(taken: QueueSample, other: WorkflowCase, stretch: Stretch):
   const afterMs = nowMs - (stretch.overtookAtMs ?? Infinity);
   const why = (): string =>
     `tasks of ${other.key} were sent and ${afterMs.toFixed(1)} ms later tasks of ${workflow.key} are held back, which are more urgent`;
-  findings.hold('P19', afterMs <= mostCalls * latencyMs, why, allowedIn(taken, other, stretch));
+  findings.hold('P19', afterMs <= maxCalls * latencyMs, why, allowedIn(taken, other, stretch));
 }
 
 function allowedIn({ workflow, isCalm }: FairnessSample, other: WorkflowCase, { sinceMs }: Stretch): Allowed<'P19'> {

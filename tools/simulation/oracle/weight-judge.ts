@@ -65,9 +65,9 @@ export class WeightJudge {
     statistics.variance += chance * (1 - chance);
     const { began, expected, variance } = statistics;
     // Freedman's inequality holds at all times, however often it is checked.
-    const most = certainty / 3 + Math.sqrt((certainty / 3) ** 2 + 2 * certainty * variance);
+    const maxDeviation = certainty / 3 + Math.sqrt((certainty / 3) ** 2 + 2 * certainty * variance);
     const why = (): string =>
       `${began} tasks of queue ${queue} began where its weight lets ${expected.toFixed(0)} begin, beside other queues`;
-    this.#world.oracle.hold('P31', Math.abs(began - expected) <= most, why);
+    this.#world.oracle.hold('P31', Math.abs(began - expected) <= maxDeviation, why);
   }
 }

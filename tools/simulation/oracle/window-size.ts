@@ -20,8 +20,8 @@ export function baseBackpressureLimit(slots: number): number {
 }
 
 /** Maximum number of waiting messages, for an operator that assumes any number of slots in the range. */
-export function mostWaiting({ slots: { least, most }, takenLately, handedBack, runs }: BackpressureInputs): number {
-  const mostWith = (slots: number): number => {
+export function maxWaiting({ slots: { min: least, max: most }, takenLately, handedBack, runs }: BackpressureInputs): number {
+  const maxWith = (slots: number): number => {
     const usual = baseBackpressureLimit(slots);
     // Runs with little to do may exceed the limit by half the number of slots.
     const ahead = slots === 0 ? 0 : Math.max(1, Math.floor(slots / 2));
@@ -30,5 +30,5 @@ export function mostWaiting({ slots: { least, most }, takenLately, handedBack, r
     return Math.max(usual, takenLately) + ahead + Math.max(slots, runs);
   };
   // Check both ends of the range, because the limit without workers is higher than with a few.
-  return Math.max(mostWith(least), mostWith(most)) + handedBack;
+  return Math.max(maxWith(least), maxWith(most)) + handedBack;
 }

@@ -262,12 +262,12 @@ export class PoolWorld implements PoolPorts {
     question: DepthRequest,
     { client, toBroker, toHome }: { client: Actor; toBroker: Link; toHome: Link },
   ): Promise<DepthReading> {
-    const [{ mostByKey, ...depths }, held] = await Promise.all([
+    const [{ maxByKey, ...depths }, held] = await Promise.all([
       toBroker.call('read depths', () => this.#depths(question, client)),
       question.held === undefined ? toHome.call('read the ledger', () => this.#backlogCounts()) : question.held,
     ]);
     const reading = { ...depths, held: new Map(question.queues.map((queue) => [queue, held.get(queue) ?? 0])) };
-    this.judge.read(client, reading, mostByKey?.(held.get(usualQueue) ?? 0));
+    this.judge.read(client, reading, maxByKey?.(held.get(usualQueue) ?? 0));
     const reportedSlots = reading.leases.reduce((sum, { slots }) => sum + slots, 0);
     this.#slots.recordReported(this.#world.timeline.nowMs, reportedSlots);
     return reading;
@@ -285,7 +285,7 @@ export class PoolWorld implements PoolPorts {
     const unknown = broker.data.inquiries.asked;
     const rules = memoryBroker.traffic.stored();
     const lines = memoryBroker.depths(SOON_MS);
-    const ofKeys = { lines, linedQueues: new Set(lines.keys()), mostByKey: this.#keys?.mostSoon() };
+    const ofKeys = { lines, linedQueues: new Set(lines.keys()), maxByKey: this.#keys?.maxStartableSoon() };
     return { waiting, leases, resting, unknown, rules, ...ofKeys, ...(isUnknown ? {} : { taken }) };
   }
 

@@ -57,8 +57,8 @@ function limitedBy(limits: QueueLimits, minReplicas = 4): (drawn: Swarm) => Swar
       { atMs: 0, limits },
       { atMs: 30_000, limits: { maxInFlight: 3 } },
     ];
-    const most = { concurrency: 2, tasksPerSlot: 1, minReplicas, maxReplicas: 4, edits: 0, pause: undefined };
-    const pool = drawn.pool && { ...drawn.pool, ...most, limits: steps, releasesAtMs: undefined };
+    const sizing = { concurrency: 2, tasksPerSlot: 1, minReplicas, maxReplicas: 4, edits: 0, pause: undefined };
+    const pool = drawn.pool && { ...drawn.pool, ...sizing, limits: steps, releasesAtMs: undefined };
     const calm = { deletes: 0, cancels: 0, deadlines: 0, queueComesLate: false };
     return { ...drawn, ...calm, pool, taskMs: 3_000, size: { ...drawn.size, wide: 8, timers: 0 } };
   };

@@ -15,12 +15,12 @@ export function plannedPods(
 ): PlannedPods {
   const fresh = active.filter((pod) => pod.hash === hash);
   const old = active.filter((pod) => pod.hash !== hash);
-  const most = replicas + (old.length === 0 ? 0 : Math.ceil(replicas / 4));
-  const coming = Math.max(0, Math.min(replicas - fresh.length, most - active.length));
-  const least = replicas - Math.floor(replicas / 4);
+  const maxPods = replicas + (old.length === 0 ? 0 : Math.ceil(replicas / 4));
+  const coming = Math.max(0, Math.min(replicas - fresh.length, maxPods - active.length));
+  const minReady = replicas - Math.floor(replicas / 4);
   const ready = active.filter(({ isReady }) => isReady).length;
   const unready = old.filter(({ isReady }) => !isReady).length;
-  const spare = old.length === 0 ? 0 : Math.min(old.length, unready + Math.max(0, ready - least));
+  const spare = old.length === 0 ? 0 : Math.min(old.length, unready + Math.max(0, ready - minReady));
   const leaving = [...firstOf(old, spare, nowMs), ...firstOf(fresh, fresh.length - replicas, nowMs)];
   return { coming, leaving };
 }

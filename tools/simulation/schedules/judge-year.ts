@@ -25,7 +25,7 @@ export interface YearRecord {
 /** Lost responses, lagging watches and retry delays take less than this. */
 const slackMs = 5 * 60_000;
 /** The clock of an operator is skewed by less than this. */
-export const mostSkewMs = 2_000;
+export const maxSkewMs = 2_000;
 
 const shown = (ms: number): string => new Date(ms).toISOString();
 
@@ -59,7 +59,7 @@ function judgeRuns({ spec, suspended }: YearCase, runs: readonly SeenRun[], time
     const faults = {
       'ran twice': before?.timeMs === timeMs,
       'is no time of the rule': !times.includes(timeMs),
-      'began early': begunMs < timeMs - mostSkewMs,
+      'began early': begunMs < timeMs - maxSkewMs,
       'was told another previous time': before !== undefined && previousMs !== before.timeMs,
       'overlaps the run before': (spec.overlap ?? 'Allow') !== 'Allow' && begunMs < (before?.endedMs ?? 0),
       'ran while suspended': isWithin(timeMs, suspended),
@@ -104,12 +104,12 @@ function isLate({ timeMs, begunMs }: SeenRun, { spec }: YearCase, { runs, outage
 function judgeBackfill({ backfilled = [], spec }: YearCase, { runs, status }: YearRecord): readonly string[] {
   const own = runs.filter(({ isBackfill }) => isBackfill);
   const times = own.map(({ timeMs }) => timeMs).toSorted((one, other) => one - other);
-  const atOnce = own.map(({ begunMs }) => own.filter((run) => run.begunMs <= begunMs && run.endedMs > begunMs).length);
-  const most = Math.max(0, ...atOnce);
+  const concurrent = own.map(({ begunMs }) => own.filter((run) => run.begunMs <= begunMs && run.endedMs > begunMs).length);
+  const maxConcurrent = Math.max(0, ...concurrent);
   const isDone = own.every(({ endedMs }) => endedMs < yearEndMs) === (status.backfill?.state !== 'Running');
   return [
     ...(times.join() === backfilled.join() ? [] : [`the backfill ran ${times.map(shown).join(', ')}`]),
-    ...(most === (spec.backfill?.maxRunning ?? 0) ? [] : [`${most} runs of the backfill ran at once`]),
+    ...(maxConcurrent === (spec.backfill?.maxRunning ?? 0) ? [] : [`${maxConcurrent} runs of the backfill ran at once`]),
     ...(isDone ? [] : [`the backfill is shown as ${status.backfill?.state ?? ''}`]),
   ];
 }

@@ -9,7 +9,7 @@ import { Faults, type FaultKind } from '../kernel/faults.ts';
 import { epochMs, Timeline } from '../kernel/timeline.ts';
 import { FakeApiServer } from '../servers/fake-api-server.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
-import { judgeYear, mostSkewMs, type SeenRun } from './judge-year.ts';
+import { judgeYear, maxSkewMs, type SeenRun } from './judge-year.ts';
 import { dayMs, yearCases, yearEndMs, type YearCase } from './year-cases.ts';
 import { YearFate } from './year-fate.ts';
 import { startYearOperator } from './year-operator.ts';
@@ -55,7 +55,7 @@ class ScheduleYear {
   constructor(seed: number, cases: readonly YearCase[]) {
     this.#runs = new Map(cases.map((each) => [each, []]));
     const chance = new Chance(seed, 'year');
-    const timeline = new Timeline({ chance: chance.split('order'), mostInAll: 5_000_000 });
+    const timeline = new Timeline({ chance: chance.split('order'), maxEvents: 5_000_000 });
     const faults = new Faults({ seed, strengths, nowMs: () => timeline.nowMs });
     let uids = 0;
     const api = new FakeApiServer({ nowText: () => this.#nowText(), newUid: () => `uid-${seed}-${(uids += 1)}` });
@@ -65,7 +65,7 @@ class ScheduleYear {
     this.#fate = new YearFate(timeline, chance.split('fate'), (client) =>
       startYearOperator({
         ...{ timeline, faults, chance, api, client, server: this.#server, latencyMs: 10, lagMs: 20 },
-        clockOffsetMs: chance.between(1 - mostSkewMs, mostSkewMs - 1),
+        clockOffsetMs: chance.between(1 - maxSkewMs, maxSkewMs - 1),
         witness: (_, actor) => this.#fate.meet(actor),
         failed: (error) => this.#errors.add(`an operator failed: ${String(error)}`),
       }),

@@ -23,7 +23,7 @@ export function linkedCanvases(redis: FakeRedis, link: Link, tasks: readonly str
     };
   };
   return {
-    oldest: (_queue, most) => link.call('read canvases', () => redis.data.canvases.slice(0, most).map(waiting)),
+    oldest: (_queue, maxCount) => link.call('read canvases', () => redis.data.canvases.slice(0, maxCount).map(waiting)),
     withdraw: () => Promise.resolve(new Set()),
     subscribeToRevokes: () => Promise.resolve(),
     revokedBefore: () => Promise.resolve(),

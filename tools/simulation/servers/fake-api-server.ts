@@ -24,9 +24,9 @@ export interface ApiServerOptions {
 }
 
 /** Maximum size of a request. */
-const mostBytes = 3 * 1024 * 1024;
+const maxRequestBytes = 3 * 1024 * 1024;
 /** Maximum size of an object in etcd. */
-const mostStoredBytes = 1.5 * 1024 * 1024;
+const maxStoredBytes = 1.5 * 1024 * 1024;
 
 export class FakeApiServer {
   /** Called for each change, with the previous object. */
@@ -51,7 +51,7 @@ export class FakeApiServer {
   handle(request: KubeRequest): ApiAnswer {
     try {
       const { body = '' } = request;
-      if (body.length > mostBytes) throw new ApiRefusal(413, 'RequestEntityTooLarge', `limit is ${mostBytes}`);
+      if (body.length > maxRequestBytes) throw new ApiRefusal(413, 'RequestEntityTooLarge', `limit is ${maxRequestBytes}`);
       const at = parseApiPath(request.path);
       const answer = this.#answer(at, request);
       return request.accept?.includes('as=PartialObjectMetadata') === true ? this.#metadataAlone(at, answer) : answer;
@@ -121,9 +121,9 @@ export class FakeApiServer {
     const begun = token === '' ? this.#begunList(at, String(query['labelSelector'] ?? '')) : this.#pages.get(token);
     if (begun === undefined) return refusal(410, 'Expired', 'The provided continue parameter is too old');
     const { version, rest } = begun;
-    const most = Number(query['limit'] ?? rest.length);
-    const metadata = { resourceVersion: String(version), ...this.#further(version, rest.slice(most)) };
-    return { status: 200, body: stringifyJson({ metadata, items: rest.slice(0, most) }) };
+    const limit = Number(query['limit'] ?? rest.length);
+    const metadata = { resourceVersion: String(version), ...this.#further(version, rest.slice(limit)) };
+    return { status: 200, body: stringifyJson({ metadata, items: rest.slice(0, limit) }) };
   }
 
   #begunList(at: ApiPath, labelSelector: string) {
@@ -215,7 +215,7 @@ export class FakeApiServer {
     checkObject(object, at);
     const written = versioned(object, this.#version + 1);
     const text = stringifyJson(written);
-    if (Buffer.byteLength(text) > mostStoredBytes) throw new ApiRefusal(500, '', 'etcdserver: request is too large');
+    if (Buffer.byteLength(text) > maxStoredBytes) throw new ApiRefusal(500, '', 'etcdserver: request is too large');
     this.#version += 1;
     const collection = this.#collections.get(at.collection) ?? new Map<string, StoredObject>();
     this.#collections.set(at.collection, collection.set(keyAt(at), written));

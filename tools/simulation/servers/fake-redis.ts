@@ -57,7 +57,7 @@ interface Operation {
 }
 
 /** How often writes reach the disk. */
-const syncEveryMs = 1_000;
+const syncIntervalMs = 1_000;
 /** How soon after a start a client reconnects and sees the new server. */
 const noticeMs = 20;
 
@@ -151,7 +151,7 @@ export class FakeRedis implements Server {
       case 'All':
         return Infinity;
       case 'Synced':
-        return Math.floor(nowMs / syncEveryMs) * syncEveryMs;
+        return Math.floor(nowMs / syncIntervalMs) * syncIntervalMs;
       case 'Replicated':
         return nowMs - lagMs;
       case 'Nothing':

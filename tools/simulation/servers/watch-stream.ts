@@ -19,7 +19,7 @@ export interface WatchStreamOptions {
   readonly lagMs: number;
 }
 
-const bookmarkEveryMs = 60_000;
+const bookmarkIntervalMs = 60_000;
 /**
  * A silent watch never ends by itself. It counts as a fault for this time, within which the operator must have
  * abandoned it.
@@ -112,7 +112,7 @@ export class WatchStream {
       this.#send(api.bookmark());
       this.#bookmarkLater();
     };
-    timeline.timer(bookmarkEveryMs, server.actor, 'bookmark', send);
+    timeline.timer(bookmarkIntervalMs, server.actor, 'bookmark', send);
   }
 
   #take(line: string): void {

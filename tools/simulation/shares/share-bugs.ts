@@ -8,7 +8,7 @@ export const partitionBugs: Readonly<Record<string, PlantedBug>> = {
   takenAtOnce: {
     what: 'a namespace moves before its operator has stopped working there',
     within: 20,
-    options: { kinds: [], operators: 4, spoil: takingAtOnce },
+    options: { kinds: [], operators: 4, spoil: movingImmediately },
   },
   neverSpread: {
     what: 'an operator that joins gets no work',
@@ -22,7 +22,7 @@ export const partitionBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-function takingAtOnce(): () => void {
+function movingImmediately(): () => void {
   const change = Reflect.get(SharedLease.prototype, 'change');
   SharedLease.prototype.change = function (next) {
     return change.call(this, completeMoves(next, [...next.moves.keys()]));

@@ -31,7 +31,7 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
     this.records = new MemoryRecordStore(this, around);
   }
 
-  list(runList: CanvasRunList, { after, most }: RunListQuery): Promise<readonly ListedCanvasRun[]> {
+  list(runList: CanvasRunList, { after, limit: most }: RunListQuery): Promise<readonly ListedCanvasRun[]> {
     const older = this.#on(runList).filter((entry) => after === undefined || oldestFirst(entry, after) < 0);
     const page = older.toReversed().slice(0, most);
     return Promise.resolve(

@@ -44,7 +44,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
     return Promise.resolve(parts === undefined ? records.map((each) => each && withoutMessage(each)) : records);
   }
 
-  list(...[order, { after, most }]: Parameters<RecordStore['list']>): Promise<readonly RunListCursor[]> {
+  list(...[order, { after, limit: most }]: Parameters<RecordStore['list']>): Promise<readonly RunListCursor[]> {
     const marks = this.#in(order).map(markOf);
     const older = marks.filter((mark) => after === undefined || oldestFirst(mark, after) < 0);
     return Promise.resolve(older.toReversed().slice(0, most));

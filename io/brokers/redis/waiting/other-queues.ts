@@ -26,7 +26,7 @@ interface Search {
   readonly known: ReadonlySet<string>;
   /** The queues that have been found. */
   readonly names: Set<string>;
-  readonly mostCalls: number;
+  readonly maxCalls: number;
 }
 
 /**
@@ -36,12 +36,12 @@ interface Search {
 export async function otherQueuesOnRedis(
   options: QueueListsOptions,
   known: ReadonlySet<string>,
-  mostCalls = MAX_SCAN_CALLS,
+  maxCalls = MAX_SCAN_CALLS,
 ): Promise<OtherQueues> {
   const queues: OtherQueues['queues'][number][] = [];
   const names = new Set<string>();
   try {
-    const gap = await collectQueues(options, { known, names, mostCalls });
+    const gap = await collectQueues(options, { known, names, maxCalls });
     const others = [...names].filter((name) => !known.has(name) && !notForTasks.test(name)).sort();
     for (const name of others.slice(0, MAX_QUEUES)) {
       const waiting = await countTasks(options, name).catch(unlessWrongType(0));
@@ -66,11 +66,11 @@ async function collectQueues(options: QueueListsOptions, search: Search): Promis
 }
 
 /** Resolves to whether all keys were seen. */
-async function scanExchanges(options: QueueListsOptions, { names, mostCalls }: Search): Promise<boolean> {
+async function scanExchanges(options: QueueListsOptions, { names, maxCalls }: Search): Promise<boolean> {
   const start = new BrokerKeys(options.prefix).binding('');
   const pattern = `${start.replaceAll(/[\\*?[\]]/g, String.raw`\$&`)}*`;
   const endsAtMs = performance.now() + 10_000;
-  for (let [cursor, calls] = ['0', 0]; calls < mostCalls && performance.now() < endsAtMs; calls += 1) {
+  for (let [cursor, calls] = ['0', 0]; calls < maxCalls && performance.now() < endsAtMs; calls += 1) {
     const [next, keys] = await withBrokerErrors(
       options.client.scan(cursor, 'MATCH', pattern, 'COUNT', SCAN_BATCH_SIZE),
     );
