@@ -26,7 +26,7 @@ export const processTimers: Timers = {
     wait(Math.max(0, delayMs));
     return () => clearTimeout(timer);
   },
-  chance: () => Math.random(),
+  random: () => Math.random(),
 };
 
 /** Resolves after `delayMs`. If the signal aborts before that, rejects with its reason. */

@@ -164,10 +164,10 @@ interface IntegerLimits {
 function integerOf(
   env: Environment,
   name: string,
-  { fallback: otherwise, min: min, max: max }: IntegerLimits,
+  { fallback: fallback, min: min, max: max }: IntegerLimits,
 ): number {
   const text = env[name];
-  if (text === undefined || text === '') return otherwise;
+  if (text === undefined || text === '') return fallback;
   const value = Number(text);
   if (Number.isInteger(value) && value >= min && value <= max) return value;
   throw new ConfigError(`${name} is ${text}; give a whole number from ${min} to ${max}`);

@@ -38,7 +38,7 @@ export interface Connections {
   readonly joins: JoinCounter;
   readonly chords: RedisChordCounter;
   readonly claims: RedisStepClaims;
-  readonly askWhereKnown: QueryTaskLocation;
+  readonly locateTask: QueryTaskLocation;
   readonly logicalClock: LogicalClock;
   readonly publishEvents: PublishEvents;
   readonly writeAttemptEvents: (write: AttemptEventWrite) => Promise<void>;
@@ -88,7 +88,7 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
     joins: new RedisJoinCounter(resultsClient, resultPrefix),
     chords: new RedisChordCounter(resultsClient, resultPrefix),
     claims: new RedisStepClaims(resultsClient, resultPrefix),
-    askWhereKnown: (report) => queryTaskLocation(client, prefix, { ...report, podUid }),
+    locateTask: (report) => queryTaskLocation(client, prefix, { ...report, podUid }),
     logicalClock,
     publishEvents,
     writeAttemptEvents: (write) => new AttemptEventWriter(resultsClient, resultPrefix).write(write),

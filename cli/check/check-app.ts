@@ -12,7 +12,7 @@ import { manifestSteps, type ManifestStep } from './manifest-steps.ts';
 
 export interface CheckAppOptions {
   /** Imports the app, and runs none of its tasks. */
-  readonly ask: (calls: readonly CallToCheck[]) => Promise<AppInspection>;
+  readonly inspect: (calls: readonly CallToCheck[]) => Promise<AppInspection>;
   /** The names of the tasks that TypeScript modules export. */
   readonly others: ReadonlySet<string>;
 }
@@ -21,7 +21,7 @@ export interface CheckAppOptions {
  * Checks the steps of valid objects, and the `unique` tasks of TaskQueues, against a Celery app: names, signatures and
  * queues.
  */
-export async function checkApp(checked: CheckResult, { ask, others }: CheckAppOptions): Promise<readonly Finding[]> {
+export async function checkApp(checked: CheckResult, { inspect: ask, others }: CheckAppOptions): Promise<readonly Finding[]> {
   const steps = manifestSteps(checked);
   const calls = steps
     // The spec of a sent canvas is only for display. What runs is Celery's JSON in `celeryCanvas`.

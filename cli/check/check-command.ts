@@ -47,7 +47,7 @@ async function checkWithTasks(manifests: readonly Manifest[], command: CheckComm
   const tasks = { known, severity: 'warning', missing: missingFromModules } as const;
   if (python === undefined) return checkManifests(manifests, tasks);
   const checked = checkManifests(manifests, { ...tasks, hasOthers: true });
-  const appFindings = await checkApp(checked, { others: known, ask: (calls) => inspectApp(python, calls) });
+  const appFindings = await checkApp(checked, { others: known, inspect: (calls) => inspectApp(python, calls) });
   return { ...checked, findings: [...checked.findings, ...appFindings] };
 }
 

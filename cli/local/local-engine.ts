@@ -59,7 +59,7 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Loca
       find: (queue, ids) => broker.find(queue, ids),
       withdraw: (queue, ids) => broker.withdraw(queue, ids),
       revoke: (ids) => broker.revoke(ids),
-      ask: (ids) => broker.ask(ids),
+      queryWorkers: (ids) => broker.queryWorkers(ids),
       subscribeToShutdowns: () => () => undefined,
       publish: () => Promise.reject(new Error('internal error: a local run must publish messages through its in-memory store, not through the broker')),
     },

@@ -46,7 +46,7 @@ function routeTo({ queueName, connection, valuesAbove }: RoutedQueue, isForPytho
     // Python tasks are not watched for missing messages, because a step that has replaced itself has no message for a
     // while. The Python worker reports the end of every task, so none is missed.
     isWatched: !isForPython,
-    isAsked: false,
+    queriesWorkers: false,
     broker: connection,
     sentBy: 'Store',
     ...defined({ valuesAbove }),

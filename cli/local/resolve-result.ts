@@ -20,7 +20,7 @@ export async function resolveRunResult(
   const kept = isReference ? toRunStateText(resultText, true) : resultText;
   try {
     return await resolveReferences(kept, {
-      kept: async (fields) => (await joins.kept(uid, fields)).map((text) => text ?? ('null' as JsonText)),
+      kept: async (fields) => (await joins.readRetained(uid, fields)).map((text) => text ?? ('null' as JsonText)),
       stored: async ({ url }) => {
         const [run = '', digest = ''] = url.split('/').slice(-2);
         return storedValueAsJson((await values.get({ run, digest })) ?? Buffer.from('null'));

@@ -137,8 +137,8 @@ async function runToEnd(session: Session): Promise<ExitCode> {
     terminal.err(`arpeggio: ${pythonError}\n`);
     return exitCodes.Failed;
   }
-  const lastWordsOf = (taskId: string): string | undefined => workers.python?.lastWordsOf(taskId);
-  return reportRunOutcome(run, { command, terminal, workflow, cost, cancelledBy: cancelling.exitCode, lastWordsOf });
+  const failureDetailsOf = (taskId: string): string | undefined => workers.python?.failureDetailsOf(taskId);
+  return reportRunOutcome(run, { command, terminal, workflow, cost, cancelledBy: cancelling.exitCode, failureDetailsOf });
 }
 
 /** Hands the terminal to a debugger prompt, and pauses the clock of the run until it is taken back. */

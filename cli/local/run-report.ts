@@ -23,7 +23,7 @@ export interface RunReportOptions {
   /** The exit code for the signal or timeout that cancelled the run, if one did. */
   readonly cancelledBy: ExitCode | undefined;
   /** Returns the traceback of a failed Python task. */
-  readonly lastWordsOf: (taskId: string) => string | undefined;
+  readonly failureDetailsOf: (taskId: string) => string | undefined;
 }
 
 /**
@@ -68,7 +68,7 @@ function bareText(value: unknown): string | undefined {
   return typeof text === 'string' ? text : undefined;
 }
 
-interface SummaryContext extends Pick<RunReportOptions, 'terminal' | 'lastWordsOf'> {
+interface SummaryContext extends Pick<RunReportOptions, 'terminal' | 'failureDetailsOf'> {
   readonly name: string;
 }
 
@@ -109,7 +109,7 @@ function formatOutcome({ state = '', duration = '', conditions }: WorkflowStatus
 }
 
 /** Returns the traceback of a failure, or advice on how to fix it. Empty if there is neither. */
-async function detailsOf(run: LocalRun, failure: StepFailure, { lastWordsOf }: SummaryContext): Promise<string> {
+async function detailsOf(run: LocalRun, failure: StepFailure, { failureDetailsOf: lastWordsOf }: SummaryContext): Promise<string> {
   const { taskId, type, message = '' } = failure;
   if (type === 'ResultTooLarge' && message.includes('set largeValues')) return largeValuesAdvice;
   if (taskId === undefined) return '';

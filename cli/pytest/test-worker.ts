@@ -145,7 +145,7 @@ export class TestWorker {
     return {
       setDemand: () => undefined,
       onJobRequest: () => true,
-      warn: (pid) => this.#delayed.get(pid)?.release(true),
+      raiseSoftTimeLimit: (pid) => this.#delayed.get(pid)?.release(true),
       stop: (pid) => {
         if (this.#drop(pid)) this.#worker.onProcessExit(pid, 'signal 9 (SIGKILL)');
       },

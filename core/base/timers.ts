@@ -5,5 +5,5 @@ export interface Timers {
   /** Calls `call` once, after at least `delayMs`. The returned function cancels it. */
   after(delayMs: number, call: () => void): () => void;
   /** A random number in [0, 1), for jitter. */
-  chance(): number;
+  random(): number;
 }

@@ -25,7 +25,7 @@ interface StepContext {
   readonly parent: number;
   readonly map: number;
   readonly input: StepInput;
-  readonly valueWanted: boolean;
+  readonly isValueNeeded: boolean;
 }
 
 const nothing: StepInput = { from: 'Nothing' };
@@ -46,10 +46,10 @@ interface Draft {
  */
 export function planOf(canvas: Canvas): Plan {
   const draft: Draft = { steps: [], names: new Map(), referred: referredNames(canvas) };
-  const root: StepContext = { path: 'spec', role: 'Member', parent: -1, map: -1, input: nothing, valueWanted: true };
+  const root: StepContext = { path: 'spec', role: 'Member', parent: -1, map: -1, input: nothing, isValueNeeded: true };
   addElement(draft, canvas.root, root);
   const last = canvas.finally.map((task, ordinal) =>
-    addElement(draft, task, { ...root, path: `spec.finally[${ordinal}]`, role: 'Finally', valueWanted: false }),
+    addElement(draft, task, { ...root, path: `spec.finally[${ordinal}]`, role: 'Finally', isValueNeeded: false }),
   );
   const steps = draft.steps as PlanStep[];
   return withCountedMembers({ steps, finally: last, names: draft.names, ...defined({ sent: canvas.sent }) });
@@ -61,8 +61,8 @@ function addElement(draft: Draft, element: Element, context: StepContext, depend
   if (element.name !== undefined) draft.names.set(element.name, index);
   const when = element.when === undefined ? undefined : conditionOf(draft, element.when, context.path);
   const isReferred = element.name !== undefined && draft.referred.has(element.name);
-  const isValueUsed = context.valueWanted || isReferred || element.link.some(takesInput);
-  const inner = addMembers(draft, element, { ...context, valueWanted: isValueUsed }, index);
+  const isValueUsed = context.isValueNeeded || isReferred || element.link.some(takesInput);
+  const inner = addMembers(draft, element, { ...context, isValueNeeded: isValueUsed }, index);
   const links = addHandlers(draft, element.link, { ...context, role: 'Link' }, index);
   const linkErrors = addHandlers(draft, element.linkError, { ...context, role: 'LinkError' }, index);
   const { path, role, parent, map, input } = context;
@@ -131,7 +131,7 @@ function addParallelMembers(
     const memberContext = {
       ...context,
       path: pathOf(i),
-      valueWanted: context.valueWanted || consumed.has(draft.steps.length),
+      valueWanted: context.isValueNeeded || consumed.has(draft.steps.length),
     };
     const parents = graph.parents[i] ?? [];
     return parents.length === 0
@@ -182,7 +182,7 @@ function addChord(
   const { members: header, ...graph } = addParallelMembers(draft, element.header, {
     ...within,
     path: `${context.path}.chord.header`,
-    valueWanted: takesInput(element.body),
+    isValueNeeded: takesInput(element.body),
   });
   const body = addElement(draft, element.body, {
     ...within,
@@ -220,7 +220,7 @@ function addChain(draft: Draft, members: readonly Element[], context: StepContex
         parent: index,
         path: `${context.path}.chain[${i}]`,
         input: previous === undefined ? context.input : { from: 'Step', step: previous },
-        valueWanted: next === undefined ? context.valueWanted : takesInput(next),
+        isValueNeeded: next === undefined ? context.isValueNeeded : takesInput(next),
       }),
     );
   });
@@ -260,7 +260,7 @@ function addHandlers(draft: Draft, handlers: readonly Element[], context: StepCo
       map: context.map,
       path: `${context.path}.${field}[${i}]`,
       input: { from: context.role === 'Link' ? 'Step' : 'Failure', step: of },
-      valueWanted: false,
+      isValueNeeded: false,
     }),
   );
 }

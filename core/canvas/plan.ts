@@ -65,7 +65,7 @@ interface StepBase {
    * Whether anything uses this step's value: a mutable successor, a list, a callback, a reference by name, or the final
    * result.
    */
-  readonly valueWanted: boolean;
+  readonly isValueNeeded: boolean;
   readonly name?: string;
   readonly when?: StepCondition;
   readonly onFailure: 'Fail' | 'Continue';

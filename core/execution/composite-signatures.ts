@@ -184,9 +184,9 @@ export function membersOf(group: Signature, id: JsonText): Parts {
   const members = parts.value.map((member, index) => {
     const groupIndex = Number.isFinite(parentIndex) ? parentIndex + index / parts.value.length : index;
     const options = [...positionOptionsOf(group, member), ['group_index', stringifyJson(groupIndex)] as const];
-    const placed = withOptions({ ...member, options: new Map([['group_id', id], ...member.options]) }, options);
+    const inGroup = withOptions({ ...member, options: new Map([['group_id', id], ...member.options]) }, options);
     return appendListOptions(
-      placed,
+      inGroup,
       index === 0 ? { link: listOption(group, 'link').map(immutable), ...errbacks } : errbacks,
     );
   });

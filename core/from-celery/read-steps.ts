@@ -20,14 +20,14 @@ export interface ReadStepsOptions extends Partial<Omit<TranslationContext, 'warn
 }
 
 /** Throws `Untranslatable`. */
-export function readSteps(canvas: JsonPart, surroundings: ReadStepsOptions, warnings: TranslationWarnings): Steps {
+export function readSteps(canvas: JsonPart, settings: ReadStepsOptions, warnings: TranslationWarnings): Steps {
   const {
     taskQueueOf = taskQueueName,
     declaredOf = () => ({}),
     servesHighestFirst = false,
     asCelery = false,
-  } = surroundings;
-  const { checkHeaders = () => undefined } = surroundings;
+  } = settings;
+  const { checkHeaders = () => undefined } = settings;
   const reading: TranslationContext = {
     checkHeaders,
     warnings,
@@ -37,11 +37,11 @@ export function readSteps(canvas: JsonPart, surroundings: ReadStepsOptions, warn
     servesHighestFirst,
     asCelery,
   };
-  const all = JsonPart.of(surroundings.options ?? '{}').fields() ?? noRawFields;
+  const all = JsonPart.of(settings.options ?? '{}').fields() ?? noRawFields;
   const options = new Map([...all].filter(([name]) => name !== 'link' && name !== 'link_error'));
   // Nothing can wait for the root, so a canvas with a name can also be sent alone.
   const { name: _, ...root } = translateElement(canvas, { ...nothingInherited, options, path: 'canvas', reading });
   const { link, linkError } = translateHandlers(all, 'send_task', reading);
   const whole = { ...root, link: [...root.link, ...link], linkError: [...root.linkError, ...linkError] };
-  return { root: relocateErrbacks(whole, { asCelery }), finally: translateFinally(surroundings.finally, reading) };
+  return { root: relocateErrbacks(whole, { asCelery }), finally: translateFinally(settings.finally, reading) };
 }

@@ -21,7 +21,7 @@ export interface StuckCapacity {
   /**
    * The tasks that its requested pods could serve. It requests at least one pod, which reveals when pods can run again.
    */
-  readonly asked: number;
+  readonly requested: number;
 }
 
 /** The work of one queue, and the pools that have already claimed some of it. */
@@ -116,6 +116,6 @@ function takeFrom(
  */
 function keepRequestedDemand(demand: Demand, { stuck, queues }: PoolCapacity, loads: Loads): Demand {
   const all = queues.reduce((sum, queue) => sum + (loads.get(queue)?.waiting ?? 0) + (loads.get(queue)?.held ?? 0), 0);
-  const requested = Math.min(all, (stuck?.asked ?? 0) - demand.inFlight);
+  const requested = Math.min(all, (stuck?.requested ?? 0) - demand.inFlight);
   return { ...demand, waiting: Math.max(demand.waiting, requested - demand.held) };
 }

@@ -125,6 +125,6 @@ function valueOf(text: string, field: CronField): number | undefined {
   }
   const value = Number(text);
   // 7 is Sunday, too.
-  const max = field === cronFields.weekday ? 7 : field.max;
-  return value >= field.min && value <= max ? value : undefined;
+  const maxAccepted = field === cronFields.weekday ? 7 : field.max;
+  return value >= field.min && value <= maxAccepted ? value : undefined;
 }

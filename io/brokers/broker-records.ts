@@ -7,7 +7,7 @@ import type { StoreTaskLocations } from './task-locations.ts';
 import type { Drop } from './waiting-search.ts';
 
 /** Methods throw `BrokerUnavailable` and nothing else. */
-export interface BrokerRecords extends Pick<Broker, 'cordon' | 'resume' | 'setRules'> {
+export interface BrokerRecords extends Pick<Broker, 'cordon' | 'uncordon' | 'setRules'> {
   /** Whether a worker, named `<pod UID>.<n>`, has renewed its lease recently. */
   hasLease(incarnation: string): Promise<boolean>;
   /** Records why workers of this pod died. A worker reads the cause when it fails a task for killing its workers. */

@@ -120,7 +120,7 @@ export interface Broker {
    * then `query_task`, `scheduled` and `stats` for tasks that no worker runs. Takes up to four seconds if a worker does
    * not reply.
    */
-  ask(ids: ReadonlySet<string>): Promise<TaskHolders>;
+  queryWorkers(ids: ReadonlySet<string>): Promise<TaskHolders>;
   /**
    * Requeues the messages of a pod's dead worker processes at the front of their queues, marked as redelivered. With
    * `Died`, the default, each message also counts one more death. A process is dead when its number is below the pod's
@@ -144,7 +144,7 @@ export interface Broker {
    */
   cordon(podUids: readonly string[], forMs: number): Promise<void>;
   /** Lets the workers of these pods claim messages again. */
-  resume(podUids: readonly string[]): Promise<void>;
+  uncordon(podUids: readonly string[]): Promise<void>;
   /**
    * Sets the traffic rules of these queues, which limit all workers together. Undefined removes the limits. The rules
    * apply from the next claim on. Workers of version 0.1.0 ignore them.

@@ -69,7 +69,7 @@ export type ReadQueueFacts = (queues: readonly string[]) => Promise<ReadonlyMap<
  */
 export interface OperatorBroker extends Pick<
   Broker,
-  'find' | 'withdraw' | 'revoke' | 'ask' | 'retire' | 'requeueFromUnresponsive'
+  'find' | 'withdraw' | 'revoke' | 'queryWorkers' | 'retire' | 'requeueFromUnresponsive'
 > {
   readonly traits: BrokerTraits;
   readonly schedule: OperatorSchedule;

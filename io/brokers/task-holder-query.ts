@@ -33,7 +33,7 @@ export class TaskHolderQuery {
     this.#connectedAtMs = Date.now();
   }
 
-  async ask(ids: ReadonlySet<string>): Promise<TaskHolders> {
+  async queryWorkers(ids: ReadonlySet<string>): Promise<TaskHolders> {
     const { settleMs = RECONNECT_GRACE_MS, refusalIn } = this.#options;
     const queriedAtMs = Date.now();
     try {
@@ -52,7 +52,7 @@ export class TaskHolderQuery {
 
   async #inspect(methods: readonly InspectMethod[], ids: ReadonlySet<string>): Promise<InspectReplies> {
     const questions = methods.map((method) => ({ method, arguments: inspectArguments(method, ids) }));
-    const { recipients: heard, replies } = await this.#options.questions.ask(questions);
+    const { recipients: heard, replies } = await this.#options.questions.inspect(questions);
     return { recipients: heard, replies: new Map(methods.map((method, at) => [method, replies[at] ?? []])) };
   }
 }

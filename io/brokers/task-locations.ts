@@ -11,7 +11,7 @@ export interface UnknownTask {
 
 /** The state of a report of an unknown task. Times are the server's, in milliseconds. */
 export interface TaskLocationStatus {
-  readonly askedAtMs: number;
+  readonly requestedAtMs: number;
   /** The latest reply. `atMs` is the time of the latest report that it considers. */
   readonly known?: { readonly availability: TaskAvailability; readonly atMs: number };
 }

@@ -16,5 +16,5 @@ export interface WorkerInspector {
    * Waits until each worker that received the commands has replied to all, or for two seconds. Throws
    * `BrokerUnavailable`.
    */
-  ask(commands: readonly WorkerCommand[]): Promise<WorkerReplies>;
+  inspect(commands: readonly WorkerCommand[]): Promise<WorkerReplies>;
 }

@@ -32,9 +32,9 @@ export interface CanvasRunReader {
    * Returns a run's offloaded canvas, one that is too large for an object. It stays when the run is promoted to a
    * Workflow.
    */
-  apart(uid: string): Promise<string | undefined>;
+  readOffloadedCanvas(uid: string): Promise<string | undefined>;
   /** Leaves a request for the operator. False if there is no such run. */
-  ask(name: string, request: CanvasRunRequest): Promise<boolean>;
+  requestChange(name: string, request: CanvasRunRequest): Promise<boolean>;
 }
 
 export type CanvasRunWrite =
@@ -95,9 +95,9 @@ export interface CanvasRunPoll {
   readonly hasRecords: boolean;
   readonly hasReleased: boolean;
   /** Some of the pending requests. */
-  readonly asked: readonly PendingRunRequest[];
+  readonly requests: readonly PendingRunRequest[];
   /** The names of the oldest ended runs that still wait for their promised Workflow. */
-  readonly owed: readonly string[];
+  readonly promised: readonly string[];
 }
 
 /**

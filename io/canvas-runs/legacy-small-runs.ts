@@ -21,7 +21,7 @@ export interface LegacyRunRecord {
   readonly head: string;
   readonly spec: string;
   /** The packed canvas if it hides arguments, and otherwise empty. */
-  readonly apart: string;
+  readonly offloadedCanvas: string;
   /** `StoredState` as JSON. */
   readonly state: string;
 }

@@ -215,7 +215,7 @@ export class Reflector<T extends KubeObject> {
       const events = watchObjects<T>(client, this.#scope(namespace), {
         resourceVersion: position.version ?? '',
         // A random timeout, so that not all watches reconnect to a restarted API server at the same moment.
-        timeoutSeconds: 290 + Math.floor(this.#timers.chance() * 290),
+        timeoutSeconds: 290 + Math.floor(this.#timers.random() * 290),
         signal: AbortSignal.any([signal, watchdog.signal]),
       });
       for await (const event of events) {
@@ -228,7 +228,7 @@ export class Reflector<T extends KubeObject> {
     }
     // Avoids a busy loop when the server closes every watch immediately.
     if (this.#timers.nowMs() - openedAtMs < 1_000)
-      await abortableSleep(this.#timers, 200 + this.#timers.chance() * 300, signal);
+      await abortableSleep(this.#timers, 200 + this.#timers.random() * 300, signal);
   }
 
   #reached(namespace: string | undefined, version: string | undefined): void {
@@ -262,7 +262,7 @@ export class Reflector<T extends KubeObject> {
     const needsRelist = isKubeError(error, 'Expired') || error instanceof SyntaxError || position.failures > 5;
     if (needsRelist) position.version = undefined;
     const retryAfterMs = isKubeError(error) ? (error.retryAfterMs ?? 0) : 0;
-    const waitMs = Math.max(retryAfterMs, backoffMs(backoff, position.failures, this.#timers.chance()));
+    const waitMs = Math.max(retryAfterMs, backoffMs(backoff, position.failures, this.#timers.random()));
     const fields = { resource: scope.resource.plural, failures: position.failures, waitMs, err: error };
     if (position.failures > 2) log.warn(fields, 'cannot list or watch a Kubernetes resource; retrying');
     else log.debug(fields, 'a watch ended; reopening it');

@@ -15,17 +15,17 @@ interface Batch<Reply, Item> {
  * Collects items and passes them to one call. The batch is sent before the event loop continues, so a lone item does
  * not wait.
  */
-export class CallBatcher<Answer, Item extends string | readonly string[] = string> {
-  readonly #call: (items: readonly Item[]) => Promise<Answer>;
-  #pending: Batch<Answer, Item> | undefined;
+export class CallBatcher<BatchReply, Item extends string | readonly string[] = string> {
+  readonly #call: (items: readonly Item[]) => Promise<BatchReply>;
+  #pending: Batch<BatchReply, Item> | undefined;
 
   /** `call` must reject on failure, and never throw synchronously. */
-  constructor(call: (items: readonly Item[]) => Promise<Answer>) {
+  constructor(call: (items: readonly Item[]) => Promise<BatchReply>) {
     this.#call = call;
   }
 
   /** Adds an item. Returns the reply for the whole batch, and the item's index in it. */
-  add(item: Item): { readonly answer: Promise<Answer>; readonly at: number } {
+  add(item: Item): { readonly answer: Promise<BatchReply>; readonly at: number } {
     const length = typeof item === 'string' ? item.length : item.reduce((sum, text) => sum + text.length, 0);
     if (this.#pending?.items.length === maxBatchItems || (this.#pending?.characters ?? 0) + length > maxCharacters)
       this.flush();

@@ -63,7 +63,7 @@ export interface RecordPoll {
   /** The first entries of each queue. */
   readonly backlog: readonly BacklogEntry[];
   /** The oldest live runs that were promised a Workflow, by TaskQueue. */
-  readonly owed: ReadonlyMap<string, readonly string[]>;
+  readonly promised: ReadonlyMap<string, readonly string[]>;
 }
 
 export const ATTENTION_BATCH_SIZE = 500;

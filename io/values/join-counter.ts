@@ -11,5 +11,5 @@ export interface JoinCounter {
    */
   count(run: string, key: string, member: string, bytes: number): Promise<number>;
   /** The texts that a run retains in these fields (`core/celery/list-parts.ts`); undefined where there is none. */
-  kept(run: string, fields: readonly string[]): Promise<readonly (JsonText | undefined)[]>;
+  readRetained(run: string, fields: readonly string[]): Promise<readonly (JsonText | undefined)[]>;
 }

@@ -23,7 +23,7 @@ interface RegistryOptions extends ConnectionSupervisorOptions {
 
 interface Entry {
   readonly keeper: ConnectionSupervisor;
-  askedAtMs: number;
+  requestedAtMs: number;
 }
 
 /** All connections in use, with one pair of Redis clients for each Secret. */
@@ -51,7 +51,7 @@ export class ConnectionRegistry {
   get(ref: ConnectionRef): ConnectionState {
     if (this.#isClosed || this.#options.share?.has(ref.namespace) === false) return { state: 'Opening' };
     const entry = this.#entries.get(connectionKeyOf(ref)) ?? this.#open(ref);
-    entry.askedAtMs = this.#timers.nowMs();
+    entry.requestedAtMs = this.#timers.nowMs();
     return entry.keeper.state;
   }
 
@@ -86,7 +86,7 @@ export class ConnectionRegistry {
     const keeper = new ConnectionSupervisor(ref, this.#options, () => {
       for (const listener of this.#listeners) listener(ref);
     });
-    const entry = { keeper, askedAtMs: this.#timers.nowMs() };
+    const entry = { keeper, requestedAtMs: this.#timers.nowMs() };
     this.#entries.set(connectionKeyOf(ref), entry);
     void keeper.run();
     return entry;
@@ -100,8 +100,8 @@ export class ConnectionRegistry {
   }
 
   #sweep(): void {
-    for (const [key, { keeper, askedAtMs }] of this.#entries) {
-      if (this.#timers.nowMs() - askedAtMs < idleTimeoutMs || this.#isNeeded(keeper.ref)) continue;
+    for (const [key, { keeper, requestedAtMs }] of this.#entries) {
+      if (this.#timers.nowMs() - requestedAtMs < idleTimeoutMs || this.#isNeeded(keeper.ref)) continue;
       keeper.close();
       this.#entries.delete(key);
     }

@@ -87,7 +87,7 @@ export class ConnectionSupervisor {
 
   #waitMs(): number {
     const isRefused = failureOf(this.#state)?.reason === 'WritesRefused';
-    return backoffMs(isRefused ? refusedBackoff : backoff, this.#failures, this.#timers.chance());
+    return backoffMs(isRefused ? refusedBackoff : backoff, this.#failures, this.#timers.random());
   }
 
   close(): void {
@@ -140,7 +140,7 @@ export class ConnectionSupervisor {
     }
     const ends = AbortSignal.any([broken.signal, this.#stopped.signal]);
     let checkedAtMs = this.#timers.nowMs();
-    while (await this.#sleepUnlessAborted(probeIntervalMs * (0.8 + this.#timers.chance() * 0.4), ends)) {
+    while (await this.#sleepUnlessAborted(probeIntervalMs * (0.8 + this.#timers.random() * 0.4), ends)) {
       const refusal = await findWritesRefusal(connection).catch(() => 'Broken' as const);
       if (refusal === 'Broken') return undefined;
       this.#setState(ready(connection, refusal));

@@ -16,7 +16,7 @@ const maxCooldownMs = 5_000;
 export class GroupWaker {
   readonly #wake: (group: string) => number;
   readonly #timers: Timers;
-  readonly #cooldowns = new Map<string, { isAsked: boolean; readonly stop: () => void }>();
+  readonly #cooldowns = new Map<string, { isWakePending: boolean; readonly stop: () => void }>();
 
   /** `wake` wakes the current members of a group and returns how many objects it examined. */
   constructor(wake: (group: string) => number, timers: Timers = processTimers) {
@@ -27,17 +27,17 @@ export class GroupWaker {
   wake(group: string): void {
     const cooldown = this.#cooldowns.get(group);
     if (cooldown !== undefined) {
-      cooldown.isAsked = true;
+      cooldown.isWakePending = true;
       return;
     }
     const members = this.#wake(group);
     if (members <= maxUnthrottledGroupSize) return;
     const stop = this.#timers.after(Math.min(maxCooldownMs, members * cooldownPerMemberMs), () => {
-      const isAsked = this.#cooldowns.get(group)?.isAsked === true;
+      const isWakePending = this.#cooldowns.get(group)?.isWakePending === true;
       this.#cooldowns.delete(group);
-      if (isAsked) this.wake(group);
+      if (isWakePending) this.wake(group);
     });
-    this.#cooldowns.set(group, { isAsked: false, stop });
+    this.#cooldowns.set(group, { isWakePending: false, stop });
   }
 
   close(): void {

@@ -40,13 +40,13 @@ export async function runLeaderElection(options: LeaderElectionOptions, signal: 
   while (!signal.aborted) {
     // Other candidates count the duration of the Lease from when they saw it renewed, which is after this request.
     // Counting from the request is therefore safe.
-    const askedAtMs = timers.nowMs();
+    const requestedAtMs = timers.nowMs();
     const isOurs = await isAcquired(options);
     // If the response took too long, for example because the process was suspended, another candidate may have taken
     // the Lease since. In that case it is acquired again.
-    const isFresh = timers.nowMs() - askedAtMs < leaseTimes.durationSeconds * 1_000;
-    if (isOurs && isFresh) await runTerm({ ...options, timers, askedAtMs }, signal);
-    await sleepUnlessAborted(timers, leaseTimes.retryIntervalMs * (0.8 + timers.chance() * 0.4), signal);
+    const isFresh = timers.nowMs() - requestedAtMs < leaseTimes.durationSeconds * 1_000;
+    if (isOurs && isFresh) await runTerm({ ...options, timers, requestedAtMs }, signal);
+    await sleepUnlessAborted(timers, leaseTimes.retryIntervalMs * (0.8 + timers.random() * 0.4), signal);
   }
 }
 
@@ -62,11 +62,11 @@ async function isAcquired({ lease, log }: LeaderElectionOptions): Promise<boolea
 interface TermOptions extends LeaderElectionOptions {
   readonly timers: Timers;
   /** When the request that acquired the Lease was sent. */
-  readonly askedAtMs: number;
+  readonly requestedAtMs: number;
 }
 
 async function runTerm(options: TermOptions, signal: AbortSignal): Promise<void> {
-  const { lease, log, lead, timers, askedAtMs } = options;
+  const { lease, log, lead, timers, requestedAtMs } = options;
   const term = new AbortController();
   const ended = new AbortController();
   const stop = (): void => term.abort(new Error('the operator is stopping'));
@@ -78,7 +78,7 @@ async function runTerm(options: TermOptions, signal: AbortSignal): Promise<void>
   const expiry = new RenewalDeadline(timers, () =>
     lose(new Error(`the lease was not renewed within ${String(leaseTimes.renewWithinMs)} ms`)),
   );
-  expiry.renewed(askedAtMs);
+  expiry.renewed(requestedAtMs);
   signal.addEventListener('abort', stop, { once: true });
   log.info({}, 'leading');
   const renewing = keepRenewed({ lease, log, timers, expiry, lose }, ended.signal);

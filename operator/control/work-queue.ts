@@ -131,7 +131,7 @@ export class WorkQueue {
     const retryAfterMs = (error as { retryAfterMs?: unknown } | undefined)?.retryAfterMs;
     const waitMs = Math.max(
       typeof retryAfterMs === 'number' ? retryAfterMs : 0,
-      backoffMs(this.#options.backoff, failures, this.#options.timers.chance()),
+      backoffMs(this.#options.backoff, failures, this.#options.timers.random()),
     );
     this.#options.onFailure(key, error, { failures, waitMs });
     this.addAfter(key, waitMs);

@@ -35,7 +35,7 @@ interface PodGroup extends Omit<WorkerGroup, 'hasRefused'> {
 export function workerGroupsOn(
   ref: ConnectionRef,
   deps: WorkerGroupDeps,
-): (asked: WorkerGroupQuery) => readonly WorkerGroup[] {
+): (query: WorkerGroupQuery) => readonly WorkerGroup[] {
   const known = new Map<string, readonly PodGroup[]>();
   return ({ queue, refusedBy }) => {
     const podGroups = known.get(queue) ?? podGroupsOf(ref, queue, deps);
@@ -75,7 +75,7 @@ export function queuesServed(
 /** Whether this pool's workers may know a task that other workers of one of its queues have reported as unknown. */
 export function mayKnowUnknownTask(
   pool: WorkerPool,
-  { ref, asked }: { readonly ref: ConnectionRef; readonly asked: readonly UnknownTaskReport[] },
+  { ref, reports: asked }: { readonly ref: ConnectionRef; readonly reports: readonly UnknownTaskReport[] },
   deps: WorkerGroupDeps,
 ): boolean {
   const key = keyOf(pool);

@@ -158,7 +158,7 @@ class PartitionHolder {
       if (gone.length > 0) log.warn({ operators: gone }, 'operator replicas stopped renewing the Lease; their namespaces are reassigned to the other replicas');
       return;
     }
-    await this.#sleep(timers.chance() * 20);
+    await this.#sleep(timers.random() * 20);
     await lease.refresh();
   }
 
@@ -167,7 +167,7 @@ class PartitionHolder {
     const { lease, timers } = this.#options;
     const isAlone = lease.partitions.operators.length === 1;
     await this.#sleep(
-      isAlone ? leaseTimes.renewIntervalMs : leaseTimes.retryIntervalMs * (0.8 + timers.chance() * 0.4),
+      isAlone ? leaseTimes.renewIntervalMs : leaseTimes.retryIntervalMs * (0.8 + timers.random() * 0.4),
     );
     if (lease.partitions.operators.length > 1 && this.isMember) await lease.refresh();
   }

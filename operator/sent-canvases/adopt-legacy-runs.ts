@@ -80,7 +80,7 @@ export class LegacyRunAdopter {
   }
 }
 
-function canvasOf({ spec }: StoredCanvasRun, { apart }: LegacyRunRecord): Canvas {
+function canvasOf({ spec }: StoredCanvasRun, { offloadedCanvas: apart }: LegacyRunRecord): Canvas {
   return unpackSentCanvas(apart || ((spec as WorkflowSpec).celeryCanvas ?? ''));
 }
 

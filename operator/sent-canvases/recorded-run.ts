@@ -40,7 +40,7 @@ export interface TranslatedRun {
   readonly workflow: StoredCanvasRun;
   readonly plan: Plan;
   /** The offloaded canvas in packed form, if it has hidden arguments. */
-  readonly apart: string | undefined;
+  readonly offloadedCanvas: string | undefined;
 }
 
 /**
@@ -59,7 +59,7 @@ export function translateRecord(record: RunRecord, context: ReadingContext): Tra
   const run = { wanted, notes, apart, bytes: message.length, isWanted: false, isOwed };
   const workflow = newRunOf(run, queue.spec, { uid, nowMs });
   const plan = sentPlanOf(workflow, small.canvas);
-  return record.steps.every(({ step }) => plan.steps[step]?.kind === 'Task') ? { workflow, plan, apart } : undefined;
+  return record.steps.every(({ step }) => plan.steps[step]?.kind === 'Task') ? { workflow, plan, offloadedCanvas: apart } : undefined;
 }
 
 function deletedQueue({ taskQueue: name }: RunRecord, { namespace, name: connection }: ConnectionRef): TaskQueue {

@@ -42,7 +42,7 @@ export class RunAudit {
   readonly released: LegacyRunAdopter | undefined;
   counts: RecordCounts = { live: 0, total: 0, done: 0 };
   /** The oldest live runs that were promised a Workflow, by TaskQueue. */
-  owed: RecordPoll['owed'] = new Map();
+  promised: RecordPoll['promised'] = new Map();
   /** The queues whose runs wait for the engine. New runs must not overtake them. */
   readonly blockedQueues = new Set<string>();
   readonly #finisher: RunFinisher;
@@ -93,11 +93,11 @@ export class RunAudit {
   recordAdded(run: StoredCanvasRun): void {
     const queue = sentCanvasOf(run)?.queue ?? '';
     if (run.objectless.isOwed === true && !this.hasPromisedRuns(queue))
-      this.owed = new Map(this.owed).set(queue, [run.metadata.name]);
+      this.promised = new Map(this.promised).set(queue, [run.metadata.name]);
   }
 
   hasPromisedRuns(taskQueue: string): boolean {
-    return (this.owed.get(taskQueue)?.length ?? 0) > 0;
+    return (this.promised.get(taskQueue)?.length ?? 0) > 0;
   }
 
   /** Makes the next pass read this run, identified by its name or its 48-bit id. */
@@ -202,7 +202,7 @@ export class RunAudit {
     const scan = { offset: this.#offset, count };
     const request = { hints: [...hints, ...suspects.map(({ name }) => name)], scan, taskQueues };
     const poll = await this.scope.store.records.poll(request);
-    [this.counts, this.owed] = [poll.counts, poll.owed];
+    [this.counts, this.promised] = [poll.counts, poll.promised];
     this.#offset = this.#offset + count < poll.counts.live ? this.#offset + count : 0;
     return poll;
   }

@@ -60,17 +60,17 @@ export async function takeOver(name: string, scope: AuditScope, change: RunChang
     await records.remove(name);
     return true;
   }
-  const { workflow, plan, apart } = translated;
+  const { workflow, plan, offloadedCanvas: apart } = translated;
   const frozen = await records.freeze(name, stringifyJson({ spec: workflow.spec, apart }));
   if (frozen?.record.uid !== read.uid) return true;
   const pin = parseJson(frozen.pin) as Pin;
-  await adopt(frozen.record, { workflow: { ...workflow, spec: pin.spec }, plan, apart: pin.apart }, scope, change);
+  await adopt(frozen.record, { workflow: { ...workflow, spec: pin.spec }, plan, offloadedCanvas: pin.apart }, scope, change);
   return true;
 }
 
 async function adopt(
   record: RunRecord,
-  { workflow, plan, apart }: TranslatedRun,
+  { workflow, plan, offloadedCanvas: apart }: TranslatedRun,
   scope: AuditScope,
   change: RunChange,
 ) {

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { runCommand } from '../../tools/cluster/command.ts';
 import { openKubeApi, until } from '../../tools/cluster/kube-api.ts';
-import { ourProcesses } from '../../tools/cluster/processes.ts';
+import { clusterProcesses } from '../../tools/cluster/processes.ts';
 
 type Node = {
   metadata: { name: string; labels: Record<string, string> };
@@ -26,7 +26,7 @@ describe('a cluster at the api level', () => {
   });
   afterAll(async () => {
     await cluster.stop();
-    expect(ourProcesses(cluster.folder)).toEqual([]);
+    expect(clusterProcesses(cluster.folder)).toEqual([]);
   });
 
   async function run(name: string, spec: object, labels: object = {}): Promise<void> {
@@ -140,9 +140,9 @@ describe('a cluster at the api level', () => {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     await once(child.stdout, 'data');
-    expect(ourProcesses(directory).map(({ name }) => name)).toContain('kube-apiserver');
+    expect(clusterProcesses(directory).map(({ name }) => name)).toContain('kube-apiserver');
     child.kill('SIGKILL');
-    await until('nothing of it runs', 120_000, () => Promise.resolve(ourProcesses(directory).length === 0));
+    await until('nothing of it runs', 120_000, () => Promise.resolve(clusterProcesses(directory).length === 0));
     rmSync(directory, { recursive: true });
   });
 
@@ -155,7 +155,7 @@ describe('a cluster at the api level', () => {
     } finally {
       await other.stop();
     }
-    expect(ourProcesses(other.folder)).toEqual([]);
+    expect(clusterProcesses(other.folder)).toEqual([]);
     expect((await cluster.api.call('GET', '/readyz')).status).toBe(200);
   });
 });

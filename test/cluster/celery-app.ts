@@ -9,8 +9,8 @@ import {
   runNativeCanvases,
 } from '../../tools/demo/celery-app.ts';
 import { OPERATOR_NAMESPACE } from '../../tools/demo/install.ts';
-import { isAllAtZero, nothingSeen, observe } from '../../tools/demo/observation.ts';
-import { judge, promisesOfCeleryApp } from '../../tools/demo/promise.ts';
+import { isAllAtZero, emptyObservation, observe } from '../../tools/demo/observation.ts';
+import { checkExpectations, celeryAppExpectations } from '../../tools/demo/promise.ts';
 import { watchWorkflows } from '../../tools/demo/run-examples.ts';
 import { runCommand } from '../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
@@ -63,7 +63,7 @@ export function testCeleryApp(lab: EffectsLab): void {
     const { kubectl } = lab.stage;
     await applyCeleryWorkflows(kubectl);
     const seen = await watchWorkflows(kubectl, lab.namespace, { withinMs: 480_000, tell: () => undefined });
-    const broken = judge(promisesOfCeleryApp, seen).filter(({ kept }) => !kept);
+    const broken = checkExpectations(celeryAppExpectations, seen).filter(({ kept }) => !kept);
     expect(
       broken.map(({ workflow, says }) => `${workflow}: ${says} (${JSON.stringify(seen.workflows.get(workflow))})`),
     ).toEqual([]);
@@ -213,7 +213,7 @@ export function testCeleryAppWithoutOperator(lab: EffectsLab): void {
 /** Pods stay for half a minute after their last task, which other tests can use. */
 export function testCeleryAppAtRest(lab: EffectsLab): void {
   test('without work, every pool of the Celery app goes back to no pod', async ({ expect }) => {
-    const look = () => observe(lab.stage.kubectl, lab.namespace, nothingSeen);
+    const look = () => observe(lab.stage.kubectl, lab.namespace, emptyObservation);
     await expect.poll(look, { ...patiently, interval: 1_000 }).toSatisfy(isAllAtZero);
   });
 }

@@ -6,7 +6,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskQueueStatus } from '#core/resources/task-queue.ts';
 import type { WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { isOver } from '../../tools/demo/observation.ts';
+import { hasEnded } from '../../tools/demo/observation.ts';
 import { EFFECTS_IMAGE, type Stage } from './stage.ts';
 
 /** How `expect.poll` waits for something that needs pods. */
@@ -111,7 +111,7 @@ export class EffectsLab {
   untilOver(name: string): Promise<WorkflowStatus> {
     return vi.waitFor(async () => {
       const status = await this.statusOf(name);
-      if (!isOver(status)) throw new Error(`the workflow ${name} is not over: ${JSON.stringify(status)}`);
+      if (!hasEnded(status)) throw new Error(`the workflow ${name} is not over: ${JSON.stringify(status)}`);
       return status;
     }, patiently);
   }

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Observation } from '../../tools/demo/observation.ts';
-import { judge, promisesOfExamples } from '../../tools/demo/promise.ts';
+import { checkExpectations, exampleExpectations } from '../../tools/demo/promise.ts';
 import { applyPools, applyWorkflows, watchWorkflows } from '../../tools/demo/run-examples.ts';
 import { Steering } from '../../tools/demo/steering.ts';
 import type { EffectsLab } from './effects-lab.ts';
@@ -20,7 +20,7 @@ export function testExamples(examples: EffectsLab): void {
   });
 
   test('every example does what it promises, from pools that had no pod', () => {
-    const verdicts = judge(promisesOfExamples(['gpu']), seen);
+    const verdicts = checkExpectations(exampleExpectations(['gpu']), seen);
     const broken = verdicts.filter(({ kept }) => !kept);
     expect(
       broken.map(({ workflow, says }) => `${workflow}: ${says} (${JSON.stringify(seen.workflows.get(workflow))})`),

@@ -3,16 +3,16 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kubectl, missingParts, openFullCluster, type Cluster } from '../../tools/cluster/cluster.ts';
+import { kubectl, missingComponents, openFullCluster, type Cluster } from '../../tools/cluster/cluster.ts';
 import { existingCluster } from '../../tools/cluster/existing.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { mountsBelow } from '../../tools/cluster/mounts.ts';
 import { probeImage } from '../../tools/cluster/probe-image.ts';
-import { identityOf, ourProcesses } from '../../tools/cluster/processes.ts';
-import { slotOf, type Slot } from '../../tools/cluster/slot.ts';
+import { identityOf, clusterProcesses } from '../../tools/cluster/processes.ts';
+import { slotOf, type ClusterSlot } from '../../tools/cluster/slot.ts';
 import { readState, writeState } from '../../tools/cluster/state.ts';
-import { endFullLevel } from '../../tools/cluster/teardown.ts';
+import { stopFullLevel } from '../../tools/cluster/teardown.ts';
 
 /** Its own cluster beside any other of this machine, for it is killed and taken down here. */
 const folder = mkdtempSync('/tmp/arpeggio-full-');
@@ -22,7 +22,7 @@ let cluster: Cluster;
 const run = (...args: string[]): string => kubectl(cluster, args);
 const apply = (...objects: object[]): string =>
   kubectl(cluster, ['apply', '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }));
-const slotNow = (): Slot => slotOf(readState(folder)?.slot ?? -1);
+const slotNow = (): ClusterSlot => slotOf(readState(folder)?.slot ?? -1);
 
 async function open(): Promise<void> {
   cluster = await openFullCluster(folder);
@@ -63,7 +63,7 @@ const SERVER = `
 describe('a cluster of two real nodes', () => {
   beforeAll(open);
   afterAll(async () => {
-    await endFullLevel(folder);
+    await stopFullLevel(folder);
   });
 
   test('has two nodes that are Ready, one with GPUs of a product', () => {
@@ -204,7 +204,7 @@ describe('a cluster of two real nodes', () => {
   test('is left alone by a second up', async () => {
     // Containers' helpers come and go at any time, and begin as copies of their parents: of each name the first counts.
     const parts = (): Map<string, string> => {
-      const found = ourProcesses(folder).filter(({ name }) => /^(etcd|kube|coredns|containerd-(cpu|gpu)$)/.test(name));
+      const found = clusterProcesses(folder).filter(({ name }) => /^(etcd|kube|coredns|containerd-(cpu|gpu)$)/.test(name));
       const living = found.map(({ name, pid }) => ({ name, identity: identityOf(pid) ?? '' }));
       const begun = (identity: string): number => Number(identity.split(' ')[1] ?? Infinity);
       const byAge = living.toSorted((one, other) => begun(other.identity) - begun(one.identity));
@@ -221,14 +221,14 @@ describe('a cluster of two real nodes', () => {
   test('is left alone when a cluster that had its place before a reboot is taken down', async () => {
     const forgotten = mkdtempSync('/tmp/arpeggio-full-');
     writeState(forgotten, { level: 'full', slot: slotNow().number });
-    await endFullLevel(forgotten);
+    await stopFullLevel(forgotten);
     expect(existsSync(forgotten)).toBe(false);
-    expect(missingParts(folder, 'full')).toEqual([]);
+    expect(missingComponents(folder, 'full')).toEqual([]);
     expect(phaseOf('server')).toBe('Running');
   });
 
   test('comes up again after everything was killed', async () => {
-    const killed = ourProcesses(folder);
+    const killed = clusterProcesses(folder);
     expect(killed.some(({ name }) => name.endsWith('-shim'))).toBe(true);
     for (const { pid } of killed) kill(pid);
     await open();
@@ -238,25 +238,25 @@ describe('a cluster of two real nodes', () => {
   });
 
   test('comes up after an up that was killed half way, also if a kubelet ends while it starts', async () => {
-    await endFullLevel(folder);
+    await stopFullLevel(folder);
     const half = spawn(process.execPath, [join(REPOSITORY, 'tools/cluster/main.ts'), 'up'], {
       env: { ...process.env, ARPEGGIO_CLUSTER_DIR: folder },
       stdio: 'ignore',
     });
     await until('it has begun', 240_000, () =>
-      Promise.resolve(ourProcesses(folder).some(({ name }) => name === 'containerd-gpu')),
+      Promise.resolve(clusterProcesses(folder).some(({ name }) => name === 'containerd-gpu')),
     );
     const gone = once(half, 'exit');
     half.kill('SIGKILL');
     await gone;
-    const before = new Set(ourProcesses(folder).map(({ pid }) => pid));
+    const before = new Set(clusterProcesses(folder).map(({ pid }) => pid));
     const killKubelet = (): Promise<boolean> => {
-      const kubelet = ourProcesses(folder).find(({ name, pid }) => name === 'kubelet-gpu' && !before.has(pid));
+      const kubelet = clusterProcesses(folder).find(({ name, pid }) => name === 'kubelet-gpu' && !before.has(pid));
       if (kubelet !== undefined) kill(kubelet.pid);
       return Promise.resolve(kubelet !== undefined);
     };
     await Promise.all([open(), until('a kubelet starts', 240_000, killKubelet)]);
-    expect(missingParts(folder, 'full')).toEqual([]);
+    expect(missingComponents(folder, 'full')).toEqual([]);
     run('wait', 'node', '--all', '--for=condition=Ready', '--timeout=240s');
   });
 
@@ -264,8 +264,8 @@ describe('a cluster of two real nodes', () => {
     const slot = slotNow();
     apply(pod('stubborn', { containers: [container("process.on('SIGTERM', () => {}); setInterval(() => {}, 1000)")] }));
     await until('it runs', 240_000, () => Promise.resolve(phaseOf('stubborn') === 'Running'));
-    await endFullLevel(folder);
-    expect(ourProcesses(folder)).toEqual([]);
+    await stopFullLevel(folder);
+    expect(clusterProcesses(folder)).toEqual([]);
     expect(mountsBelow(folder)).toEqual([]);
     expect(mountsBelow(slot.runFolder)).toEqual([]);
     expect(existsSync(folder)).toBe(false);
@@ -281,7 +281,7 @@ describe('a cluster of two real nodes', () => {
     expect(rules).not.toContain('KUBE-');
     const hierarchies = ['', ...readdirSync('/sys/fs/cgroup')].map((name) => join('/sys/fs/cgroup', name, slot.cgroup));
     expect(hierarchies.filter((path) => existsSync(path))).toEqual([]);
-    await endFullLevel(folder); // Once more is harmless.
+    await stopFullLevel(folder); // Once more is harmless.
   });
 });
 

@@ -6,7 +6,7 @@ import { buildah } from '../../tools/cluster/buildah.ts';
 import { socketOf } from '../../tools/cluster/containerd.ts';
 import { NODES } from '../../tools/cluster/full-level.ts';
 import { CELERY_APP_IMAGE } from '../../tools/cluster/images.ts';
-import type { Slot } from '../../tools/cluster/slot.ts';
+import type { ClusterSlot } from '../../tools/cluster/slot.ts';
 import type { Kubectl } from '../../tools/demo/kubectl.ts';
 
 const SHOP_IMAGE = 'shop:1';
@@ -37,7 +37,7 @@ export async function addShopImage(user: string): Promise<void> {
 }
 
 /** The options of `ctr` are those that kind passes. */
-export async function poseAsKind(user: string, slot: Slot, kubectl: Kubectl): Promise<void> {
+export async function poseAsKind(user: string, slot: ClusterSlot, kubectl: Kubectl): Promise<void> {
   const script = `#!/bin/sh
 set -e
 import() {

@@ -1,7 +1,7 @@
 import { mkdtempSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, describe } from 'vitest';
 import { CELERY_NAMESPACE } from '../../tools/demo/celery-app.ts';
-import { endFullLevel } from '../../tools/cluster/teardown.ts';
+import { stopFullLevel } from '../../tools/cluster/teardown.ts';
 import { startRegistry, type Registry } from '../support/registry.ts';
 import { testBrokenReleases } from './broken-releases.ts';
 import { testCeleryApp, testCeleryAppAtRest, testCeleryAppWithoutOperator, testCeleryPage } from './celery-app.ts';
@@ -40,7 +40,7 @@ afterAll(async () => {
   // There is none if its start failed.
   (stage as Stage | undefined)?.leave();
   await registry?.stop();
-  await endFullLevel(folder);
+  await stopFullLevel(folder);
 });
 
 /** The first of these groups that runs installs Arpeggio for all of them. */

@@ -11,7 +11,7 @@ import { NODE_VERSION } from '../../scripts/release/node-binary.ts';
 import { pinnedName, type Release } from '../../scripts/release/release.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { typed, version } from '../integration/install/users-shell.ts';
-import { openPublisher, type Publisher } from '../support/publisher.ts';
+import { openPublishSandbox, type PublishSandbox } from '../support/publisher.ts';
 
 /** A release that has been made and published, in a folder outside the repository. */
 export interface Released {
@@ -36,13 +36,13 @@ export function testReleaseFiles(site: () => { readonly registry: string; readon
   const dist = join(top, 'dist');
   const scratch = (): string => mkdtempSync(join(top, 'scratch-'));
   const read = (name: string): string => readFileSync(join(dist, name), 'utf8');
-  let publisher: Publisher;
+  let publisher: PublishSandbox;
   let release: Release;
   const asPublisher = (command: string, cwd = dist): Promise<string> => typed(command, { cwd, ...publisher });
   const pinned = (): string[] => Object.values(release.images).map(pinnedName);
 
   beforeAll(async () => {
-    publisher = await openPublisher();
+    publisher = await openPublishSandbox();
     const { registry, baseImage } = site();
     // npm and pip download here, so they keep the machine's own proxy.
     const env = Object.fromEntries(Object.entries(publisher.env).filter(([name]) => name.startsWith('GITHUB_')));
@@ -52,7 +52,7 @@ export function testReleaseFiles(site: () => { readonly registry: string; readon
     release = JSON.parse(read('release.json')) as Release;
   });
   afterAll(() => {
-    (publisher as Publisher | undefined)?.stop();
+    (publisher as PublishSandbox | undefined)?.stop();
     rmSync(top, { recursive: true });
   });
 

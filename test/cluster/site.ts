@@ -4,14 +4,14 @@ import { load } from 'js-yaml';
 import { buildCeleryImage } from '../../tools/demo/celery-app.ts';
 import { kubectlFor } from '../../tools/demo/kubectl.ts';
 import { openFullCluster, type Cluster } from '../../tools/cluster/cluster.ts';
-import { nameImage } from '../../tools/cluster/containerd.ts';
+import { tagImage } from '../../tools/cluster/containerd.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { NODES } from '../../tools/cluster/full-level.ts';
 import { archiveOf } from '../../tools/cluster/image-archive.ts';
 import { CELERY_APP_IMAGE } from '../../tools/cluster/images.ts';
 import { provideRedis } from '../../tools/cluster/local-images.ts';
 import { REDIS_IMAGE } from '../../tools/cluster/redis-image.ts';
-import { slotOf, type Slot } from '../../tools/cluster/slot.ts';
+import { slotOf, type ClusterSlot } from '../../tools/cluster/slot.ts';
 import { readState } from '../../tools/cluster/state.ts';
 import { typed } from '../integration/install/users-shell.ts';
 import { pushBaseImage } from '../support/base-image.ts';
@@ -71,14 +71,14 @@ export async function loadShopImage({ folder, cluster, registry }: Site): Promis
   await addShopImage(join(folder, 'user'));
 }
 
-function slotIn(folder: string): Slot {
+function slotIn(folder: string): ClusterSlot {
   const slot = readState(folder)?.slot;
   if (slot === undefined) throw new Error(`${folder} holds no full cluster`);
   return slotOf(slot);
 }
 
 async function nameOnNodes(folder: string, image: string, name: string): Promise<void> {
-  await Promise.all(NODES.map((node) => nameImage(slotIn(folder), node, image, name)));
+  await Promise.all(NODES.map((node) => tagImage(slotIn(folder), node, image, name)));
 }
 
 /** The first folder of the user's PATH, which so gets the plugin. Its `docker` is buildah, which needs no engine. */

@@ -1,9 +1,9 @@
 // In a full Redis the launcher replays a task's refused MULTI through a script, which has to behave as MULTI does.
 import { afterEach, expect, test } from 'vitest';
 import { runCommandsLua } from '#io/brokers/lua-scripts.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 afterEach(() => redis.client().config('SET', 'maxmemory', '0'));
 
 /** A Redis that has the key `text`, and has used up its reserve. */

@@ -4,11 +4,11 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { queue, startLauncher, typeScriptTaker, type CurrentTaker } from './rabbitmq-books/takers.ts';
 
 const keys = new BrokerKeys('');
-const redis = redisOfFile();
+const redis = redisFixture();
 let launcher: Awaited<ReturnType<typeof startLauncher>>;
 let client: Redis;
 let broker: RedisBroker;

@@ -10,9 +10,9 @@ import { RedisControl } from '#io/brokers/redis/redis-control.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { connectRedis } from '#io/redis/connect-redis.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const servers: Server[] = [];
 const mib = 1024 * 1024;
 
@@ -130,7 +130,7 @@ test('however much workers have to tell, each answer about it is short enough', 
   // While the clock stands still, no answer is too late.
   vi.useFakeTimers({ toFake: ['Date'] });
   const broker = new RedisBroker({ client, prefix: '', settleMs: 0 });
-  const census = await broker.ask(new Set(['later', 'lost'])).finally(() => vi.useRealTimers());
+  const census = await broker.queryWorkers(new Set(['later', 'lost'])).finally(() => vi.useRealTimers());
   expect([census.holders.has('later'), census.workers.ok]).toEqual([true, true]);
   for (const each of controls) each.close();
 });

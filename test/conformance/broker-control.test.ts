@@ -6,9 +6,9 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { messageId } from '#io/brokers/message-text.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const client = (): Redis => redis.client();
 
 function text(id: string): string {

@@ -10,9 +10,9 @@ import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { subscribeToShutdownNotices } from '#io/brokers/redis/redis-shutdown-notices.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 
 // Workers have two seconds to answer. While the clock stands still, no answer is too late.
 beforeEach(() => void vi.useFakeTimers({ toFake: ['Date'] }));
@@ -86,7 +86,7 @@ describe.each([
         return worker;
       }),
     );
-    const asking = broker.ask(new Set(ids));
+    const asking = broker.queryWorkers(new Set(ids));
     const census = await (isOneSilent ? withoutSecondAnswer(asking) : asking);
     for (const worker of workers) worker.close();
     // Redis counts a listener until it has noticed that the connection is closed; the next test would wait for it.
@@ -171,7 +171,7 @@ describe('asking in Redis', () => {
 
   test('leaves nothing behind', async () => {
     await withWorker(async (own) => {
-      await new RedisBroker({ client: own, prefix: '', settleMs: 0 }).ask(new Set(['a']));
+      await new RedisBroker({ client: own, prefix: '', settleMs: 0 }).queryWorkers(new Set(['a']));
       expect(await own.smembers('_kombu.binding.reply.celery.pidbox')).toEqual([]);
       expect(await own.keys('*reply.celery.pidbox')).toEqual([]);
       expect(Number(await own.zscore('_kombu.binding_deadlines', 'reply.celery.pidbox'))).toBeGreaterThan(Date.now());
@@ -180,7 +180,7 @@ describe('asking in Redis', () => {
 
   test('proves nothing just after connecting, when workers may be on their way back', async () => {
     await withWorker(async (own) => {
-      const census = await new RedisBroker({ client: own, prefix: '' }).ask(new Set(['a']));
+      const census = await new RedisBroker({ client: own, prefix: '' }).queryWorkers(new Set(['a']));
       expect(whyNot(census)).toContain('less than 35 s');
     });
   });
@@ -194,7 +194,7 @@ describe('asking in Redis', () => {
       return idle.stats;
     };
     await worker.serveRemoteControl('pool@y', answering({ ...idle, stats }));
-    const asked = new RedisBroker({ client: own, prefix: '', settleMs: 0 }).ask(new Set(['a']));
+    const asked = new RedisBroker({ client: own, prefix: '', settleMs: 0 }).queryWorkers(new Set(['a']));
     // Where the break cut a call off, there is no census at all.
     const said = await asked.then(whyNot, (error: unknown) => (error as Error).message);
     worker.close();
@@ -204,7 +204,7 @@ describe('asking in Redis', () => {
   test('names the permission that an account lacks', async () => {
     await withWorker(async (own) => {
       await own.call('ACL', 'SETUSER', 'mute', 'on', '>secret', '~*', '+@all', 'resetchannels');
-      const census = await new RedisBroker({ client: client('mute:secret'), prefix: '', settleMs: 0 }).ask(
+      const census = await new RedisBroker({ client: client('mute:secret'), prefix: '', settleMs: 0 }).queryWorkers(
         new Set(['a']),
       );
       expect(whyNot(census)).toContain('&/0.celery.pidbox ~_kombu.binding.reply');
@@ -265,10 +265,10 @@ test('an operator that listens for revoked canvases is no worker', async () => {
   const revoked: string[] = [];
   await canvases.subscribeToRevokes((ids) => revoked.push(...ids));
   const { broker, consume } = onRedis('listened:');
-  expect(whyNot(await broker.ask(new Set(['gone'])))).toBe('no worker hears remote control at present');
+  expect(whyNot(await broker.queryWorkers(new Set(['gone'])))).toBe('no worker hears remote control at present');
   const worker = await consume('pod');
   await worker.serveRemoteControl('pool@pod', answering(idle));
-  const { workers } = await broker.ask(new Set(['gone']));
+  const { workers } = await broker.queryWorkers(new Set(['gone']));
   expect(workers).toEqual({ ok: true, value: new Map([['pool@pod', 7_000]]) });
   await broker.revoke(new Set(['a', 'b']));
   await expect.poll(() => revoked).toEqual(['a', 'b']);

@@ -155,7 +155,7 @@ export function brokerSuite(
       // Neither does a new process of that pod.
       expect(await (await consume(podUid, [queue])).claim(9)).toEqual([]);
       const restarted = await consume(podUid, [queue]);
-      await broker.resume([podUid]);
+      await broker.uncordon([podUid]);
       expect((await restarted.claim(9)).map(idOf)).toEqual([ids[0], ids[2]]);
       expect(restarted.isCordoned).toBe(false);
     });

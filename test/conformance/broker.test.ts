@@ -13,14 +13,14 @@ import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { Settler } from '#worker/runtime/settler.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { brokerSuite, type BrokerUnderTest } from './broker-suite.ts';
 import { retrySuite } from './retry-suite.ts';
 import { suspectsSuite } from './suspects-suite.ts';
 import { trafficSuite } from './traffic-suite.ts';
 
-const redis = redisOfFile(() => ({ inContainer: true }));
-const other = redisOfFile();
+const redis = redisFixture(() => ({ inContainer: true }));
+const other = redisFixture();
 const client = (db = 0): Redis => redis.client({ db });
 const consumers: Consumer[] = [];
 afterAll(() => {

@@ -8,10 +8,10 @@ import { CachedValues } from '#io/cache/redis/cached-values.ts';
 import { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
 import { ValueIndex } from '#io/values/redis/value-index.ts';
 import { deleteStaleValues } from '#operator/maintenance/delete-stale-values.ts';
-import { benchOf } from '../support/job-bench.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { jobHarnessOf } from '../support/job-bench.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const hour = 3_600_000;
 let namespaces = 0;
 
@@ -189,7 +189,7 @@ test('the operator removes a deleted Workflow from the users of a cached value, 
   const list = () => [{ metadata: { uid: 'live' }, spec: {} }];
   const reflectors = { workflows: { list, listUncached: list, subscribe: () => () => undefined } };
   const objectless = { selectUnknownUids: (uids: string[]) => uids };
-  const bench = benchOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
+  const bench = jobHarnessOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
   bench.open(connection);
   await bench.clock.advance(5_000);
   await expect.poll(() => client.smembers('o:arp:values:users:cache-3')).toEqual(['live']);

@@ -1,9 +1,9 @@
 import { afterEach, expect, test } from 'vitest';
 import type { FoundMessage } from '#io/brokers/canvas-broker.ts';
 import { RedisCanvases } from '#io/brokers/redis/redis-canvases.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const server = redisOfFile();
+const server = redisFixture();
 const opened: RedisCanvases[] = [];
 afterEach(() => opened.splice(0).forEach((each) => each.close()));
 

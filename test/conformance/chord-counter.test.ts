@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const entry = (taskId: string): string => `[1, "${taskId}", "SUCCESS", 1]`;
 const part = (groupId: string, taskId: string, index = Number(taskId.slice(1))) => ({
   ...{ groupId, taskId, index },

@@ -4,9 +4,9 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
 import { sendersOfMessage } from '#operator/sent-canvases/intake/read-canvas.ts';
 import { runWithOrigin, type TaskContext } from '#worker/tasks/context.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 let admin: Redis;
 let app: Client;
 

@@ -5,10 +5,10 @@ import { markLength } from '#core/queue-contents/entry-name.ts';
 import { pruneDeadLetters, resendDeadLetter } from '#io/brokers/redis/dead-letters.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { dropOldDeadLetters } from '#operator/maintenance/drop-old-dead-letters.ts';
-import { benchOf } from '../support/job-bench.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { jobHarnessOf } from '../support/job-bench.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const list = 'arp:dead:mail';
 const hourMs = 3_600_000;
 const nowMs = Date.now();
@@ -74,7 +74,7 @@ describe('old dead letters', () => {
     });
     const queue = { metadata: { name: 'mail' }, spec: { connection: 'arpeggio', deadLetters: { ttl: '90m' } } };
     const reflectors = { taskQueues: { group: () => [queue] } };
-    const bench = benchOf({ dropOldDeadLetters }, { reflectors, nowMs: Date.now });
+    const bench = jobHarnessOf({ dropOldDeadLetters }, { reflectors, nowMs: Date.now });
     bench.open({ ref, broker });
     await bench.clock.advance(30_000);
     await expect.poll(left).toEqual(['1']);

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
-import { Chance } from '../../tools/simulation/kernel/chance.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { SeededRandom } from '../../tools/simulation/kernel/chance.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { call, type Rules } from './key-lines-lab.ts';
 import { ScriptedQueue, type Taken } from './scripted-queue.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 
 /** `ARPEGGIO_SEQUENCES=1000` tries more after a change of the scripts. */
 const sequences = Number(process.env['ARPEGGIO_SEQUENCES'] ?? 60);
@@ -22,7 +22,7 @@ interface Call {
 
 /** Random calls, retries, lost workers and withdrawals, judged only by what the manual promises. */
 class Sequence {
-  readonly #chance: Chance;
+  readonly #chance: SeededRandom;
   readonly #queue: ScriptedQueue;
   readonly #rules: Rules;
   readonly #calls = new Map<string, Call>();
@@ -34,7 +34,7 @@ class Sequence {
   readonly #story: string[];
 
   constructor(seed: number, queue: ScriptedQueue) {
-    const chance = (this.#chance = new Chance(seed, 'deduplication'));
+    const chance = (this.#chance = new SeededRandom(seed, 'deduplication'));
     const mutex = { key: 'args[0]', maxInFlight: 1 };
     const rule = {
       task: 'once',
@@ -63,7 +63,7 @@ class Sequence {
       wait: () => (queue.nowMs += this.#chance.pick([1, 150, 400, 6_000])),
     };
     for (let step = 0; step < 100; step += 1) {
-      const action = this.#chance.weighed({ send: 10, take: 8, succeed: 6, retry: 2, lose: 1, withdraw: 1, wait: 3 });
+      const action = this.#chance.pickWeighted({ send: 10, take: 8, succeed: 6, retry: 2, lose: 1, withdraw: 1, wait: 3 });
       this.#story.push(action);
       await actions[action]();
     }

@@ -4,10 +4,10 @@ import { replacedCallsHeader } from '#core/celery/running-primary.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { endUniqueLua } from '#io/brokers/lua-scripts.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './key-lines-lab.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 beforeEach(() => redis.client().flushall());
 
 /** A queue with one worker, which ends each task with its own id as the outcome. */

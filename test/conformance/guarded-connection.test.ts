@@ -6,9 +6,9 @@ import { parseConnection } from '#core/connection/connection.ts';
 import { connectRedis } from '#io/redis/connect-redis.ts';
 import type { AddressGuard } from '#io/redis/guarded-connector.ts';
 import { describeRedisFailure } from '#io/redis/redis-failure.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const servers: Server[] = [];
 
 afterEach(() => {

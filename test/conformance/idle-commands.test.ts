@@ -3,11 +3,11 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { queueKeys } from '#core/celery/queue-key.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 /** What idle workers and the operator send to Redis must not grow with the number of queues or pods. */
 
-const redis = redisOfFile();
+const redis = redisFixture();
 /** The clients of the current test. Their handshakes must be over before commands are counted. */
 let clients: Redis[] = [];
 

@@ -4,9 +4,9 @@ import { encodeTaskId } from '#core/base/task-id.ts';
 import { rangeOfRun, rangesOfStep } from '#core/logs/id-ranges.ts';
 import { logLimits, type StoredLog } from '#core/logs/stored-log.ts';
 import { TaskLogStore } from '#io/logs/log-store.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const mebibyte = 1024 * 1024;
 let clockMs = 1_000;
 

@@ -5,10 +5,10 @@ import { TaskLogStore } from '#io/logs/log-store.ts';
 import { renewKeys } from '#io/redis/renew-keys.ts';
 import { keepKeysAlive } from '#operator/maintenance/keep-keys-alive.ts';
 import { trimRecords } from '#operator/maintenance/trim-records.ts';
-import { benchOf } from '../support/job-bench.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { jobHarnessOf } from '../support/job-bench.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const day = 86_400;
 const ref = { namespace: 'ml', name: 'arpeggio' };
 
@@ -61,7 +61,7 @@ test('the operator warns at once and then daily of dead letters that will expire
   ];
   const none = { list: () => [], group: () => [], subscribe: () => () => undefined };
   const ports = { renewKeys: () => Promise.resolve(orphans) };
-  const bench = benchOf({ keepKeysAlive }, { ports, reflectors: { taskQueues: none, pods: none } });
+  const bench = jobHarnessOf({ keepKeysAlive }, { ports, reflectors: { taskQueues: none, pods: none } });
   const connection = { ref, settings: {} };
   bench.open(connection);
   for (let hour = 0; hour < 30; hour += 1) await bench.clock.advance(3_600_000);
@@ -90,7 +90,7 @@ test('records.maxAge deletes old logs, and the names of runs after ten minutes a
   const [entry = ''] = await client.zrange('arp:logs:ml:ages', '0', '0');
   await client.zadd('arp:logs:ml:ages', nowMs + 3_600_000, entry);
   await client.zadd(names, nowMs - 660_000, 'old', nowMs - 540_000, 'recent');
-  const bench = benchOf({ trimRecords }, { config: { recordsMaxAgeMs: 60_000 }, nowMs: () => nowMs });
+  const bench = jobHarnessOf({ trimRecords }, { config: { recordsMaxAgeMs: 60_000 }, nowMs: () => nowMs });
   const connection = { ref, results: client, namespaceUid: 'uid', settings: { resultKeyPrefix: '' } };
   bench.open(connection);
   await bench.clock.advance(15_000);

@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from 'vitest';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { idsOf, ofTenant, openLab, type Rules } from './key-lines-lab.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 beforeEach(() => redis.client().flushall());
 const perKey = { key: 'kwargs.tenant' };
 const HOUR_MS = 3_600_000;

@@ -3,10 +3,10 @@ import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import { markRequeued, markYielded } from '#core/celery/redelivery.ts';
 import { requeue } from '../../worker-image/runtime/requeue-unstarted.ts';
 import type { WorkerPorts } from '../../worker-image/runtime/worker-ports.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { call, headerOf, idsOf, openLab, type Rules } from './key-lines-lab.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 beforeEach(() => redis.client().flushall());
 
 const first = { task: 'work' };

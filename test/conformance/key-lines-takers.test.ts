@@ -5,12 +5,12 @@ import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
 import { openLossyLink } from '../support/lossy-link.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './key-lines-lab.ts';
 import { startLauncherTakers } from './launcher-takers.ts';
 import type { Taker } from './suspects-suite.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 let launcher: Awaited<ReturnType<typeof startLauncherTakers>>;
 
 beforeAll(async () => {

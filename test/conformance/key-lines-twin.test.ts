@@ -6,12 +6,12 @@ import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { messageId } from '#io/brokers/message-text.ts';
-import { Chance } from '../../tools/simulation/kernel/chance.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { SeededRandom } from '../../tools/simulation/kernel/chance.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { call, type Rules } from './key-lines-lab.ts';
 import { Twins, type Both } from './key-lines-twins.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 // Only small hashes keep the order of their fields, which decides between keys that get a place at the same moment.
 beforeAll(() => redis.client().config('SET', 'hash-max-ziplist-value', '1000'));
 
@@ -25,7 +25,7 @@ function headersOf(text: string) {
   return (JSON.parse(text) as { readonly headers: Headers }).headers;
 }
 
-function drawRules(chance: Chance): Rules {
+function drawRules(chance: SeededRandom): Rules {
   const perKey = {
     key: chance.pick(['kwargs.tenant', 'kwargs.tenant', 'kwargs.tenant', 'task']),
     ...chance.pick([{}, { maxInFlight: 1 }, { maxInFlight: 2 }]),
@@ -41,7 +41,7 @@ function drawRules(chance: Chance): Rules {
 
 /** One drawn sequence of all that clients, workers and the operator do to a queue. */
 class Sequence {
-  readonly #chance: Chance;
+  readonly #chance: SeededRandom;
   readonly #twins: Twins;
   readonly #ofQueue: Rules;
   readonly #priorities: readonly number[];
@@ -52,7 +52,7 @@ class Sequence {
   #rules: Rules;
 
   constructor(seed: number, twins: Twins) {
-    [this.#chance, this.#twins] = [new Chance(seed, 'lines'), twins];
+    [this.#chance, this.#twins] = [new SeededRandom(seed, 'lines'), twins];
     // Below a larger `maxInFlight` of the queue the script counts ended tasks, and leaves some to the next call.
     this.#ofQueue = this.#chance.pick([{}, {}, {}, { maxInFlight: 1 }, { rateLimit: '10/s' }]);
     this.#priorities = this.#chance.pick([[0], [0], [0, 3, 3]]);
@@ -79,7 +79,7 @@ class Sequence {
     const rare = { copy: 1, sendBack: 1, die: 1, withdraw: 2, edit: 1 };
     const weights = { send: 14, take: 9, end: 9, fail: 3, wait: 5, tend: 3, ...rare };
     for (let step = 0; step < steps; step += 1) {
-      const doing = this.#chance.weighed(weights);
+      const doing = this.#chance.pickWeighted(weights);
       this.#told.push(doing);
       await doings[doing]();
     }

@@ -69,7 +69,7 @@ export class Twins {
 
   async tend(): Promise<Both<object>> {
     const { parked, startable, merged, nextInMs } = await this.#redis.tend(soonMs);
-    const inMemory = this.memory.tend(queue)?.reading(soonMs) ?? { parked: 0, startable: 0, merged: 0 };
+    const inMemory = this.memory.maintain(queue)?.reading(soonMs) ?? { parked: 0, startable: 0, merged: 0 };
     return [{ parked, startable, merged, nextInMs }, inMemory];
   }
 

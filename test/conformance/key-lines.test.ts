@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import { messageId } from '#io/brokers/message-text.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './key-lines-lab.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 beforeEach(() => redis.client().flushall());
 const lab = (rules: Rules) => openLab(() => redis.client(), rules);
 const tenants = (ids: string): readonly string[] => ids.split(' ').map((id) => ofTenant(id));

@@ -16,10 +16,10 @@ import { RunKeys } from '#io/runs/run-keys.ts';
 import { RecordWriter, currentResultKeyPrefix } from '#io/sent-canvases/redis/record-writer.ts';
 import { RedisStepClaims } from '#io/sent-canvases/redis/redis-step-claims.ts';
 import { MemoryCanvasRunStore } from '../../tools/simulation/stores/memory-objectless-store.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { recordSuite, type RecordPlace } from './record-suite.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const inRedis = (namespaceUid: string = randomUUID()): CanvasRunStore =>
   new RedisCanvasRunStore({ client: redis.client(), prefix: 'app*:', namespaceUid, connection: 'main' });
 const roomy = { nowMs: 0, succeeded: 100, failed: 100, bytes: 1e6 };
@@ -59,7 +59,7 @@ describe.each([
     expect((await store.load()).runs).toEqual([read]);
     expect(await store.list('Live', { limit: 5 })).toEqual([{ atMs: 1, run: changed }]);
     await write(store, 2, { is: 'Remove', name: 'a' });
-    expect([await store.read('a'), await store.uids(), await store.apart('uid-a')]).toEqual([undefined, [], 'large']);
+    expect([await store.read('a'), await store.uids(), await store.readOffloadedCanvas('uid-a')]).toEqual([undefined, [], 'large']);
     await store.removeOffloadedCanvas('uid-a');
     expect(await store.offloadedUids()).toEqual([]);
   });
@@ -110,11 +110,11 @@ describe.each([
   test('requests wait in their order until they are answered', async () => {
     const store = open();
     await write(store, 1, add('a'));
-    const asked = [await store.ask('a', 'Retry'), await store.ask('a', 'Cancel'), await store.ask('b', 'Cancel')];
+    const asked = [await store.requestChange('a', 'Retry'), await store.requestChange('a', 'Cancel'), await store.requestChange('b', 'Cancel')];
     expect(asked).toEqual([true, true, false]);
-    expect((await store.poll()).asked.map(({ request }) => request)).toEqual(['Retry', 'Cancel']);
+    expect((await store.poll()).requests.map(({ request }) => request)).toEqual(['Retry', 'Cancel']);
     await write(store, 2, { is: 'Answer', name: 'a', request: 'Retry' });
-    expect((await store.poll()).asked).toEqual([{ name: 'a', request: 'Cancel' }]);
+    expect((await store.poll()).requests).toEqual([{ name: 'a', request: 'Cancel' }]);
   });
 });
 

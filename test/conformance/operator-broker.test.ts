@@ -1,8 +1,8 @@
 import { describe } from 'vitest';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { operatorBrokerSuite } from './operator-broker-suite.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const client = () => redis.client();
 
 describe('the operator on Redis', () => {

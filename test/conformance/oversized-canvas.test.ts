@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { RedisCanvases } from '#io/brokers/redis/redis-canvases.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const server = redisOfFile();
+const server = redisFixture();
 
 /** The server makes the text itself, which is quicker than to send it. */
 const pushHuge = `

@@ -4,11 +4,11 @@ import { ParkedContents } from '#io/brokers/keyed-queues/parked-contents.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { contentsOnRedis } from '#io/brokers/redis/redis-contents.ts';
 import type { FoundMessage, SearchPosition } from '#io/brokers/waiting-search.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { formatPositions, searchAll } from '../support/waiting-search.ts';
 import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './key-lines-lab.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 beforeEach(() => redis.client().flushall());
 
 async function lab(rules: Rules) {

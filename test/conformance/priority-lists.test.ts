@@ -9,10 +9,10 @@ import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { jobs } from '#operator/maintenance/jobs.ts';
 import { StalledQueues } from '#operator/maintenance/depths/stalled-queues.ts';
-import { benchOf } from '../support/job-bench.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { jobHarnessOf } from '../support/job-bench.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const client = (): Redis => redis.client();
 const consumers: Consumer[] = [];
 afterAll(() => {
@@ -113,7 +113,7 @@ test.each([
     const queue = { metadata: { name: 'gpu' }, spec: { queueName, connection: ref.name } };
     const { findStalledQueues, readdressStalled } = jobs;
     const reflectors = { taskQueues: { group: () => [queue] }, workerPools: { group: () => pools } };
-    const bench = benchOf(
+    const bench = jobHarnessOf(
       { findStalledQueues, readdressStalled },
       { reflectors, stalled: new StalledQueues(() => nowMs) },
     );

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { RecordRedis } from '../../tools/simulation/cost/record-redis.ts';
+import { FakeAttemptRedis } from '../../tools/simulation/cost/record-redis.ts';
 import { runSeed } from '../../tools/simulation/seed-run.ts';
-import { replaced } from '../../tools/simulation/replaced.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { patchMethod } from '../../tools/simulation/replaced.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 
 test('the Redis of a simulated world with costs answers each command as a real one does', async () => {
   const calls: { readonly command: string; readonly words: readonly string[]; readonly answer: unknown }[] = [];
   const spoil = (): (() => void) =>
-    replaced(RecordRedis.prototype, 'perform', (perform) => {
-      return function (this: RecordRedis, command, words) {
+    patchMethod(FakeAttemptRedis.prototype, 'perform', (perform) => {
+      return function (this: FakeAttemptRedis, command, words) {
         calls.push({ command, words, answer: perform.call(this, command, words) });
         return calls.at(-1)?.answer;
       };

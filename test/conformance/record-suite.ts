@@ -161,7 +161,7 @@ export function recordSuite(open: () => RecordPlace): void {
     const adopt = { is: 'Adopt', run: runOf('a'), apart: 'hidden' } as const;
     expect(await write({ is: 'Adopt', run: runOf('a', uidOf('x')) }, adopt, adopt)).toEqual({ refused: [0, 2] });
     expect([await records.read(['a']), await store.uids()]).toEqual([[undefined], [uidOf('a')]]);
-    expect(await store.apart(uidOf('a'))).toBe('hidden');
+    expect(await store.readOffloadedCanvas(uidOf('a'))).toBe('hidden');
     await write({ is: 'Remove', name: 'a' });
     await beginRun(uidOf('b'));
     const verdicts = [await claim('a', 1), await claim('b', 1), await claim('c', 1)];
@@ -174,7 +174,7 @@ export function recordSuite(open: () => RecordPlace): void {
     const asked = [await records.request('b', 'Cancel'), await records.request('b', 'Workflow')];
     asked.push(await records.request('a', 'Cancel'), await records.request('c', 'Cancel'));
     expect(asked).toEqual([true, true, true, false]);
-    expect((await store.poll()).asked).toEqual([
+    expect((await store.poll()).requests).toEqual([
       { name: 'b', request: 'Workflow' },
       { name: 'a', request: 'Cancel' },
     ]);
@@ -187,11 +187,11 @@ export function recordSuite(open: () => RecordPlace): void {
     const { store, records, finish, poll } = place;
     await place.setResult('surplus', resultOf('SUCCESS'));
     expect([await finish('a', { surplusIds: ['surplus'] }), await finish('a')]).toEqual([['a'], []]);
-    expect([await place.hasResult('surplus'), (await store.poll()).owed]).toEqual([false, ['a']]);
-    const { owed, records: read } = await poll({ taskQueues: ['canvases', 'other'], hints: ['a'] });
+    expect([await place.hasResult('surplus'), (await store.poll()).promised]).toEqual([false, ['a']]);
+    const { promised: owed, records: read } = await poll({ taskQueues: ['canvases', 'other'], hints: ['a'] });
     expect([[...owed.values()], read]).toEqual([[['c'], []], []]);
     await finish('b', { maxFinished: 1 });
-    expect([await records.sizes(), (await store.poll()).owed]).toEqual([{ Live: 1, Succeeded: 1 }, []]);
+    expect([await records.sizes(), (await store.poll()).promised]).toEqual([{ Live: 1, Succeeded: 1 }, []]);
     expect(await records.add(recordOf('a'))).toBe('Taken');
   });
 

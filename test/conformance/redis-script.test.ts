@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { redisScript } from '#io/redis/redis-script.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 
 test('no later command overtakes a script that the server of a new connection does not know', async () => {
   const push = redisScript("return redis.call('RPUSH', KEYS[1], ARGV[1])");

@@ -5,13 +5,13 @@ import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import * as current from '#io/brokers/lua-scripts.ts';
 import { unpackProgram } from '../released/program-archive.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { call, type Rules } from './key-lines-lab.ts';
 import { ScriptedQueue, type Taken, type WorkerScripts } from './scripted-queue.ts';
 
 // Workers carry their own Lua scripts. So during an upgrade two releases sort and hand out the messages of one queue.
 
-const redis = redisOfFile();
+const redis = redisFixture();
 beforeEach(() => redis.client().flushall());
 
 function scriptsOf(commit: string): WorkerScripts {

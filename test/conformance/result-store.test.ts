@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Redis } from 'ioredis';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { resultStoreSuite } from './result-store-suite.ts';
 
 let last = 0;
@@ -11,7 +11,7 @@ function newId(): string {
   return `00000000-0000-8000-8001-${String(last).padStart(12, '0')}`;
 }
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const client = (): Redis => redis.client();
 
 resultStoreSuite('the result store in memory', () => Promise.resolve(new MemoryResultStore()));

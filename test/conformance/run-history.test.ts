@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { readPastTimes, redisHistoryStore, type HistoryLocation } from '#io/history/redis/redis-history.ts';
 import { readUncopied } from '#io/history/redis/uncopied-runs.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { addToPlace, day, runHistorySuite, uidsIn, type Ended } from './run-history-suite.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const place = (namespaceUid: string): HistoryLocation => ({ client: redis.client(), prefix: 'p:', namespaceUid });
 const addToRedis = (namespaceUid: string, run: Ended, maxRuns?: number) =>
   addToPlace(place(namespaceUid), run, maxRuns);

@@ -8,11 +8,11 @@ import { RunRetention } from '#io/runs/redis/retention/run-retention.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import { valueRunsKey } from '#io/values/redis/value-index.ts';
 import { collectRuns } from '#operator/maintenance/collect-runs.ts';
-import { benchOf } from '../support/job-bench.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
-import { begun, request, slot, succeeded } from '../support/run-requests.ts';
+import { jobHarnessOf } from '../support/job-bench.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
+import { beginRun, request, slot, succeeded } from '../support/run-requests.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const keys = new RunKeys('');
 const text = JSON.stringify('ü'.repeat(1_000)) as JsonText;
 const failed = { rev: 1, hasSucceeded: false };
@@ -24,7 +24,7 @@ function storesOf(owner: string) {
 
 /** A run that keeps `text` for each step, whose stored results are these and expire in a minute. */
 async function runWith({ client, store }: ReturnType<typeof storesOf>, stored: readonly JsonText[] = [text]) {
-  const { run, fence } = await begun(store);
+  const { run, fence } = await beginRun(store);
   const steps = stored.map((_, at) => at + 1);
   await store.advance(run, request(fence, 0, { records: steps.map((step) => succeeded(step, text)) }));
   const ids = steps.map((step) => encodeTaskId({ ...run, round: 0, step, member: 0, attempt: 0, kind: 'Message' }));
@@ -63,7 +63,7 @@ test('a run that has succeeded keeps no texts, and its tombstone only for redeli
 
 test('a canvas that has failed keeps its own copies for a retry, and no duplicates of its results', async () => {
   const { client, store, retention } = storesOf('sent');
-  const { run, fence } = await begun(store);
+  const { run, fence } = await beginRun(store);
   const records = [{ ...succeeded(1, text), slot: slot('Succeeded', { given: true }) }];
   await store.advance(run, request(fence, 0, { records }));
   await store.end(run);
@@ -108,7 +108,7 @@ test('a run stays while the API server has its Workflow or it has no object, wha
   const subscribe = () => () => undefined;
   const listUncached = () => [{ metadata: { uid: 'promoted' }, status: { runUid: unseen } }];
   const without = (uids: string[]) => new Set(uids.filter((uid) => uid !== withoutObject));
-  const bench = benchOf(
+  const bench = jobHarnessOf(
     { collectRuns },
     {
       reflectors: { workflows: { subscribe, listUncached, group: () => [] } },
@@ -130,7 +130,7 @@ test.for([
   { clientState: 'SUCCESS', keepsOutcome: 0 },
 ])('the outcome of a deleted canvas stays while its client reads no end: $clientState', async (given) => {
   const { client, store, retention } = storesOf('untold');
-  const { run, fence } = await begun(store);
+  const { run, fence } = await beginRun(store);
   await store.advance(run, request(fence, 0, { records: [{ at: 1, slot: slot('Succeeded', { given: true }) }] }));
   await store.end(run);
   const outcome = `celery-task-meta-${rootIdOf({ ...run, round: 0, roundsAt: [] })}`;
@@ -142,7 +142,7 @@ test.for([
 
 test('the large values of a canvas that was deleted before its end stay as long as its results', async () => {
   const { client, store, retention } = storesOf('cut-short');
-  const { run, fence } = await begun(store);
+  const { run, fence } = await beginRun(store);
   await store.advance(run, request(fence, 0, { records: [{ at: 1, slot: slot('Succeeded', { given: true }) }] }));
   await store.end(run);
   const id = encodeTaskId({ ...run, round: 0, step: 1, member: 0, attempt: 0, kind: 'Message' });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { slotBytes } from '#core/workflow/state/slots.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
-import { begun, newUid, outbox, request, shard, succeeded } from '../support/run-requests.ts';
+import { beginRun, newUid, outbox, request, shard, succeeded } from '../support/run-requests.ts';
 import type { OpenRunStore } from '../support/run-stores.ts';
 
 /** What every run store promises about lost data, and about what is read while another writes. */
@@ -15,7 +15,7 @@ export function runStoreLossSuite(open: () => Promise<OpenRunStore>): void {
 
 /** A run with something everywhere: a map, texts of its members, an outbox, a second round. */
 async function fullRun(store: RunStore): Promise<{ run: RunKey; fence: number; known: StoredRun }> {
-  const { run, fence } = await begun(store);
+  const { run, fence } = await beginRun(store);
   const expansions = [{ step: 3, base: 8, count: 10, width: 3, groups: 'AQ-_' }];
   const records = [succeeded(1, '"ü😀"'), succeeded(8, '1.0'), succeeded(37, '[ 2 ]')];
   const publishes = [outbox(5, 'e1'), outbox(6, 'e2')];
@@ -86,7 +86,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     const { store, wipe } = await open();
     const { run, fence, known } = await fullRun(store);
     await wipe();
-    const twin = await begun(store, run.uid.replace('-4000-', '-4001-'), fence);
+    const twin = await beginRun(store, run.uid.replace('-4000-', '-4001-'), fence);
     expect(twin.run.run48).toBe(run.run48);
     await expect(store.restore(run, { ...known, fence })).rejects.toMatchObject({ name: 'RunStoreUnavailable' });
     expect(await store.read(run)).toBeUndefined();
@@ -95,7 +95,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
 
   test('100,000 kept texts go back in one call', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const huge = { base: 3, count: 100_000, width: 1 };
     const kept = new Map(Array.from({ length: huge.count }, (_, i) => [3 + i, succeeded(0, String(i)).keep!] as const));
     const slots = new Uint8Array((3 + huge.count) * slotBytes).fill(16, 3 * slotBytes);
@@ -135,7 +135,7 @@ function slotsSuite(open: () => Promise<OpenRunStore>): void {
 
   test('a run of which nothing was sent is whole', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     expect(await store.revisions([run])).toEqual([0]);
     expect(await store.advance(run, request(fence, 0, { backlogCounts: [{ queue: 'q', held: 1 }] }))).toMatchObject({
       rev: 1,
@@ -165,7 +165,7 @@ function fenceSuite(open: () => Promise<OpenRunStore>): void {
     const { store, wipe } = await open();
     await wipe();
     const first = await store.takeShard(shard);
-    const { run } = await begun(store, newUid(), how === 'begin' ? first + 5 : first);
+    const { run } = await beginRun(store, newUid(), how === 'begin' ? first + 5 : first);
     if (how === 'advance') await store.advance(run, request(first + 5, 0));
     expect(await store.advance(run, request(first, 0))).toEqual({
       ok: false,
@@ -176,7 +176,7 @@ function fenceSuite(open: () => Promise<OpenRunStore>): void {
 
   test('a refused call lets no fence stand', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     expect(await store.advance(run, request(fence + 5, 7))).toMatchObject({ ok: false, refusal: 'StaleRev' });
     expect(await store.takeShard(shard)).toBe(fence + 1);
   });
@@ -185,9 +185,9 @@ function fenceSuite(open: () => Promise<OpenRunStore>): void {
 function readSuite(open: () => Promise<OpenRunStore>): void {
   test('revisions are told in the order asked for, of lost runs none', async () => {
     const { store, lose } = await open();
-    const { run: first, fence } = await begun(store);
+    const { run: first, fence } = await beginRun(store);
     const keys = [first];
-    for (let i = 0; i < 3; i += 1) keys.push((await begun(store, newUid(), fence)).run);
+    for (let i = 0; i < 3; i += 1) keys.push((await beginRun(store, newUid(), fence)).run);
     await store.advance(keys[2]!, request(fence, 0));
     await lose(keys[1]!);
     expect(await store.revisions(keys)).toEqual([0, undefined, 1, 0]);
@@ -198,7 +198,7 @@ function readSuite(open: () => Promise<OpenRunStore>): void {
 
   test('a run is read as it stood at one moment, while another writes', async () => {
     const writer = await open();
-    const { run, fence } = await begun(writer.store);
+    const { run, fence } = await beginRun(writer.store);
     const readers = [writer.store, writer.another];
     let isWriting = true;
     async function write(): Promise<void> {

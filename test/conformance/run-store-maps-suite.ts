@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { AdvanceRequest, SlotRecord } from '#core/workflow/state/advance.ts';
 import { readSlot, slotBytes, withSlots, type Slots } from '#core/workflow/state/slots.ts';
 import { owningMap, slotIndexWithin } from '#core/workflow/state/expanded-map.ts';
-import { begun, json, newUid, push, request, slot, succeeded } from '../support/run-requests.ts';
+import { beginRun, json, newUid, push, request, slot, succeeded } from '../support/run-requests.ts';
 import type { OpenRunStore } from '../support/run-stores.ts';
 
 /** A map at step 3 of ten members, whose `each` has the steps 4, 5 and 6; its slots begin where a plan of 8 steps ends. */
@@ -20,7 +20,7 @@ export function runStoreMapsSuite(open: () => Promise<OpenRunStore>): void {
 function expansionSuite(open: () => Promise<OpenRunStore>): void {
   test('a map expands into waiting slots, in the call that records and publishes its first members', async () => {
     const { store, pushed } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const list = `map-${run.run48}`;
     const publishes = [0, 1].map((index) => push(member(4, index), `m${index}`, list));
     const given = { expansions: [expansion], records: [succeeded(2, '[1,2]')], publishes };
@@ -35,7 +35,7 @@ function expansionSuite(open: () => Promise<OpenRunStore>): void {
 
   test('what members keep comes back at their slots, beside what literal steps keep', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const second = { step: 7, base: 38, count: 2, width: 1 };
     await store.advance(run, request(fence, 0, { records: [succeeded(1, '"one"')], expansions: [expansion, second] }));
     const places = [
@@ -58,7 +58,7 @@ function expansionSuite(open: () => Promise<OpenRunStore>): void {
 
   test('inner maps and what their members keep outlast further maps, a new round and a restore', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const inner = (index: number, base: number) =>
       ({ step: member(5, index), base, count: 2, width: 1, isInner: true }) as const;
     const calls = [
@@ -86,14 +86,14 @@ function expansionSuite(open: () => Promise<OpenRunStore>): void {
 
   test('an empty map is expanded, too', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { expansions: [{ step: 3, base: 8, count: 0, width: 1 }] }));
     expect([...(await store.read(run))!.maps]).toEqual([[3, { base: 8, count: 0, width: 1 }]]);
   });
 
   test('a map of 100,000 members expands in one call and leaves what stands before it', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(0, '1')] }));
     const huge = { step: 1, base: 3, count: 100_000, width: 1 };
     expect(await store.advance(run, request(fence, 1, { expansions: [huge] }))).toEqual({ ok: true, rev: 2 });
@@ -107,7 +107,7 @@ function expansionSuite(open: () => Promise<OpenRunStore>): void {
 
   test('expanded anew elsewhere, a map forgets what its members kept, and only that', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const records = [succeeded(1, '1'), succeeded(member(4, 0), '2'), succeeded(member(6, 9), '3'), succeeded(7, '4')];
     await store.advance(run, request(fence, 0, { expansions: [expansion], records }));
     const anew = { step: 3, base: 38, count: 2, width: 3 };
@@ -127,7 +127,7 @@ function expansionSuite(open: () => Promise<OpenRunStore>): void {
 function stretchSuite(open: () => Promise<OpenRunStore>): void {
   test('a thousand outcomes in any order are each at their place, and those that stood stay', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const huge = { step: 0, base: 1, count: 1_000, width: 1 };
     const before = [3, 4, 500, 999].map((index) => ({ at: 1 + index, slot: slot('Failed'), keep: json('"stood"') }));
     await store.advance(run, request(fence, 0, { expansions: [huge], records: before }));
@@ -146,7 +146,7 @@ function stretchSuite(open: () => Promise<OpenRunStore>): void {
 
   test('neighbouring slots of different values are not taken for one', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const given = [
       slot('Published'),
       slot('Published', { atTicks: 4_000_001 }),
@@ -163,7 +163,7 @@ function stretchSuite(open: () => Promise<OpenRunStore>): void {
 
   test('messages for two lists and the outbox in turns keep their order in each', async () => {
     const { store, pushed } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const [a, b] = [`a-${run.run48}`, `b-${run.run48}`];
     const publishes = Array.from({ length: 30 }, (_, at) => {
       const given = push(at, `m${at}`, at % 3 === 0 ? a : b);
@@ -177,9 +177,9 @@ function stretchSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function roundSuite(open: () => Promise<OpenRunStore>): void {
-  async function failedRun(): Promise<Awaited<ReturnType<typeof begun>> & OpenRunStore & { slots: Slots }> {
+  async function failedRun(): Promise<Awaited<ReturnType<typeof beginRun>> & OpenRunStore & { slots: Slots }> {
     const opened = await open();
-    const { run, fence } = await begun(opened.store);
+    const { run, fence } = await beginRun(opened.store);
     const failed = { at: member(4, 2), slot: slot('Failed'), keep: json('"failed"') };
     const records = [succeeded(0, '"stays"'), succeeded(member(4, 1), '"stays too"'), failed];
     await opened.store.advance(
@@ -232,7 +232,7 @@ function roundSuite(open: () => Promise<OpenRunStore>): void {
     { what: 'a cancel', given: { cancel: 'Cancelled' } },
   ] as const)('a new round with $what is refused by every store', async ({ given }) => {
     const { store } = await open();
-    const { run, fence } = await begun(store, newUid());
+    const { run, fence } = await beginRun(store, newUid());
     const newRound = { slots: new Uint8Array(8), atTicks: 1, retried: 1 };
     await expect(store.advance(run, request(fence, 0, { ...given, newRound }))).rejects.toThrow(RangeError);
     expect((await store.read(run))!.head).toMatchObject({ rev: 0, round: 0 });

@@ -7,7 +7,7 @@ import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { startLocalRedis } from '../support/redis-process.ts';
 import type { RedisOptions, RunningRedis } from '../support/redis.ts';
-import { begun, push, request, shard, succeeded } from '../support/run-requests.ts';
+import { beginRun, push, request, shard, succeeded } from '../support/run-requests.ts';
 import { redisClient } from '../support/run-stores.ts';
 import { openTcpSwitch } from '../support/tcp-switch.ts';
 
@@ -36,7 +36,7 @@ async function watched(url: string, checkIntervalMs = 3_600_000) {
   const onChanged = vi.fn();
   closing.push(store.watchServer(onChanged));
   await client.ping();
-  const { run, fence } = await begun(store);
+  const { run, fence } = await beginRun(store);
   await store.advance(run, request(fence, 0, { records: [succeeded(0, '"first"')] }));
   return { client, store, onChanged, run, fence };
 }
@@ -175,7 +175,7 @@ test('a store in memory tells what it is made to tell, and holds again what it h
   const store = new MemoryRunStore({ push: () => undefined, nowMs: () => 0 });
   const onChanged = vi.fn();
   const stop = store.watchServer(onChanged);
-  const { run, fence } = await begun(store);
+  const { run, fence } = await beginRun(store);
   await store.advance(run, request(fence, 0, { backlogCounts: [{ queue: 'q', held: 2 }] }));
   const then = store.snapshot();
   await store.advance(run, request(fence, 1, { backlogCounts: [{ queue: 'q', held: 3 }] }));
@@ -211,7 +211,7 @@ test.each([
   },
 ])('of a run in memory, what was $given stays as it was', async ({ take }) => {
   const store = new MemoryRunStore({ push: () => undefined, nowMs: () => 0 });
-  const { run } = await begun(store);
+  const { run } = await beginRun(store);
   const write = async (fence: number, rev: number, at: number) =>
     store.advance(run, request(fence, rev, { records: [succeeded(at, '1')] }));
   await write(1, 0, 9);
@@ -228,7 +228,7 @@ test.each([
 test('messages that go first are taken before those that wait, in their own order', async () => {
   const client = openClient((await startServer()).url);
   const store = new RedisRunStore({ client, prefix: '' });
-  const { run, fence } = await begun(store);
+  const { run, fence } = await beginRun(store);
   const first = (at: number, message: string): Publish => {
     const publish = push(at, message);
     return { ...publish, dispatch: { ...publish.dispatch, goesFirst: true } as Publish['dispatch'] };

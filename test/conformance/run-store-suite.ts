@@ -5,7 +5,7 @@ import type { AdvanceRequest } from '#core/workflow/state/advance.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
 import { run48Candidates } from '#io/runs/run-keys.ts';
 import type { BeginResponse } from '#io/runs/run-store.ts';
-import { begun, json, newUid, outbox, push, request, shard, slot, succeeded } from '../support/run-requests.ts';
+import { beginRun, json, newUid, outbox, push, request, shard, slot, succeeded } from '../support/run-requests.ts';
 import type { OpenRunStore } from '../support/run-stores.ts';
 
 function accepted(answer: BeginResponse): Extract<BeginResponse, { ok: true }> {
@@ -48,7 +48,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
 
   test('begun again it is found as it stands, whatever is said of its plan', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(1, '1.0')], publishes: [outbox(2, 'entry')] }));
     const again = accepted(
       await store.begin({ uid: run.uid, planVersion: 2, digest: 'other', fence, mustExist: true }),
@@ -70,10 +70,10 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
 
   test('two live runs of the same 48 bits get different ones of the same shard', async () => {
     const { store } = await open();
-    const first = await begun(store);
+    const first = await beginRun(store);
     const twins = ['1', '2', '3'].map((end) => `${first.run.uid.slice(0, -1)}${end}`.replace('-4000-', `-400${end}-`));
     const keys = [first.run];
-    for (const uid of twins) keys.push((await begun(store, uid, first.fence)).run);
+    for (const uid of twins) keys.push((await beginRun(store, uid, first.fence)).run);
     expect(keys.map(({ run48 }) => run48)).toEqual(run48Candidates(run48Of(first.run.uid)));
     expect(keys.every(({ run48 }) => run48.startsWith('ab'))).toBe(true);
     const again = accepted(await store.begin({ uid: twins[1]!, planVersion: 1, digest: 'd1', fence: first.fence }));
@@ -103,7 +103,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
 
   test('the registry names every run of a shard, and no others', async () => {
     const { store } = await open();
-    const { run } = await begun(store);
+    const { run } = await beginRun(store);
     expect(await store.registered(shard)).toContainEqual(run);
     expect(await store.registered(shard + 1)).not.toContainEqual(run);
   });
@@ -112,7 +112,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
 function advanceSuite(open: () => Promise<OpenRunStore>): void {
   test('slots come back as they were written, in any order and with zeros between', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const first = slot('Lost', { lost: 15, carried: true, attempt: 0xfffe, atTicks: 0xfffffff0 });
     const records = [
       { at: 5, slot: first },
@@ -137,14 +137,14 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     '""',
   ])('a kept text comes back byte for byte: %.24s', async (text) => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(3, text)] }));
     expect((await store.read(run))!.kept.get(3)).toBe(text);
   });
 
   test('an outcome stands as first recorded, with its text', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(1, '"first"')] }));
     const later = [{ at: 1, slot: slot('Failed'), keep: json('"later"') }, succeeded(2, '2')];
     expect(await store.advance(run, request(fence, 1, { records: later }))).toEqual({ ok: true, rev: 2 });
@@ -158,7 +158,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
 
   test('of two outcomes of one step in one call the first stands', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const records = [{ at: 1, slot: slot('Running') }, succeeded(1, '"first"'), succeeded(1, '"second"')];
     await store.advance(run, request(fence, 0, { records }));
     const stored = (await store.read(run))!;
@@ -168,7 +168,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
 
   test('messages are taken in the order in which they were given, from each list', async () => {
     const { store, pushed } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const [a, b] = [`a-${run.run48}`, `b-${run.run48}`];
     const publishes = [push(0, 'm0', a), push(1, 'm1', b), push(2, 'm2', a), push(3, 'm3', a)];
     await store.advance(run, request(fence, 0, { publishes }));
@@ -181,7 +181,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
 
   test('what goes to another broker waits in the outbox until it is marked as published', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { publishes: [outbox(0, 'é1'), outbox(1, 'e2'), outbox(2, 'e3')] }));
     expect((await store.read(run))!.outbox).toEqual(['é1', 'e2', 'e3']);
     await store.clearOutbox(run, ['é1', 'e2']);
@@ -191,8 +191,8 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
 
   test('the ledger says how many are held, and forgets a queue of which none is', async () => {
     const { store, held } = await open();
-    const { run, fence } = await begun(store);
-    const other = await begun(store, newUid(), fence);
+    const { run, fence } = await beginRun(store);
+    const other = await beginRun(store, newUid(), fence);
     const told = (q: number, other: number) => ({
       ledger: [
         { queue: 'q', held: q },
@@ -216,7 +216,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
 
   test.each(['Cancelled', 'DeadlineExceeded'] as const)('a cancel is recorded once and stays: %s', async (cancel) => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { cancel }));
     await store.advance(run, request(fence, 1, { records: [succeeded(0, '1')] }));
     expect((await store.read(run))!.head).toMatchObject({ cancelled: cancel, rev: 2 });
@@ -228,7 +228,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
 
   test('calls that do not wait for each other count on: each predicts the revision of the one before', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const calls = [0, 1, 2, 3].map((rev) =>
       store.advance(run, request(fence, rev, { records: [succeeded(rev, '1')] })),
     );
@@ -237,7 +237,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
 
   test('500 messages go in one call, 501 in none', async () => {
     const { store, pushed } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const list = `many-${run.run48}`;
     const publishes = Array.from({ length: limits.publishesPerCall + 1 }, (_, step) => push(step, `m${step}`, list));
     await expect(store.advance(run, request(fence, 0, { publishes }))).rejects.toThrow(RangeError);
@@ -261,7 +261,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
 
   async function prepared(open: () => Promise<OpenRunStore>) {
     const opened = await open();
-    const { run, fence } = await begun(opened.store);
+    const { run, fence } = await beginRun(opened.store);
     await opened.store.advance(run, request(fence, 0, { records: [succeeded(0, '1.0')] }));
     const list = `refused-${run.run48}`;
     const isUntouched = async (): Promise<void> => {
@@ -333,7 +333,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
 function endSuite(open: () => Promise<OpenRunStore>): void {
   test('an ended run leaves registry and ledger; what it was can still be read; repeats are harmless', async () => {
     const { store, held } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const ledger = ['q', 'other'].map((queue) => ({ queue, held: 1 }));
     await store.advance(run, request(fence, 0, { records: [succeeded(0, '1')], backlogCounts: ledger }));
     for (const _ of [1, 2]) await store.end(run);
@@ -345,9 +345,9 @@ function endSuite(open: () => Promise<OpenRunStore>): void {
 
   test('its 48 bits are not for the next, who would find its results; begun again it stands in the registry', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     await store.end(run);
-    const twin = await begun(store, run.uid.replace('-4000-', '-4001-'), fence);
+    const twin = await beginRun(store, run.uid.replace('-4000-', '-4001-'), fence);
     expect(twin.run.run48).toBe(run48Candidates(run.run48)[1]);
     await store.end(run);
     expect(await store.registered(shard)).toContainEqual(twin.run);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
-import { begun, json, outbox, request, slot, succeeded } from '../support/run-requests.ts';
+import { beginRun, json, outbox, request, slot, succeeded } from '../support/run-requests.ts';
 import type { OpenRunStore } from '../support/run-stores.ts';
 
 const expansions = [{ step: 3, base: 8, count: 10, width: 3 }];
@@ -9,7 +9,7 @@ const expansions = [{ step: 3, base: 8, count: 10, width: 3 }];
 export function runStoreTextsSuite(open: () => Promise<OpenRunStore>): void {
   test('gives the texts of single slots, of members of maps too, and none where there is none', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { expansions, records: [succeeded(1, '"ü"'), succeeded(37, '[2.0]')] }));
     const { maps } = (await store.read(run))!;
     expect(await store.texts(run, maps, [37, 2, 1])).toEqual(['[2.0]', undefined, '"ü"']);
@@ -20,7 +20,7 @@ export function runStoreTextsSuite(open: () => Promise<OpenRunStore>): void {
 
   test('written back, a text of which only the length is known stays as it stands, and no other does', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const records = [succeeded(1, '"stays"'), succeeded(0, '"goes"'), succeeded(37, '"stays too"')];
     await store.advance(run, request(fence, 0, { expansions, records }));
     const known = (await store.read(run))!;
@@ -47,7 +47,7 @@ const long = `"${'x'.repeat(900_000)}"`;
 export function lengthsSuite(open: () => Promise<OpenRunStore>): void {
   test('a run that keeps much is given with the lengths of what is long, and with all of its failures', async () => {
     const { store } = await open();
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const failure = json(`{"exc":${JSON.stringify('e'.repeat(30_000))},"traceback":null}`);
     const failed = Array.from({ length: 100 }, (_, i) => ({ at: 100 + i, slot: slot('Failed'), keep: failure }));
     const records = [succeeded(1, long), succeeded(2, '2'), ...failed];

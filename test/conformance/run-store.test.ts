@@ -5,7 +5,7 @@ import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { endedRunTtlSeconds, RunKeys } from '#io/runs/run-keys.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
 import { openMemoryRunStore, openRedisRunStore, redisClient } from '../support/run-stores.ts';
-import { begun, newUid, outbox, push, request, shard, succeeded } from '../support/run-requests.ts';
+import { beginRun, newUid, outbox, push, request, shard, succeeded } from '../support/run-requests.ts';
 import { runStoreLossSuite } from './run-store-loss-suite.ts';
 import { runStoreMapsSuite } from './run-store-maps-suite.ts';
 import { runStoreSuite } from './run-store-suite.ts';
@@ -53,7 +53,7 @@ describe('what the run store leaves in Redis', () => {
   test('stands under the keys that live runs have', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: 'keys-' });
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const ledger = [{ queue: 'gpu', held: 2 }];
     const records = [succeeded(1, '1.0')];
     const expansions = [{ step: 3, base: 7, count: 2, width: 3 }];
@@ -91,7 +91,7 @@ describe('what the run store leaves in Redis', () => {
   test('has no end while the run lives and seven days after it', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(1, '1')] }));
     const keys = new RunKeys('');
     const names = [keys.head(run.uid), keys.slots(run.uid), keys.kept(run.uid)];
@@ -107,7 +107,7 @@ describe('what the run store leaves in Redis', () => {
   test('has no end any more when a run that had ended begins a new round', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(1, '1')], publishes: [outbox(2, 'e')] }));
     await store.end(run);
     const { slots } = (await store.read(run))!;
@@ -120,7 +120,7 @@ describe('what the run store leaves in Redis', () => {
   test('rings the doorbell with the message, once a list, and keeps it short', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const list = `bell-${run.run48}`;
     await store.advance(run, request(fence, 0, { publishes: [push(0, 'a', list), push(1, 'b', list)] }));
     expect(await own.llen(`arp:bell:${list}`)).toBe(1);
@@ -134,7 +134,7 @@ describe('what the run store leaves in Redis', () => {
   test('reaches lists of other databases of the server and stays in its own', async () => {
     const home = client(3);
     const store = new RedisRunStore({ client: home, prefix: '', addressOf: inDatabase });
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const at = (db: number, step: number) => push(step, `m${step}`, `far-${run.run48}`, String(db));
     const publishes = [at(5, 0), at(3, 1), at(5, 2), at(0, 3)];
     expect(
@@ -159,7 +159,7 @@ describe('what the run store leaves in Redis', () => {
   ])('is what it was when a message cannot be pushed: $why', async ({ db, blocked }) => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '', addressOf: inDatabase });
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const list = `odd-${run.run48}-${blocked}`;
     if (blocked === 'list') await own.set(list, 'a user’s string');
     if (blocked === 'bell') await own.set(`arp:bell:${list}`, 'a user’s string');
@@ -174,7 +174,7 @@ describe('what the run store leaves in Redis', () => {
   test('is still there after a restart of a server that writes it down, and the scripts load themselves again', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
-    const { run, fence } = await begun(store);
+    const { run, fence } = await beginRun(store);
     const list = `restart-${run.run48}`;
     const publishes = [push(0, 'a', list)];
     await store.advance(run, request(fence, 0, { publishes, records: [succeeded(1, '1.0')] }));
@@ -197,7 +197,7 @@ describe('what the run store leaves in Redis', () => {
   test('a server that forgot the scripts gets them again, in the order of the calls', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
-    const { run, fence } = await begun(store, newUid());
+    const { run, fence } = await beginRun(store, newUid());
     await own.script('FLUSH');
     const calls = [0, 1, 2].map((rev) => store.advance(run, request(fence, rev, { records: [succeeded(rev, '1')] })));
     expect(await Promise.all(calls)).toEqual([1, 2, 3].map((rev) => ({ ok: true, rev })));

@@ -5,10 +5,10 @@ import { CANCELLED_LEASE_MS, REPLACEMENT_LEASE_MS } from '#core/celery/running-p
 import { keyHeader } from '#core/celery/task-message.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { endUniqueLua } from '#io/brokers/lua-scripts.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { call, headerOf, idsOf, openLab } from './key-lines-lab.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 beforeEach(() => redis.client().flushall());
 
 const base = new BrokerKeys('').keyQueues('jobs');

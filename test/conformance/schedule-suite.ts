@@ -7,7 +7,7 @@ import type { Delivery } from '#io/brokers/broker.ts';
 import { messageId, messagePriority } from '#io/brokers/message-text.ts';
 import { openOperatorBroker } from '#io/brokers/open.ts';
 import { openConsumer } from '#io/brokers/open-consumer.ts';
-import type { RedisOfFile } from '../support/redis-of-file.ts';
+import type { RedisFixture } from '../support/redis-of-file.ts';
 import { formatPositions, searchAll } from '../support/waiting-search.ts';
 
 const within = { timeout: 60_000 };
@@ -21,7 +21,7 @@ export function textOf(queue: string, id: string, priority = 0, itsEta: string |
 }
 
 /** The operator's broker and a worker's, on a queue and a prefix of their own. */
-async function openLab(redis: RedisOfFile, url: string) {
+async function openLab(redis: RedisFixture, url: string) {
   const queue = `later${(last += 1)}`;
   const prefixKey = url === redis.url() ? 'keyPrefix' : 'resultKeyPrefix';
   const settings = parseConnection({ broker: url, results: redis.url(), [prefixKey]: `${queue}:` });
@@ -71,7 +71,7 @@ async function openLab(redis: RedisOfFile, url: string) {
 }
 
 /** What the schedule of etas does with every broker. */
-export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisOfFile, url: () => string): void {
+export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, url: () => string): void {
   const lab = () => openLab(redis, url());
 
   test('a sample of etas leaves every message in its queue, also one whose id has a result', async () => {

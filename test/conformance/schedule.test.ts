@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { RedisSchedule } from '#io/brokers/redis/redis-schedule.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { eta, HOUR, scheduleSuite, textOf } from './schedule-suite.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 let last = 0;
 
 describe('the schedule with Redis', () => scheduleSuite('Redis', redis, () => redis.url()));

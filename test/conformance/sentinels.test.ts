@@ -5,12 +5,12 @@ import { parseConnection, type Connection } from '#core/connection/connection.ts
 import { openRedis } from '#io/redis/open-redis.ts';
 import { openConnection } from '#operator/connections/open-connection.ts';
 import { callRedis } from '../support/redis-call.ts';
-import { masterName, startWatchedRedis, type WatchedRedis } from '../support/watched-redis.ts';
+import { masterName, startSentinelRedis, type SentinelRedis } from '../support/watched-redis.ts';
 
-let watched: WatchedRedis;
+let watched: SentinelRedis;
 const sentinelPassword = 'of-sentinels';
 beforeAll(async () => {
-  watched = await startWatchedRedis({ sentinelPassword });
+  watched = await startSentinelRedis({ sentinelPassword });
 });
 afterAll(() => watched.stop());
 
@@ -140,9 +140,9 @@ test('a client follows each fail-over, sends no command twice, and what it was a
   await expect.poll(() => push('after the death')).toBe(true);
   await expectStored();
 
-  await watched.startKilled();
+  await watched.restartKilled();
   await watched.untilReplicated();
-  await watched.changeRoles();
+  await watched.forceFailover();
   expect(await watched.master()).toBe(before);
   await expect.poll(() => client.status === 'ready' && client.stream.remotePort).toBe(before);
   await expect.poll(() => push('after the change')).toBe(true);

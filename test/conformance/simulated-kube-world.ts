@@ -1,6 +1,6 @@
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { Actor } from '../../tools/simulation/kernel/actor.ts';
-import { Chance } from '../../tools/simulation/kernel/chance.ts';
+import { SeededRandom } from '../../tools/simulation/kernel/chance.ts';
 import { Faults, type FaultKind } from '../../tools/simulation/kernel/faults.ts';
 import { epochMs, Timeline } from '../../tools/simulation/kernel/timeline.ts';
 import { FakeApiServer } from '../../tools/simulation/servers/fake-api-server.ts';
@@ -21,7 +21,7 @@ class ToldFaults extends Faults {
     super({ seed: 1, strengths: new Map(), nowMs: () => 0 });
   }
 
-  override strike(kind: FaultKind): string | undefined {
+  override maybeInject(kind: FaultKind): string | undefined {
     if (kind === 'ApiFails') return this.isFailing ? kind : undefined;
     return kind === 'ApiThrottles' && this.throttledSeconds > 0 ? kind : undefined;
   }
@@ -36,7 +36,7 @@ class ToldFaults extends Faults {
 /** The simulation's API server, and time that passes while a test waits for something. */
 export function openSimulatedKube(): Promise<KubeWorld> {
   worlds += 1;
-  const chance = new Chance(worlds, 'kube');
+  const chance = new SeededRandom(worlds, 'kube');
   const timeline = new Timeline({ chance: chance.split('ties') });
   const nowMs = (): number => timeline.nowMs;
   const api = new FakeApiServer({
@@ -115,7 +115,7 @@ class CountedClient {
   }
 }
 
-function newUid(chance: Chance): string {
+function newUid(chance: SeededRandom): string {
   const hex = (digits: number): string =>
     Array.from({ length: digits }, () => chance.between(0, 15).toString(16)).join('');
   return `${hex(8)}-${hex(4)}-4${hex(3)}-8${hex(3)}-${hex(12)}`;

@@ -14,13 +14,13 @@ import { RedisSchedule } from '#io/brokers/redis/redis-schedule.ts';
 import { revokesOnRedis } from '#io/brokers/revokes/redis-revokes.ts';
 import type { QueueActivity } from '#io/brokers/schedule.ts';
 import { unpackProgram } from '../released/program-archive.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './key-lines-lab.ts';
 import { startLauncherTakers } from './launcher-takers.ts';
 import { queue as rabbitQueue, startLauncher, typeScriptTaker } from './rabbitmq-books/takers.ts';
 import type { Taker } from './suspects-suite.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const keys = new BrokerKeys('');
 const key = 'kwargs.tenant';
 const hour = 3_600_000;

@@ -7,7 +7,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { beatSendingHeader, deathsHeader, resentHeader } from '#core/celery/task-message.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { queue, releasedTypeScriptTakers, startLauncher, typeScriptTaker } from './rabbitmq-books/takers.ts';
 import type { CurrentTaker, Taker } from './rabbitmq-books/takers.ts';
 
@@ -15,7 +15,7 @@ type Runtime = 'TypeScript' | 'Celery';
 
 const runtimes: readonly Runtime[] = ['TypeScript', 'Celery'];
 const keys = new BrokerKeys('');
-const redis = redisOfFile();
+const redis = redisFixture();
 let launcher: Awaited<ReturnType<typeof startLauncher>>;
 let releasedTypeScript: ReturnType<typeof releasedTypeScriptTakers>;
 let client: Redis;
@@ -125,7 +125,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))('%s
     await first.finish(one, 10);
     await broker.cordon([second.podUid], 60_000);
     expect(await second.take(one)).toBe('Shut');
-    await broker.resume([second.podUid]);
+    await broker.uncordon([second.podUid]);
     expect(await second.take(one, 'Again')).toBe('Run');
   });
 

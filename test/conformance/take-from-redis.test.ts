@@ -5,11 +5,11 @@ import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
 import { openLossyLink } from '../support/lossy-link.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startLauncherTakers, type ClosingTaker } from './launcher-takers.ts';
 import { suspectsSuite } from './suspects-suite.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const runtimes = ['TypeScript', 'Celery'] as const;
 let launcher: Awaited<ReturnType<typeof startLauncherTakers>>;
 
@@ -149,7 +149,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     await send('a');
     await broker.cordon(['pod'], 60_000);
     expect([await worker.claim(9), worker.isCordoned]).toEqual([[], true]);
-    await broker.resume(['pod']);
+    await broker.uncordon(['pod']);
     expect([idsOf(await worker.claim(9)), worker.isCordoned]).toEqual([['a'], false]);
   });
 

@@ -6,11 +6,11 @@ import { poolMeasures, queueMeasures, type Sample } from '#core/trends/measures.
 import { retainedMinutes, pageMinutes } from '#core/trends/trend-codec.ts';
 import { TrendStore } from '#io/trends/trend-store.ts';
 import { recordTrends } from '#operator/maintenance/record-trends.ts';
-import { HandClock } from '../support/hand-clock.ts';
-import { benchOf } from '../support/job-bench.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { ManualClock } from '../support/hand-clock.ts';
+import { jobHarnessOf } from '../support/job-bench.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 /** The first minute of a page. */
 const start = 1_000 * pageMinutes;
 
@@ -85,7 +85,7 @@ describe('the stored trends', () => {
 });
 
 test('the operator keeps the peak of a minute, and nothing while the connection does not work', async () => {
-  const [place, clock] = [newPlace(), new HandClock()];
+  const [place, clock] = [newPlace(), new ManualClock()];
   const metadataOf = (name: string) => ({ name, uid: name, namespace: 'shop', creationTimestamp: '' });
   const idle = { waiting: 0, held: 0, inFlight: 0, rateIn: '0/m', rateOut: '0/m' };
   const queue = { metadata: metadataOf('mail'), status: idle as object };
@@ -93,7 +93,7 @@ test('the operator keeps the peak of a minute, and nothing while the connection 
   const pool = { metadata: metadataOf('senders'), status } as WorkerPool;
   const nowMs = (): number => clock.nowMs();
   const reflectors = { taskQueues: { group: () => [queue] }, workerPools: { group: () => [pool] } };
-  const bench = benchOf({ recordTrends }, { reflectors }, clock);
+  const bench = jobHarnessOf({ recordTrends }, { reflectors }, clock);
   bench.open(place);
   await clock.advance(65_000);
   queue.status = { ...idle, waiting: 30, held: 12, rateIn: '6/s', oldestSince: '2026-01-01T00:01:02Z' };

@@ -62,7 +62,7 @@ describe.each([
     expect(first.known).toBeUndefined();
     await ask({ ...asked, podUid: 'pod-2' });
     const heard = await hear();
-    expect(heard.map(({ atMs, ...rest }) => [rest, atMs >= first.askedAtMs])).toEqual([
+    expect(heard.map(({ atMs, ...rest }) => [rest, atMs >= first.requestedAtMs])).toEqual([
       [asked, true],
       [{ ...asked, podUid: 'pod-2' }, true],
     ]);
@@ -78,7 +78,7 @@ test('questions and answers do not stay in Redis', async () => {
 });
 
 test('where no operator is, nobody else can know it', async () => {
-  const { known, askedAtMs } = await queryTaskLocation(client, 'q:', asked);
-  expect(known).toEqual({ place: 'Nowhere', atMs: askedAtMs });
+  const { known, requestedAtMs } = await queryTaskLocation(client, 'q:', asked);
+  expect(known).toEqual({ place: 'Nowhere', atMs: requestedAtMs });
   expect(await unknownIn('q:')).toEqual([]);
 });

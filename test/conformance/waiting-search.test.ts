@@ -9,10 +9,10 @@ import { RedisSchedule } from '#io/brokers/redis/redis-schedule.ts';
 import { findUnfinishedDrops } from '#io/brokers/redis/waiting/drops.ts';
 import type { SearchPosition } from '#io/brokers/waiting-search.ts';
 import { readMemory } from '#io/redis/read-memory.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { formatPositions, searchAll } from '../support/waiting-search.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 let last = 0;
 
 type Draft = Partial<Parameters<typeof encodeTaskMessage>[0]>;

@@ -3,14 +3,14 @@ import type { BoundProcess } from '../support/bound-process.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 /** The operator's engine, the worker of our image and the pod of a Celery pool, on a real Redis and without Kubernetes. */
 
 const app = new URL('shop.py', import.meta.url).pathname;
 const tasks = new URL('../../examples/sum-of-squares/tasks.ts', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 
 let typescript: WorkerProcess;
 let celery: BoundProcess;

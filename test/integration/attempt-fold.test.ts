@@ -18,9 +18,9 @@ import {
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 import type { CostContext } from '#io/cost/aggregate-cost.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const nowMs = Date.now();
 const hour = { stepMs: 3_600_000, startMs: bucketStartOf(nowMs, 3_600_000) };
 const cluster = { podNamed: () => undefined, taskQueueOf: (name: string) => name, estimateWaitMs: () => undefined };

@@ -13,13 +13,13 @@ import type { BoundProcess } from '../support/bound-process.ts';
 import { CeleryWorkflows, type RunningWorkflow } from '../support/celery-workflows.ts';
 import { startCeleryWorker, type CeleryRelease, type CeleryWorker } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker } from '../support/worker-process.ts';
 
 const app = new URL('celery/attempts.py', import.meta.url).pathname;
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 const volume = mkdtempSync(join(tmpdir(), 'arpeggio-volume-'));
 afterAll(() => rmSync(volume, { recursive: true, force: true }));
 
@@ -71,7 +71,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     ]);
     const place = { valuesAbove: 64 * 1024, ...(isRabbit ? { amqp: rabbit.address } : {}) };
     workflows = await CeleryWorkflows.open(redis.url(db), 'celery', place);
-    await workflows.listenBy({ chain: [{ task: 'length', args: ['abc'] }] });
+    await workflows.warmUp({ chain: [{ task: 'length', args: ['abc'] }] });
   });
 
   afterAll(async () => {

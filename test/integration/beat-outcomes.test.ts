@@ -8,9 +8,9 @@ import { runAggregationPass } from '#io/attempts/aggregation-pass.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 import { BeatOutcomes } from '#operator/controllers/beat/beat-outcomes.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const cluster = { podNamed: () => undefined, taskQueueOf: (name: string) => name, estimateWaitMs: () => undefined };
 
 /**

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { drained } from '../../tools/bench/drained.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { drainRate } from '../../tools/bench/drained.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker } from '../support/worker-process.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const tasks = new URL('./worker/tasks.ts', import.meta.url).pathname;
 
 test('the benchmark gives a rate only for tasks that succeed', async () => {
@@ -13,6 +13,6 @@ test('the benchmark gives a rate only for tasks that succeed', async () => {
     await worker.stop('SIGKILL');
   });
   const queue = { redisUrl: url, name: 'celery' };
-  expect(await drained(queue, 'demo.echo', 3)).toBeGreaterThan(0);
-  await expect(drained(queue, 'boom', 3)).rejects.toThrow('a task boom did not succeed');
+  expect(await drainRate(queue, 'demo.echo', 3)).toBeGreaterThan(0);
+  await expect(drainRate(queue, 'boom', 3)).rejects.toThrow('a task boom did not succeed');
 }, 60_000);

@@ -7,10 +7,10 @@ import { until } from '../../tools/cluster/kube-api.ts';
 import { openFaultyApi, type FaultyApi } from '../support/faulty-api.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator, type TestOperatorOptions } from '../support/operator.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const allWorkflows = '/apis/arpeggio.dev/v1alpha1/workflows';
 const stops: (() => Promise<void>)[] = [];
 
@@ -71,14 +71,14 @@ test('maxRunning holds while the operator hears nothing of the Workflows that it
   await untilLooked();
   api.fail((url) => (url.startsWith(allWorkflows) ? { status: 500, body: '{}' } : undefined));
   api.cut();
-  api.forget();
+  api.clearRequests();
   await sendNarrow(6);
   await untilWaiting('narrow', 4);
   expect(await redis.client().llen('narrow')).toBe(4);
 
   // Workflows that come and go between two lists make room all the same.
   await cluster.api.expect('DELETE', '/apis/arpeggio.dev/v1alpha1/namespaces/bounded/workflows');
-  await expect.poll(() => api.asked.some((url) => url.startsWith(allWorkflows) && !url.includes('watch='))).toBe(true);
+  await expect.poll(() => api.requests.some((url) => url.startsWith(allWorkflows) && !url.includes('watch='))).toBe(true);
   api.fail(undefined);
   await untilWaiting('narrow', 2);
   expect(await redis.client().llen('narrow')).toBe(2);
@@ -89,9 +89,9 @@ test('maxRunning holds when an operator takes over that has not heard of the lat
   const first = await operate(cluster);
   await untilLooked();
   await operate(cluster, { kubeConfig: api.kubeConfig });
-  const isWatched = (): boolean => api.asked.some((url) => url.startsWith(allWorkflows) && url.includes('watch='));
+  const isWatched = (): boolean => api.requests.some((url) => url.startsWith(allWorkflows) && url.includes('watch='));
   await expect.poll(isWatched).toBe(true);
-  api.mute();
+  api.stall();
   await sendNarrow(2);
   await untilWaiting('narrow', 0);
   await first.stop();

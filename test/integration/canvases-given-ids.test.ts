@@ -5,11 +5,11 @@ import { runPython } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const app = new URL('celery/flows.py', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 let cluster: BorrowedCluster;
 let operator: RunningOperator;
 let pod: BoundProcess;

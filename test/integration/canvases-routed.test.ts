@@ -7,16 +7,16 @@ import { runPython } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 /** Canvases for a pool without pods. Its pods find no node here, so a test decides when a worker runs for one. */
 
 const app = fileURLToPath(new URL('celery/routed.py', import.meta.url));
 const patiently = { timeout: 90_000, interval: 250 };
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 let cluster: BorrowedCluster;
 let operator: RunningOperator;
 

@@ -12,14 +12,14 @@ import type { InstalledChart } from '../support/chart.ts';
 import { readObject, untilCondition } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const app = fileURLToPath(new URL('celery/flows.py', import.meta.url));
 
-const redis = redisOfFile(() => ({ appendOnly: true }));
-const rabbit = rabbitOfFile();
+const redis = redisFixture(() => ({ appendOnly: true }));
+const rabbit = rabbitFixture();
 let cluster: BorrowedCluster;
 let chart: InstalledChart;
 let operator: RunningOperator;
@@ -146,7 +146,7 @@ describe.each(['Redis', 'RabbitMQ'])('on %s', (broker) => {
     try {
       // A worker says that it is there before it listens.
       const workers = new RedisInspector({ client: redis.client(), prefix: '' });
-      const ping = async () => (await workers.ask([{ method: 'ping', arguments: {} }])).replies.flat();
+      const ping = async () => (await workers.inspect([{ method: 'ping', arguments: {} }])).replies.flat();
       await expect.poll(ping).toHaveLength(2);
       const questions = await countQuestions(redis.url(), 'registered');
       process.kill(slow.pid, 'SIGSTOP');

@@ -12,14 +12,14 @@ import { BeatLab, type BeatLabOptions } from '../support/beat-pod.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { celeryPython, runPython, withDjangoBeat } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { openTcpSwitch } from '../support/tcp-switch.ts';
 
 /** The beat of a pool, as a process with real brokers. */
 
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 const patiently = { timeout: 90_000, interval: 50 };
 const labs: BeatLab[] = [];
 afterEach(() => Promise.all(labs.splice(0).map((lab) => lab.stop())));

@@ -15,11 +15,11 @@ import { requeueLostMessages } from '#operator/maintenance/requeue-lost-messages
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
-import { benchOf } from '../support/job-bench.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { jobHarnessOf } from '../support/job-bench.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const server = redisOfFile();
+const server = redisFixture();
 const pods: BoundProcess[] = [];
 const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 90_000, interval: 20 });
 
@@ -117,7 +117,7 @@ test('an operator that starts later finds what a vanished pod held', async () =>
   await client.del('arp:w:pod-a.1');
   const ref = { namespace: 'ml', name: 'arpeggio' };
   const pods = { subscribe: () => () => undefined, group: () => [] };
-  const bench = benchOf({ returnLostMessages: requeueLostMessages }, { reflectors: { pods } });
+  const bench = jobHarnessOf({ returnLostMessages: requeueLostMessages }, { reflectors: { pods } });
   bench.open({ ref, broker });
   await until(async () => {
     bench.read(ref, await read('pod-a'));
@@ -253,7 +253,7 @@ test('a resting worker finishes its task and takes no other, until it may again'
   await until(async () => expect((await read('pod-a')).taken).toEqual([]));
   await after(1_500);
   expect(await begun()).toEqual(['one']);
-  await broker.records.resume(['pod-a']);
+  await broker.records.uncordon(['pod-a']);
   await until(async () => expect(await begun()).toEqual(['one', 'two']));
 });
 

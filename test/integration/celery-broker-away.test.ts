@@ -9,16 +9,16 @@ import { republishPending } from '#io/brokers/rabbitmq/republish.ts';
 import { freePorts } from '../../tools/cluster/free-port.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { openTcpSwitch } from '../support/tcp-switch.ts';
 
 /** Celery gives up at its first attempt here, so an outage of a moment stands for one of any length. */
 
 const app = new URL('celery/sending.py', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 /** One for each release, since a pod that is ended leaves messages behind. */
-const rabbits = { '5.7.0': rabbitOfFile(), '5.2.7': rabbitOfFile() };
+const rabbits = { '5.7.0': rabbitFixture(), '5.2.7': rabbitFixture() };
 
 const canvases = `
 from celery import chord

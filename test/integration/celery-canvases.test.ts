@@ -7,13 +7,13 @@ import { runPython, type CeleryRelease } from '../support/celery.ts';
 import type { Canvas } from '../support/celery-canvas/canvas.ts';
 import { differences } from '../support/celery-canvas/difference.ts';
 import { defectsIn } from '../support/celery-canvas/native-defects.ts';
-import { shown } from '../support/celery-canvas/notation.ts';
+import { formatCanvas } from '../support/celery-canvas/notation.ts';
 import { randomCanvases } from '../support/celery-canvas/random-canvas.ts';
 import { referenceOutcome } from '../support/celery-canvas/reference.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = fileURLToPath(new URL('celery/canvases.py', import.meta.url));
-const redis = redisOfFile();
+const redis = redisFixture();
 
 interface Described {
   readonly name: string;
@@ -79,7 +79,7 @@ test('a random canvas means the same as before it was sent, where Celery has no 
   const sent = printed.split('\n').map((line) => specOf(parseLosslessJson(line)) as Canvas);
   const differing = canvases.flatMap((canvas, at) => {
     const found = differences(referenceOutcome(sent[at]!), referenceOutcome(canvas));
-    return found.size === 0 ? [] : [`${shown(canvas)} was sent as ${shown(sent[at]!)}: ${[...found].join(', ')}`];
+    return found.size === 0 ? [] : [`${formatCanvas(canvas)} was sent as ${formatCanvas(sent[at]!)}: ${[...found].join(', ')}`];
   });
   expect(differing).toEqual([]);
 });

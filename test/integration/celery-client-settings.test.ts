@@ -5,14 +5,14 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { celeryPython, type CeleryRelease } from '../support/celery.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 /** What the manual tells users to copy, run as it stands but for the address of Redis. */
 const manual = readFileSync(join(REPOSITORY, 'docs/operate/connections.md'), 'utf8');
 const example = /```python\n([^]*?)```/.exec(manual)?.[1] ?? '';
 const tasks = new URL('worker/tasks.ts', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 
 let worker: WorkerProcess;
 beforeAll(async () => {

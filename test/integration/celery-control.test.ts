@@ -1,18 +1,18 @@
 import { once } from 'node:events';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runPython } from '../support/celery.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
 import { WorkerHarness } from '../support/worker-harness.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 
 const folder = new URL('./worker/', import.meta.url).pathname;
-const newGate = gatesOfFile();
+const newGate = gateFixture();
 let harness: WorkerHarness;
 let worker: WorkerProcess;
 
 beforeAll(async () => {
   harness = await WorkerHarness.open(`${folder}control-tasks.ts`);
-  worker = await harness.work({ concurrency: 2, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
+  worker = await harness.addWorker({ concurrency: 2, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
   await harness.meta(await harness.send('add', [1, 1]));
 });
 afterAll(() => harness.close());

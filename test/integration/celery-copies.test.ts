@@ -4,14 +4,14 @@ import { deliveriesHeader } from '#core/celery/task-message.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/copies.py', import.meta.url).pathname;
 const within = { timeout: 60_000 };
 const chordKey = 'celery-taskset-meta-header';
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 let pod: BoundProcess | undefined;
 
 afterEach(async () => {

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { startCeleryWorker, type CeleryWorker } from '../support/celery.ts';
-import { compareCanvases, formatDifferences, unexplained, type Compared } from '../support/celery-canvas/compare.ts';
-import { nothingGoesOn } from '../support/celery-canvas/idle.ts';
+import { compareCanvases, formatDifferences, unexplainedDifferences, type CanvasComparison } from '../support/celery-canvas/compare.ts';
+import { untilBrokerIdle } from '../support/celery-canvas/idle.ts';
 import { defectsIn, nativeDefects } from '../support/celery-canvas/native-defects.ts';
-import { canvasOf } from '../support/celery-canvas/notation.ts';
+import { parseCanvas } from '../support/celery-canvas/notation.ts';
 import { randomCanvases } from '../support/celery-canvas/random-canvas.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
@@ -19,8 +19,8 @@ const count = Number(process.env['ARPEGGIO_CANVASES'] ?? 500);
 let redis: RunningRedis;
 let worker: CeleryWorker;
 let workflows: CeleryWorkflows;
-let random: readonly Compared[];
-let examples: readonly Compared[];
+let random: readonly CanvasComparison[];
+let examples: readonly CanvasComparison[];
 
 beforeAll(async () => {
   redis = await startRedis();
@@ -28,11 +28,11 @@ beforeAll(async () => {
   const settings = ['task.acks_late=true'];
   worker = await startCeleryWorker({ app, redisUrl: redis.url, queues: ['celery'], settings, logLevel: 'WARNING' });
   workflows = await CeleryWorkflows.open(redis.url, 'celery');
-  const written = nativeDefects.map(({ example }) => canvasOf(example));
+  const written = nativeDefects.map(({ example }) => parseCanvas(example));
   const compared = await compareCanvases([...randomCanvases(seed, count), ...written], {
     workflows,
     client: { app, redisUrl: redis.url },
-    untilQuiet: () => nothingGoesOn(workflows.redis),
+    untilQuiet: () => untilBrokerIdle(workflows.redis),
   });
   random = compared.slice(0, count);
   examples = compared.slice(count);
@@ -59,7 +59,7 @@ describe(`${count} random canvases (seed ${seed}), natively and as Workflows ove
       return `${String(shownBy.length).padStart(5)}  ${defect.name}`;
     });
     console.log([`${differing.length} of ${random.length} canvases end otherwise natively:`, ...rows].join('\n'));
-    expect(formatDifferences(random, unexplained)).toEqual([]);
+    expect(formatDifferences(random, unexplainedDifferences)).toEqual([]);
   });
 
   test('agree where there is no defect to name, so that the names do not explain everything', () => {
@@ -85,7 +85,7 @@ describe('native Celery 5.7, and no Workflow', () => {
       const { canvas, native, workflow } = examples[i]!;
       expect(defectsIn(canvas).map((each) => each.name)).toContain(name);
       expect([...native].filter((each) => own.includes(each))).not.toEqual([]);
-      expect(unexplained(examples[i]!)).toEqual([]);
+      expect(unexplainedDifferences(examples[i]!)).toEqual([]);
       expect([...workflow]).toEqual([]);
     },
   );

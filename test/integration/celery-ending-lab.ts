@@ -12,8 +12,8 @@ import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.t
 import { startBoundProcess, type BoundProcess } from '../support/bound-process.ts';
 import { celeryPython, type CeleryOptions } from '../support/celery.ts';
 import { launchCelery } from '../support/launched-celery.ts';
-import type { RabbitOfFile } from '../support/rabbitmq.ts';
-import type { RedisOfFile } from '../support/redis-of-file.ts';
+import type { RabbitFixture } from '../support/rabbitmq.ts';
+import type { RedisFixture } from '../support/redis-of-file.ts';
 import { openTcpSwitch, type TcpSwitch } from '../support/tcp-switch.ts';
 import type { Call, Outcome, PoolType } from './celery-ending-rows.ts';
 
@@ -28,10 +28,10 @@ export interface EndingPlace extends Pick<CeleryOptions, 'release' | 'requiremen
   readonly canLoseResults?: boolean;
   /** Those of the app. */
   readonly settings?: Readonly<Record<string, unknown>>;
-  readonly redis: RedisOfFile;
+  readonly redis: RedisFixture;
   /** No other worker uses it. */
   readonly db: number;
-  readonly rabbit?: { readonly server: RabbitOfFile; readonly transport: AmqpTransport };
+  readonly rabbit?: { readonly server: RabbitFixture; readonly transport: AmqpTransport };
 }
 
 /** One worker of `celery/endings.py` with its own queue. It reaches its broker through a switch. */

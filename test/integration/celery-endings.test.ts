@@ -3,8 +3,8 @@ import { createServer, type AddressInfo } from 'node:net';
 import { beforeAll, expect, test, vi, type TestContext } from 'vitest';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { withGreenPools } from '../support/celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { EndingLab, redisPortOf, type EndingPlace } from './celery-ending-lab.ts';
 import { endingRows, failed, poolTypes, revoked, succeeded, withoutResult } from './celery-ending-rows.ts';
 import type { Outcome } from './celery-ending-rows.ts';
@@ -12,8 +12,8 @@ import type { Outcome } from './celery-ending-rows.ts';
 // The workers mostly wait: for time limits, and until Celery notices a lost process.
 vi.setConfig({ maxConcurrency: 20, testTimeout: 900_000 });
 
-const [redis, besideRabbit] = [redisOfFile(), redisOfFile()];
-const server = rabbitOfFile();
+const [redis, besideRabbit] = [redisFixture(), redisFixture()];
+const server = rabbitFixture();
 let transport: AmqpTransport;
 beforeAll(() => {
   transport = openAmqp({ address: server.address, name: 'test' });

@@ -3,10 +3,10 @@ import { describe, expect, test, vi } from 'vitest';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { addressed } from '../support/celery-canvas/canvas.ts';
-import { celeryOfSuite, celeryReleases } from '../support/celery-of-suite.ts';
+import { withRunName } from '../support/celery-canvas/canvas.ts';
+import { celeryWorkerFixture, celeryReleases } from '../support/celery-of-suite.ts';
 import type { CeleryWorkflows, RunningWorkflow } from '../support/celery-workflows.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { task } from './celery-semantic-rows.ts';
 
 const app = join(REPOSITORY, 'test', 'integration', 'celery', 'semantics.py');
@@ -136,15 +136,15 @@ const rows: readonly Row[] = [
   },
 ];
 
-const redis = redisOfFile();
+const redis = redisFixture();
 
 describe.each(celeryReleases)('an errback inside an unmodified Celery %s worker', (release) => {
-  const workflows = celeryOfSuite(redis, release, app);
+  const workflows = celeryWorkerFixture(redis, release, app);
 
   describe.concurrent('gets a real request, whose id, task, args and kwargs it may ask, of', () => {
     test.each(rows)('$why', async (row) => {
       const run = `errback-${rows.indexOf(row)}`;
-      const running = await workflows().start(addressed(row.spec, run));
+      const running = await workflows().start(withRunName(row.spec, run));
       await change(workflows(), running, row, run);
       await running.ended;
       const told = (await workflows().callsOf<Told>(run)).filter(({ at }) => at === 't9');

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startCeleryWorker, type CeleryWorker } from '../support/celery.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/errors.py', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 
 const rows = [
   { task: 'decode', message: "'utf-8' codec can't decode byte 0xe9 in position 3: unexpected end of data" },

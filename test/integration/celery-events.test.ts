@@ -1,18 +1,18 @@
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runPython, startCeleryWorker, type CeleryWorker } from '../support/celery.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
 import { WorkerHarness } from '../support/worker-harness.ts';
 
 const folder = new URL('./worker/', import.meta.url).pathname;
 const app = `${folder}event_app.py`;
-const newGate = gatesOfFile();
+const newGate = gateFixture();
 let harness: WorkerHarness;
 
 beforeAll(async () => {
   harness = await WorkerHarness.open(`${folder}event-tasks.ts`);
   const env = { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' };
-  await harness.work({ concurrency: 1, queues: 'ours', env });
+  await harness.addWorker({ concurrency: 1, queues: 'ours', env });
 });
 afterAll(() => harness.close());
 

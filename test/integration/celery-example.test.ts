@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { exampleRequirements, runPython, startCeleryWorker, type CeleryWorker } from '../support/celery.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const folder = join(REPOSITORY, 'examples/celery-app');
 
@@ -29,7 +29,7 @@ function wireName(queue: string): string {
   return found?.spec.queueName ?? queue;
 }
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const app = { app: join(folder, 'tasks.py'), requirements: exampleRequirements() };
 let workers: CeleryWorker[];
 

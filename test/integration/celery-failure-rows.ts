@@ -1,18 +1,18 @@
-import { canvasOf } from '../support/celery-canvas/notation.ts';
+import { parseCanvas } from '../support/celery-canvas/notation.ts';
 import type { CeleryRelease } from '../support/celery.ts';
 import { task, type Row } from './celery-semantic-rows.ts';
 
 const failures: readonly Row[] = [
   {
     row: '4.7 an exception: the task has failed, and what follows is skipped',
-    spec: canvasOf('chain(t0✗~t1, t2, group(t3, t4), t5)'),
+    spec: parseCanvas('chain(t0✗~t1, t2, group(t3, t4), t5)'),
     failure: 'ValueError',
     calls: ['t0[]', 't1[]←t0'],
     states: { 'spec.chain[0]': 'Failed', 'spec.chain[1]': 'Skipped', 'spec.chain[2].group[0]': 'Skipped' },
   },
   {
     row: '4.7 a task whose retries are used up fails with the exception it gave',
-    spec: { chain: [task('retries_with', 't0'), canvasOf('t1')], linkError: [task('told', 't2')] },
+    spec: { chain: [task('retries_with', 't0'), parseCanvas('t1')], linkError: [task('told', 't2')] },
     failure: 'KeyError',
     calls: ['t0[]', 't0[]', 't2[]←t0'],
   },
@@ -24,20 +24,20 @@ const failures: readonly Row[] = [
   },
   {
     row: '4.7 a hard time limit fails the task, and calls its errback once, where Celery calls it twice',
-    spec: { chain: [task('too_long', 't0'), canvasOf('t1')], linkError: [task('told', 't2')] },
+    spec: { chain: [task('too_long', 't0'), parseCanvas('t1')], linkError: [task('told', 't2')] },
     failure: 'TimeLimitExceeded',
     calls: ['t0[]', 't2[]←t0'],
   },
   {
     row: '4.7 a task whose process was killed runs again, where Celery fails it',
-    spec: { chain: [task('killed', 't0', { deaths: 2 }), canvasOf('t1')] },
+    spec: { chain: [task('killed', 't0', { deaths: 2 }), parseCanvas('t1')] },
     result: 't1',
     calls: ['t0[]', 't0[]', 't0[]', 't1["alive"]'],
     attempt: 2,
   },
   {
     row: '4.7 a task whose process is killed again and again fails with WorkerLostError, and calls its errback',
-    spec: { chain: [task('killed', 't0', { deaths: 9 }), canvasOf('t1')], linkError: [task('told', 't2')] },
+    spec: { chain: [task('killed', 't0', { deaths: 9 }), parseCanvas('t1')], linkError: [task('told', 't2')] },
     failure: 'WorkerLostError',
     calls: ['t0[]', 't0[]', 't0[]', 't0[]', 't2[]←t0'],
     attempt: 3,
@@ -45,7 +45,7 @@ const failures: readonly Row[] = [
   {
     row: '4.7 a task that no worker knows fails with NotRegistered; what follows is skipped and the errback called',
     spec: {
-      chord: { header: [canvasOf('t0'), task('nobody', 't1')], body: canvasOf('t2') },
+      chord: { header: [parseCanvas('t0'), task('nobody', 't1')], body: parseCanvas('t2') },
       linkError: [task('told', 't3')],
     },
     failure: 'NotRegistered',
@@ -53,7 +53,7 @@ const failures: readonly Row[] = [
   },
   {
     row: '4.7 a result that is not JSON fails the task with EncodeError',
-    spec: { chain: [task('unencodable', 't0'), canvasOf('t1')], linkError: [task('told', 't2')] },
+    spec: { chain: [task('unencodable', 't0'), parseCanvas('t1')], linkError: [task('told', 't2')] },
     failure: 'EncodeError',
     calls: ['t0[]', 't2[]←t0'],
   },
@@ -65,14 +65,14 @@ const failures: readonly Row[] = [
   },
   {
     row: '4.7 a header that fails within a longer chain skips the body and all that follows',
-    spec: canvasOf('chain(t0, chord([t1, t2✗], t3), t4, t5)~t6'),
+    spec: parseCanvas('chain(t0, chord([t1, t2✗], t3), t4, t5)~t6'),
     failure: 'ValueError',
     calls: ['t0[]', 't1["t0"]', 't2["t0"]', 't6[]←t2'],
     states: { 'spec.chain[1].chord.body': 'Skipped', 'spec.chain[2]': 'Skipped', 'spec.chain[3]': 'Skipped' },
   },
   {
     row: '4.7 a header that fails before a body that is a group skips every member of it',
-    spec: canvasOf('chord([t0, t1✗], group(t2, t3))'),
+    spec: parseCanvas('chord([t0, t1✗], group(t2, t3))'),
     failure: 'ValueError',
     calls: ['t0[]', 't1[]'],
     states: { 'spec.chord.body.group[0]': 'Skipped', 'spec.chord.body.group[1]': 'Skipped' },
@@ -82,13 +82,13 @@ const failures: readonly Row[] = [
 const others: readonly Row[] = [
   {
     row: '4.8 a task that Celery retries runs again under its own id, until it ends',
-    spec: { chain: [task('retries', 't0', { failures: 3 }), canvasOf('t1')] },
+    spec: { chain: [task('retries', 't0', { failures: 3 }), parseCanvas('t1')] },
     result: 't1',
     calls: ['t0[]', 't0[]', 't0[]', 't0[]', 't1[3]'],
   },
   {
     row: '4.8 a success counts although the RETRY of the run before it is stored later',
-    spec: { chain: [task('overtaken', 't0'), canvasOf('t1')] },
+    spec: { chain: [task('overtaken', 't0'), parseCanvas('t1')] },
     result: 't1',
     calls: ['t0[]', 't1["at last"]'],
   },
@@ -100,25 +100,25 @@ const others: readonly Row[] = [
   },
   {
     row: '4.8 a task that replaces itself has the result of what took its place',
-    spec: { chain: [task('replaced', 't0', { by: 'task' }), canvasOf('t1')] },
+    spec: { chain: [task('replaced', 't0', { by: 'task' }), parseCanvas('t1')] },
     result: 't1',
     calls: ['t0[]', 't0a[]', 't1["t0a"]'],
   },
   {
     row: '4.8 a task that replaces itself by a chain has the result of its last step',
-    spec: { chain: [task('replaced', 't0', { by: 'chain' }), canvasOf('t1')] },
+    spec: { chain: [task('replaced', 't0', { by: 'chain' }), parseCanvas('t1')] },
     result: 't1',
     calls: ['t0[]', 't0a[]', 't0b[]', 't1["t0b"]'],
   },
   {
     row: '4.8 a task that replaces itself by a group has the list of its results',
-    spec: { chord: { header: [task('replaced', 't0', { by: 'group' }), canvasOf('t1')], body: canvasOf('t2') } },
+    spec: { chord: { header: [task('replaced', 't0', { by: 'group' }), parseCanvas('t1')], body: parseCanvas('t2') } },
     result: 't2',
     calls: ['t0[]', 't0a[]', 't0b[]', 't1[]', 't2[[["t0a","t0b"],"t1"]]'],
   },
   {
     row: '4.8 a task that replaces itself fails as what took its place, and its errback is told of that',
-    spec: { chain: [task('replaced', 't0', { by: 'failure' }), canvasOf('t1')], linkError: [task('told', 't2')] },
+    spec: { chain: [task('replaced', 't0', { by: 'failure' }), parseCanvas('t1')], linkError: [task('told', 't2')] },
     failure: 'ValueError',
     calls: ['t0[]', 't0a[]', 't2[]←t0'],
   },
@@ -195,13 +195,13 @@ const keptAllTheSame = { result: 't1', calls: ['t0[]', 't1["kept all the same"]'
 const releaseRows: readonly ReleaseRow[] = [
   {
     row: '1.6 a result that the task is declared to ignore is kept, for its message says so',
-    spec: { chain: [task('result_ignored', 't0'), canvasOf('t1')] },
+    spec: { chain: [task('result_ignored', 't0'), parseCanvas('t1')] },
     // Before 5.3 what the task declares overrules its message (celery/app/trace.py, `publish_result`).
     by: { '5.7.0': keptAllTheSame, '5.6.3': keptAllTheSame },
   },
   {
     row: '4.7 a task that rejects its message has failed, and its errback is called',
-    spec: { chain: [task('rejects', 't0'), canvasOf('t1')], linkError: [task('told', 't2')] },
+    spec: { chain: [task('rejects', 't0'), parseCanvas('t1')], linkError: [task('told', 't2')] },
     // Before 5.7 nothing is stored of it (celery/worker/request.py, `Request.on_failure`).
     by: { '5.7.0': { failure: 'Reject', calls: ['t0[]', 't2[]←t0'] } },
   },
@@ -240,7 +240,7 @@ const releaseRows: readonly ReleaseRow[] = [
   },
   {
     row: '4.8 a task that replaces itself by a chain that ends in a group has the list of its results',
-    spec: { chain: [task('replaced', 't0', { by: 'chain of a group' }), canvasOf('t1')] },
+    spec: { chain: [task('replaced', 't0', { by: 'chain of a group' }), parseCanvas('t1')] },
     // Before 5.7 the members of the group have results, and the task has none (celery/app/task.py, `Task.replace`).
     by: { '5.7.0': listOfGroup },
   },

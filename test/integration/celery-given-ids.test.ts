@@ -7,12 +7,12 @@ import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { startCeleryWorker, type CeleryRelease } from '../support/celery.ts';
 import { planWithIds } from '../support/given-ids.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/given_ids.py', import.meta.url).pathname;
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 
 test('a worker outside pools runs a canvas with given ids, also when it is sent again', async ({ expect }) => {
   const worker = await startCeleryWorker({ app, redisUrl: redis.url(3), queues: ['celery'] });

@@ -4,12 +4,12 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 /** What Celery users bring along from elsewhere, and what happens to every worker: its connection breaks. */
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const server = redisOfFile();
+const server = redisFixture();
 const pods: BoundProcess[] = [];
 const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 90_000, interval: 20 });
 

@@ -3,10 +3,10 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 const pods: BoundProcess[] = [];
 
 beforeEach(() => redis.client().flushall());

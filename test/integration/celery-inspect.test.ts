@@ -1,18 +1,18 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runPython, startCeleryWorker, type CeleryWorker } from '../support/celery.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
 import { WorkerHarness } from '../support/worker-harness.ts';
 
 const folder = new URL('./worker/', import.meta.url).pathname;
 const app = `${folder}long.py`;
 const later = new Date(Date.now() + 3_600_000).toISOString();
-const newGate = gatesOfFile();
+const newGate = gateFixture();
 let harness: WorkerHarness;
 
 beforeAll(async () => {
   harness = await WorkerHarness.open(`${folder}control-tasks.ts`);
   const env = { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' };
-  await harness.work({ concurrency: 2, env });
+  await harness.addWorker({ concurrency: 2, env });
 });
 afterAll(() => harness.close());
 

@@ -10,10 +10,10 @@ import { startCeleryPod } from '../support/celery-pod.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { celeryPython, withDjangoResults } from '../support/celery.ts';
 import { planWithIds } from '../support/given-ids.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const workdir = new URL('celery', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 
 const migrate = "from django.core.management import call_command; call_command('migrate', verbosity=0)";
 

@@ -13,11 +13,11 @@ import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
 import { celeryPython, runPython, withGreenPools, type CeleryRelease } from '../support/celery.ts';
 import { launchCelery, startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
 import { BASELINE_PYTHON, NEWEST_PYTHON, OLDEST_PYTHON } from '../support/python-interpreters.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
 const django = new URL('celery/django_pods.py', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 
 type Pool = NonNullable<LaunchOptions['pool']>;
 

@@ -3,12 +3,12 @@ import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { startCeleryWorker, type CeleryRelease } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/attempts.py', import.meta.url).pathname;
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 const within = { timeout: 240_000 };
 /** On RabbitMQ a message must be missing for a minute, and the engine looks for it ever more seldom. */
 const lostWithinMs = 360_000;
@@ -40,7 +40,7 @@ test.concurrent.for<{ release: CeleryRelease; broker: string; db: number }>([
       workflows.close();
       await Promise.all([pod.stop(0), doomed.stop(0), stranger.stop(0)]);
     });
-    await workflows.listenBy({ chain: [{ task: 'length', args: ['abc'] }] });
+    await workflows.warmUp({ chain: [{ task: 'length', args: ['abc'] }] });
     const calls = (name: string): Promise<number> => workflows.redis.llen(`calls:${name}`);
     const start = (shape: string, name: string, more = {}) =>
       workflows.start({ chain: [{ task: 'replace', args: [shape, name], ...more }] });

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { addressed } from '../support/celery-canvas/canvas.ts';
+import { withRunName } from '../support/celery-canvas/canvas.ts';
 import { celeryReleases } from '../support/celery-of-suite.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import {
@@ -11,13 +11,13 @@ import {
   type CeleryWorker,
   type CeleryWorkerOptions,
 } from '../support/celery.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { task } from './celery-semantic-rows.ts';
 
 /** The newest and the oldest: what they answer about what they hold is the same in between. */
 const releases: readonly CeleryRelease[] = ['5.7.0', '5.2.7'];
 const app = join(REPOSITORY, 'test', 'integration', 'celery', 'semantics.py');
-const redis = redisOfFile();
+const redis = redisFixture();
 /** Longer than two sweeps and the second look together. */
 const longSeconds = 20;
 const within = { timeout: 150_000, interval: 200 };
@@ -55,7 +55,7 @@ class Lab {
   /** The same, once they hear which workers leave. It needs a worker. */
   async listeningWorkflows(): Promise<CeleryWorkflows> {
     const own = await this.workflows();
-    await own.listenBy(addressed(task('succeed', 't0'), this.run()));
+    await own.warmUp(withRunName(task('succeed', 't0'), this.run()));
     return own;
   }
 
@@ -100,9 +100,9 @@ describe.concurrent.each(releases)('what Celery %s leaves in no queue', { timeou
       const own = await lab.workflows();
       const [one, other, later] = [lab.run(), lab.run(), lab.run()];
       const ended = await Promise.all([
-        own.run(addressed(task('sleeps', 't0', { seconds: longSeconds }), one)),
-        own.run(addressed({ ...task('sleeps', 't0', { seconds: longSeconds }), queue: 'threads' }, other)),
-        own.run(addressed(task('retries_later', 't0', { seconds: longSeconds }), later)),
+        own.run(withRunName(task('sleeps', 't0', { seconds: longSeconds }), one)),
+        own.run(withRunName({ ...task('sleeps', 't0', { seconds: longSeconds }), queue: 'threads' }, other)),
+        own.run(withRunName(task('retries_later', 't0', { seconds: longSeconds }), later)),
       ]);
       expect(ended.map(({ state }) => state)).toEqual(['Succeeded', 'Succeeded', 'Succeeded']);
       const calls = await Promise.all([one, other, later].map((each) => own.callsOf<Call>(each)));
@@ -117,9 +117,9 @@ describe.concurrent.each(releases)('what Celery %s leaves in no queue', { timeou
       await lab.worker({ pool: 'solo' });
       const own = await lab.workflows();
       const busy = lab.run();
-      const long = await own.start(addressed(task('sleeps', 't0', { seconds: longSeconds + 10 }), busy));
+      const long = await own.start(withRunName(task('sleeps', 't0', { seconds: longSeconds + 10 }), busy));
       await called(own, busy);
-      await own.start(addressed({ ...task('succeed', 't0'), queue: 'nobody' }, lab.run()));
+      await own.start(withRunName({ ...task('succeed', 't0'), queue: 'nobody' }, lab.run()));
       await vi.waitFor(async () => expect(await own.redis.del('nobody')).toBe(1), within);
       await vi.waitFor(async () => expect(await own.redis.llen('nobody')).toBe(1), within);
       // Only what has stored its result answers again.
@@ -136,7 +136,7 @@ describe.concurrent.each(releases)('what Celery %s leaves in no queue', { timeou
       const dying = await lab.worker();
       const own = await lab.listeningWorkflows();
       const at = lab.run();
-      const { ended } = await own.start(addressed(task('sleeps_at_first', 't0', { seconds: 600 }), at));
+      const { ended } = await own.start(withRunName(task('sleeps_at_first', 't0', { seconds: 600 }), at));
       await called(own, at);
       await acknowledged(own);
       await lab.worker();
@@ -152,7 +152,7 @@ describe.concurrent.each(releases)('what Celery %s leaves in no queue', { timeou
       const leaving = await lab.worker();
       const own = await lab.listeningWorkflows();
       const at = lab.run();
-      const { ended } = await own.start(addressed(task('sleeps', 't0', { seconds: longSeconds + 5 }), at));
+      const { ended } = await own.start(withRunName(task('sleeps', 't0', { seconds: longSeconds + 5 }), at));
       await called(own, at);
       await acknowledged(own);
       await lab.worker();
@@ -168,7 +168,7 @@ describe.concurrent.each(releases)('what Celery %s leaves in no queue', { timeou
       const leaving = await lab.worker();
       const before = await lab.workflows();
       const [at, uid] = [lab.run(), randomUUID()];
-      const spec = addressed(task('sleeps', 't0', { seconds: longSeconds + 5 }), at);
+      const spec = withRunName(task('sleeps', 't0', { seconds: longSeconds + 5 }), at);
       await before.start(spec, uid);
       await called(before, at);
       await acknowledged(before);
@@ -187,7 +187,7 @@ describe.concurrent.each(releases)('what Celery %s leaves in no queue', { timeou
     inLab(release, async (lab) => {
       await lab.worker();
       const own = await lab.workflows();
-      const { driver, ended } = await own.start(addressed({ ...task('succeed', 't0'), queue: 'nobody' }, lab.run()));
+      const { driver, ended } = await own.start(withRunName({ ...task('succeed', 't0'), queue: 'nobody' }, lab.run()));
       await vi.waitFor(async () => expect(await own.redis.llen('nobody')).toBe(1), within);
       const [removed] = await own.redis.lrange('nobody', 0, -1);
       await own.redis.del('nobody');
@@ -223,7 +223,7 @@ describe.concurrent.each(celeryReleases)('4.7 a task has no result over Celery %
       const ats = rows.map(() => lab.run());
       const ended = await Promise.all(
         rows.map(([, first], index) =>
-          own.run(addressed({ chain: [first, task('succeed', 't1')], linkError: [task('told', 't2')] }, ats[index]!)),
+          own.run(withRunName({ chain: [first, task('succeed', 't1')], linkError: [task('told', 't2')] }, ats[index]!)),
         ),
       );
       const ends = ended.map(({ state, result }) => [state, (JSON.parse(result) as { exc_type: string }).exc_type]);

@@ -7,13 +7,13 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython } from '../support/celery.ts';
-import { shown } from '../support/celery-canvas/notation.ts';
-import { isComparable, unnamedDifferences, type Observed } from '../support/celery-canvas/observed.ts';
+import { formatCanvas } from '../support/celery-canvas/notation.ts';
+import { isComparable, undocumentedDifferences, type Observed } from '../support/celery-canvas/observed.ts';
 import { randomCanvases } from '../support/celery-canvas/random-canvas.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { allowDirectSending } from '../support/worker-driven-pool.ts';
 
@@ -26,7 +26,7 @@ const canvases = randomCanvases(seed, count * 4)
   .filter(isComparable)
   .slice(0, count);
 
-const redis = redisOfFile();
+const redis = redisFixture();
 let cluster: BorrowedCluster;
 let operator: RunningOperator;
 let worker: BoundProcess;
@@ -96,7 +96,7 @@ describe(`${count} random canvases with random task classes, hooks and options (
     const lines = canvases.flatMap((canvas, i) => {
       const { native, [way]: ours } = runs[i]!;
       expect(native.facts['canvas raised']).toBeNull();
-      return unnamedDifferences(canvas, native, ours).map((each) => `${shown(canvas)}: ${each}`);
+      return undocumentedDifferences(canvas, native, ours).map((each) => `${formatCanvas(canvas)}: ${each}`);
     });
     expect(lines.toSorted((one, other) => one.length - other.length)).toEqual([]);
   });

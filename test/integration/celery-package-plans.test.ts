@@ -16,12 +16,12 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { runPython } from '../support/celery.ts';
 import { isComparable } from '../support/celery-canvas/observed.ts';
 import { randomCanvases } from '../support/celery-canvas/random-canvas.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = fileURLToPath(new URL('celery/observed.py', import.meta.url));
 const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
 const seed = Number(process.env['ARPEGGIO_CANVAS_SEED'] ?? 1);
-const redis = redisOfFile();
+const redis = redisFixture();
 
 const rule: DirectRule = {
   version: 1,

@@ -10,16 +10,16 @@ import { startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { NEWEST_PYTHON, OLDEST_PYTHON } from '../support/python-interpreters.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { allowDirectSending } from '../support/worker-driven-pool.ts';
 
 const app = fileURLToPath(new URL('celery/installed.py', import.meta.url));
 const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
 
-const redis = redisOfFile();
-const rabbits = { 'the engine': rabbitOfFile(), workers: rabbitOfFile() };
+const redis = redisFixture();
+const rabbits = { 'the engine': rabbitFixture(), workers: rabbitFixture() };
 let cluster: BorrowedCluster;
 let operator: RunningOperator;
 

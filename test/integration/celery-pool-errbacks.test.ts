@@ -9,12 +9,12 @@ import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { runPython, type CeleryRelease } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { startLocalCelery, type LocalCelery } from '../support/local-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/errbacks.py', import.meta.url).pathname;
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 
 const text = (value: unknown) => JSON.stringify(value) as JsonText;
 const bare = { onFailure: 'Fail', link: [], linkError: [] } as const;

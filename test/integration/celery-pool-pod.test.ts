@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { celeryPython, runPython, type CeleryRelease } from '../support/celery.ts';
 import { startCeleryPod } from '../support/celery-pod.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 /** What the operator writes into the Deployment of a Celery pool, run by real Celery workers. */
 
 const workdir = join(REPOSITORY, 'test', 'integration', 'celery', 'shop');
-const redis = redisOfFile();
+const redis = redisFixture();
 
 describe('a container of a Celery pool', () => {
   test.each<CeleryRelease>(['5.2.7', '5.7.0'])(

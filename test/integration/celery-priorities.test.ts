@@ -30,7 +30,7 @@ test('a step with a priority reaches a Celery worker that has priority_steps and
 });
 
 test('what such a client sends with a priority is run by our worker', async () => {
-  await harness.work({ queues: 'pool' });
+  await harness.addWorker({ queues: 'pool' });
   const source = 'print(app.send_task("add", (1, 2), queue="pool", priority=5).get(timeout=90))';
   expect(await runPython({ app, redisUrl: harness.redis.url }, source)).toBe('3');
 });

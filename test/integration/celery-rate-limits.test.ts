@@ -2,19 +2,19 @@ import { test } from 'vitest';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { runPython, withGreenPools } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const server = redisOfFile();
+const server = redisFixture();
 const patiently = { timeout: 60_000, interval: 20 };
 const env = { OWN_SETTINGS: JSON.stringify({ task_annotations: { nap: { rate_limit: '1/h' } } }) };
 
 const rows = [
   { broker: 'Redis', rabbit: undefined, pool: 'prefork', image: { release: '5.7.0' } },
   { broker: 'Redis', rabbit: undefined, pool: 'threads', image: { release: '5.2.7' } },
-  { broker: 'RabbitMQ', rabbit: rabbitOfFile(), pool: 'prefork', image: { release: '5.4.0' } },
-  { broker: 'RabbitMQ', rabbit: rabbitOfFile(), pool: 'gevent', image: { requirements: withGreenPools } },
+  { broker: 'RabbitMQ', rabbit: rabbitFixture(), pool: 'prefork', image: { release: '5.4.0' } },
+  { broker: 'RabbitMQ', rabbit: rabbitFixture(), pool: 'gevent', image: { requirements: withGreenPools } },
 ] as const;
 
 // With two slots, Celery's own worker takes messages until eight wait, and holds ten at most.

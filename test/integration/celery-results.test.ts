@@ -2,13 +2,13 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { startCeleryWorker, type CeleryRelease } from '../support/celery.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 /** Results as Celery's releases and settings store them: each is read after one run of the task, or refused with the way out. */
 
 const recording = new URL('celery/recording.py', import.meta.url).pathname;
 const compressing = new URL('celery/compressing.py', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 
 interface Row {
   readonly release: CeleryRelease;

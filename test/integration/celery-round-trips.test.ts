@@ -5,13 +5,13 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { runPython, testedReleases } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 /** The round trips that a Celery pool saves for each task change nothing else. */
 
 const storing = new URL('celery/storing.py', import.meta.url).pathname;
 const pods = new URL('celery/pods.py', import.meta.url).pathname;
-const server = redisOfFile();
+const server = redisFixture();
 const within = { timeout: 60_000, interval: 20 };
 
 type Outcomes = Readonly<Record<string, { readonly effects: unknown; readonly trips: number }>>;

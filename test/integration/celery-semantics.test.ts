@@ -2,16 +2,16 @@ import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { runPython } from '../support/celery.ts';
-import { addressed } from '../support/celery-canvas/canvas.ts';
-import { canvasOf } from '../support/celery-canvas/notation.ts';
-import { celeryOfSuite, celeryReleases, localCeleryOfSuite } from '../support/celery-of-suite.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { withRunName } from '../support/celery-canvas/canvas.ts';
+import { parseCanvas } from '../support/celery-canvas/notation.ts';
+import { celeryWorkerFixture, celeryReleases, localCeleryFixture } from '../support/celery-of-suite.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { failureRows } from './celery-failure-rows.ts';
 import { rows, task } from './celery-semantic-rows.ts';
 
 const app = join(REPOSITORY, 'test', 'integration', 'celery', 'semantics.py');
 
-const redis = redisOfFile();
+const redis = redisFixture();
 
 const places = ['an unmodified worker', 'arpeggio run'].flatMap((place) =>
   celeryReleases.map((release) => [place, release] as const),
@@ -20,8 +20,8 @@ const places = ['an unmodified worker', 'arpeggio run'].flatMap((place) =>
 describe.each(places)('over %s with Celery %s', (place, release) => {
   const { workflows, local } =
     place === 'arpeggio run'
-      ? localCeleryOfSuite(redis, release, app)
-      : { workflows: celeryOfSuite(redis, release, app), local: undefined };
+      ? localCeleryFixture(redis, release, app)
+      : { workflows: celeryWorkerFixture(redis, release, app), local: undefined };
   let runs = 0;
 
   function nextRun(): string {
@@ -47,7 +47,7 @@ describe.each(places)('over %s with Celery %s', (place, release) => {
       '$row',
       async ({ spec, result, failure, calls, states = {}, attempt }) => {
         const run = nextRun();
-        const ended = await workflows().run(addressed(spec, run));
+        const ended = await workflows().run(withRunName(spec, run));
         expect((await callsSoon(run, calls.length)).map(shownCall).sort()).toEqual([...calls].sort());
         const value = JSON.parse(ended.result) as { exc_type?: string };
         if (failure === undefined) expect([ended.state, value]).toEqual(['Succeeded', result]);
@@ -61,7 +61,7 @@ describe.each(places)('over %s with Celery %s', (place, release) => {
     test('4.2, 4.5 a step knows the task before it as its parent, and the run as its root; so does a callback', async () => {
       const run = nextRun();
       const spec = { chain: [task('lineage', 't0'), { ...task('lineage', 't1'), link: [task('lineage', 't2')] }] };
-      const { resultId } = await workflows().run(addressed(spec, run));
+      const { resultId } = await workflows().run(withRunName(spec, run));
       const [t0, t1, t2] = await callsOf(run);
       expect([t0!.parent, t1!.parent, t2!.parent]).toEqual([null, t0!.id, t1!.id]);
       expect(new Set([t0!.root, t1!.root, t2!.root])).toEqual(new Set([resultId]));
@@ -70,7 +70,7 @@ describe.each(places)('over %s with Celery %s', (place, release) => {
     test('4.3 each member of a group knows the run as its root, where Celery makes it a root of its own', async () => {
       const run = nextRun();
       const { resultId } = await workflows().run(
-        addressed({ group: [task('lineage', 't0'), task('lineage', 't1')] }, run),
+        withRunName({ group: [task('lineage', 't0'), task('lineage', 't1')] }, run),
       );
       expect((await callsOf(run)).map(({ root, parent }) => [root, parent])).toEqual([
         [resultId, null],
@@ -81,7 +81,7 @@ describe.each(places)('over %s with Celery %s', (place, release) => {
     test('4.5 a callback has the priority that it is given, not that of its task', async () => {
       const run = nextRun();
       const link = [task('lineage', 't1'), { ...task('lineage', 't2'), priority: 7 }];
-      await workflows().run(addressed({ ...task('lineage', 't0'), priority: 2, link }, run));
+      await workflows().run(withRunName({ ...task('lineage', 't0'), priority: 2, link }, run));
       const priorities = (await callsOf(run)).map(({ at, priority }) => [at, priority]);
       expect(Object.fromEntries(priorities)).toEqual({ t0: 7, t1: 0, t2: 2 });
     });
@@ -97,7 +97,7 @@ describe.each(places)('over %s with Celery %s', (place, release) => {
         const run = nextRun();
         const began = Date.now() / 1000;
         const header = [task('lineage', 't0'), { ...task('lineage', 't1'), [field]: due() }];
-        await workflows().run(addressed({ chord: { header, body: task('lineage', 't2') } }, run));
+        await workflows().run(withRunName({ chord: { header, body: task('lineage', 't2') } }, run));
         const [t0, t1, t2] = (await callsOf(run)).map(({ at, time }) => ({ at, after: time! - began }));
         expect([t0!.at, t1!.at, t2!.at]).toEqual(['t0', 't1', 't2']);
         expect(t1!.after).toBeGreaterThan(19.9);
@@ -111,7 +111,7 @@ describe.each(places)('over %s with Celery %s', (place, release) => {
       async (name) => {
         const run = nextRun();
         const { summary } = await workflows().run(
-          addressed({ ...canvasOf('t0✗'), linkError: [task(name, 't1')] }, run),
+          withRunName({ ...parseCanvas('t0✗'), linkError: [task(name, 't1')] }, run),
         );
         const [, told] = await callsSoon(run, 2);
         expect(told).toMatchObject({ at: 't1', failed_id: summary.failures[0]!.taskId });
@@ -120,8 +120,8 @@ describe.each(places)('over %s with Celery %s', (place, release) => {
 
     test('4.7 a task that is revoked while it runs is cancelled, what follows is skipped, and errbacks are called', async () => {
       const run = nextRun();
-      const spec = { chain: [task('sleeps', 't0', { seconds: 60 }), canvasOf('t1')], linkError: [task('told', 't2')] };
-      const { ended } = await workflows().start(addressed(spec, run));
+      const spec = { chain: [task('sleeps', 't0', { seconds: 60 }), parseCanvas('t1')], linkError: [task('told', 't2')] };
+      const { ended } = await workflows().start(withRunName(spec, run));
       const [{ id }] = (await callsSoon(run, 1)) as [Noted];
       const source = `app.control.revoke(${JSON.stringify(id)}, terminate=True)`;
       if (local === undefined) await runPython({ release, app, redisUrl: workflows().redisUrl }, source);
@@ -135,15 +135,15 @@ describe.each(places)('over %s with Celery %s', (place, release) => {
     test('4.7 a task that expired was never called; what follows is skipped, and errbacks are called', async () => {
       const run = nextRun();
       const late = { ...task('succeed', 't0'), queue: 'nobody', expires: '300ms' };
-      const spec = { chain: [late, canvasOf('t1')], linkError: [task('told', 't2')] };
-      const { states, summary } = await workflows().run(addressed(spec, run));
+      const spec = { chain: [late, parseCanvas('t1')], linkError: [task('told', 't2')] };
+      const { states, summary } = await workflows().run(withRunName(spec, run));
       expect([states[1], summary.failures[0]!.type, states[2]]).toEqual(['Failed', 'Expired', 'Skipped']);
       expect((await callsSoon(run, 1)).map(shownCall)).toEqual(['t2[]←t0']);
     });
 
     test('4.8 what Celery retries by itself keeps its id, and counts as one attempt', async () => {
       const run = nextRun();
-      const { summary, resultId } = await workflows().run(addressed(task('retries', 't0', { failures: 2 }), run));
+      const { summary, resultId } = await workflows().run(withRunName(task('retries', 't0', { failures: 2 }), run));
       expect((await callsOf(run)).map(({ id }) => id)).toEqual([resultId, resultId, resultId]);
       expect(summary.steps[0]!.attempt).toBeUndefined();
     });

@@ -1,18 +1,18 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runPython, type CeleryRelease } from '../support/celery.ts';
 import { launchCelery } from '../support/launched-celery.ts';
-import { masterName, startWatchedRedis, type WatchedRedis } from '../support/watched-redis.ts';
+import { masterName, startSentinelRedis, type SentinelRedis } from '../support/watched-redis.ts';
 
 const app = new URL('celery/watched.py', import.meta.url).pathname;
 const sentinelPassword = 'of-sentinels';
-let watched: WatchedRedis;
+let watched: SentinelRedis;
 beforeAll(async () => {
-  watched = await startWatchedRedis({ sentinelPassword });
+  watched = await startSentinelRedis({ sentinelPassword });
 });
 afterAll(() => watched.stop());
 
 async function hangAfterDeath(): Promise<void> {
-  await watched.startKilled();
+  await watched.restartKilled();
   await watched.untilReplicated();
   await watched.hangMaster();
 }

@@ -12,10 +12,10 @@ import { keyHeader } from '#core/celery/task-message.ts';
 import { judgeSettingsSafe, withoutServedQueues, type Concerns } from '#operator/conditions/settings-safe.ts';
 import { runPython, testedReleases } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/own_settings.py', import.meta.url).pathname;
-const server = redisOfFile();
+const server = redisFixture();
 const patiently = { timeout: 60_000, interval: 20 };
 const judged = [...appSettings, ...workerOptions].flatMap(({ names }) => names);
 let databases = 0;

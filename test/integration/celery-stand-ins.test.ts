@@ -7,12 +7,12 @@ import { CeleryWorkflows, type EndedWorkflow } from '../support/celery-workflows
 import type { CeleryRelease } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { startLocalCelery, type LocalCelery } from '../support/local-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/stand_ins.py', import.meta.url).pathname;
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 
 const note = (name: string) => ({ task: 'note', args: [name] });
 const stop = (how: string) => ({ task: 'stop', args: [how] });

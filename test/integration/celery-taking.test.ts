@@ -6,10 +6,10 @@ import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.t
 import { withGreenPools } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
 import { openLossyLink } from '../support/lossy-link.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const server = redisOfFile();
+const server = redisFixture();
 const within = { timeout: 60_000, interval: 20 };
 
 beforeEach(() => server.client().flushall());

@@ -4,12 +4,12 @@ import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython, type CeleryRelease } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const server = redisOfFile();
-const rabbit = rabbitOfFile();
+const server = redisFixture();
+const rabbit = rabbitFixture();
 const pods: BoundProcess[] = [];
 let count = 0;
 const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 90_000, interval: 20 });

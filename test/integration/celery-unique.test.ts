@@ -12,10 +12,10 @@ import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython, withGreenPools } from '../support/celery.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/keyed.py', import.meta.url).pathname;
-const server = redisOfFile();
+const server = redisFixture();
 const keys = new BrokerKeys('');
 const volume = mkdtempSync(join(tmpdir(), 'arpeggio-unique-'));
 const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 90_000, interval: 20 });

@@ -3,14 +3,14 @@ import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 /** A pod of a Celery pool gets messages that Celery cannot run, in a queue whose name is not plain. */
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 
 type Fields = Readonly<Record<string, unknown>>;
 

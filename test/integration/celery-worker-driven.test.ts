@@ -11,8 +11,8 @@ import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython, type CeleryOptions } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { NEWEST_PYTHON, OLDEST_PYTHON } from '../support/python-interpreters.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = fileURLToPath(new URL('celery/driven.py', import.meta.url));
 const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
@@ -25,8 +25,8 @@ const rule: DirectRule = {
   queues: { celery: { app: 'driven' } },
 };
 
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 
 describe.each([
   { broker: 'Redis', db: 0, release: '5.7.0', pythonVersion: NEWEST_PYTHON },

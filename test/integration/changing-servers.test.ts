@@ -9,7 +9,7 @@ import { startBoundProcess } from '../support/bound-process.ts';
 import type { CeleryRelease } from '../support/celery.ts';
 import { makeCertificate } from '../support/certificate.ts';
 import { launchCelery } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
 import { otherServerPath } from '../support/redis-servers.ts';
 import { startRedis } from '../support/redis.ts';
 import { openTcpSwitch } from '../support/tcp-switch.ts';
@@ -20,7 +20,7 @@ import { startWorker } from '../support/worker-process.ts';
 const app = new URL('celery/sending.py', import.meta.url).pathname;
 const tasks = new URL('tasks/gate-tasks.ts', import.meta.url).pathname;
 const patiently = { timeout: 120_000, interval: 100 };
-const rabbit = rabbitOfFile();
+const rabbit = rabbitFixture();
 
 type Runtime = 'TypeScript' | CeleryRelease;
 type Keys = Readonly<Record<string, string>>;

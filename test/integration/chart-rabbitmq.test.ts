@@ -8,7 +8,7 @@ import { probeAmqp } from '../support/probe-amqp.ts';
 import { clientPrograms, controlPlaneBinary } from '../../tools/cluster/binary.ts';
 import { runCommand } from '../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
 
 /** The accounts of the bundled RabbitMQ, on a real one. `chart.test.ts` installs it on a real API server. */
 
@@ -16,7 +16,7 @@ type Secret = { readonly metadata: { readonly name: string; readonly namespace: 
   readonly stringData?: Readonly<Record<string, string>>;
 };
 
-const rabbit = rabbitOfFile();
+const rabbit = rabbitFixture();
 const folder = mkdtempSync(join(tmpdir(), 'arpeggio-helm-'));
 const namespaces = ['chart-one', 'chart-two'];
 let secrets: readonly Secret[] = [];

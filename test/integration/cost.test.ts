@@ -17,14 +17,14 @@ import { kubectlOf } from '../support/kubectl.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker } from '../support/worker-process.ts';
 
 /** Each namespace has a pool `gpu` whose pods have three slots and two GPUs. kwok simulates them, with a real worker beside. */
 
-const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const [slots, gpus] = [3, 2];
 const cache = { ttl: '1h' };
 const often = { interval: 100 };

@@ -12,11 +12,11 @@ import { amqpMessage } from '../support/amqp-messages.ts';
 import { startTestDataApi } from '../support/data-api.ts';
 import { kubectlOf } from '../support/kubectl.ts';
 import { openTestNamespace } from '../support/namespace.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
-const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 let cluster: BorrowedCluster;
 let dataApi: RunningDataApi;
 let transport: AmqpTransport;

@@ -12,10 +12,10 @@ import type { InstalledChart } from '../support/chart.ts';
 import { startTestDataApi } from '../support/data-api.ts';
 import { kubectlOf, type Kubectl } from '../support/kubectl.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const address = '127.7.1.1';
 let cluster: BorrowedCluster;
 let chart: InstalledChart;

@@ -9,14 +9,14 @@ import { runTable, TABLE_SLOTS, tableRules, tableTasks } from '../support/dedupl
 import { startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker } from '../support/worker-process.ts';
 
 // `test/cluster/deduplication.ts` runs the table with Redis, on real pods.
 const effectTasks = new URL('../cluster/effects/effect-tasks.ts', import.meta.url).pathname;
-const [server, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [server, rabbit] = [redisFixture(), rabbitFixture()];
 const connection = mkdtempSync(join(tmpdir(), 'arpeggio-table-'));
 let cluster: BorrowedCluster;
 let operator: RunningOperator;

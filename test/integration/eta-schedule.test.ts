@@ -12,14 +12,14 @@ import { openTestNamespace } from '../support/namespace.ts';
 import { operatorNamespace } from '../support/chart.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { buildPlugin, pluginOf } from '../support/plugin.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 /** Messages with an eta, from a Celery client to the pod of a Celery pool. */
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const within = { timeout: 90_000 };
 
 interface Kind {

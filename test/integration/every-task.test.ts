@@ -10,7 +10,7 @@ import { labelsOfPool } from '#core/resources/worker-labels.ts';
 import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { fillTasks, slowerTask } from '../../tools/bench/fill-tasks.ts';
+import { seedAttempts, slowerTask } from '../../tools/bench/fill-tasks.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { readObject } from '../support/conditions.ts';
 import { startTestDataApi } from '../support/data-api.ts';
@@ -19,13 +19,13 @@ import { startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../support/plugin.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 /** Namespace `shop` has a Celery worker and `lab` a TypeScript worker, both on one database. `past` has made-up tasks. */
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const patiently = { timeout: 60_000, interval: 250 };
 let cluster: BorrowedCluster;
 let operator: RunningOperator;
@@ -228,7 +228,7 @@ test('the next leader counts what ended without one, and a task whose pod went i
 test('the task that a release slowed down comes first, and pages of a list miss no attempt', async () => {
   await operator.stop();
   const { metadata } = (await cluster.api.expect('GET', '/api/v1/namespaces/past')) as { metadata: { uid: string } };
-  await fillTasks({
+  await seedAttempts({
     client: redis.client({ db: 1 }),
     prefix: '',
     namespace: 'past',

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { openPage, photographPage } from '../support/browser.ts';
+import { openPage, screenshotPage } from '../support/browser.ts';
 import { startFlower, type Flower } from '../support/flower.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
 import { WorkerHarness } from '../support/worker-harness.ts';
 
 const folder = new URL('./worker/', import.meta.url).pathname;
@@ -13,7 +13,7 @@ const folder = new URL('./worker/', import.meta.url).pathname;
 const wanted = process.env['ARPEGGIO_SCREENSHOTS'];
 const pictures = wanted ?? mkdtempSync(join(tmpdir(), 'arpeggio-pictures-'));
 const worker = 'cpu@cpu-7d9f4-x2x8k';
-const newGate = gatesOfFile();
+const newGate = gateFixture();
 let harness: WorkerHarness;
 let flower: Flower;
 let gate: ReturnType<typeof newGate>;
@@ -44,7 +44,7 @@ beforeAll(async () => {
   harness = await WorkerHarness.open(`${folder}flower-tasks.ts`);
   flower = await startFlower(harness.redis.url);
   const env = { ARPEGGIO_POOL: 'cpu', ARPEGGIO_POD_NAME: 'cpu-7d9f4-x2x8k' };
-  await harness.work({ concurrency: 4, queues: 'default,images', env });
+  await harness.addWorker({ concurrency: 4, queues: 'default,images', env });
   gate = newGate();
   const named = (value: object): { kwargsText: JsonText } => ({ kwargsText: JSON.stringify(value) as JsonText });
   const later = new Date(Date.now() + 3_600_000).toISOString();
@@ -91,7 +91,7 @@ describe('Flower beside our workers', () => {
     ['tasks', '/tasks'],
   ])('can be photographed: %s', async (name, path) => {
     const file = join(pictures, `flower-${name}.png`);
-    await photographPage(flower.url + path, file);
+    await screenshotPage(flower.url + path, file);
     expect(statSync(file).size).toBeGreaterThan(10_000);
   });
 });

@@ -16,8 +16,8 @@ import { objectPath, readObject, untilCondition } from '../support/conditions.ts
 import { inFlightPrefixOf, startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
@@ -26,7 +26,7 @@ const tasks = join(REPOSITORY, 'test/integration/full-redis-tasks.ts');
 const mebibyte = 1024 * 1024;
 const patiently = { timeout: 90_000, interval: 200 };
 
-const rabbit = rabbitOfFile();
+const rabbit = rabbitFixture();
 let cluster: BorrowedCluster;
 
 beforeAll(async () => {
@@ -38,7 +38,7 @@ describe.each([
   { broker: 'Redis', release: '5.7.0' },
   { broker: 'RabbitMQ', release: '5.2.7' },
 ] as const)('a full Redis, with $broker as broker and Celery $release', ({ broker, release }) => {
-  const redis = redisOfFile();
+  const redis = redisFixture();
   const namespace = `full-${broker.toLowerCase()}`;
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-full-'));
   const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1', RUNS_FILE: join(folder, 'runs') };

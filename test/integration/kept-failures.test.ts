@@ -13,12 +13,12 @@ import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { writeRules } from '#io/brokers/redis/write-rules.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker } from '../support/worker-process.ts';
 
 const app = join(import.meta.dirname, 'celery/failing.py');
-const [server, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [server, rabbit] = [redisFixture(), rabbitFixture()];
 const patient = { timeout: 90_000 };
 const endings: (() => unknown)[] = [];
 

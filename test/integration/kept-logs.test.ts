@@ -9,14 +9,14 @@ import { logLimits, type StoredLog } from '#core/logs/stored-log.ts';
 import { TaskLogStore } from '#io/logs/log-store.ts';
 import { withGreenPools } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker } from '../support/worker-process.ts';
 
 /** Real workers of each kind. Each has a queue, a pod and a namespace of the same name. */
 
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 const until = (check: () => unknown): Promise<unknown> => vi.waitFor(check, { timeout: 90_000, interval: 100 });
 const gates = mkdtempSync(join(tmpdir(), 'arpeggio-gates-'));
 let client: ReturnType<typeof redis.client>;

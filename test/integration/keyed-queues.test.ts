@@ -8,7 +8,7 @@ import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { call } from '../conformance/key-lines-lab.ts';
 import { unpackProgram } from '../released/program-archive.ts';
-import { chain, siteIn } from '../support/canvas-site.ts';
+import { chain, canvasClientIn } from '../support/canvas-site.ts';
 import { operatorNamespace } from '../support/chart.ts';
 import { objectPath, readObject, untilCondition } from '../support/conditions.ts';
 import { startTestOperator } from '../support/operator.ts';
@@ -148,7 +148,7 @@ describe.concurrent('a queue with rules by key', () => {
 
   test('lets a small run pass those of a loud key', async () => {
     await openQueue('small', mutex);
-    const site = await siteIn(lab, namespace, redis);
+    const site = await canvasClientIn(lab, namespace, redis);
     await site.letWorkersDrive('small');
     const runOf = (key: string, gate: string) => {
       const task = { task: 'gate', args: [key, gate], immutable: true, options: { queue: 'small' } };

@@ -7,12 +7,12 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { openBrowser } from '#cli/kubectl/dashboard/open-browser.ts';
 import { tryCommand } from '../../tools/cluster/command.ts';
 import { buildPlugin } from '../support/plugin.ts';
-import { startStandInApi, type StandInApi } from '../support/stand-in-api.ts';
+import { startStubApi, type StubApi } from '../support/stand-in-api.ts';
 
 /** `kubectl arpeggio dashboard` with stand-ins for the API server and for `kubectl port-forward`, which needs real pods. */
 
 const bin = mkdtempSync(join(tmpdir(), 'arpeggio-kubectl-'));
-let api: StandInApi;
+let api: StubApi;
 let plugin: string;
 
 let isRegistered = true;
@@ -27,7 +27,7 @@ function answerOf(path: string): string | undefined {
 }
 
 beforeAll(async () => {
-  api = await startStandInApi(answerOf);
+  api = await startStubApi(answerOf);
   const forwarding = '#!/bin/sh\necho "$@" >&2\necho "Forwarding from 127.0.0.1:4242 -> 8080"\nexec sleep 600\n';
   writeFileSync(join(bin, 'kubectl'), forwarding, { mode: 0o755 });
   plugin = join(await buildPlugin(), 'kubectl-arpeggio');

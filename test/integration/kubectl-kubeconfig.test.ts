@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { controlPlaneBinary } from '../../tools/cluster/binary.ts';
 import { makeCertificates } from '../../tools/cluster/certificates.ts';
-import { quoted, tryCommand } from '../../tools/cluster/command.ts';
+import { shellQuote, tryCommand } from '../../tools/cluster/command.ts';
 import { buildPlugin } from '../support/plugin.ts';
 import { casesFor, helperMark, type Case } from './kubeconfig-cases.ts';
 import { startMocks, type Seen } from './kubeconfig-mocks.ts';
@@ -58,7 +58,7 @@ async function run(
     ...env,
   }).map(([name, value]) => `${name}=${value}`);
   const words = [...command, ...args];
-  const line = isOnTerminal ? ['script', '-qec', words.map(quoted).join(' '), '/dev/null'] : words;
+  const line = isOnTerminal ? ['script', '-qec', words.map(shellQuote).join(' '), '/dev/null'] : words;
   const { code, stdout, stderr } = await tryCommand('env', ['-i', ...variables, ...line], { cwd: home });
   const said = stdout + stderr;
   const told = said.split(/\r?\n/).filter((each) => each.startsWith(helperMark));

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import { tryCommand, type CommandOutcome } from '../../tools/cluster/command.ts';
 import { buildPlugin } from '../support/plugin.ts';
-import { startStandInApi, type StandInApi } from '../support/stand-in-api.ts';
+import { startStubApi, type StubApi } from '../support/stand-in-api.ts';
 
 /**
  * `kubectl arpeggio logs` against a small stand-in for the API server, because simulated nodes have no logs. The lines are
@@ -70,11 +70,11 @@ function answerOf(path: string): string | undefined {
   return undefined;
 }
 
-let api: StandInApi;
+let api: StubApi;
 let arpeggio: (...args: readonly string[]) => Promise<CommandOutcome>;
 
 beforeAll(async () => {
-  api = await startStandInApi(answerOf);
+  api = await startStubApi(answerOf);
   const plugin = join(await buildPlugin(), 'kubectl-arpeggio');
   const env = { KUBECONFIG: api.kubeconfigPath };
   arpeggio = (...args) => tryCommand(process.execPath, [plugin, ...args], { env });

@@ -1,9 +1,9 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { gatesOfFile } from '../support/gates-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
 import { WorkerHarness } from '../support/worker-harness.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 
-const newGate = gatesOfFile();
+const newGate = gateFixture();
 let harness: WorkerHarness;
 beforeAll(async () => {
   harness = await WorkerHarness.open(new URL('./worker/careless-tasks.ts', import.meta.url).pathname);
@@ -33,7 +33,7 @@ test.each([
   // There is one thread: the error comes while the next task runs in it.
   { where: 'in a thread', careless: 'forgets', neighbour: 'waits' },
 ])('what a task leaves behind $where is blamed on it, and the next one goes on', async ({ careless, neighbour }) => {
-  const worker = await harness.work({ concurrency: 1 });
+  const worker = await harness.addWorker({ concurrency: 1 });
   const [bad, end] = [newGate(), newGate()];
   const id = await harness.send(careless, [bad.path]);
   expect(await harness.meta(id)).toMatchObject({ status: 'SUCCESS', result: 'done' });
@@ -50,7 +50,7 @@ test.each([
 });
 
 test.each(['emits', 'emits_inline'])('%s: an error outside its promise fails a task that runs', async (task) => {
-  await harness.work({ concurrency: 2 });
+  await harness.addWorker({ concurrency: 2 });
   const [bad, end] = [newGate(), newGate()];
   const other = await harness.send('waits_inline', [end.path]);
   const id = await harness.send(task, [bad.path]);
@@ -67,7 +67,7 @@ test.each(['emits', 'emits_inline'])('%s: an error outside its promise fails a t
 test('an error of the worker itself is told, and the worker ends once its tasks have', async () => {
   const fault = "process.on('SIGUSR2', () => { throw new Error('a fault of ours') })";
   const env = { NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(fault)}` };
-  const worker = await harness.work({ env });
+  const worker = await harness.addWorker({ env });
   const end = newGate();
   const id = await harness.send('waits', [end.path]);
   await harness.meta(id, /STARTED/);

@@ -3,12 +3,12 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { withGreenPools } from '../support/celery.ts';
 import { startLocalCelery } from '../support/local-celery.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { ERRBACK, resultIn } from './celery-ending-lab.ts';
 import { endingRows } from './celery-ending-rows.ts';
 
 const app = new URL('celery/endings.py', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 
 test('under arpeggio run, each way in which a task ends has the result, the runs and the errbacks of a pool', async ({
   onTestFinished,

@@ -12,11 +12,11 @@ import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { celeryPython, exampleRequirements, plainCelery, withDjangoResults } from '../support/celery.ts';
 import { startLocalCelery } from '../support/local-celery.ts';
 import { NEWEST_PYTHON } from '../support/python-interpreters.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const laptop = new URL('celery/laptop', import.meta.url).pathname;
 const folder = mkdtempSync(join(tmpdir(), 'arpeggio-laptop-'));
-const redis = redisOfFile();
+const redis = redisFixture();
 const polling = { timeout: 60_000 };
 /** The broker and the result store that the apps name. */
 const ownServer = createServer((socket) => {

@@ -13,13 +13,13 @@ import { Client } from '../../sdk/client.ts';
 import { runPython } from '../support/celery.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker } from '../support/worker-process.ts';
 
 const app = new URL('celery/merging.py', import.meta.url).pathname;
 const tasks = new URL('worker/merging-tasks.ts', import.meta.url).pathname;
-const [server, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [server, rabbit] = [redisFixture(), rabbitFixture()];
 const slowly = { timeout: 90_000 };
 
 const unique = [

@@ -3,12 +3,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startCeleryWorker, type CeleryWorker } from '../support/celery.ts';
 import type { Canvas } from '../support/celery-canvas/canvas.ts';
 import { differences } from '../support/celery-canvas/difference.ts';
-import { nothingGoesOn } from '../support/celery-canvas/idle.ts';
+import { untilBrokerIdle } from '../support/celery-canvas/idle.ts';
 import { applyNatively, nativeOutcome } from '../support/celery-canvas/native.ts';
-import { canvasOf, shown } from '../support/celery-canvas/notation.ts';
+import { parseCanvas, formatCanvas } from '../support/celery-canvas/notation.ts';
 import { randomCanvases } from '../support/celery-canvas/random-canvas.ts';
 import { referenceOutcome } from '../support/celery-canvas/reference.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 /** Canvases that a Python client starts natively (`canvas()`), on our worker and on Celery's. */
@@ -19,7 +19,7 @@ const seed = Number(process.env['ARPEGGIO_CANVAS_SEED'] ?? 1);
 const count = Number(process.env['ARPEGGIO_CANVASES'] ?? 200);
 
 /** Workers are told apart by server, because both listen to the remote control of all databases. */
-const [ours, theirs] = [redisOfFile(), redisOfFile()];
+const [ours, theirs] = [redisFixture(), redisFixture()];
 let worker: WorkerProcess;
 let celery: CeleryWorker;
 
@@ -46,16 +46,16 @@ async function shortcomings(run: string, canvas: Canvas, [own, other]: readonly 
   // Where Celery never ends, nothing else can be compared with it.
   const isComparable = (each: string): boolean => !allowed.has('NeverEnds') || each === 'OtherEnd';
   const left = [...found].filter((each) => !allowed.has(each) && isComparable(each));
-  return left.length === 0 ? [] : [`${shown(canvas)}: ${left.join(', ')}`];
+  return left.length === 0 ? [] : [`${formatCanvas(canvas)}: ${left.join(', ')}`];
 }
 
 test(`${count} random canvases of a Celery client (seed ${seed}) end on our worker as on Celery's, or better`, async () => {
   const written = ['chord([t0, chord([t1], group(t2, t3))], t4)', 'chain(t0, group(t1, t2), t3, group(t4, t5))'];
-  const canvases = [...randomCanvases(seed, count), ...written.map(canvasOf)];
+  const canvases = [...randomCanvases(seed, count), ...written.map(parseCanvas)];
   const runs = new Map(canvases.map((canvas, i) => [`native-${i}`, canvas]));
   await Promise.all([ours, theirs].map((redis) => applyNatively({ app, redisUrl: redis.url() }, runs)));
   const clients = [ours.client(), theirs.client()] as const;
-  await Promise.all([nothingGoesOn(clients[0], 'TypeScript'), nothingGoesOn(clients[1])]);
+  await Promise.all([untilBrokerIdle(clients[0], 'TypeScript'), untilBrokerIdle(clients[1])]);
   const found: string[] = [];
   for (const [run, canvas] of runs) found.push(...(await shortcomings(run, canvas, clients)));
   expect(found).toEqual([]);

@@ -12,10 +12,10 @@ import { celeryPython, withPythonChecks } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { startLocalCelery } from '../support/local-celery.ts';
 import { NEWEST_PYTHON } from '../support/python-interpreters.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const run = promisify(execFile);
-const redis = redisOfFile();
+const redis = redisFixture();
 const options = { app: join(import.meta.dirname, 'celery/newest_python.py'), pythonVersion: NEWEST_PYTHON };
 
 test('the tests in python/tests pass', async () => {

@@ -8,18 +8,18 @@ import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import { digestOf } from '#operator/controllers/workflow/workflow-plan.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { call, chain, messageOf, nameOf, runKinds, siteIn, type Site } from '../support/canvas-site.ts';
+import { call, chain, messageOf, nameOf, runKinds, canvasClientIn, type CanvasTestClient } from '../support/canvas-site.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { openLabOnRedis, type LabOnRedis } from '../support/workflow-lab.ts';
 
-const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const group = '/apis/arpeggio.dev/v1alpha1';
 let lab: LabOnRedis;
 let operator: RunningOperator;
-let site: Site;
+let site: CanvasTestClient;
 
 const operate = (): Promise<RunningOperator> =>
   startTestOperator(lab.chart, { environment: { ARPEGGIO_LOG_LEVEL: 'error' } });
@@ -28,7 +28,7 @@ beforeAll(async () => {
   lab = await openLabOnRedis('site', { url: redis.url(), stop: () => Promise.resolve() });
   await lab.space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h' } });
   await lab.space.create('TaskQueue', 'curious', { canvases: { workflowAfter: '1s' } });
-  site = await siteIn(lab, 'site', redis.client());
+  site = await canvasClientIn(lab, 'site', redis.client());
   operator = await operate();
   await site.letWorkersDrive('default', 'nobody');
   lab.open('open');
@@ -118,14 +118,14 @@ test.each(runKinds)(
     const id = await site.send(call('gate', gate), { kind });
     await lab.untilCalled(gate);
     expect(await site.kindOf(id)).toBe(kind);
-    await site.store.ask(nameOf(id), 'Cancel');
+    await site.store.requestChange(nameOf(id), 'Cancel');
     await site.untilEnd(id, 'REVOKED');
     lab.open(gate);
-    await site.store.ask(nameOf(id), 'Retry');
+    await site.store.requestChange(nameOf(id), 'Retry');
     await site.untilEnd(id, 'SUCCESS');
     await expect.poll(async () => (await site.store.counts()).Live).toBe(0);
     expect(await lab.isThere(nameOf(id))).toBe(false);
-    await site.store.ask(nameOf(id), 'Workflow');
+    await site.store.requestChange(nameOf(id), 'Workflow');
     await untilObject(id);
     expect(await lab.space.workflowStatus(nameOf(id))).toMatchObject({ state: 'Succeeded', round: 1, result: gate });
     expect(lab.calls(gate)).toHaveLength(2);
@@ -187,7 +187,7 @@ test('the next leader goes on with runs, and takes none for a forgotten one', as
   lab.open('across');
   for (const id of ids) await site.untilEnd(id, 'SUCCESS');
   expect(lab.calls('across')).toHaveLength(2);
-  for (const id of queued) await site.store.ask(nameOf(id), 'Cancel');
+  for (const id of queued) await site.store.requestChange(nameOf(id), 'Cancel');
   for (const id of queued) await site.untilEnd(id, 'REVOKED');
 });
 
@@ -271,7 +271,7 @@ test('many failures get a bounded number of Workflows, and the others can be fou
   expect((await site.objects()).length - before).toBe(250 - left.length);
   const name = left[0]?.run.metadata.name ?? '';
   lab.open('flood');
-  await site.store.ask(name, 'Retry');
+  await site.store.requestChange(name, 'Retry');
   await site.untilEnd(name.replace('canvas-', ''), 'SUCCESS');
 });
 
@@ -281,7 +281,7 @@ test('runs get their Workflows when the last TaskQueue goes, and end when their 
     await space.create('TaskQueue', 'default', {});
     await space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h' } });
     await space.create('WorkerPool', 'default', { queues: ['default'], replicas: 0 });
-    const there = await siteIn(lab, namespace, redis.client({ db }));
+    const there = await canvasClientIn(lab, namespace, redis.client({ db }));
     await there.letWorkersDrive('default');
     const ids = await Promise.all(runKinds.map((kind) => there.send(call('gate', 'open'), { kind })));
     await expect.poll(() => there.client.llen('default')).toBe(2);
@@ -319,7 +319,7 @@ test('on RabbitMQ each canvas runs once while the leader changes', async () => {
   const space = await openTestNamespace(lab.cluster.api, 'rabbit', redis.url(3), { broker: rabbit.url });
   await space.create('TaskQueue', 'default', {});
   await space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h', maxRunning: 20 } });
-  const there = await siteIn(lab, 'rabbit', redis.client({ db: 3 }));
+  const there = await canvasClientIn(lab, 'rabbit', redis.client({ db: 3 }));
   const worker = await lab.startWorker({
     url: rabbit.url,
     podUid: 'rabbit',

@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const run = promisify(execFile);
 const program = new URL('memory/heavy-run.ts', import.meta.url).pathname;
 const mib = 1024 * 1024;

@@ -47,25 +47,25 @@ async function ends(child: ChildProcess): Promise<number | null> {
 describe('the operator', () => {
   test('leads, hands over when asked to stop, and is replaced when it is killed', async () => {
     const first = await startProcess('pod-1');
-    await until('the first leads', 60_000, async () => first.said('leading') && (await holder()) === 'pod-1');
+    await until('the first leads', 60_000, async () => first.hasLogged('leading') && (await holder()) === 'pod-1');
     const second = await startProcess('pod-2');
     await until('the standby is ready', 60_000, async () => (await second.health('/readyz')) === 200);
     expect(await second.health('/healthz')).toBe(200);
-    expect(second.said('leading')).toBe(false);
+    expect(second.hasLogged('leading')).toBe(false);
 
     // Held up, so that it can be seen that the first gives up its Lease, and no one has to wait until it runs out.
     second.child.kill('SIGSTOP');
     first.child.kill('SIGTERM');
     expect(await ends(first.child)).toBe(0);
-    expect(first.said('no longer leading')).toBe(true);
+    expect(first.hasLogged('no longer leading')).toBe(true);
     expect(await holder()).toBe('');
     second.child.kill('SIGCONT');
-    await until('the second leads', 60_000, () => Promise.resolve(second.said('leading')));
+    await until('the second leads', 60_000, () => Promise.resolve(second.hasLogged('leading')));
 
     const third = await startProcess('pod-3');
     await until('the standby is ready', 60_000, async () => (await third.health('/readyz')) === 200);
     second.child.kill('SIGKILL');
-    await until('the third leads', 60_000, () => Promise.resolve(third.said('leading')));
+    await until('the third leads', 60_000, () => Promise.resolve(third.hasLogged('leading')));
     expect([...first.lines, ...third.lines].filter(({ level }) => level === 'error')).toEqual([]);
   });
 

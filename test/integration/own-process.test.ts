@@ -4,11 +4,11 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { mapCall } from '#core/celery/map-call.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { TaskLogStore } from '#io/logs/log-store.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
 import { WorkerHarness, type StoredMeta } from '../support/worker-harness.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 
-const newGate = gatesOfFile();
+const newGate = gateFixture();
 const patiently = { timeout: 90_000 };
 let harness: WorkerHarness;
 beforeAll(async () => {
@@ -28,7 +28,7 @@ function podOf(queue: string, concurrency: number, more: Readonly<Record<string,
     harness.send(task, args, { queue, ...draft });
   const run = async (...call: Parameters<typeof send>): Promise<StoredMeta> => harness.meta(await send(...call));
   const placeOf = async (...call: Parameters<typeof send>): Promise<Place> => (await run(...call)).result as Place;
-  return { send, run, placeOf, start: () => harness.work({ queues: queue, podUid: queue, concurrency, env }) };
+  return { send, run, placeOf, start: () => harness.addWorker({ queues: queue, podUid: queue, concurrency, env }) };
 }
 
 async function keptLog(id: string): Promise<string> {

@@ -16,14 +16,14 @@ import { untilCondition } from '../support/conditions.ts';
 import { kubectlOf } from '../support/kubectl.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker } from '../support/worker-process.ts';
 
 /** `celery.beat` of the example, with a real API server. Nothing runs in its pods, so a process stands in for one. */
 
 const example = join(REPOSITORY, 'examples/celery-app');
-const redis = redisOfFile();
+const redis = redisFixture();
 const patiently = { timeout: 90_000, interval: 200 };
 let cluster: BorrowedCluster;
 let operator: RunningOperator;

@@ -5,13 +5,13 @@ import type { RunningOperator } from '#operator/operator.ts';
 import { objectPath, readObject } from '../support/conditions.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { reportForPods } from '../support/reporting-pods.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { fakeWorkerLeases } from '../support/reporting-pods.ts';
 import { openWorkflowLab, type WorkflowLab } from '../support/workflow-lab.ts';
 
 /** The numbers that `kubectl get tq` shows. */
 
-const rabbit = rabbitOfFile();
+const rabbit = rabbitFixture();
 const within = { timeout: 90_000 };
 let lab: WorkflowLab;
 let operator: RunningOperator;
@@ -46,7 +46,7 @@ test('tasks that wait for their time are scheduled, and workers that are online 
   await expect.poll(() => shown('default'), within).toMatchObject({ scheduled: 2, workers: 0 });
   await expect.poll(() => shown('nobody'), within).toMatchObject({ scheduled: 1 });
   await lab.space.create('WorkerPool', 'two', { queues: ['nobody'], image: 'two', replicas: 2 });
-  const stop = reportForPods({ api: lab.cluster.api, namespace: 'numbers', except: 'none' }, redis, ['']);
+  const stop = fakeWorkerLeases({ api: lab.cluster.api, namespace: 'numbers', except: 'none' }, redis, ['']);
   await expect.poll(() => shown('nobody'), within).toMatchObject({ workers: 2 });
   await stop();
   const path = objectPath('WorkerPool', 'numbers', 'two');

@@ -5,13 +5,13 @@ import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { operatorBrokerOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-broker.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker } from '../support/worker-process.ts';
 
 const tasks = new URL('./worker/tasks.ts', import.meta.url).pathname;
-const [newGate, redis, rabbit] = [gatesOfFile(), redisOfFile(), rabbitOfFile()];
+const [newGate, redis, rabbit] = [gateFixture(), redisFixture(), rabbitFixture()];
 const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 90_000, interval: 30 });
 const queue = 'celery';
 

@@ -4,16 +4,16 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { runPython } from '../support/celery.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const tasks = new URL('./worker/tasks.ts', import.meta.url).pathname;
 const app = new URL('./worker/client.py', import.meta.url).pathname;
-const newGate = gatesOfFile();
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const newGate = gateFixture();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 const workers: WorkerProcess[] = [];
 
 afterEach(async () => {

@@ -7,14 +7,14 @@ import type { RunningOperator } from '#operator/operator.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const example = join(REPOSITORY, 'examples', 'sum-of-squares');
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 const workers: WorkerProcess[] = [];
 let cluster: BorrowedCluster;
 let operator: RunningOperator;

@@ -2,17 +2,17 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { startCeleryWorker, type CeleryWorker } from '../support/celery.ts';
-import { compareCanvases, formatDifferences, unexplained } from '../support/celery-canvas/compare.ts';
+import { compareCanvases, formatDifferences, unexplainedDifferences } from '../support/celery-canvas/compare.ts';
 import { randomCanvases } from '../support/celery-canvas/random-canvas.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 /** The same canvases as in `celery-differential.test.ts`, and fewer of them. */
 const seed = Number(process.env['ARPEGGIO_CANVAS_SEED'] ?? 1);
 const count = Number(process.env['ARPEGGIO_RABBIT_CANVASES'] ?? 40);
 const app = join(REPOSITORY, 'test', 'integration', 'celery', 'recording.py');
-const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 let worker: CeleryWorker;
 let workflows: CeleryWorkflows;
 
@@ -40,5 +40,5 @@ test(`${count} random canvases (seed ${seed}) over RabbitMQ give what the user g
   const client = { app, redisUrl: redis.url(), amqpUrl: rabbit.url };
   const compared = await compareCanvases(randomCanvases(seed, count), { workflows, client, untilQuiet });
   expect(formatDifferences(compared, ({ workflow }) => workflow)).toEqual([]);
-  expect(formatDifferences(compared, unexplained)).toEqual([]);
+  expect(formatDifferences(compared, unexplainedDifferences)).toEqual([]);
 }, 900_000);

@@ -9,13 +9,13 @@ import { call, type Rules } from '../conformance/key-lines-lab.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython, withGreenPools } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { openTcpSwitch, type TcpSwitch } from '../support/tcp-switch.ts';
 
 // No operator parks here, so the workers do.
 const app = new URL('celery/keys_on_rabbit.py', import.meta.url).pathname;
-const [server, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [server, rabbit] = [redisFixture(), rabbitFixture()];
 const pods: BoundProcess[] = [];
 const switches: TcpSwitch[] = [];
 const patience = { timeout: 90_000, interval: 50 };
@@ -303,7 +303,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       const read = () => operator.readDepths({ queues: [], podUids: ['pod-main'] });
       await until(async () => expect((await read()).resting.has('pod-main')).toBe(true));
       await client.zadd(keys.marked, Date.now() + 600_000, `${row}:a1`);
-      await operator.records.resume(['pod-main']);
+      await operator.records.uncordon(['pod-main']);
       await haveBegun('a2');
     });
 

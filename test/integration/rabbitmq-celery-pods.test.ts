@@ -9,15 +9,15 @@ import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.t
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython, type CeleryRelease } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { openTcpSwitch } from '../support/tcp-switch.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const server = redisOfFile();
+const server = redisFixture();
 const pods: BoundProcess[] = [];
 let count = 0;
-const rabbit = rabbitOfFile();
+const rabbit = rabbitFixture();
 const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 90_000, interval: 50 });
 
 beforeEach(() => server.client().flushall());
@@ -150,7 +150,7 @@ test('a resting worker finishes its task and takes no other, until it may again'
   await client.set('open:one', '1');
   await until(async () => expect((await read('pod-a')).taken).toEqual([]));
   expect(await begun()).toEqual(['one']);
-  await broker.records.resume(['pod-a']);
+  await broker.records.uncordon(['pod-a']);
   await until(async () => expect(await begun()).toEqual(['one', 'two']));
 });
 

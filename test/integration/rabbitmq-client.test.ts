@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runPython } from '../support/celery.ts';
 import { startFlower } from '../support/flower.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const folder = new URL('./worker/', import.meta.url).pathname;
-const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 let worker: WorkerProcess;
 
 beforeAll(async () => {

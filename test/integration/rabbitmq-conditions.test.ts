@@ -11,7 +11,7 @@ import { readObject, untilCondition } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { startRabbit, type RunningRabbit } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker } from '../support/worker-process.ts';
 
@@ -19,7 +19,7 @@ import { startWorker } from '../support/worker-process.ts';
 
 const tasks = join(REPOSITORY, 'test', 'integration', 'tasks');
 const within = { timeout: 90_000 };
-const redis = redisOfFile();
+const redis = redisFixture();
 let rabbit: RunningRabbit;
 let cluster: BorrowedCluster;
 let operator: RunningOperator;

@@ -6,11 +6,11 @@ import { RabbitControl } from '#io/brokers/rabbitmq/rabbit-control.ts';
 import { RabbitEvents } from '#io/brokers/rabbitmq/rabbit-events.ts';
 import { openRabbitWorkers, type RabbitWorkers } from '#io/brokers/rabbitmq/rabbit-workers.ts';
 import { runPython, startCeleryWorker, type CeleryOptions } from '../support/celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const keys = new BrokerKeys('books:');
 let transport: AmqpTransport;
 let workers: RabbitWorkers;
@@ -74,14 +74,14 @@ test('the operator finds, revokes and misses tasks of Celery workers, and hears 
   await python([send('cancelled before'), send('runs')].join('\n'));
   await expect.poll(() => redis.client().lrange('begun', 0, -1)).toEqual(['runs']);
   expect(await redis.client().get('celery-task-meta-cancelled before')).toContain('REVOKED');
-  const { holders, workers: answering } = await workers.ask(new Set(['runs', 'nowhere']));
+  const { holders, workers: answering } = await workers.queryWorkers(new Set(['runs', 'nowhere']));
   expect([...holders.keys()]).toEqual(['runs']);
   expect(answering.ok && [...answering.value.keys()]).toHaveLength(1);
   await workers.revoke(new Set(['runs']));
   await expect.poll(() => redis.client().get('celery-task-meta-runs')).toContain('REVOKED');
   await worker.stop();
   await expect.poll(() => left.mock.calls.flat() as unknown[]).toContain([...holders.values()][0]);
-  expect((await workers.ask(new Set(['runs']))).workers).toEqual({
+  expect((await workers.queryWorkers(new Set(['runs']))).workers).toEqual({
     ok: false,
     error: 'no worker hears remote control at present',
   });

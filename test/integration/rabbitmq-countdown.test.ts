@@ -5,7 +5,7 @@ import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { celeryPython } from '../support/celery.ts';
-import { rabbitOfFile, rabbitReleases } from '../support/rabbitmq.ts';
+import { rabbitFixture, rabbitReleases } from '../support/rabbitmq.ts';
 
 const run = promisify(execFile);
 
@@ -33,7 +33,7 @@ with app.connection_for_write() as connection:
 `;
 
 describe.each(rabbitReleases)("a countdown of Celery's clients over RabbitMQ %s", (release) => {
-  const rabbit = rabbitOfFile(release);
+  const rabbit = rabbitFixture(release);
   let transport: AmqpTransport | undefined;
   afterAll(() => transport?.close());
 

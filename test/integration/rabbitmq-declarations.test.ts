@@ -7,15 +7,15 @@ import { untilCondition } from '../support/conditions.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 /** An application, its TaskQueue and the queue in RabbitMQ may each have other arguments. */
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 const resultOf = (id: string): Promise<string | null> => redis.client().get(`celery-task-meta-${id}`);
 
 test('a queue is made with the arguments of its TaskQueue, which says when they differ', async () => {

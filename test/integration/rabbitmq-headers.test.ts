@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { celeryPython } from '../support/celery.ts';
-import { rabbitOfFile, rabbitReleases } from '../support/rabbitmq.ts';
+import { rabbitFixture, rabbitReleases } from '../support/rabbitmq.ts';
 
 const run = promisify(execFile);
 
@@ -26,7 +26,7 @@ with Connection(sys.argv[1]) as connection:
 `;
 
 describe.each(rabbitReleases)('headers from Python over RabbitMQ %s', (release) => {
-  const rabbit = rabbitOfFile(release);
+  const rabbit = rabbitFixture(release);
 
   test('arrive with every digit, and go back as they came', async () => {
     const python = await celeryPython({});

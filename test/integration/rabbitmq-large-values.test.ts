@@ -5,13 +5,13 @@ import type { BoundProcess } from '../support/bound-process.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { startObjectStore, type ObjectStore } from '../support/object-store.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const MIB = 1024 ** 2;
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 
 let objects: ObjectStore;
 let pod: BoundProcess;

@@ -5,12 +5,12 @@ import { readQueueSettings } from '#io/brokers/rabbitmq/management-api.ts';
 import type { QueueSettings } from '#io/brokers/rabbitmq/queue-settings.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { freePorts } from '../../tools/cluster/free-port.ts';
-import { rabbitOfFile, rabbitReleases } from '../support/rabbitmq.ts';
+import { rabbitFixture, rabbitReleases } from '../support/rabbitmq.ts';
 
 /** What the operator reads from the management API of an old and a new server. */
 
 describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
-  const rabbit = rabbitOfFile(release);
+  const rabbit = rabbitFixture(release);
   const addressOf = (url: string): { tls: false; host: string; port: number; path: '' } => {
     const { hostname, port } = new URL(url);
     return { tls: false, host: hostname, port: Number(port), path: '' };

@@ -5,10 +5,10 @@ import { makeCertificate } from '../support/certificate.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { startRabbit } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 
 test('a pod of Celery 5.2 works on a server that refuses old habits, holds messages briefly and has its own authority', async () => {
   const { ca, certificate, key } = makeCertificate();

@@ -2,20 +2,20 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { launchCelery, startLaunched } from '../support/launched-celery.ts';
-import { rabbitOfFile, type RabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture, type RabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 /** The app declares its queues without a type, and RabbitMQ has them with one. */
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 const patiently = { timeout: 60_000, interval: 50 };
 
-const make = (rabbit: RabbitOfFile, queue: string, args: object) =>
+const make = (rabbit: RabbitFixture, queue: string, args: object) =>
   rabbit.manage('PUT', `/queues/VHOST/${queue}`, { durable: true, arguments: args });
 
 /** Returns the key of the result. */
-async function send(rabbit: RabbitOfFile, queue: string, inMs?: number): Promise<string> {
+async function send(rabbit: RabbitFixture, queue: string, inMs?: number): Promise<string> {
   const id = randomUUID();
   const eta = inMs === undefined ? {} : { eta: new Date(Date.now() + inMs).toISOString() };
   const properties = { content_type: 'application/json', headers: { id, task: 'add', ...eta } };
@@ -28,7 +28,7 @@ describe.for([
   { server: '3.10', release: '5.2.7', pool: 'prefork' },
   { server: '4.2', release: '5.7.0', pool: 'threads' },
 ] as const)('with RabbitMQ $server, a pod of Celery $release', ({ server, release, pool }) => {
-  const rabbit = rabbitOfFile(server);
+  const rabbit = rabbitFixture(server);
   const place = () => ({ app, release, pool, redisUrl: redis.url(), amqpUrl: rabbit.url });
 
   test('serves a classic and a quorum queue, also behind messages that it keeps until their eta', async () => {

@@ -3,10 +3,10 @@ import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { startRabbit, type RunningRabbit } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
-const redis = redisOfFile();
+const redis = redisFixture();
 let rabbit: RunningRabbit;
 let pod: BoundProcess | undefined;
 

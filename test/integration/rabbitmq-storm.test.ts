@@ -6,18 +6,18 @@ import { markRequeued } from '#core/celery/redelivery.ts';
 import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { openTcpSwitch, type TcpSwitch } from '../support/tcp-switch.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const tasks = new URL('./tasks/storm-tasks.ts', import.meta.url).pathname;
 const hastyWorker = new URL('./worker/hasty-worker.ts', import.meta.url).pathname;
 const pods = ['pod-a', 'pod-b', 'pod-c'];
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
-const newFile = gatesOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
+const newFile = gateFixture();
 const ends: (() => Promise<unknown>)[] = [];
 
 afterEach(async () => {

@@ -9,17 +9,17 @@ import { ignoredResultsHeader } from '#core/sent-canvases/step-claim.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { readSlots, readTexts } from '#io/runs/redis/read-slots.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { chain, nameOf, siteIn, type Site } from '../support/canvas-site.ts';
+import { chain, nameOf, canvasClientIn, type CanvasTestClient } from '../support/canvas-site.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { bytesOf, readInventory } from '../support/redis-inventory.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { runMessage } from '../support/sent-canvas.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 import { openLabOnRedis, type LabOnRedis } from '../support/workflow-lab.ts';
 
 /** What each kind of work leaves in Redis. The tests are stages of one story, because each waits for the garbage collector. */
 
-const server = redisOfFile();
+const server = redisFixture();
 const queues = {
   keyed: { perKey: { key: 'args[0]', maxInFlight: 1 } },
   merging: { unique: [{ task: 'add' }] },
@@ -33,7 +33,7 @@ let lab: LabOnRedis;
 let operator: RunningOperator;
 let worker: WorkerProcess;
 let redis: Redis;
-let site: Site;
+let site: CanvasTestClient;
 const statuses = new Map<string, WorkflowStatus>();
 const uids = new Map<string, string>();
 const clientIds: string[] = [];
@@ -101,7 +101,7 @@ beforeAll(async () => {
   await lab.space.create('TaskQueue', 'canvases', { canvases: {} });
   for (const [name, spec] of Object.entries(queues)) await lab.space.create('TaskQueue', name, spec);
   await lab.space.create('WorkerPool', 'ruled', { queues: Object.keys(queues), replicas: 0 });
-  site = await siteIn(lab, 'inventory', redis);
+  site = await canvasClientIn(lab, 'inventory', redis);
   [worker] = await Promise.all([lab.startWorker({ queues: Object.keys(queues).join(), podUid: 'pod-2' }), operate()]);
   await site.letWorkersDrive('default');
 });

@@ -7,7 +7,7 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { releasesSince } from '../released/releases.ts';
 import { kubectlOf, type Kubectl } from '../support/kubectl.ts';
-import { snapshotWhenSettled, restoreObjects, type StoredObjects } from '../support/shared-clusters/stored-objects.ts';
+import { snapshotWhenSettled, restoreSnapshot, type EtcdSnapshot } from '../support/shared-clusters/stored-objects.ts';
 
 /** Who has installed a released chart upgrades it with the values that he has, and keeps the manifests that he wrote. */
 
@@ -30,7 +30,7 @@ function monitoringKind(kind: string): object {
 
 let cluster: ApiCluster;
 let kubectl: Kubectl;
-let withoutChart: StoredObjects;
+let withoutChart: EtcdSnapshot;
 
 beforeAll(async () => {
   cluster = await startApiCluster();
@@ -73,7 +73,7 @@ describe.each(releasesSince(1))('the chart of $version', ({ commit }) => {
   }
 
   beforeAll(async () => {
-    await restoreObjects(cluster.storeUrl, withoutChart);
+    await restoreSnapshot(cluster.storeUrl, withoutChart);
     await until('the chart before is gone', 90_000, async () => !(await isArpeggioServed()));
     await helm('install', 'arpeggio', join(released, 'chart.tgz'));
     await kubectl(['wait', '--for=condition=Established', 'crd', '--all']);

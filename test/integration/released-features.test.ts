@@ -24,7 +24,7 @@ import { startTestDataApi } from '../support/data-api.ts';
 import { expireResults } from '../support/expire-results.ts';
 import { kubectlOf } from '../support/kubectl.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
 import { callRedis } from '../support/redis-call.ts';
 import { redisClient } from '../support/run-stores.ts';
 import { openWorkflowLab } from '../support/workflow-lab.ts';
@@ -40,7 +40,7 @@ const patiently = { timeout: 120_000, interval: 250 };
 const withAnySize = (letter: object): object => ({ ...letter, bytes: expect.any(Number) as unknown });
 
 describe.each(releasesSince(2))('after $version', ({ commit }) => {
-  const rabbit = rabbitOfFile();
+  const rabbit = rabbitFixture();
   let lab: FeatureLab;
   let loaded: LoadedFeatures;
   let operator: RunningOperator;

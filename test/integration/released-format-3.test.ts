@@ -27,7 +27,7 @@ import { operatorName } from '../support/chart.ts';
 import { startTestDataApi } from '../support/data-api.ts';
 import { kubectlOf } from '../support/kubectl.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
 import { callRedis } from '../support/redis-call.ts';
 import { openWorkflowLab } from '../support/workflow-lab.ts';
 
@@ -61,7 +61,7 @@ function lasting(kind: string, objects: readonly Shown[] = []): object {
 }
 
 describe.each(releasesSince(3))('after $version', ({ commit }) => {
-  const rabbit = rabbitOfFile();
+  const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let loaded: LoadedConnections;
   let operator: RunningOperator;

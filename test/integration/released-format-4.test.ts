@@ -30,7 +30,7 @@ import { readObject } from '../support/conditions.ts';
 import { startTestDataApi } from '../support/data-api.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
 import { callRedis } from '../support/redis-call.ts';
 import { openWorkflowLab } from '../support/workflow-lab.ts';
 
@@ -90,7 +90,7 @@ function comparable(kind: string, objects: readonly Shown[]): object {
 }
 
 describe.each(releasesSince(4))('after $version', ({ commit }) => {
-  const rabbit = rabbitOfFile();
+  const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let operator: RunningOperator;
   let dataApi: RunningDataApi;

@@ -9,9 +9,9 @@ import { leasePath } from '../released/format-3-lab.ts';
 import { unpackProgram, type UnpackedProgram } from '../released/program-archive.ts';
 import { releasesSince } from '../released/releases.ts';
 import { startBoundProcess, type BoundProcess } from '../support/bound-process.ts';
-import { call, chain as chainOf, siteIn, type Site } from '../support/canvas-site.ts';
+import { call, chain as chainOf, canvasClientIn, type CanvasTestClient } from '../support/canvas-site.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
-import { outsideEnvironment, startTestOperator } from '../support/operator.ts';
+import { outOfClusterEnvironment, startTestOperator } from '../support/operator.ts';
 import { redisClient } from '../support/run-stores.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 import { openWorkflowLab, type WorkflowLab } from '../support/workflow-lab.ts';
@@ -28,7 +28,7 @@ describe.each(releasesSince(3))('the operator of $version', ({ commit }) => {
   let worker: WorkerProcess;
   let released: BoundProcess;
   let today: RunningOperator | undefined;
-  let site: Site;
+  let site: CanvasTestClient;
   let sentId: string;
 
   beforeAll(async () => {
@@ -41,13 +41,13 @@ describe.each(releasesSince(3))('the operator of $version', ({ commit }) => {
     spaces = [lab.space, other];
     worker = await lab.startWorker({ url, env: { ARPEGGIO_RESULTS_URL: url } });
     await lab.space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h' } });
-    site = await siteIn(lab, 'a', redisClient(lab.redis.url));
+    site = await canvasClientIn(lab, 'a', redisClient(lab.redis.url));
     startReleased();
   });
 
   function startReleased(): void {
     const env = {
-      ...outsideEnvironment(lab.chart),
+      ...outOfClusterEnvironment(lab.chart),
       KUBECONFIG: lab.chart.kubeconfigPath,
       ARPEGGIO_POD_NAME: 'released',
     };

@@ -9,15 +9,15 @@ import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openOperatorBroker } from '#io/brokers/open.ts';
 import { storeRevokes } from '#operator/maintenance/store-revokes.ts';
 import { runPython } from '../support/celery.ts';
-import { benchOf } from '../support/job-bench.ts';
+import { jobHarnessOf } from '../support/job-bench.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker } from '../support/worker-process.ts';
 
 const app = new URL('celery/revoked_calls.py', import.meta.url).pathname;
 const tasks = new URL('worker/keyed-tasks.ts', import.meta.url).pathname;
-const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const within = { timeout: 120_000, interval: 100 };
 const CAMPAIGN = 100;
 
@@ -55,7 +55,7 @@ async function openOperator(url: string, queues: readonly string[]) {
   const opened = await openOperatorBroker(settings.value, books);
   if (!opened.ok) throw new Error(opened.error.message);
   const { broker } = opened.value;
-  const [bench, ref] = [benchOf({ storeRevokes }, { nowMs: Date.now }), { namespace: 'test', name: 'arpeggio' }];
+  const [bench, ref] = [jobHarnessOf({ storeRevokes }, { nowMs: Date.now }), { namespace: 'test', name: 'arpeggio' }];
   onTestFinished(async () => {
     bench.close(ref);
     bench.end();

@@ -2,14 +2,14 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RunningOperator } from '#operator/operator.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { callRedis } from '../support/redis-call.ts';
-import { masterName, startWatchedRedis, type WatchedRedis } from '../support/watched-redis.ts';
+import { masterName, startSentinelRedis, type SentinelRedis } from '../support/watched-redis.ts';
 import { openLabOnRedis, type LabOnRedis } from '../support/workflow-lab.ts';
 
-let watched: WatchedRedis;
+let watched: SentinelRedis;
 let lab: LabOnRedis;
 let operator: RunningOperator;
 beforeAll(async () => {
-  watched = await startWatchedRedis();
+  watched = await startSentinelRedis();
   lab = await openLabOnRedis('sentinel', { url: watched.url(), masterName, stop: () => watched.stop() });
   operator = await startTestOperator(lab.chart);
 });
@@ -42,7 +42,7 @@ test('a chord survives a fail-over in its middle, and what was replicated runs o
   const { result } = await lab.untilState('whole', 'Succeeded');
   expect(result).toEqual([names]);
   expect(callsOf(names)).toEqual([1, 1, 1, 1]);
-  await watched.startKilled();
+  await watched.restartKilled();
   await watched.untilReplicated();
 });
 

@@ -26,7 +26,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-const work = (concurrency = 1) => harness.work({ concurrency, env: { NOTES: notes } });
+const work = (concurrency = 1) => harness.addWorker({ concurrency, env: { NOTES: notes } });
 const run = async (...call: Parameters<WorkerHarness['send']>) => harness.meta(await harness.send(...call));
 const noted = (word: string): number => readFileSync(notes, 'utf8').split(word).length - 1;
 const untilNoted = (word: string, times = 1) => expect.poll(() => noted(word), patiently).toBe(times);

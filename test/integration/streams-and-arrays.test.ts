@@ -7,10 +7,10 @@ import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { startLocalCelery, type LocalCelery } from '../support/local-celery.ts';
 import { startObjectStore, type ObjectStore } from '../support/object-store.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const app = join(REPOSITORY, 'test', 'integration', 'celery', 'arrays.py');
 
 let objects: ObjectStore;

@@ -105,7 +105,7 @@ beforeAll(async () => {
   const redisUrl = harness.redis.url;
   const [python] = await Promise.all([
     startCeleryWorker({ app: `${parts}options.py`, redisUrl, queues: ['celery'], concurrency: 6 }),
-    harness.work({ queues: 'typescript', concurrency: 6, env: { ARPEGGIO_TRACK_STARTED: 'false' } }),
+    harness.addWorker({ queues: 'typescript', concurrency: 6, env: { ARPEGGIO_TRACK_STARTED: 'false' } }),
   ]);
   celery = python;
   const calls = rows.map(({ task, args = [], sent = {} }) => [task, [folder, ...args], sent]);
@@ -194,7 +194,7 @@ test.each(workers)('rate_limit spaces out the runs of a worker in %s', async (wo
 
 test('what waits for a rate limit is back in its queue when its worker has left', async () => {
   const queue = 'leaving';
-  const worker = await harness.work({ queues: queue, podUid: 'pod-2' });
+  const worker = await harness.addWorker({ queues: queue, podUid: 'pod-2' });
   const sent = [1, 2, 3, 4].map((nth) => harness.send('rare', [folder], { id: `rare-${nth}`, queue }));
   const [first] = await Promise.all(sent);
   await harness.meta(first!);

@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { dockerAnswers } from '../support/docker-engine.ts';
+import { isDockerAvailable } from '../support/docker-engine.ts';
 import { startContainerRedis } from '../support/redis-container.ts';
 import { callRedis } from '../support/redis-call.ts';
 import { startRedis } from '../support/redis.ts';
 import type { RunningRedis } from '../support/running-redis.ts';
 
-const isAnswering = await dockerAnswers();
+const isAnswering = await isDockerAvailable();
 
 /** Where an engine is promised (continuous integration), its silence is a failure and not a reason to pass over. */
 const isRequired = process.env['ARPEGGIO_TEST_DOCKER'] === 'required';

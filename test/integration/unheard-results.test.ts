@@ -7,9 +7,9 @@ import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { RunWorld } from '../scenarios/run-world.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const unprocessedResultBytes = 8 * 1024 * 1024;
 const tasks = 30;
 const result = JSON.stringify('x'.repeat(900 * 1024)) as JsonText;

@@ -5,13 +5,13 @@ import type { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
 import { parseConfig } from '#operator/config.ts';
 import { objectStoreOf } from '#operator/connections/object-store-of.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
-import { startKeyIssuer, type KeyIssuer } from '../support/key-issuer.ts';
+import { startAwsCredentialsServer, type AwsCredentialsServer } from '../support/key-issuer.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { startObjectStore, type ObjectStore } from '../support/object-store.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker } from '../support/worker-process.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const content = Buffer.from('1');
 const place = { run: 'run', digest: createHash('sha256').update(content).digest('hex') };
 let objects: ObjectStore;
@@ -21,8 +21,8 @@ beforeAll(async () => {
 }, 600_000);
 afterAll(() => objects.stop());
 
-async function anIssuer(): Promise<KeyIssuer> {
-  const issuer = await startKeyIssuer(objects);
+async function anIssuer(): Promise<AwsCredentialsServer> {
+  const issuer = await startAwsCredentialsServer(objects);
   onTestFinished(issuer.stop);
   return issuer;
 }

@@ -8,16 +8,16 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 /** Large values on a volume. A folder of this machine stands for the volume that pods mount. */
 
 const MIB = 1024 ** 2;
 const app = join(import.meta.dirname, 'celery', 'large.py');
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 const volume = mkdtempSync(join(tmpdir(), 'arpeggio-volume-'));
 const env = { ARPEGGIO_VALUES_PATH: volume };
 const connection = { values: 'volume://large/team' };

@@ -3,20 +3,20 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import { mapCall } from '#core/celery/map-call.ts';
 import { runPython, startCeleryWorker } from '../support/celery.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
 import { WorkerHarness, type StoredMeta } from '../support/worker-harness.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 
 const folder = new URL('./worker/', import.meta.url).pathname;
 const app = `${folder}client.py`;
 
-const newGate = gatesOfFile();
+const newGate = gateFixture();
 let harness: WorkerHarness;
 let worker: WorkerProcess;
 
 beforeAll(async () => {
   harness = await WorkerHarness.open(`${folder}control-tasks.ts`);
-  worker = await harness.work({ concurrency: 1 });
+  worker = await harness.addWorker({ concurrency: 1 });
 });
 afterAll(() => harness.close());
 

@@ -4,13 +4,13 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { runPython, startCeleryWorker } from '../support/celery.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
 import { WorkerHarness } from '../support/worker-harness.ts';
 
 const folder = new URL('./worker/', import.meta.url).pathname;
 const app = `${folder}client.py`;
 
-const newGate = gatesOfFile();
+const newGate = gateFixture();
 let harness: WorkerHarness;
 
 beforeAll(async () => {
@@ -44,7 +44,7 @@ function python(source: string): Promise<string> {
 
 describe('time limits', () => {
   test('a thread that cannot be asked is ended; later steps fail and the errback is called once', async () => {
-    await harness.work({ concurrency: 2 });
+    await harness.addWorker({ concurrency: 2 });
     const id = await harness.send('stubborn', [], { timelimit: [1, null], ...errback('late-errback') });
     const failed = { exc_type: 'TimeLimitExceeded', exc_message: [1], exc_module: 'billiard.exceptions' };
     expect(await harness.meta(id)).toMatchObject({ status: 'FAILURE', result: failed, traceback: null });
@@ -55,7 +55,7 @@ describe('time limits', () => {
   });
 
   test('what an inline task still does after its time has no effect', async () => {
-    await harness.work({ concurrency: 1 });
+    await harness.addWorker({ concurrency: 1 });
     const id = await harness.send('deaf', [], { timelimit: [1, null] });
     expect((await harness.meta(id)).result).toMatchObject({ exc_type: 'TimeLimitExceeded' });
     expect((await harness.meta(await harness.send('nap', [8_000]))).result).toBe('rested');
@@ -63,7 +63,7 @@ describe('time limits', () => {
   });
 
   test('the soft limit is told, and fails the task that passes it on, as in Celery', async () => {
-    await harness.work({ concurrency: 2 });
+    await harness.addWorker({ concurrency: 2 });
     const ids = [
       await harness.send('graceful', [], { timelimit: [30, 1] }),
       await harness.send('soft', [], { timelimit: [30, 1] }),
@@ -79,7 +79,7 @@ describe('time limits', () => {
 
 describe('revoked tasks', () => {
   test('that wait in the queue are skipped', async () => {
-    await harness.work({ concurrency: 1 });
+    await harness.addWorker({ concurrency: 1 });
     const busy = await harness.send('graceful', []);
     await harness.meta(busy, /BUSY/);
     const [skipped, after] = [await harness.send('add', [1, 1]), await harness.send('add', [2, 2])];
@@ -91,7 +91,7 @@ describe('revoked tasks', () => {
   });
 
   test('that wait for their eta end at once', async () => {
-    await harness.work();
+    await harness.addWorker();
     const id = await harness.send('add', [1, 1], { eta: new Date(Date.now() + 3_600_000).toISOString() });
     await expect.poll(() => harness.queues.zcard('arp:eta:due:celery'), { timeout: 90_000 }).toBe(1);
     await harness.broker.revoke(new Set([id]));
@@ -104,7 +104,7 @@ describe('revoked tasks', () => {
     { task: 'stubborn', how: 'is ended after five seconds, with its thread', earliestMs: 4_900, isEnded: true },
     { task: 'deaf', how: 'in the main thread is given up after five seconds', earliestMs: 4_900, isEnded: false },
   ])('$task, which runs, $how', async ({ task, earliestMs, isEnded }) => {
-    await harness.work({ concurrency: 1 });
+    await harness.addWorker({ concurrency: 1 });
     const { result: thread } = await harness.meta(await harness.send('thread', []));
     const id = await harness.send(task, []);
     await harness.meta(id, /BUSY/);
@@ -119,7 +119,7 @@ describe('revoked tasks', () => {
   });
 
   test('run on when a client revokes them without terminate, as in Celery', async () => {
-    await harness.work({ concurrency: 1 });
+    await harness.addWorker({ concurrency: 1 });
     const gate = newGate();
     const id = await harness.send('held', [gate.path]);
     await harness.meta(id, /PROGRESS/);
@@ -132,7 +132,7 @@ describe('revoked tasks', () => {
 
 describe('a Python client', () => {
   test('revokes, pings and inspects our worker as any other', async () => {
-    await harness.work({ concurrency: 1, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
+    await harness.addWorker({ concurrency: 1, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
     const id = await harness.send('graceful', []);
     await harness.meta(id, /BUSY/);
     const later = await harness.send('add', [1, 1], { eta: new Date(Date.now() + 3_600_000).toISOString() });
@@ -184,7 +184,7 @@ print(json.dumps({
 
 describe('the queues of a worker', () => {
   test('change by remote control, and the answers are those of a Celery worker', async () => {
-    await harness.work({ concurrency: 1, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
+    await harness.addWorker({ concurrency: 1, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
     const options = { app: `${folder}long.py`, redisUrl: harness.redis.url, queues: ['celery-only'] };
     const celery = await startCeleryWorker({ ...options, concurrency: 1 });
     await harness.untilWorkersReply(2);
@@ -209,7 +209,7 @@ for method, queue in ${JSON.stringify(steps)}:
   });
 
   test('that it no longer serves keep their messages, and what it has ends well', async () => {
-    await harness.work({ concurrency: 2, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
+    await harness.addWorker({ concurrency: 2, env: { ARPEGGIO_POOL: 'ours', ARPEGGIO_POD_NAME: 'p-0' } });
     const told = (command: string): Promise<string> =>
       python(`
 one = {"timeout": 40, "limit": 1}
@@ -233,7 +233,7 @@ print(" ".join(q["name"] for q in app.control.inspect(**one).active_queues()["ou
 
 describe('hello', () => {
   test.each(['5.7.0', '5.2.7'] as const)('tells a Celery %s worker that starts what was revoked', async (release) => {
-    await harness.work();
+    await harness.addWorker();
     // A worker hears before it takes.
     await harness.meta(await harness.send('add', [1, 1]));
     const id = `before-${release}`;
@@ -256,7 +256,7 @@ describe('hello', () => {
     { by: 'times, as of Celery up to 5.6', revokedIds: '{"greeted-1": 1.0}', id: 'greeted-1' },
     { by: 'a list', revokedIds: '["greeted-2"]', id: 'greeted-2' },
   ])('tells our worker what is revoked, by $by', async ({ revokedIds, id }) => {
-    await harness.work();
+    await harness.addWorker();
     await harness.untilWorkersReply(1);
     await python(`print(app.control.inspect(timeout=40, limit=1).hello("celery@else", ${revokedIds}))`);
     await harness.send('add', [1, 1], { id });
@@ -323,7 +323,7 @@ describe('a worker whose pod is to rest', () => {
     await harness.queues.flushall();
     // Without a schedule the worker holds what waits for its eta.
     await harness.queues.sadd('arp:eta:off', 'celery');
-    await harness.work({ concurrency: 2 });
+    await harness.addWorker({ concurrency: 2 });
     const { broker, queues } = harness;
     const gate = newGate();
     const running = await harness.send('held', [gate.path]);
@@ -339,7 +339,7 @@ describe('a worker whose pod is to rest', () => {
     expect((await harness.meta(running)).result).toBe('rested');
     await harness.untilNothingHeld();
     expect((await broker.waiting(['celery'])).get('celery')).toBe(1);
-    await broker.resume(['pod-1']);
+    await broker.uncordon(['pod-1']);
     expect((await harness.meta(next)).result).toBe(3);
   });
 });

@@ -8,22 +8,22 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { chain as chainOf, chord, Client, group, TaskFailed } from '../../sdk/client-api.ts';
-import { call, chain, messageOf, nameOf, runKinds, siteIn, type RunKind, type Site } from '../support/canvas-site.ts';
+import { call, chain, messageOf, nameOf, runKinds, canvasClientIn, type RunKind, type CanvasTestClient } from '../support/canvas-site.ts';
 import { objectPath } from '../support/conditions.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { runMessage } from '../support/sent-canvas.ts';
 import { startTraceCollector, type TraceCollector } from '../support/trace-collector.ts';
 import { openLabOnRedis, type LabOnRedis } from '../support/workflow-lab.ts';
 
-const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const collectorVariable = 'OTEL_EXPORTER_OTLP_ENDPOINT';
 let collector: TraceCollector;
 let lab: LabOnRedis;
 let operator: RunningOperator;
-let site: Site;
+let site: CanvasTestClient;
 
 async function operate(more = {}): Promise<void> {
   const environment = { ARPEGGIO_LOG_LEVEL: 'error', ARPEGGIO_METRICS_PORT: '0', ...more };
@@ -46,7 +46,7 @@ beforeAll(async () => {
   const queues = ['crowded', 'leaky', 'spoiled', 'going'];
   for (const queue of queues) await lab.space.create('TaskQueue', queue, {});
   for (const queue of queues) await lab.space.create('WorkerPool', queue, { queues: [queue], replicas: 0 });
-  site = await siteIn(lab, 'small', redis.client());
+  site = await canvasClientIn(lab, 'small', redis.client());
   await operate();
   await site.letWorkersDrive('default', 'nobody', ...queues);
   lab.open('open');
@@ -88,7 +88,7 @@ describe('metrics and traces equal those of a usual run', () => {
     await expect.poll(() => site.tasksOf(id)).toEqual(['Running']);
     const [{ metadata }, seenAtMs] = [(await site.store.read(nameOf(id)))!, Date.now()];
     expect(await site.kindOf(id)).toBe(kind);
-    if (isPromoted) await site.store.ask(nameOf(id), 'Workflow');
+    if (isPromoted) await site.store.requestChange(nameOf(id), 'Workflow');
     if (isPromoted) await expect.poll(() => site.kindOf(id)).toBeUndefined();
     lab.open(first);
     await lab.untilCalled(second, last === 'twice' ? 2 : 1);
@@ -143,7 +143,7 @@ describe.concurrent('a worker-driven run', () => {
     await expect
       .poll(async () => [await site.kindOf(id), (await statusOf(id))?.steps?.[0]?.state])
       .toEqual(['small', state]);
-    if (how === 'cancelled') await site.store.ask(nameOf(id), 'Cancel');
+    if (how === 'cancelled') await site.store.requestChange(nameOf(id), 'Cancel');
     else await site.client.publish(`/0.${controlExchange}`, encodeControlRequest(revokeRequest([id]), 'tag'));
     await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'REVOKED' });
     await expect.poll(() => statusOf(id)).toMatchObject({ state: 'Cancelled', running: 0, held: 0 });
@@ -284,7 +284,7 @@ test('after a loss of data the workers finish a run as Celery would', async () =
 type Gate = (...args: unknown[]) => string;
 
 /** Waits until the two members of a group have succeeded, and makes that look an hour old. */
-async function backdateClaims({ client }: Site, id: string): Promise<void> {
+async function backdateClaims({ client }: CanvasTestClient, id: string): Promise<void> {
   const [index = ''] = await client.keys('*arp:objectless:*:records');
   const [key = ''] = await client.keys(`*arp:canvas:${await client.hget(index, nameOf(id))}`);
   await expect.poll(() => client.hget(key, 'done')).toBe('2');
@@ -293,7 +293,7 @@ async function backdateClaims({ client }: Site, id: string): Promise<void> {
 }
 
 /** Sends chains and chords with the TypeScript client while no operator runs, and looks at them when one has returned. */
-async function runWithoutOperator(options: { broker: string; results: string }, there: Site): Promise<void> {
+async function runWithoutOperator(options: { broker: string; results: string }, there: CanvasTestClient): Promise<void> {
   const client = new Client({ ...options, canvasQueue: 'patient' });
   const [gate, fickle, never] = [client.task<Gate>('gate'), client.task<Gate>('fickle'), randomUUID()];
   const rules = async () =>
@@ -360,7 +360,7 @@ test('on RabbitMQ workers drive runs through a retry, a change of leader and an 
   const space = await openTestNamespace(lab.cluster.api, 'small-rabbit', redis.url(1), { broker: rabbit.url });
   await space.create('TaskQueue', 'default', {});
   await space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h' } });
-  const there = await siteIn(lab, 'small-rabbit', redis.client({ db: 1 }));
+  const there = await canvasClientIn(lab, 'small-rabbit', redis.client({ db: 1 }));
   const worker = await lab.startWorker({
     url: rabbit.url,
     podUid: 'rabbit',
@@ -384,7 +384,7 @@ test('on RabbitMQ workers drive runs through a retry, a change of leader and an 
     for (const gate of ['amqp', 'amqp-twice']) lab.open(gate);
     await expect.poll(() => there.hasEndedSmall(id)).toBe(true);
     expect(await there.kindOf(other)).toBe('small');
-    await there.store.ask(nameOf(other), 'Cancel');
+    await there.store.requestChange(nameOf(other), 'Cancel');
     await there.untilEnd(other, 'REVOKED');
     expect(['amqp', 'amqp-twice', 'amqp-stopped'].map((gate) => lab.calls(gate).length)).toEqual([1, 2, 1]);
     await runWithoutOperator({ broker: rabbit.url, results: redis.url(1) }, there);

@@ -4,20 +4,20 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { call, chain, nameOf, runKinds, siteIn, type Site } from '../support/canvas-site.ts';
+import { call, chain, nameOf, runKinds, canvasClientIn, type CanvasTestClient } from '../support/canvas-site.ts';
 import { startTestDataApi } from '../support/data-api.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../support/plugin.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { openLabOnRedis, type LabOnRedis } from '../support/workflow-lab.ts';
 
 /** What the data API and `kubectl arpeggio` show of worker-driven runs, which have neither a status nor keys in the run store. */
 
-const redis = redisOfFile();
+const redis = redisFixture();
 let lab: LabOnRedis;
 let operator: RunningOperator;
 let dataApi: RunningDataApi;
-let site: Site;
+let site: CanvasTestClient;
 let arpeggio: Plugin;
 
 beforeAll(async () => {
@@ -29,7 +29,7 @@ beforeAll(async () => {
     await lab.space.create('WorkerPool', queue, { queues: [queue], replicas: 0 });
   await lab.space.create('WorkerPool', 'stuck', { queues: ['stuck', 'missing'], replicas: 1 });
   await lab.space.create('WorkerPool', 'mute', { queues: ['mute'], replicas: 1 });
-  site = await siteIn(lab, 'shown', redis.client());
+  site = await canvasClientIn(lab, 'shown', redis.client());
   operator = await startTestOperator(lab.chart, { environment: { ARPEGGIO_LOG_LEVEL: 'error' } });
   await site.letWorkersDrive('default', 'resting', 'crowded', 'stuck', 'mute');
   dataApi = await startTestDataApi(lab.cluster, '127.7.1.38');

@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { readinessHeader } from '#core/execution/readiness-header.ts';
 import { freePort } from '../../tools/cluster/free-port.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
 import { startRedis } from '../support/redis.ts';
 import { startWorker } from '../support/worker-process.ts';
 
 const tasks = new URL('./worker/gated-import.ts', import.meta.url).pathname;
-const newGate = gatesOfFile();
+const newGate = gateFixture();
 
 test('a worker is alive while it imports its tasks, and ready once it is online', async () => {
   const [redis, port, gate] = [await startRedis(), await freePort(), newGate()];

@@ -26,7 +26,7 @@ afterAll(async () => {
 
 const open = (name: string): void => writeFileSync(join(folder, name), '');
 const work = (podUid: string, queues: string) =>
-  harness.work({ podUid, queues, concurrency: 8, env: { ARPEGGIO_TEST_GATES: folder } });
+  harness.addWorker({ podUid, queues, concurrency: 8, env: { ARPEGGIO_TEST_GATES: folder } });
 
 /** The ids with this start whose tasks were called, in that order. */
 function runsOf(start: string): string {

@@ -2,13 +2,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { isoOf } from '#core/base/iso-date.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import { startCeleryWorker, type CeleryRelease, type CeleryWorker } from '../support/celery.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
 import { WorkerHarness } from '../support/worker-harness.ts';
 
 const folder = new URL('./worker/', import.meta.url).pathname;
 const releases: readonly CeleryRelease[] = ['5.7.0', '5.2.7'];
 
-const newGate = gatesOfFile();
+const newGate = gateFixture();
 let harness: WorkerHarness;
 
 beforeAll(async () => {

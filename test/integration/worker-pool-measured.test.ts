@@ -9,11 +9,11 @@ import type { RunningOperator } from '#operator/operator.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { runPython } from '../support/celery.ts';
 import { objectPath, readObject } from '../support/conditions.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
 import { type RunningRedis, startRedis } from '../support/redis.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
@@ -21,8 +21,8 @@ import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 /** What the operator measures of pools in which real workers run. Their pods are simulated. */
 
 const tasks = new URL('./worker/tasks.ts', import.meta.url).pathname;
-const rabbit = rabbitOfFile();
-const newGate = gatesOfFile();
+const rabbit = rabbitFixture();
+const newGate = gateFixture();
 let cluster: BorrowedCluster;
 let server: RunningRedis;
 let operator: RunningOperator;

@@ -3,12 +3,12 @@ import type { RunningOperator } from '#operator/operator.ts';
 import { objectPath, untilCondition } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 /** What platform teams ask of pods, in a namespace that enforces Pod Security `restricted`. */
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const namespace = 'platform';
 let cluster: BorrowedCluster;
 let operator: RunningOperator;

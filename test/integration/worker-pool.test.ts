@@ -6,7 +6,7 @@ import { objectPath, readObject, untilCondition } from '../support/conditions.ts
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { type RunningRedis, startRedis } from '../support/redis.ts';
-import { reportForPods } from '../support/reporting-pods.ts';
+import { fakeWorkerLeases } from '../support/reporting-pods.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 let cluster: BorrowedCluster;
@@ -33,7 +33,7 @@ beforeEach(async () => {
   redis = new Redis(url);
   namespace = await openTestNamespace(cluster.api, `pools-${String(count)}`, url);
   await namespace.create('TaskQueue', 'work', {});
-  const stopReports = reportForPods({ api: cluster.api, namespace: namespace.name, except: noWorker }, redis, [
+  const stopReports = fakeWorkerLeases({ api: cluster.api, namespace: namespace.name, except: noWorker }, redis, [
     '',
     'rotated:',
   ]);

@@ -6,7 +6,7 @@ import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { resendDeadLetter } from '#io/brokers/redis/dead-letters.ts';
 import { readEntries } from '#io/brokers/redis/list-contents.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
-import { gatesOfFile } from '../support/gates-of-file.ts';
+import { gateFixture } from '../support/gates-of-file.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
 import { startWorker, type WorkerOptions, type WorkerProcess } from '../support/worker-process.ts';
 
@@ -17,7 +17,7 @@ let broker: RedisBroker;
 let queues: Redis;
 let results: Redis;
 const workers: WorkerProcess[] = [];
-const newGate = gatesOfFile();
+const newGate = gateFixture();
 
 beforeAll(async () => {
   redis = await startRedis({ appendOnly: true });

@@ -6,7 +6,7 @@ import type { RunningOperator } from '#operator/operator.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { startBoundProcess } from '../support/bound-process.ts';
-import { outsideEnvironment, startTestOperator } from '../support/operator.ts';
+import { outOfClusterEnvironment, startTestOperator } from '../support/operator.ts';
 import { openWorkflowLab, type WorkflowLab } from '../support/workflow-lab.ts';
 
 let lab: WorkflowLab;
@@ -248,7 +248,7 @@ describe('two operators', () => {
     const { child } = startBoundProcess([process.execPath, 'operator/main.ts'], {
       cwd: REPOSITORY,
       env: {
-        ...outsideEnvironment(lab.chart),
+        ...outOfClusterEnvironment(lab.chart),
         KUBECONFIG: lab.chart.kubeconfigPath,
         ARPEGGIO_POD_NAME: podName,
         ARPEGGIO_LOG_LEVEL: 'info',

@@ -1,8 +1,8 @@
 import { connect, type Channel, type GetMessage, type Options } from 'amqplib';
 import { startRabbit } from '../support/rabbitmq-process.ts';
-import type { RabbitOfFile } from '../support/rabbitmq.ts';
+import type { RabbitFixture } from '../support/rabbitmq.ts';
 
-export type VirtualHost = Pick<RabbitOfFile, 'url' | 'manage'>;
+export type VirtualHost = Pick<RabbitFixture, 'url' | 'manage'>;
 
 /** The virtual host of every recording. The keys of its books in Redis contain the name. */
 export const virtualHost = 'released';

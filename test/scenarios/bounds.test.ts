@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
-import { holdingNothing } from '../../tools/simulation/memory-ports.ts';
+import { withoutCachedResults } from '../../tools/simulation/memory-ports.ts';
 import { settle } from '../support/hand-clock.ts';
 import { ran, seen } from './ended-run.ts';
 import { RunWorld, type Taken } from './run-world.ts';
@@ -239,7 +239,7 @@ describe('batch', () => {
     await world.succeed(world.take(), [1, 2]);
     const batch = world.take();
     engine.close();
-    const driver = await world.begin(await world.engine(holdingNothing(world.ports())), spec);
+    const driver = await world.begin(await world.engine(withoutCachedResults(world.ports())), spec);
     await world.succeed(batch, [1, 2, 3]);
     const { stored, status } = await seen(world, driver);
     expect([stored?.result, status.failures?.[0]?.type]).toEqual([[null, null], 'BatchMismatch']);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import type { RunEngine } from '#operator/engine/run-engine.ts';
-import { holdingNothing } from '../../tools/simulation/memory-ports.ts';
+import { withoutCachedResults } from '../../tools/simulation/memory-ports.ts';
 import { settle } from '../support/hand-clock.ts';
 import { opened, shown, type CacheWorld } from './cache-world.ts';
 
@@ -126,7 +126,7 @@ describe('equal calls at the same time', () => {
     await world.succeed(world.take(), 5);
     const running = world.take();
     engine.close();
-    const next = await world.engine(holdingNothing(world.ports()));
+    const next = await world.engine(withoutCachedResults(world.ports()));
     const second = await world.start(next, 'b', { ...train, args: [5, 1] });
     await world.clock.advance(1_000);
     await world.start(next, 'a', spec);

@@ -20,7 +20,7 @@ class CeleryWorld extends RunWorld {
   constructor() {
     super();
     const { router } = this;
-    this.router = (task, queue) => ({ ...router(task, queue), isWatched: false, isAsked: true, carriesErrbacks: true });
+    this.router = (task, queue) => ({ ...router(task, queue), isWatched: false, queriesWorkers: true, carriesErrbacks: true });
     this.census = (ids) => {
       this.asked += 1;
       const holders = new Map([...this.busy].filter(([id]) => ids.has(id)));
@@ -319,7 +319,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
   test('is not looked for where its broker is not the one of its home', async () => {
     const world = new CeleryWorld();
     const { router } = world;
-    world.router = (task, queue) => ({ ...router(task, queue), isAsked: false });
+    world.router = (task, queue) => ({ ...router(task, queue), queriesWorkers: false });
     await world.begun();
     world.drop(world.takeEarly());
     await world.clock.advance(600_000);

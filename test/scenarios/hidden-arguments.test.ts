@@ -5,7 +5,7 @@ import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { stepsByClientId } from '#cli/kubectl/logs/client-id-steps.ts';
 import { readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
 import { withOutlinedSpec, planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
-import { canvasFacts, chain, chord, group, runMessage, sig, workflowOf } from '../support/sent-canvas.ts';
+import { canvasParseContext, chain, chord, group, runMessage, sig, workflowOf } from '../support/sent-canvas.ts';
 import { planOfSent, rawMessagesOf } from './sent-run.ts';
 
 const secret = 'open-sesame';
@@ -15,7 +15,7 @@ const logIn = (options: object = {}, password = secret) =>
 const unlock = (pin: string, options: object = { argsrepr: '(***)' }) => sig('unlock', [pin], { options });
 
 function read(canvas: object) {
-  const reading = readCanvas(runMessage(canvas, { kwargsText: stringifyJson({ as_celery: true }) }), canvasFacts);
+  const reading = readCanvas(runMessage(canvas, { kwargsText: stringifyJson({ as_celery: true }) }), canvasParseContext);
   if (reading.is !== 'Workflow') throw new Error(JSON.stringify(reading));
   return { ...reading, workflow: workflowOf(reading) };
 }

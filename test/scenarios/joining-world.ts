@@ -60,7 +60,7 @@ export class JoiningWorld extends RunWorld {
     const [mark] = JSON.parse(headers.get(referenceArgumentsHeader) ?? '[]') as string[];
     const kept = `[${argsText},${kwargsText}]`.replaceAll(`{"${markKey}":"${mark}",`, '{\t') as JsonText;
     const text = await resolveReferences(kept, {
-      kept: async (fields) => (await this.#books.kept(runOf(headers), fields)).map(found),
+      kept: async (fields) => (await this.#books.readRetained(runOf(headers), fields)).map(found),
       stored: ({ url }) => Promise.resolve(found(this.objects.get(url))),
     });
     const [args, kwargs] = JSON.parse(text) as [unknown[], unknown];

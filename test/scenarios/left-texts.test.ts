@@ -3,7 +3,7 @@ import type { RunStore } from '#io/runs/run-store.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
-import { leavingStore } from '../../tools/simulation/leaving-store.ts';
+import { lengthsOnlyStore } from '../../tools/simulation/leaving-store.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';
 
@@ -78,7 +78,7 @@ describe('a run whose results are more than its operator holds', () => {
     for (let i = 0; i < 19; i += 1) await world.succeed(world.take(), large);
     before.engine.close();
     const memory = new RunsMemory({ held: { run: 64 * kib, namespace: 64 * kib, all: 64 * kib } });
-    await world.begin(await world.engine({ store: leavingStore(world.store), memory }), spec);
+    await world.begin(await world.engine({ store: lengthsOnlyStore(world.store), memory }), spec);
     expect(memory.held.length).toBeLessThan(64 * kib);
     await world.succeed(world.take(), 'last');
     expect((world.take().args[0] as string[]).map(({ length }) => length)).toEqual([

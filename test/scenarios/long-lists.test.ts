@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { largeListsTask } from '#core/celery/large-value.ts';
 import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
-import { leavingStore } from '../../tools/simulation/leaving-store.ts';
+import { lengthsOnlyStore } from '../../tools/simulation/leaving-store.ts';
 import { settle } from '../support/hand-clock.ts';
 import { seen } from './ended-run.ts';
 import { JoiningWorld, listBytes, part } from './joining-world.ts';
@@ -86,7 +86,7 @@ describe('with a value store, a task gets a list that is too long for a message'
     }
     engine.close();
     world.store.texts = () => Promise.reject(new Error('the operator reads results'));
-    await world.begin(await world.engine({ store: leavingStore(world.store) }), spec);
+    await world.begin(await world.engine({ store: lengthsOnlyStore(world.store) }), spec);
     await world.work(1);
     expect(world.waiting[0]?.length).toBeLessThan(2_000);
     await world.work();
@@ -225,7 +225,7 @@ describe('without a value store, a list that is too long', () => {
     const { world, engine } = await begun(spec, noStore);
     await world.work(9);
     engine.close();
-    const driver = await world.begin(await world.engine({ store: leavingStore(world.store) }), spec);
+    const driver = await world.begin(await world.engine({ store: lengthsOnlyStore(world.store) }), spec);
     await world.work(1);
     await world.clock.advance(1_000);
     expect((await seen(world, driver)).root).toBe('Failed');

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { rootIdOf } from '#core/workflow/publish/message.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
-import { leavingStore } from '../../tools/simulation/leaving-store.ts';
+import { lengthsOnlyStore } from '../../tools/simulation/leaving-store.ts';
 import { ReferenceCanvas, type Written } from './reference-canvas.ts';
 import { RandomCanvas } from './random-written.ts';
 import { RunWorld, type Taken } from './run-world.ts';
@@ -35,7 +35,7 @@ const nothing = { run: 0, namespace: 0, all: 0 };
 async function ran(spec: Written, random: RandomCanvas, holds: 'All' | 'Nothing'): Promise<Ran> {
   const world = new RunWorld();
   const ports = (): Partial<RunPorts> =>
-    holds === 'All' ? {} : { store: leavingStore(world.store), memory: new RunsMemory({ held: nothing }) };
+    holds === 'All' ? {} : { store: lengthsOnlyStore(world.store), memory: new RunsMemory({ held: nothing }) };
   let engine = await world.engine(ports());
   let driver = await world.begin(engine, spec);
   for (let most = 0; world.waiting.length > 0 && most < 3_000; most += 1) {

@@ -15,7 +15,7 @@ import type { Router } from '#operator/engine/ports/route.ts';
 import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
-import { HandClock, settle } from '../support/hand-clock.ts';
+import { ManualClock, settle } from '../support/hand-clock.ts';
 
 export interface Taken {
   readonly id: string;
@@ -28,7 +28,7 @@ const usualUid = 'aaaaaaaa-bbbb-4000-8000-000000000000';
 
 /** Engines over one store in memory, one queue, and workers that do as the test says. */
 export class RunWorld {
-  readonly clock = new HandClock();
+  readonly clock = new ManualClock();
   readonly results = new MemoryResultStore();
   readonly cache = new MemoryCacheStore({ nowMs: () => this.clock.nowMs() });
   readonly store: MemoryRunStore;
@@ -42,7 +42,7 @@ export class RunWorld {
     queue: 'q',
     carriesErrbacks: false,
     isWatched: true,
-    isAsked: false,
+    queriesWorkers: false,
     broker: 'arpeggio',
     sentBy: 'Store',
   });
@@ -100,7 +100,7 @@ export class RunWorld {
           for (const id of ids) this.revoked.add(id);
           return Promise.resolve();
         },
-        ask: (ids) => Promise.resolve(this.census(ids)),
+        queryWorkers: (ids) => Promise.resolve(this.census(ids)),
         subscribeToShutdowns: ({ left, missed }) => {
           this.leaves = left;
           missed();

@@ -12,13 +12,13 @@ import { clientIdsOfMessage, readCanvas } from '#operator/sent-canvases/intake/r
 import type { Route } from '#operator/engine/ports/route.ts';
 import type { RunEngine } from '#operator/engine/run-engine.ts';
 import { settle } from '../support/hand-clock.ts';
-import { canvasFacts, chain, chord, group, runMessage, sig, workflowOf } from '../support/sent-canvas.ts';
+import { canvasParseContext, chain, chord, group, runMessage, sig, workflowOf } from '../support/sent-canvas.ts';
 import { RunWorld } from './run-world.ts';
 import { decoded, planOfSent as planOf, rawMessagesOf } from './sent-run.ts';
 
 const times = <T>(count: number, make: (at: number) => T): T[] => Array.from({ length: count }, (_, at) => make(at));
 const sent = (canvas: object | string, more?: Partial<TaskMessageDraft>): Workflow =>
-  workflowOf(readCanvas(runMessage(canvas, more), canvasFacts));
+  workflowOf(readCanvas(runMessage(canvas, more), canvasParseContext));
 
 /** The messages of a whole run, in which every task returns 7. */
 async function messagesOf(workflow: Workflow, route: Partial<Route> = {}): Promise<readonly TaskMessage[]> {
@@ -52,7 +52,7 @@ describe('headers', () => {
 
   test('that the engine relies on stay its own, with a warning', async () => {
     const headers = { id: 'x', task: 'other', ignore_result: true, arpeggio_key: 'x', compression: 'zip' };
-    const reading = readCanvas(runMessage(sig('a', [], { options: { headers } })), canvasFacts);
+    const reading = readCanvas(runMessage(sig('a', [], { options: { headers } })), canvasParseContext);
     const [message] = await messagesOf(workflowOf(reading));
     expect(message).toMatchObject({ task: 'a', ignoreResult: false, id: expect.stringMatching(/^.{36}$/) as string });
     expect(message?.headers.get('arpeggio_key')).toMatch(/\/0\/0"$/);
@@ -63,7 +63,7 @@ describe('headers', () => {
     const text = runMessage(sig('a', [], { options: { headers: { one: 'x'.repeat(60) } } }), {
       headers: json({ two: 'x'.repeat(60) }),
     });
-    expect(readCanvas(text, { ...canvasFacts, maxHeaderBytes: 100 })).toHaveProperty(
+    expect(readCanvas(text, { ...canvasParseContext, maxHeaderBytes: 100 })).toHaveProperty(
       'end.exception.messageText',
       expect.stringContaining('canvas has more than 100 bytes of headers'),
     );
@@ -107,7 +107,7 @@ describe('a wide group', () => {
     const members = times(30_000, (at) =>
       sig('a', [], { kwargs: { at, key: crypto.randomUUID() }, options: { task_id: crypto.randomUUID() } }),
     );
-    const reading = await new CanvasReader().read(runMessage(chord(members, sig('last'))), canvasFacts);
+    const reading = await new CanvasReader().read(runMessage(chord(members, sig('last'))), canvasParseContext);
     const [workflow, apart] = [workflowOf(reading), 'apart' in reading ? reading.apart : undefined];
     expect(JSON.stringify(workflow).length).toBeLessThan(1_000);
     expect(members[29_999]).toHaveProperty(
@@ -192,7 +192,7 @@ describe('a template that a client calls by name', () => {
 test('the id of a task of another run is not used, with a warning, and no refusal is stored under it', async () => {
   const id = encodeTaskId({ run48: 'b'.repeat(12), round: 0, step: 1, member: 0, attempt: 0, kind: 'Message' });
   const text = runMessage(chain([sig('a', [], { options: { task_id: id } })]));
-  const reading = readCanvas(text, canvasFacts);
+  const reading = readCanvas(text, canvasParseContext);
   expect(await messagesOf(workflowOf(reading))).toMatchObject([{ id: expect.stringMatching(/^aaaaaaaa-/) as string }]);
   expect(reading).toHaveProperty('notes.0', expect.stringContaining('has the task_id of a task of a Workflow'));
   expect(clientIdsOfMessage(text).ids).toEqual([]);

@@ -1,8 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { ClusterStock } from '../support/shared-clusters/cluster-stock.ts';
+import { ReusableClusters } from '../support/shared-clusters/cluster-stock.ts';
 
-const stock = new ClusterStock();
+const stock = new ReusableClusters();
 afterAll(() => stock.close());
 
 const role = '/apis/rbac.authorization.k8s.io/v1/clusterroles/view';
@@ -36,7 +36,7 @@ test('a cluster that was given back is used again, and nothing of its last user 
   await until('there are pods', 90_000, async () => (await namesAt('/api/v1/pods')).length === 3);
   await api.expect('DELETE', policies);
   await api.call('PATCH', role, { metadata: { annotations: { left: 'here' } } }, 'application/merge-patch+json');
-  stock.giveBack(first);
+  stock.release(first);
 
   expect(await stock.take()).toBe(first);
   // A controller that hears of it late may make a pod again, and another one removes that.

@@ -6,12 +6,12 @@ import { openRabbitWorkers } from '#io/brokers/rabbitmq/rabbit-workers.ts';
 import { ReliableSender } from '#io/brokers/rabbitmq/reliable-sender.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
-import { rabbitOfFile, type RabbitRelease } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture, type RabbitRelease } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { brokerSuite, type BrokerUnderTest } from '../conformance/broker-suite.ts';
 import { trafficSuite } from '../conformance/traffic-suite.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const transports: AmqpTransport[] = [];
 const users: { close(): unknown }[] = [];
 afterAll(async () => {
@@ -21,7 +21,7 @@ afterAll(async () => {
 
 /** RabbitMQ has the messages; the Redis of the results says who has taken them. */
 function onRabbit(release: RabbitRelease, type: 'classic' | 'quorum'): () => Promise<BrokerUnderTest> {
-  const rabbit = rabbitOfFile(release);
+  const rabbit = rabbitFixture(release);
   const prefix = `arp:amqp:${release}:${type}:`;
   const connect = (): AmqpTransport => {
     const transport = openAmqp({ address: rabbit.address, name: 'test' });
@@ -52,12 +52,12 @@ function onRabbit(release: RabbitRelease, type: 'classic' | 'quorum'): () => Pro
         await workers.revoke(ids);
         await books.revoke(ids);
       },
-      ask: (ids) => workers.ask(ids),
+      queryWorkers: (ids) => workers.queryWorkers(ids),
       requeueFromDeadWorkers: (podUid, end) => books.requeueFromDeadWorkers(podUid, end),
       retire: (podUid, end, upTo) => books.retire(podUid, end, upTo),
       requeueFromUnresponsive: (podUid) => books.requeueFromUnresponsive(podUid),
       cordon: (podUids, forMs) => books.cordon(podUids, forMs),
-      resume: (podUids) => books.resume(podUids),
+      uncordon: (podUids) => books.uncordon(podUids),
       setRules: (rules) => books.setRules(rules),
     };
     const results = { db: 0, prefix: '', expiresSeconds: 60 };

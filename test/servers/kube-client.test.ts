@@ -49,9 +49,9 @@ describe('the client', () => {
     api.fail(() => (refusals-- > 0 ? unauthorized : undefined));
     expect(await readObject(client, configMaps, { namespace: 'default', name: 'none' })).toBeUndefined();
     api.fail(() => unauthorized);
-    api.forget();
+    api.clearRequests();
     const error = await failureOf(readObject(client, configMaps, { namespace: 'default', name: 'none' }));
-    expect([isKubeError(error, 'Unauthorized'), api.asked.length]).toEqual([true, 2]);
+    expect([isKubeError(error, 'Unauthorized'), api.requests.length]).toEqual([true, 2]);
   });
 
   test('tells by a code that the server is away, and that it may be tried again', async () => {

@@ -5,7 +5,7 @@ import { KubeClient, type KubeRequest } from '#io/kube/client.ts';
 import { Lease } from '#io/kube/lease.ts';
 import { leaseTimes, runLeaderElection } from '#operator/control/leader-election.ts';
 import { openFaultyApi, type FaultyApi } from '../support/faulty-api.ts';
-import { HandClock, settle } from '../support/hand-clock.ts';
+import { ManualClock, settle } from '../support/hand-clock.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const silent: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
@@ -31,7 +31,7 @@ afterEach(async () => {
 
 /** Time that stands while a real API server is asked: how quick it is on this machine decides nothing. */
 class ApiTime {
-  readonly #clock = new HandClock();
+  readonly #clock = new ManualClock();
   readonly #calls = new Set<Promise<string>>();
   #chance = 0;
   readonly timers = {
@@ -157,7 +157,7 @@ describe('the lease', () => {
     let terms = 1;
     only.api.fail(() => unavailable);
     await time.pass(renewIntervalMs * 1.5);
-    expect(only.api.asked.length).toBeGreaterThan(2);
+    expect(only.api.requests.length).toBeGreaterThan(2);
     only.api.fail(undefined);
     await time.pass(10_000, () => (terms += Number(!only.isLeading())));
     expect([only.isLeading(), terms]).toEqual([true, 1]);

@@ -18,11 +18,11 @@ import { OtlpTraces } from '#io/telemetry/otlp-traces.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
 import { makeCertificate } from '../support/certificate.ts';
 import { startPostgres } from '../support/postgres.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
 
 /** What the services of clouds do otherwise than the servers that the other tests start. */
 
-const rabbit = rabbitOfFile();
+const rabbit = rabbitFixture();
 afterEach(() => vi.unstubAllEnvs());
 
 async function portOf(server: Server): Promise<number> {

@@ -1,13 +1,13 @@
 import { describe } from 'vitest';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { operatorBrokerSuite } from '../conformance/operator-broker-suite.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 const client = () => redis.client();
 
 describe('the operator on RabbitMQ', () => {
-  const rabbit = rabbitOfFile();
+  const rabbit = rabbitFixture();
   operatorBrokerSuite({
     secret: () => ({ broker: rabbit.url, results: redis.url(), management: rabbit.managementUrl }),
     client,

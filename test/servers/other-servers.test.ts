@@ -10,7 +10,7 @@ import { describeRedisFailure } from '#io/redis/redis-failure.ts';
 import { isWrongType } from '#io/redis/wrong-type.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { openConnection } from '#operator/connections/open-connection.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 import { otherServerPath, otherServers } from '../support/redis-servers.ts';
 import { openRedisRunStore } from '../support/run-stores.ts';
 import { brokerSuite } from '../conformance/broker-suite.ts';
@@ -23,7 +23,7 @@ describe.each(otherServers)('on %s', (name) => {
   beforeAll(async () => {
     server = await otherServerPath(name);
   });
-  const redis = redisOfFile(() => ({ server }));
+  const redis = redisFixture(() => ({ server }));
   const client = (): Redis => redis.client();
   const consumers: Consumer[] = [];
   afterAll(() => {
@@ -54,7 +54,7 @@ describe.each(otherServers)('on %s', (name) => {
     const weak = redis.client({ account: 'weak:pw' });
     for (const call of ["'GET', 'text'", "'SELECT', '0'", "'PUBLISH', 'b', '1'"])
       expect(isNotPermitted(await refused(weak, `return redis.call(${call})`))).toBe(true);
-    const census = await new RedisBroker({ client: weak, prefix: '', settleMs: 0 }).ask(new Set(['a']));
+    const census = await new RedisBroker({ client: weak, prefix: '', settleMs: 0 }).queryWorkers(new Set(['a']));
     expect(census.workers).toMatchObject({ ok: false, error: expect.stringContaining('may not ask') as string });
   });
 

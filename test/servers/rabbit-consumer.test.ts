@@ -16,12 +16,12 @@ import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import { applyEffects } from '#worker/runtime/apply-effects.ts';
 import { startLauncher } from '../conformance/rabbitmq-books/takers.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const prefix = 'arp:amqp:test:';
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 const ends: (() => Promise<void>)[] = [];
 let last = 0;
 

@@ -9,12 +9,12 @@ import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/ra
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisLease } from '#io/brokers/redis/redis-lease.ts';
 import type { ScriptArgument } from '#io/redis/redis-script.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 const prefix = 'arp:amqp:test:';
-const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const redis = redisFixture();
+const rabbit = rabbitFixture();
 const ends: (() => Promise<void>)[] = [];
 
 afterEach(async () => {

@@ -5,10 +5,10 @@ import { operatorBrokerOnRabbit, type RabbitOperatorBroker } from '#io/brokers/r
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { processTimers } from '#io/process-timers.ts';
 import { amqpMessage as message } from '../support/amqp-messages.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const prefix = 'books:';
 const keys = new BrokerKeys(prefix);
 const opened: RabbitOperatorBroker[] = [];

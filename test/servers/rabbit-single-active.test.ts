@@ -12,10 +12,10 @@ import { operatorBrokerOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-bro
 import { SingleActiveQueues } from '#io/brokers/rabbitmq/single-active-queues.ts';
 import { DeclaredQueues } from '#io/brokers/rabbitmq/declared-queues.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const ends: (() => Promise<unknown>)[] = [];
 let labs = 0;
 

@@ -7,12 +7,12 @@ import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/ra
 import { DeclaredQueues } from '#io/brokers/rabbitmq/declared-queues.ts';
 import { Settler } from '#worker/runtime/settler.ts';
 import { amqpMessage as message } from '../support/amqp-messages.ts';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
 /** What a worker does with a message for a queue that is full or deleted, or that waits for an earlier settlement. */
 
-const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const prefix = 'arp:amqp:full:';
 const log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const ends: (() => Promise<unknown>)[] = [];

@@ -12,7 +12,7 @@ import {
   type QueueWish,
 } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { amqpMessage as message } from '../support/amqp-messages.ts';
-import { rabbitOfFile, rabbitReleases } from '../support/rabbitmq.ts';
+import { rabbitFixture, rabbitReleases } from '../support/rabbitmq.ts';
 import { openTcpSwitch } from '../support/tcp-switch.ts';
 
 const types = ['classic', 'quorum'] as const;
@@ -20,7 +20,7 @@ const never = new AbortController().signal;
 const idsOf = (deliveries: readonly AmqpDelivery[]) => deliveries.map(({ text }) => messageId(text));
 
 describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
-  const rabbit = rabbitOfFile(release);
+  const rabbit = rabbitFixture(release);
   const ends: (() => unknown)[] = [];
   afterAll(() => Promise.all(ends.map((end) => end())));
 

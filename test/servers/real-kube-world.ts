@@ -28,8 +28,8 @@ export async function openRealKube(cluster: ApiCluster): Promise<KubeWorld> {
     settled: (promise) => promise,
     until: (what, withinMs, holds) => until(what, Math.max(withinMs, MOST_MS), () => Promise.resolve(holds())),
     network: {
-      lists: () => api.asked.filter((url) => !isWatch(url) && url.includes('limit=500')).length,
-      watches: () => api.asked.filter(isWatch).length,
+      lists: () => api.requests.filter((url) => !isWatch(url) && url.includes('limit=500')).length,
+      watches: () => api.requests.filter(isWatch).length,
       failing: (isFailing) => api.fail(isFailing ? () => failed : undefined),
       throttleNextWatch: (seconds) => {
         let isNext = true;
@@ -40,7 +40,7 @@ export async function openRealKube(cluster: ApiCluster): Promise<KubeWorld> {
         });
       },
       cut: () => api.cut(),
-      mute: () => api.mute(),
+      mute: () => api.stall(),
       // The server keeps its past for minutes, but none from before it began.
       forgetPast: () => {
         api.rewriteNextWatch((url) => url.replace(/resourceVersion=\d+/, 'resourceVersion=1'));

@@ -5,7 +5,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { Reflector } from '#io/kube/reflector.ts';
 import type { Resource } from '#io/kube/resource.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { openFaultyApi, type FaultyAnswer, type FaultyApi } from '../support/faulty-api.ts';
+import { openFaultyApi, type InjectedResponse, type FaultyApi } from '../support/faulty-api.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 interface ConfigMap extends KubeObject {
@@ -71,11 +71,11 @@ function get(name: string): ConfigMap | undefined {
 async function untilKnown(name: string): Promise<void> {
   await until(`${name} is known`, 60_000, () => Promise.resolve(get(name) !== undefined));
 }
-function statusAnswer(code: number, reason: string, headers: Record<string, string> = {}): FaultyAnswer {
+function statusAnswer(code: number, reason: string, headers: Record<string, string> = {}): InjectedResponse {
   return { status: code, headers, body: JSON.stringify({ kind: 'Status', code, reason, message: reason }) };
 }
 function lists(): number {
-  return api.asked.filter((url) => url.includes('limit=500')).length;
+  return api.requests.filter((url) => url.includes('limit=500')).length;
 }
 
 /** What only a network does; the rest is in the suite that a simulated API server passes, too. */
@@ -88,7 +88,7 @@ describe('a reflector', () => {
     },
     { why: 'or a line cannot be read', answer: { status: 200, body: '{"type":"ADDED","object":{"metadata":{"na\n' } },
   ])('lists anew when the past is forgotten, $why', async ({ answer }) => {
-    api.forget();
+    api.clearRequests();
     let isFirst = true;
     api.fail((url) => {
       if (!isFirst || !url.includes('watch=true')) return undefined;

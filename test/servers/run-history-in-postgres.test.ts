@@ -5,9 +5,9 @@ import type { HistoryLocation } from '#io/history/redis/redis-history.ts';
 import { forgetUncopied, readUncopied } from '#io/history/redis/uncopied-runs.ts';
 import { addToPlace, day, partsOf, runHistorySuite, uidsIn, type Ended } from '../conformance/run-history-suite.ts';
 import { startPostgres, type RunningPostgres } from '../support/postgres.ts';
-import { redisOfFile } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis-of-file.ts';
 
-const redis = redisOfFile();
+const redis = redisFixture();
 let server: RunningPostgres;
 let postgres: PostgresHistory;
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Faults } from '../../tools/simulation/kernel/faults.ts';
-import { Aftermath, anyFault, hindering } from '../../tools/simulation/oracle/aftermath.ts';
+import { Aftermath, anyFault, operatorAffectingFaults } from '../../tools/simulation/oracle/aftermath.ts';
 
 type Fault = readonly [kind: string, fromSeconds: number, forSeconds: number];
 
@@ -13,19 +13,19 @@ function after(struck: readonly Fault[], nowSeconds: number): Aftermath {
     faults.record(`${kind}!${nth}`);
     faults.lasts(`${kind}!${nth}`, forSeconds * 1_000);
   }
-  return new Aftermath(faults.spells, () => nowSeconds * 1_000);
+  return new Aftermath(faults.windows, () => nowSeconds * 1_000);
 }
 
 test.for([
   ['RedisOutage', 45],
   ['ApiOutage', 90],
 ] as const)('%s from 10 s to 30 s is an excuse up to %i s', ([kind, lastSeconds]) => {
-  const lasts = (seconds: number): boolean => after([[kind, 10, 20]], seconds).lasts(hindering);
+  const lasts = (seconds: number): boolean => after([[kind, 10, 20]], seconds).isActive(operatorAffectingFaults);
   expect([9, 10, lastSeconds, lastSeconds + 0.001].map(lasts)).toEqual([false, true, true, false]);
 });
 
 test('the failure of a worker is no excuse for being late', () => {
-  expect(after([['WorkerSlow', 10, 20]], 15).lasts(hindering)).toBe(false);
+  expect(after([['WorkerSlow', 10, 20]], 15).isActive(operatorAffectingFaults)).toBe(false);
 });
 
 const twoAndOne: readonly Fault[] = [

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { smallWorld } from '../../tools/simulation/exhaustive.ts';
 import type { FaultKind } from '../../tools/simulation/kernel/faults.ts';
-import { looseChain } from '../../tools/simulation/recovery-bugs.ts';
-import { count, emptyTally } from '../../tools/simulation/report.ts';
+import { immutableChain } from '../../tools/simulation/recovery-bugs.ts';
+import { addToTally, emptyTally } from '../../tools/simulation/report.ts';
 import { runSeed } from '../../tools/simulation/seed-run.ts';
 
 test('a run that nobody remembers ends as DataLost if its checkpoint was too large', async () => {
@@ -10,9 +10,9 @@ test('a run that nobody remembers ends as DataLost if its checkpoint was too lar
     ['RedisWiped', 4],
     ['OperatorCrash', 3],
   ]);
-  const options = smallWorld(looseChain(6), { strengths, taskMs: 1_500, faultsEndMs: 60_000, hasNoCheckpoints: true });
+  const options = smallWorld(immutableChain(6), { strengths, taskMs: 1_500, faultsEndMs: 60_000, hasNoCheckpoints: true });
   const tally = emptyTally();
-  for (let seed = 1; seed <= 20; seed += 1) count(tally, await runSeed(seed, options));
+  for (let seed = 1; seed <= 20; seed += 1) addToTally(tally, await runSeed(seed, options));
   const { failures, uses } = tally;
   expect(failures).toEqual([]);
   expect(uses['NoCheckpointLeft']).toBeGreaterThan(0);
@@ -23,7 +23,7 @@ test('a task whose result keeps vanishing fails, and the judge says why it accep
     ['ResultVanishes', 1],
     ['HintLost', 1],
   ]);
-  const options = smallWorld(looseChain(1), { strengths, faultsEndMs: 600_000 });
+  const options = smallWorld(immutableChain(1), { strengths, faultsEndMs: 600_000 });
   const { violation, findings } = await runSeed(1, options);
   expect(violation).toBeUndefined();
   expect([...findings.uses.keys()]).toContain('LostAttempt');

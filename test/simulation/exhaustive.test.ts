@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Canvas, Task } from '../../tools/simulation/canvas/canvas.ts';
 import { tryAllInterleavings } from '../../tools/simulation/every-order.ts';
-import { crashedAt, effectsOf, smallWorld } from '../../tools/simulation/exhaustive.ts';
+import { runWithCrash, countOperatorCalls, smallWorld } from '../../tools/simulation/exhaustive.ts';
 
 function task(name: string, more: Partial<Task> = {}): Task {
   const bare = {
@@ -63,11 +63,11 @@ const needsMoreThanCrash = ['WithdrawnTooLate', 'WritesAfterFault', 'UnevenAfter
 describe('every crash point', () => {
   test.each(cases)('$name (outbox: $isElsewhere)', async ({ canvas, isElsewhere }) => {
     const options = smallWorld(canvas, { isElsewhere });
-    const effects = await effectsOf(1, options);
+    const effects = await countOperatorCalls(1, options);
     expect(effects).toBeGreaterThan(10);
     for (let effect = 1; effect <= effects; effect += 1) {
       for (const when of ['Before', 'After'] as const) {
-        const { violation, findings } = await crashedAt(1, { effect, when }, options);
+        const { violation, findings } = await runWithCrash(1, { effect, when }, options);
         expect(violation === undefined ? '' : `crash ${when} call ${effect}: ${violation}`).toBe('');
         expect(
           needsMoreThanCrash.filter((name) => findings.uses.has(name)),

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
 import { Findings } from '../../tools/simulation/oracle/findings.ts';
-import { minCheckedPercent, promiseNames } from '../../tools/simulation/oracle/promises.ts';
+import { minCheckedPercent, invariantNames } from '../../tools/simulation/oracle/promises.ts';
 import { emptyTally } from '../../tools/simulation/report.ts';
-import { tooSeldomChecked } from '../../tools/simulation/strictness.ts';
+import { findUndercheckedInvariants } from '../../tools/simulation/strictness.ts';
 
 const why = (): string => 'it is late';
 
 test('a broken promise is a violation unless an allowance applies', () => {
-  expect(() => new Findings().hold('P32', false, why, { QueueFull: false })).toThrow('P32: it is late');
+  expect(() => new Findings().assert('P32', false, why, { QueueFull: false })).toThrow('P32: it is late');
 });
 
 test('an allowance is counted only when it is needed, and a check under it does not count as one', () => {
   const findings = new Findings();
-  findings.hold('P32', true, why, { QueueFull: true });
-  findings.hold('P32', false, why, { Suspended: false, MaxParallel: true, QueueFull: true });
+  findings.assert('P32', true, why, { QueueFull: true });
+  findings.assert('P32', false, why, { Suspended: false, MaxParallel: true, QueueFull: true });
   expect([...findings.uses]).toEqual([['MaxParallel', 1]]);
   expect([...findings.checked]).toEqual([]);
-  findings.hold('P32', true, why, { QueueFull: false });
+  findings.assert('P32', true, why, { QueueFull: false });
   expect([...findings.checked]).toEqual(['P32']);
 });
 
@@ -24,12 +24,12 @@ test('no allowance excuses a judge that falls over', () => {
   const judge = (): void => {
     throw new TypeError('no such step');
   };
-  expect(() => new Findings().holdTo('P4', judge, { EarlierValues: true })).toThrow(TypeError);
+  expect(() => new Findings().assertWith('P4', judge, { EarlierValues: true })).toThrow(TypeError);
 });
 
-test.each(promiseNames)('%s is reported when it is checked in fewer worlds than its recorded share', (promise) => {
+test.each(invariantNames)('%s is reported when it is checked in fewer worlds than its recorded share', (promise) => {
   const seeds = 10_000;
-  const checked = Object.fromEntries(promiseNames.map((each) => [each, seeds]));
+  const checked = Object.fromEntries(invariantNames.map((each) => [each, seeds]));
   checked[promise] = Math.floor((seeds * minCheckedPercent[promise]) / 200);
-  expect(tooSeldomChecked({ ...emptyTally(), seeds, checked })).toEqual([expect.stringMatching(`^${promise} `)]);
+  expect(findUndercheckedInvariants({ ...emptyTally(), seeds, checked })).toEqual([expect.stringMatching(`^${promise} `)]);
 });

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { courseOf, OPERATOR_AWAY_MS, type Fault, type Setting } from '../../tools/simulation/sent/forced-takeover.ts';
+import { runTakeover, OPERATOR_AWAY_MS, type TakeoverFault, type TakeoverSetting } from '../../tools/simulation/sent/forced-takeover.ts';
 
-const always: readonly Fault[] = ['WorkersDie', 'Duplicate', 'TwoLeaders'];
-const crashes: readonly Fault[] = ['CrashAfterFreeze', 'CrashAfterRestore', 'CrashAfterAdopt'];
+const always: readonly TakeoverFault[] = ['WorkersDie', 'Duplicate', 'TwoLeaders'];
+const crashes: readonly TakeoverFault[] = ['CrashAfterFreeze', 'CrashAfterRestore', 'CrashAfterAdopt'];
 
-const rows: readonly (readonly [name: string, setting: Setting, ...faults: Fault[]])[] = [
+const rows: readonly (readonly [name: string, setting: TakeoverSetting, ...faults: TakeoverFault[]])[] = [
   ['a chain', { shape: 'chain', sender: 'Client' }, 'None', ...always, ...crashes],
-  ['a chord', { shape: 'chord', sender: 'SendTask', givesIds: true, isElsewhere: true }, ...always, 'WorkersStall'],
+  ['a chord', { shape: 'chord', sender: 'SendTask', hasClientTaskIds: true, isElsewhere: true }, ...always, 'WorkersStall'],
   ['a group that fails', { shape: 'group', sender: 'Client', fails: true, reportsStarted: true }, 'WorkersDie'],
   ['a chain with a callback', { shape: 'handlers', sender: 'Client' }, 'None'],
   ['a chain whose errback the engine calls', { shape: 'handlers', sender: 'SendTask', fails: true }, 'WorkersDie'],
@@ -23,19 +23,19 @@ const rows: readonly (readonly [name: string, setting: Setting, ...faults: Fault
     'WorkersDie',
   ],
   ['a chain with a countdown', { shape: 'countdown', sender: 'Client' }, 'None'],
-  ['a chain whose task asks for a retry', { shape: 'retry', sender: 'SendTask', givesIds: true }, 'None'],
+  ['a chain whose task asks for a retry', { shape: 'retry', sender: 'SendTask', hasClientTaskIds: true }, 'None'],
 ];
 
 describe('a worker-driven run keeps every promise', () => {
   test.for(rows)('wherever the engine takes it over: %s', async ([, setting, ...faults]) => {
-    const { points, ...unforced } = await courseOf(setting);
+    const { points, ...unforced } = await runTakeover(setting);
     expect(unforced).toMatchObject({ violation: undefined, wasTakenOver: setting.fails === true, struck: [] });
     const state = setting.fails ? 'Failed' : 'Succeeded';
     expect(points.length).toBeGreaterThan(6);
     const broken: string[] = [];
     for (const fault of faults) {
       const courses = [];
-      for (const at of points.keys()) courses.push(await courseOf(setting, { fault, at }));
+      for (const at of points.keys()) courses.push(await runTakeover(setting, { fault, at }));
       broken.push(
         ...courses.flatMap(({ violation }, at) => (violation ? `${fault} at ${points[at]}: ${violation}` : [])),
       );
@@ -50,11 +50,11 @@ describe('a worker-driven run keeps every promise', () => {
   });
 
   test('and leaves one result for each task, and that of the canvas', async () => {
-    expect(await courseOf({ shape: 'chain', sender: 'Client', givesIds: true })).toMatchObject({ results: 4 });
+    expect(await runTakeover({ shape: 'chain', sender: 'Client', hasClientTaskIds: true })).toMatchObject({ results: 4 });
   });
 
   test.for(['chain', 'chord'] as const)('and a %s ends while no operator runs', async (shape) => {
-    const { violation, struck, tookMs } = await courseOf({ shape, sender: 'Client' }, { fault: 'NoOperator', at: 0 });
+    const { violation, struck, tookMs } = await runTakeover({ shape, sender: 'Client' }, { fault: 'NoOperator', at: 0 });
     expect([violation, struck]).toEqual([undefined, ['OperatorCrash']]);
     expect(tookMs).toBeLessThan(OPERATOR_AWAY_MS / 10);
   });

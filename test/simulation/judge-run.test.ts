@@ -8,7 +8,7 @@ import type { Task } from '../../tools/simulation/canvas/canvas.ts';
 import { Aftermath } from '../../tools/simulation/oracle/aftermath.ts';
 import type { EndedRun } from '../../tools/simulation/oracle/ended-run.ts';
 import { Findings } from '../../tools/simulation/oracle/findings.ts';
-import { judgeRun } from '../../tools/simulation/oracle/judge-run.ts';
+import { checkRun } from '../../tools/simulation/oracle/judge-run.ts';
 import { WorkflowCase } from '../../tools/simulation/oracle/workflow-case.ts';
 
 const task: Task = {
@@ -22,7 +22,7 @@ function endedRun({ cancelled, losses, kept }: { cancelled: Cancelled; losses: n
   workflow.key = 'team/w0';
   const place = { step: 0, member: 0, round: 0, attempt: 0 };
   workflow.executions.push({ ...place, task: 't1', args: [], kwargs: '{}', succeeded: true, text: '1' });
-  workflow.sent.push({ ...place, queue: 'default', change: 1, losses: 0, atMs: 0, isHindered: true });
+  workflow.sent.push({ ...place, queue: 'default', change: 1, losses: 0, atMs: 0, isAfterFault: true });
   const head = {
     uid: '',
     rev: 1,
@@ -52,18 +52,18 @@ function endedRun({ cancelled, losses, kept }: { cancelled: Cancelled; losses: n
 
 describe('the result of a run that succeeded', () => {
   test('may be gone when Redis forgot it and the run was cancelled', () => {
-    expect(judgeRun(endedRun({ cancelled: 'Cancelled', losses: 1 }))).toBe('Succeeded');
+    expect(checkRun(endedRun({ cancelled: 'Cancelled', losses: 1 }))).toBe('Succeeded');
   });
 
   test.each([
     { why: 'Redis forgot nothing', cancelled: 'Cancelled', losses: 0 },
     { why: 'its task could run again', cancelled: '', losses: 1 },
   ] as const)('may not be gone when $why', ({ cancelled, losses }) => {
-    expect(() => judgeRun(endedRun({ cancelled, losses }))).toThrow(ResultLost);
+    expect(() => checkRun(endedRun({ cancelled, losses }))).toThrow(ResultLost);
   });
 
   test('is what its task returned, also after a loss and a cancel', () => {
-    expect(judgeRun(endedRun({ cancelled: 'Cancelled', losses: 1, kept: '1' }))).toBe('Succeeded');
-    expect(() => judgeRun(endedRun({ cancelled: 'Cancelled', losses: 1, kept: '2' }))).toThrow('P4');
+    expect(checkRun(endedRun({ cancelled: 'Cancelled', losses: 1, kept: '1' }))).toBe('Succeeded');
+    expect(() => checkRun(endedRun({ cancelled: 'Cancelled', losses: 1, kept: '2' }))).toThrow('P4');
   });
 });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { runSeeds } from '../../tools/simulation/many-seeds.ts';
 import { allowances } from '../../tools/simulation/oracle/allowances.ts';
-import { neverMet, rarelyMet } from '../../tools/simulation/oracle/coverage.ts';
+import { findUncovered, rarelyCovered } from '../../tools/simulation/oracle/coverage.ts';
 import { fixedSeeds } from '../../tools/simulation/seeds.ts';
-import { strictnessText, tooSeldomChecked } from '../../tools/simulation/strictness.ts';
+import { formatStrictness, findUndercheckedInvariants } from '../../tools/simulation/strictness.ts';
 
 const { count } = fixedSeeds;
 
@@ -16,15 +16,15 @@ describe('the engine, in simulated worlds', () => {
   test(`keeps every promise in ${count} fixed ones, before judges as strict as recorded, goes the same way twice, and what is to be tried occurs`, async () => {
     const tally = await runSeeds({ ...fixedSeeds, twice: 200 });
     const { seeds, failures, faults, coverage, excused } = tally;
-    console.log(strictnessText(tally));
+    console.log(formatStrictness(tally));
     const commands = failures.map(({ seed, violation }) => `npm run simulate -- --seed ${seed} --trace: ${violation}`);
     expect(commands).toEqual([]);
     expect(seeds).toBe(count);
     // Worlds in which nothing goes wrong would prove nothing.
     const struck = Object.values(faults).reduce((sum, times) => sum + times, 0);
     expect(struck).toBeGreaterThan(count);
-    expect(neverMet(faults, coverage).filter((each) => !rarelyMet.has(each))).toEqual([]);
-    expect(tooSeldomChecked(tally), 'promises below their share in tools/simulation/oracle/promises.ts').toEqual([]);
+    expect(findUncovered(faults, coverage).filter((each) => !rarelyCovered.has(each))).toEqual([]);
+    expect(findUndercheckedInvariants(tally), 'promises below their share in tools/simulation/oracle/promises.ts').toEqual([]);
     const drifted = Object.entries(allowances)
       .filter(([name, { worlds }]) => !isNear(excused[name] ?? 0, worlds))
       .map(([name, { worlds }]) => `${name}: ${excused[name] ?? 0} worlds, recorded ${worlds}`);
@@ -46,8 +46,8 @@ describe('the engine, in simulated worlds', () => {
   });
 
   test('are held to trying everything: a world without faults or events is told of', () => {
-    expect(neverMet({}, {})).toContain('RedisWiped');
-    expect(neverMet({}, {})).toContain('Published × Running');
-    expect(neverMet({ RedisWiped: 1 }, { 'Published × Running': 3 })).not.toContain('RedisWiped');
+    expect(findUncovered({}, {})).toContain('RedisWiped');
+    expect(findUncovered({}, {})).toContain('Published × Running');
+    expect(findUncovered({ RedisWiped: 1 }, { 'Published × Running': 3 })).not.toContain('RedisWiped');
   });
 });

@@ -6,10 +6,10 @@ import { jobs } from '#operator/maintenance/jobs.ts';
 import type { Canvas } from '../../tools/simulation/canvas/canvas.ts';
 import { smallWorld } from '../../tools/simulation/exhaustive.ts';
 import { Actor } from '../../tools/simulation/kernel/actor.ts';
-import { Chance } from '../../tools/simulation/kernel/chance.ts';
-import { replaced } from '../../tools/simulation/replaced.ts';
+import { SeededRandom } from '../../tools/simulation/kernel/chance.ts';
+import { patchMethod } from '../../tools/simulation/replaced.ts';
 import { namespace } from '../../tools/simulation/surroundings.ts';
-import { drawSwarm, type Swarm } from '../../tools/simulation/swarm.ts';
+import { drawSwarmConfig, type SwarmConfig } from '../../tools/simulation/swarm.ts';
 import { World } from '../../tools/simulation/world.ts';
 
 const bare = { args: [], kwargs: '{}', immutable: false, link: [], linkError: [] };
@@ -23,8 +23,8 @@ const pool = {
 };
 
 /** A world with one task, in which nothing happens but what the test adds. */
-function worldWith(change: Partial<Swarm>) {
-  const swarm = smallWorld(oneTask, change).swarm!(drawSwarm(new Chance(1, 'swarm'), { kinds: [] }));
+function worldWith(change: Partial<SwarmConfig>) {
+  const swarm = smallWorld(oneTask, change).swarm!(drawSwarmConfig(new SeededRandom(1, 'swarm'), { kinds: [] }));
   const told: { readonly atMs: number; readonly what: string }[] = [];
   const world = new World({ seed: 1, swarm, canvases: [oneTask], tell: (atMs, _, what) => told.push({ atMs, what }) });
   return {
@@ -61,7 +61,7 @@ test('every job works in a simulated leader, except those for servers that no wo
         return work && { ...work, onConnection: (scope) => noting(name, work.onConnection?.(scope)) };
       };
     };
-    onTestFinished(replaced<Record<string, Job>, string>(jobs, name, noted));
+    onTestFinished(patchMethod<Record<string, Job>, string>(jobs, name, noted));
   }
   const { world, at, busyPod } = worldWith({ pool, taskMs: 60_000 });
   // One job has work only when a pod has ended.

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { plantedBugs } from '../../tools/simulation/planted-bugs.ts';
 import { runSeed } from '../../tools/simulation/seed-run.ts';
-import { shrunkScript } from '../../tools/simulation/shrink.ts';
+import { shrinkFaults } from '../../tools/simulation/shrink.ts';
 
 test('a failing seed is brought down to the faults that it takes, and fails with them alone', async () => {
   const { options } = plantedBugs['edgeTriggeredFinish']!;
   for (let seed = 1; ; seed += 1) {
     const { violation, struck } = await runSeed(seed, options);
     if (violation === undefined || struck.length < 2) continue;
-    const script = await shrunkScript(seed, struck, options);
+    const script = await shrinkFaults(seed, struck, options);
     expect(script.length).toBeLessThan(struck.length);
     expect((await runSeed(seed, { ...options, only: new Set(script) })).violation).toBeDefined();
     for (const key of script) {

@@ -3,16 +3,16 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { smallWorld } from '../../tools/simulation/exhaustive.ts';
 import { Actor } from '../../tools/simulation/kernel/actor.ts';
-import { Chance } from '../../tools/simulation/kernel/chance.ts';
-import { looseChain } from '../../tools/simulation/recovery-bugs.ts';
-import type { Remains } from '../../tools/simulation/servers/fake-redis.ts';
-import { drawSwarm } from '../../tools/simulation/swarm.ts';
+import { SeededRandom } from '../../tools/simulation/kernel/chance.ts';
+import { immutableChain } from '../../tools/simulation/recovery-bugs.ts';
+import type { SurvivingData } from '../../tools/simulation/servers/fake-redis.ts';
+import { drawSwarmConfig } from '../../tools/simulation/swarm.ts';
 import { World } from '../../tools/simulation/world.ts';
 
 const fate = new Actor('fate');
 interface Loss {
   readonly atMs: number;
-  readonly remains: Remains;
+  readonly remains: SurvivingData;
   /** Of a replica. */
   readonly lagMs: number;
   /** Redis restarts once more, so the new leader opens its connection anew while it cannot write its old copy. */
@@ -27,8 +27,8 @@ const caughtUpAtMs = 20_000;
  * takes over, and then hears the others one by one.
  */
 function worldWithStaleStandby(heard: number, { atMs: lostAtMs, remains, lagMs, restartsAtMs }: Loss): World {
-  const small = smallWorld(looseChain(8), { taskMs: 3_000, hasNoCheckpoints: false }).swarm!;
-  const swarm = small(drawSwarm(new Chance(1, 'swarm'), { kinds: [] }));
+  const small = smallWorld(immutableChain(8), { taskMs: 3_000, hasNoCheckpoints: false }).swarm!;
+  const swarm = small(drawSwarmConfig(new SeededRandom(1, 'swarm'), { kinds: [] }));
   let clients = 0;
   const until = (atMs: number): Promise<void> =>
     new Promise((resolve) => world.timeline.at(atMs, fate, 'late', resolve));
@@ -51,14 +51,14 @@ function worldWithStaleStandby(heard: number, { atMs: lostAtMs, remains, lagMs, 
     return Object.assign(client, { watch, call });
   };
   const kube = (client: KubeClient): KubeClient => ((clients += 1) === 2 ? lagging(client) : client);
-  const world: World = new World({ seed: 1, swarm, canvases: [looseChain(8)], kube });
+  const world: World = new World({ seed: 1, swarm, canvases: [immutableChain(8)], kube });
   world.timeline.at(lostAtMs, fate, 'loss', () => {
     world.faults.record('OperatorCrash!0');
     world.leadership.crash(world.operators[0]!, world.faults.lasts('OperatorCrash!0', 30_000));
     world.home.stop();
     world.home.start(remains, lagMs);
     world.oracle.homeLostData();
-    world.fleet.remember();
+    world.fleet.restoreRegistrations();
   });
   if (restartsAtMs !== undefined)
     world.timeline.at(restartsAtMs, fate, 'restart', () => {

@@ -11,19 +11,19 @@ function turn(uid: string, nowMs: number, request: object): FairnessSample {
     after: { ledger: new Map([['q', 1]]), head: { cancelled: '' } },
     nowMs,
     latencyMs: 1,
-    isCalm: true,
+    isFaultFree: true,
   } as unknown as FairnessSample;
 }
 
 /** One run sends a hundred tasks, each of which fails in this way after this time, while the other sends none. */
 function sendHundred(failure: string, afterMs: number): void {
   const judge = new FairnessChecker('q', { coverage: new Coverage(), findings: new Findings() });
-  judge.took(turn('waiting', 0, {}));
+  judge.onRunChanged(turn('waiting', 0, {}));
   for (let at = 0; at < 100; at += 1) {
-    judge.took(
+    judge.onRunChanged(
       turn('sending', at * afterMs, { publishes: [{ at, dispatch: { by: 'Store', destination: { queue: 'q' } } }] }),
     );
-    judge.took(
+    judge.onRunChanged(
       turn('sending', (at + 1) * afterMs, { records: [{ at, keep: JSON.stringify({ exc: { exc_type: failure } }) }] }),
     );
   }

@@ -27,13 +27,13 @@ describe('the slots that an operator may know of', () => {
 });
 
 test.each([
-  { least: 0, most: 0, takenLately: 0, may: 64 + 3, why: 'no worker is known' },
-  { least: 18, most: 18, takenLately: 0, may: 2 * 18 + 16 + 9 + 18, why: '18 slots are, and may all be free' },
-  { least: 0, most: 18, takenLately: 0, may: 2 * 18 + 16 + 9 + 18, why: '18 slots have just come or gone' },
-  { least: 0, most: 2, takenLately: 0, handedBack: 5, may: 64 + 3 + 5, why: 'slots went and handed five back' },
-  { least: 0, most: 2, takenLately: 0, may: 64 + 3, why: 'few are, and a moment ago none was' },
-  { least: 2, most: 2, takenLately: 0, may: 2 * 2 + 16 + 1 + 3, why: 'few are, for long' },
-  { least: 2, most: 2, takenLately: 50, may: 50 + 1 + 3, why: 'they are so fast' },
-])('$may messages of three runs may wait where $why', ({ least, most, takenLately, handedBack = 0, may }) => {
-  expect(maxWaiting({ slots: { min: least, max: most }, takenLately, handedBack, runs: 3 })).toBe(may);
+  { least: 0, most: 0, recentClaims: 0, may: 64 + 3, why: 'no worker is known' },
+  { least: 18, most: 18, recentClaims: 0, may: 2 * 18 + 16 + 9 + 18, why: '18 slots are, and may all be free' },
+  { least: 0, most: 18, recentClaims: 0, may: 2 * 18 + 16 + 9 + 18, why: '18 slots have just come or gone' },
+  { least: 0, most: 2, recentClaims: 0, handedBack: 5, may: 64 + 3 + 5, why: 'slots went and handed five back' },
+  { least: 0, most: 2, recentClaims: 0, may: 64 + 3, why: 'few are, and a moment ago none was' },
+  { least: 2, most: 2, recentClaims: 0, may: 2 * 2 + 16 + 1 + 3, why: 'few are, for long' },
+  { least: 2, most: 2, recentClaims: 50, may: 50 + 1 + 3, why: 'they are so fast' },
+])('$may messages of three runs may wait where $why', ({ least, most, recentClaims, handedBack = 0, may }) => {
+  expect(maxWaiting({ slots: { min: least, max: most }, recentClaims, handedBack, runs: 3 })).toBe(may);
 });

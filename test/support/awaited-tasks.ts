@@ -21,11 +21,11 @@ export async function describeAwaitedTasks(driver: DrivenRun, servers: Servers):
 async function describeStep({ driver, slot, step, attempt, id, messageId }: Outstanding, servers: Servers) {
   const [event] = await readAttemptEvents(servers, [id]);
   const [fields = new Map<string, string>()] = (await servers.results.openParts?.([id])) ?? [];
-  const own = await describeMessage(messageId, driver.run.queueOf(slot) ?? '', servers.broker);
+  const message = await describeMessage(messageId, driver.run.queueOf(slot) ?? '', servers.broker);
   const parts = (decodeOpenParts(fields) ?? []).map(async (part) => {
     return `  a task of its replacement: ${await describeMessage(part.id, part.queue, servers.broker)}`;
   });
-  const head = `step ${step}, attempt ${attempt}, last noted as ${event?.attempt ?? 'nothing'}: ${own}`;
+  const head = `step ${step}, attempt ${attempt}, last noted as ${event?.attempt ?? 'nothing'}: ${message}`;
   return [head, ...(await Promise.all(parts))].join('\n');
 }
 
@@ -33,7 +33,7 @@ async function describeMessage(id: string, queue: string, broker: OperatorBroker
   const ids = new Set([id]);
   const { waiting } = await broker.readDepths({ queues: [queue], podUids: [] });
   const presence = (await broker.find(queue, ids)).has(id) ? 'may be in' : 'is not in';
-  const { holders, workers } = await broker.ask(ids);
+  const { holders, workers } = await broker.queryWorkers(ids);
   const holder = holders.has(id) ? `${holders.get(id)} has it` : workers.ok ? 'no worker has it' : workers.error;
   return `${id} ${presence} queue ${queue} (waiting: ${waiting.get(queue) ?? 'unknown'}); ${holder}`;
 }

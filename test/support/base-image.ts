@@ -19,7 +19,7 @@ import { pushImage } from '../../scripts/images/push-image.ts';
 import { buildah } from '../../tools/cluster/buildah.ts';
 import { BASE_IMAGE, provideBase } from '../../tools/cluster/local-images.ts';
 
-const [OWN, OTHER] = process.arch === 'arm64' ? ['arm64', 'amd64'] : ['amd64', 'arm64'];
+const [HOST_ARCHITECTURE, OTHER_ARCHITECTURE] = process.arch === 'arm64' ? ['arm64', 'amd64'] : ['amd64', 'arm64'];
 
 /**
  * Pushes a base image to a registry, and resolves to its name. For the host's architecture it is the runnable base of
@@ -32,7 +32,7 @@ export function pushBaseImage(registryHost: string): Promise<string> {
     const { digest } = readImage(layout);
     const { mediaType = MANIFEST } = readJson(layout, digest) as Partial<Descriptor>;
     const size = readFileSync(blobPath(layout, digest)).length;
-    return [{ mediaType, digest, size, platform: { os: 'linux', architecture: OWN } }, await emptyBase(layout, OTHER)];
+    return [{ mediaType, digest, size, platform: { os: 'linux', architecture: HOST_ARCHITECTURE } }, await emptyBase(layout, OTHER_ARCHITECTURE)];
   });
 }
 

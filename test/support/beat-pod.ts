@@ -50,8 +50,8 @@ export class BeatLab {
     const { python, app } = this.#options;
     const celery = { app, pool: 'prefork', command: [python], beat: scheduler === undefined ? {} : { scheduler } };
     const { command = [], args = [] } = beatCommand({ celery } as WorkerPoolSpec);
-    const words = [...command, ...args].map((word) => word.replaceAll('$$', '$')) as [string, ...string[]];
-    const started = startBoundProcess(words, {
+    const argv = [...command, ...args].map((word) => word.replaceAll('$$', '$')) as [string, ...string[]];
+    const started = startBoundProcess(argv, {
       cwd: join(REPOSITORY, 'test/integration/celery'),
       env: {
         ...{ ARPEGGIO_POD_NAME: pod, ARPEGGIO_POD_UID: pod, ARPEGGIO_POOL: 'cpu', TMPDIR: this.#folder },

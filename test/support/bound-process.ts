@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { endWithFile } from './leftovers.ts';
 
-const KEPT_CHARACTERS = 4000;
+const MAX_OUTPUT_LENGTH = 4000;
 
 export type BoundProcessOptions = {
   readonly cwd?: string;
@@ -41,12 +41,12 @@ export function startBoundProcess(
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let text = '';
-  const keep = (chunk: Buffer): void => {
-    text = (text + chunk.toString()).slice(-KEPT_CHARACTERS);
+  const appendOutput = (chunk: Buffer): void => {
+    text = (text + chunk.toString()).slice(-MAX_OUTPUT_LENGTH);
   };
-  child.stdout.on('data', keep);
-  child.stderr.on('data', keep);
-  child.on('error', (error) => keep(Buffer.from(`${argv[0]} could not be started: ${error.message}\n`)));
+  child.stdout.on('data', appendOutput);
+  child.stderr.on('data', appendOutput);
+  child.on('error', (error) => appendOutput(Buffer.from(`${argv[0]} could not be started: ${error.message}\n`)));
   const onExit = (): void => killGroup(child);
   process.once('exit', onExit);
   child.once('exit', () => process.removeListener('exit', onExit));
@@ -61,10 +61,10 @@ export function boundToParent(argv: readonly [string, ...string[]]): readonly [s
 
 async function stop(child: ChildProcess, graceMs: number): Promise<void> {
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
-  const gone = once(child, 'exit');
+  const exited = once(child, 'exit');
   child.kill('SIGTERM');
   const timer = setTimeout(() => killGroup(child), graceMs);
-  await gone;
+  await exited;
   clearTimeout(timer);
   killGroup(child);
 }

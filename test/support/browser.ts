@@ -7,12 +7,12 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { chromiumProgram } from './chromium.ts';
 
-const WITHIN_MS = 90_000;
+const BROWSER_TIMEOUT_MS = 90_000;
 /** How long a page's scripts may run, in Chromium's virtual time, which pauses while the page loads a resource. */
-const SCRIPTS_MS = 3_000;
+const VIRTUAL_TIME_BUDGET_MS = 3_000;
 
 /** Without these flags, Chromium contacts its vendor's servers. */
-const quiet = [
+const offlineFlags = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
@@ -26,19 +26,19 @@ export function openPage(url: string): Promise<string> {
 }
 
 /** Saves a screenshot of a page as a PNG file. */
-export async function photographPage(url: string, file: string, size = '1280,720'): Promise<void> {
+export async function screenshotPage(url: string, file: string, size = '1280,720'): Promise<void> {
   await browse(url, [`--screenshot=${file}`, `--window-size=${size}`, '--hide-scrollbars']);
 }
 
-async function browse(url: string, words: readonly string[]): Promise<string> {
+async function browse(url: string, flags: readonly string[]): Promise<string> {
   const profile = mkdtempSync(join(tmpdir(), 'arpeggio-browser-'));
   // Chromium does not start as root with its sandbox.
   const asRoot = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
-  const time = `--virtual-time-budget=${SCRIPTS_MS}`;
-  const argv = ['--headless', '--disable-gpu', ...quiet, ...asRoot, `--user-data-dir=${profile}`, time, ...words, url];
+  const time = `--virtual-time-budget=${VIRTUAL_TIME_BUDGET_MS}`;
+  const argv = ['--headless', '--disable-gpu', ...offlineFlags, ...asRoot, `--user-data-dir=${profile}`, time, ...flags, url];
   try {
     const { stdout } = await promisify(execFile)(chromiumProgram, argv, {
-      timeout: WITHIN_MS,
+      timeout: BROWSER_TIMEOUT_MS,
       maxBuffer: 64 * 1024 * 1024,
     });
     return stdout;

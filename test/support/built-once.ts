@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { withLock } from '../../tools/cluster/lock.ts';
 
 /** The environment variable that names the folder with the builds of this Vitest run. */
-const BUILDS = 'ARPEGGIO_TEST_BUILDS';
+const BUILDS_FOLDER_VARIABLE = 'ARPEGGIO_TEST_BUILDS';
 
 /** Vitest's global setup: creates the folder before all test files, and returns the teardown that removes it. */
 export function setup(): () => void {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-builds-'));
-  process.env[BUILDS] = folder;
+  process.env[BUILDS_FOLDER_VARIABLE] = folder;
   return () => rmSync(folder, { recursive: true, force: true });
 }
 
@@ -20,16 +20,16 @@ export function setup(): () => void {
  */
 export async function builtOnce(name: string, build: (folder: string) => Promise<unknown>): Promise<string> {
   // Scripts that use the test fixtures, such as test/released/record.ts, run without Vitest and its global setup.
-  if (process.env[BUILDS] === undefined) process.once('exit', setup());
-  const folder = join(process.env[BUILDS] ?? '', name);
-  const whole = `${folder}.whole`;
-  if (existsSync(whole)) return folder;
+  if (process.env[BUILDS_FOLDER_VARIABLE] === undefined) process.once('exit', setup());
+  const folder = join(process.env[BUILDS_FOLDER_VARIABLE] ?? '', name);
+  const completeMarker = `${folder}.whole`;
+  if (existsSync(completeMarker)) return folder;
   await withLock(`${folder}.lock`, async () => {
-    if (existsSync(whole)) return;
+    if (existsSync(completeMarker)) return;
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder);
     await build(folder);
-    writeFileSync(whole, '');
+    writeFileSync(completeMarker, '');
   });
   return folder;
 }

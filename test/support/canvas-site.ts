@@ -36,9 +36,9 @@ export function messageOf(canvas: object, queue: string, id: string, kind: RunKi
   return encodeTaskMessage({ id, task: 'arpeggio.run', ...texts, queue, deliveryTag: id });
 }
 
-export type Site = Awaited<ReturnType<typeof siteIn>>;
+export type CanvasTestClient = Awaited<ReturnType<typeof canvasClientIn>>;
 
-interface Sending {
+interface SendOptions {
   readonly queue?: string;
   readonly id?: string;
   readonly kind?: RunKind;
@@ -48,13 +48,13 @@ interface Sending {
  * Returns helpers that send canvases, by default to the canvas queue `patient`, and observe them as a client and the
  * data API do.
  */
-export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, namespace: string, client: Redis) {
+export async function canvasClientIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, namespace: string, client: Redis) {
   const { metadata } = (await api.expect('GET', `/api/v1/namespaces/${namespace}`)) as Workflow;
   const location = { client, prefix: '', namespaceUid: metadata.uid };
   const stored = new RedisCanvasRunStore({ ...location, connection: 'arpeggio' });
   const results = new RedisResultStore({ ...location, openSubscriber: () => client });
-  const reading = { ref: { namespace, name: 'arpeggio' }, queues: [], servesHighestFirst: false };
-  const store = new CombinedCanvasRunReader({ ...reading, store: stored, results });
+  const readerOptions = { ref: { namespace, name: 'arpeggio' }, queues: [], servesHighestFirst: false };
+  const store = new CombinedCanvasRunReader({ ...readerOptions, store: stored, results });
   const resultOf = async (id: string): Promise<{ status?: string; result?: unknown }> =>
     JSON.parse((await client.get(`celery-task-meta-${id}`)) ?? '{}') as object;
   const kindOf = async (id: string): Promise<RunKind | undefined> => {
@@ -104,7 +104,7 @@ export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, 
   return {
     ...{ client, store, stored, resultOf, kindOf, tasksOf, hasEndedSmall, letWorkersDrive },
     past: () => redisHistoryStore(location).pageAfter(undefined, 1_000),
-    send: async (canvas: object, { queue = 'patient', id = randomUUID(), kind }: Sending = {}): Promise<string> => {
+    send: async (canvas: object, { queue = 'patient', id = randomUUID(), kind }: SendOptions = {}): Promise<string> => {
       await client.lpush(queue, messageOf(canvas, queue, id, kind));
       return id;
     },

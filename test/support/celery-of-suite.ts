@@ -4,7 +4,7 @@ import { afterAll, beforeAll } from 'vitest';
 import { startCeleryWorker, type CeleryRelease, type CeleryWorker } from './celery.ts';
 import { CeleryWorkflows } from './celery-workflows.ts';
 import { startLocalCelery, type LocalCelery } from './local-celery.ts';
-import type { RedisOfFile } from './redis-of-file.ts';
+import type { RedisFixture } from './redis-of-file.ts';
 
 /** The newest and the oldest supported Celery, and one release between them that differs from both. */
 export const celeryReleases: readonly CeleryRelease[] = ['5.7.0', '5.6.3', '5.2.7'];
@@ -14,7 +14,7 @@ export const celeryReleases: readonly CeleryRelease[] = ['5.7.0', '5.6.3', '5.2.
  * has its own Redis database. Call this where hooks can be registered, and call the returned getter inside a test or a
  * hook.
  */
-export function celeryOfSuite(redis: RedisOfFile, release: CeleryRelease, app: string): () => CeleryWorkflows {
+export function celeryWorkerFixture(redis: RedisFixture, release: CeleryRelease, app: string): () => CeleryWorkflows {
   let worker: CeleryWorker;
   let workflows: CeleryWorkflows;
   beforeAll(async () => {
@@ -30,8 +30,8 @@ export function celeryOfSuite(redis: RedisOfFile, release: CeleryRelease, app: s
 }
 
 /** The same with the engine and worker of `arpeggio run`, on separate Redis databases. */
-export function localCeleryOfSuite(
-  redis: RedisOfFile,
+export function localCeleryFixture(
+  redis: RedisFixture,
   release: CeleryRelease,
   app: string,
 ): { readonly workflows: () => CeleryWorkflows; readonly local: () => LocalCelery } {

@@ -46,8 +46,8 @@ export async function startCeleryPod(options: CeleryPodOptions): Promise<CeleryP
     return [name, value ?? (key === undefined ? fields[valueFrom?.fieldRef?.fieldPath ?? ''] : connection[key]) ?? ''];
   });
   const podEnv = { ...(Object.fromEntries(variables) as Record<string, string>), ARPEGGIO_CONNECTION_DIR: folder };
-  const words = [...command, ...args].map((word) => word.replaceAll('$$', '$'));
-  const process = startBoundProcess(words as [string, ...string[]], {
+  const argv = [...command, ...args].map((word) => word.replaceAll('$$', '$'));
+  const process = startBoundProcess(argv as [string, ...string[]], {
     cwd: options.workdir,
     env: { PYTHONDONTWRITEBYTECODE: '1', C_FORCE_ROOT: '1', ...options.env, ...podEnv },
   });

@@ -35,7 +35,7 @@ import type { LocalCelery } from './local-celery.ts';
 import { describeAwaitedTasks } from './awaited-tasks.ts';
 import { redisClient } from './run-stores.ts';
 
-const LISTENS_WITHIN_MS = 150_000;
+const SUBSCRIBE_TIMEOUT_MS = 150_000;
 
 /** How a Workflow ended. */
 export interface EndedWorkflow {
@@ -186,10 +186,10 @@ export class CeleryWorkflows {
    * second before that may be held by a worker whose shutdown the engine missed, and the engine would then notice its
    * loss only after ten minutes.
    */
-  async listenBy(spec: object): Promise<void> {
+  async warmUp(spec: object): Promise<void> {
     const first = await this.start(spec);
-    await first.endedWithin(LISTENS_WITHIN_MS);
-    await within(LISTENS_WITHIN_MS, this.#options.shutdownsSubscribed, () => 'the engine does not hear which workers leave');
+    await first.endedWithin(SUBSCRIBE_TIMEOUT_MS);
+    await withTimeout(SUBSCRIBE_TIMEOUT_MS, this.#options.shutdownsSubscribed, () => 'the engine does not hear which workers leave');
   }
 
   /** Starts a Workflow. With the UID of an existing run, resumes that run. */
@@ -221,9 +221,9 @@ export class CeleryWorkflows {
     driver.release();
     const configure = (changed: Partial<RunSettings>): void => driver.configure({ ...settings, ...changed });
     const ended = concluded.then(() => this.#ended(driver));
-    const whyNot = async (): Promise<string> =>
+    const describeTimeout = async (): Promise<string> =>
       `the Workflow has not ended: ${await describeAwaitedTasks(driver, { broker: this.#broker, results: this.#results })}`;
-    return { driver, configure, ended, endedWithin: (ms) => within(ms, ended, whyNot) };
+    return { driver, configure, ended, endedWithin: (ms) => withTimeout(ms, ended, describeTimeout) };
   }
 
   /** The calls that tasks of `semantics.py` and `recording.py` recorded, in order. */
@@ -268,11 +268,11 @@ export class CeleryWorkflows {
   }
 }
 
-async function within<T>(ms: number, awaited: Promise<T>, whyNot: () => string | Promise<string>): Promise<T> {
+async function withTimeout<T>(ms: number, awaited: Promise<T>, describeTimeout: () => string | Promise<string>): Promise<T> {
   const late = Promise.withResolvers<'Late'>();
   const timer = setTimeout(() => late.resolve('Late'), ms);
   const first = await Promise.race([awaited, late.promise]).finally(() => clearTimeout(timer));
-  if (first === 'Late') throw new Error(`after ${ms / 1000} s ${await whyNot()}`);
+  if (first === 'Late') throw new Error(`after ${ms / 1000} s ${await describeTimeout()}`);
   return first;
 }
 

@@ -11,8 +11,8 @@ import { startBoundProcess, type BoundProcess } from './bound-process.ts';
 import { BASELINE_PYTHON, NEWEST_PYTHON, OLDEST_PYTHON } from './python-interpreters.ts';
 import { pythonWith } from './python-venv.ts';
 
-const READY_WITHIN_MS = 150_000;
-const PYTHON_WITHIN_MS = 170_000;
+const READY_TIMEOUT_MS = 150_000;
+const PYTHON_TIMEOUT_MS = 170_000;
 const MAX_OUTPUT_BYTES = 64 * 1024 * 1024;
 
 /**
@@ -92,7 +92,7 @@ export type CeleryWorker = {
 export async function startCeleryWorker(options: CeleryWorkerOptions): Promise<CeleryWorker> {
   const python = await celeryPython(options);
   const name = `test-${randomUUID().slice(0, 8)}@localhost`;
-  const words = [
+  const workerArgs = [
     'worker',
     '--pool',
     options.pool ?? 'prefork',
@@ -101,10 +101,10 @@ export async function startCeleryWorker(options: CeleryWorkerOptions): Promise<C
     '--hostname',
     name,
   ];
-  const argv = [python, '-m', 'celery', '--app', moduleOf(options), ...words, '--queues', options.queues.join(',')];
+  const argv = [python, '-m', 'celery', '--app', moduleOf(options), ...workerArgs, '--queues', options.queues.join(',')];
   const listener = new Redis(options.redisUrl);
   try {
-    const { heard } = options.amqpUrl === undefined ? await announcement(listener, name) : { heard: undefined };
+    const { heard } = options.amqpUrl === undefined ? await subscribeToWorkerEvents(listener, name) : { heard: undefined };
     const settings = options.settings ?? [];
     const worker = startBoundProcess(
       [...argv, '--loglevel', (options.amqpUrl === undefined && options.logLevel) || 'INFO', ...settings] as [
@@ -116,7 +116,7 @@ export async function startCeleryWorker(options: CeleryWorkerOptions): Promise<C
         env: { ...environment(options), ...options.env },
       },
     );
-    await within(heard ?? saysReady(worker), worker);
+    await untilReady(heard ?? untilLogsReady(worker), worker);
     return { pid: worker.pid, output: () => worker.output(), stop: (graceMs) => worker.stop(graceMs) };
   } finally {
     listener.disconnect();
@@ -137,7 +137,7 @@ export async function runPython(options: PythonOptions, source: string): Promise
   const running = promisify(execFile)(python, ['-c', `${start}\n${source}`], {
     cwd: dirname(options.app),
     env: { ...process.env, ...environment(options), ...options.env },
-    timeout: PYTHON_WITHIN_MS,
+    timeout: PYTHON_TIMEOUT_MS,
     maxBuffer: MAX_OUTPUT_BYTES,
   });
   running.child.stdin?.end(options.input ?? '');
@@ -223,7 +223,7 @@ export function moduleOf({ app }: Pick<CeleryOptions, 'app'>): string {
 /**
  * Polls the worker's log. A worker on RabbitMQ sends its events there, so the Redis subscription would not see them.
  */
-async function saysReady(worker: BoundProcess): Promise<void> {
+async function untilLogsReady(worker: BoundProcess): Promise<void> {
   while (!/ ready\.$/m.test(worker.output())) await new Promise((resolve) => setTimeout(resolve, 50));
 }
 
@@ -236,7 +236,7 @@ function environment({ redisUrl, amqpUrl = redisUrl }: CeleryOptions): Record<st
  * Resolves when the subscription is active. The returned promise `heard` resolves at the first event from the worker
  * with this name.
  */
-async function announcement(listener: Redis, name: string): Promise<{ readonly heard: Promise<void> }> {
+async function subscribeToWorkerEvents(listener: Redis, name: string): Promise<{ readonly heard: Promise<void> }> {
   await listener.psubscribe('*celeryev/worker.*');
   const heard = new Promise<void>((resolve) => {
     listener.on('pmessage', (_pattern: string, _channel: string, text: string) => {
@@ -248,7 +248,7 @@ async function announcement(listener: Redis, name: string): Promise<{ readonly h
   return { heard };
 }
 
-function within(announced: Promise<void>, worker: BoundProcess): Promise<void> {
+function untilReady(announced: Promise<void>, worker: BoundProcess): Promise<void> {
   return new Promise((resolve, reject) => {
     const fail = (what: string): void => {
       clearTimeout(timer);
@@ -257,7 +257,7 @@ function within(announced: Promise<void>, worker: BoundProcess): Promise<void> {
       reject(new Error(`celery worker ${what}: ${worker.output()}`));
     };
     const ended = (code: number | null): void => fail(`ended with code ${String(code)}`);
-    const timer = setTimeout(() => fail(`did not announce itself within ${READY_WITHIN_MS} ms`), READY_WITHIN_MS);
+    const timer = setTimeout(() => fail(`did not announce itself within ${READY_TIMEOUT_MS} ms`), READY_TIMEOUT_MS);
     worker.child.once('exit', ended);
     void announced.then(() => {
       clearTimeout(timer);

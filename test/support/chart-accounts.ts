@@ -17,8 +17,8 @@ type Secret = {
 export async function renderChartSecrets(helm: string, namespaces: readonly string[]): Promise<Secret[]> {
   const values = `redis.enabled=true,redis.connectionNamespaces={${namespaces.join(',')}}`;
   const chart = join(REPOSITORY, 'charts', 'arpeggio');
-  const shown = ['--show-only', 'templates/redis.yaml'];
-  const manifests = loadAll(await runCommand(helm, ['template', 'arpeggio', chart, '--set', values, ...shown]));
+  const showOnly = ['--show-only', 'templates/redis.yaml'];
+  const manifests = loadAll(await runCommand(helm, ['template', 'arpeggio', chart, '--set', values, ...showOnly]));
   return (manifests as (Secret | null)[]).filter((each) => each?.stringData !== undefined) as Secret[];
 }
 

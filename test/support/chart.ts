@@ -14,7 +14,7 @@ export const operatorName = 'arpeggio-operator';
  * Kinds that are not installed, because the test runs the operator itself. Its ServiceAccount, its RBAC and the CRDs do
  * come from the chart.
  */
-const leftOut = new Set(['Deployment', 'PodDisruptionBudget', 'NetworkPolicy']);
+const skippedKinds = new Set(['Deployment', 'PodDisruptionBudget', 'NetworkPolicy']);
 
 type Manifest = { readonly kind: string; readonly metadata: { readonly name: string } };
 type OperatorDeployment = {
@@ -67,7 +67,7 @@ export async function installChart(
   const chart = join(checkout, 'charts', 'arpeggio');
   const rendered = run(cluster.helm, ['template', 'arpeggio', chart, '--namespace', operatorNamespace, ...settings]);
   const all = (loadAll(rendered) as (Manifest | null)[]).filter((manifest) => manifest !== null);
-  const manifests = all.filter(({ kind }) => !leftOut.has(kind));
+  const manifests = all.filter(({ kind }) => !skippedKinds.has(kind));
   const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: manifests });
   run(cluster.kubectl, ['--kubeconfig', cluster.kubeconfigPath, 'apply', '--server-side', '-f', '-'], list);
   for (const { metadata } of manifests.filter(({ kind }) => kind === 'CustomResourceDefinition')) {
@@ -75,7 +75,7 @@ export async function installChart(
     const path = `/apis/${group.join('.')}/v1alpha1/${plural}?limit=1`;
     await until(`${metadata.name} is served`, 60_000, async () => (await cluster.api.call('GET', path)).status === 200);
   }
-  if (manifests.some(({ kind }) => kind === 'ValidatingAdmissionPolicyBinding')) await untilJudged(cluster);
+  if (manifests.some(({ kind }) => kind === 'ValidatingAdmissionPolicyBinding')) await untilPoliciesEnforced(cluster);
   return {
     kubeconfigPath: await cluster.asServiceAccount(operatorNamespace, operatorName),
     operatorEnvironment: environmentOf(all),
@@ -86,7 +86,7 @@ export async function installChart(
  * The API server starts to enforce admission policies shortly after they are written, in the order of writing. So this
  * waits until the last one rejects an invalid Workflow.
  */
-async function untilJudged(cluster: ApiCluster): Promise<void> {
+async function untilPoliciesEnforced(cluster: ApiCluster): Promise<void> {
   const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${operatorNamespace}/workflows?dryRun=All`;
   const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': '{"args":[{"x":null}]}' };
   const refused = {

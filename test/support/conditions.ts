@@ -23,7 +23,7 @@ export async function readObject(
   return (await api.expect('GET', objectPath(kind, namespace, name))) as ObservedObject;
 }
 
-export type Wanted = {
+export type ExpectedCondition = {
   readonly kind: ResourceKind;
   readonly namespace: string;
   readonly name: string;
@@ -37,7 +37,7 @@ export type Wanted = {
  * Waits until a condition has this reason and resolves to the condition. The error after a timeout shows the conditions
  * at that time.
  */
-export async function untilCondition(api: KubeApi, wanted: Wanted): Promise<Condition> {
+export async function untilCondition(api: KubeApi, wanted: ExpectedCondition): Promise<Condition> {
   const { kind, namespace, name, type = 'Ready', reason, withinMs = 90_000 } = wanted;
   let conditions: readonly Condition[] = [];
   let found: Condition | undefined;

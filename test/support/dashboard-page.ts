@@ -3,7 +3,7 @@ import { chromium, type Browser, type BrowserContextOptions, type Page } from 'p
 import { chromiumProgram } from './chromium.ts';
 
 /** Generous, because a loaded machine can be slow to render even a simple page. */
-const PATIENCE_MS = 60_000;
+const BROWSER_TIMEOUT_MS = 60_000;
 
 /** Starts a browser that tests control. Each page gets its own profile. */
 export function startBrowser(): Promise<Browser> {
@@ -13,11 +13,11 @@ export function startBrowser(): Promise<Browser> {
     args: ['--disable-gpu', '--disable-software-rasterizer'],
     // Chromium does not start as root with its sandbox.
     chromiumSandbox: process.getuid?.() !== 0,
-    timeout: PATIENCE_MS,
+    timeout: BROWSER_TIMEOUT_MS,
   });
 }
 
-export interface Opening {
+export interface OpenPageOptions {
   /** The dashboard's base URL, with a trailing slash. */
   readonly url: string;
   readonly token: string;
@@ -27,14 +27,14 @@ export interface Opening {
 }
 
 /** Signs in to the dashboard with a token, and opens one of its pages. */
-export async function openDashboardPage(browser: Browser, { url, token, address, options }: Opening): Promise<Page> {
+export async function openDashboardPage(browser: Browser, { url, token, address, options }: OpenPageOptions): Promise<Page> {
   // Reduced motion, because the loading animation would otherwise be redrawn 60 times a second.
   const context = await browser.newContext({
     viewport: { width: 1360, height: 860 },
     reducedMotion: 'reduce',
     ...options,
   });
-  context.setDefaultTimeout(PATIENCE_MS);
+  context.setDefaultTimeout(BROWSER_TIMEOUT_MS);
   const page = await context.newPage();
   await signIn(page, `${url}#token=${token}`);
   await page.goto(`${url}${address}`);
@@ -49,17 +49,17 @@ const NETWORK_CHANGED = 'ERR_NETWORK_CHANGED';
 
 /** Resolves when the page shows "Live". Rejects with the page's exceptions and failed requests. */
 async function signIn(page: Page, link: string): Promise<void> {
-  const troubles: string[] = [];
+  const problems: string[] = [];
   const dropped = Promise.withResolvers<'Dropped'>();
-  page.on('pageerror', ({ stack, message }) => troubles.push(stack ?? message));
+  page.on('pageerror', ({ stack, message }) => problems.push(stack ?? message));
   page.on('requestfailed', (request) => {
     const error = request.failure()?.errorText ?? '';
-    troubles.push(`${request.url()}: ${error}`);
+    problems.push(`${request.url()}: ${error}`);
     if (error.includes(NETWORK_CHANGED)) dropped.resolve('Dropped');
   });
   const live = page.goto(link).then(() => page.getByText('Live', { exact: true }).waitFor({ state: 'attached' }));
   const outcome = await Promise.race([dropped.promise, live]).catch((error: unknown) => {
-    throw new Error(`the page is not live: ${troubles.join('; ')}`, { cause: error });
+    throw new Error(`the page is not live: ${problems.join('; ')}`, { cause: error });
   });
   if (outcome !== 'Dropped') return;
   await page.goto('about:blank');

@@ -4,7 +4,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 
 /** Objects of one namespace that the dashboard has to show. */
-export interface Sights {
+export interface TourObjects {
   readonly namespace: string;
   /** A Workflow that has ended and has not been deleted. */
   readonly workflow: string;
@@ -16,11 +16,11 @@ export interface Sights {
   /** The name of that task. */
   readonly task: string;
   /** Additional pages, for objects that not every namespace has. */
-  readonly more?: readonly Stop[];
+  readonly more?: readonly TourPage[];
 }
 
 /** A route after `#/`, the title of its page, and another element that the page must show. */
-type Stop = readonly [address: string, title: string, shown?: Locator];
+type TourPage = readonly [address: string, title: string, shown?: Locator];
 
 /**
  * Visits the pages, and fails unless each shows its object and no error. The signed-in user needs the role `edit`.
@@ -28,7 +28,7 @@ type Stop = readonly [address: string, title: string, shown?: Locator];
  */
 export async function tourDashboard(
   page: Page,
-  sights: Sights,
+  objects: TourObjects,
   onPage?: (address: string) => Promise<void>,
 ): Promise<void> {
   const main = page.getByRole('main');
@@ -36,7 +36,7 @@ export async function tourDashboard(
   const thrown: string[] = [];
   const onPageError = ({ message }: Error): void => void thrown.push(message);
   page.on('pageerror', onPageError);
-  for (const [address, title, shown = main] of [...stopsOf(main, sights), ...(sights.more ?? [])]) {
+  for (const [address, title, shown = main] of [...pagesOf(main, objects), ...(objects.more ?? [])]) {
     await page.goto(new URL(`#/${address}`, page.url()).href);
     try {
       for (const part of [main.getByRole('heading', { level: 1, name: title, exact: true }), shown])
@@ -53,7 +53,7 @@ export async function tourDashboard(
   page.off('pageerror', onPageError);
 }
 
-function stopsOf(main: Locator, { namespace, workflow, queue, pool, task, taskId }: Sights): readonly Stop[] {
+function pagesOf(main: Locator, { namespace, workflow, queue, pool, task, taskId }: TourObjects): readonly TourPage[] {
   const link = (name: string): Locator => main.getByRole('link', { name, exact: true });
   const run = `workflows/${namespace}/${workflow}`;
   return [

@@ -23,10 +23,10 @@ export interface ReasonCase {
 }
 
 /** The message of every sample condition. */
-export const said = 'as the operator said';
+export const conditionMessage = 'as the operator said';
 
 /** The reasons that come with the status True or Unknown. All others come with False. */
-const notFalse: Readonly<Record<string, Partial<Record<Condition['status'], string>>>> = {
+const reasonsByStatus: Readonly<Record<string, Partial<Record<Condition['status'], string>>>> = {
   'Workflow Succeeded': {
     True: 'Succeeded',
     Unknown:
@@ -57,7 +57,7 @@ type Make = (conditions: Condition[], reason: string) => Pick<ReasonCase, 'seen'
 /** Each object also has the fields that the operator writes together with the reason. */
 const makers: Readonly<Record<ResourceKind, Make>> = {
   Workflow: (conditions, reason) => {
-    const run = workflow(reason, said, { conditions, state: reason });
+    const run = workflow(reason, conditionMessage, { conditions, state: reason });
     return { seen: { runs: [observedRunOf(run, {})] }, why: whyWorkflow(run) };
   },
   WorkflowTemplate: (conditions) => {
@@ -65,7 +65,7 @@ const makers: Readonly<Record<ResourceKind, Make>> = {
     return { seen: { templates: [template] }, why: whyTemplate(template) };
   },
   CronWorkflow: (conditions, reason) => {
-    const failing = reason === 'Failing' ? { failing: { runs: 2, workflow: 'nightly-2', message: said } } : {};
+    const failing = reason === 'Failing' ? { failing: { runs: 2, workflow: 'nightly-2', message: conditionMessage } } : {};
     const behind = reason === 'Stuck' ? { behind: { workflow: 'nightly-1', skipped: 2 } } : {};
     const schedule = {
       metadata,
@@ -77,19 +77,19 @@ const makers: Readonly<Record<ResourceKind, Make>> = {
   TaskQueue: (conditions, reason) => {
     const moved =
       reason === 'TasksLeftBehind' ? { movedFrom: [{ connection: 'old', queueName: 'old', at, waiting: 1 }] } : {};
-    const own = queue(
+    const taskQueue = queue(
       'gpu',
       { conditions: [...conditions, ready], waiting: 1, ...moved },
       { paused: reason === 'Paused' },
     );
-    return { seen: { queues: [own] }, why: whyQueue(own) };
+    return { seen: { queues: [taskQueue] }, why: whyQueue(taskQueue) };
   },
   WorkerPool: (conditions, reason) => {
     const pods = { replicas: 2, readyReplicas: 2, slots: { busy: 2, free: 0 } };
-    const own = pool('gpu', { conditions: [...conditions, ready], ...pods }, { paused: reason === 'Paused' });
+    const workerPool = pool('gpu', { conditions: [...conditions, ready], ...pods }, { paused: reason === 'Paused' });
     const waiting = ['TooManyReplicas', 'Paused'].includes(reason) ? 1 : 0;
-    const seen = { pools: [own], queues: [queue('gpu', { waiting })] };
-    return { seen, why: whyPool(own, seen) };
+    const seen = { pools: [workerPool], queues: [queue('gpu', { waiting })] };
+    return { seen, why: whyPool(workerPool, seen) };
   },
 };
 
@@ -99,9 +99,9 @@ export function everyReason(): readonly ReasonCase[] {
     const kind = resourceKinds.find((each) => each === word);
     if (kind === undefined) return [];
     return Object.keys(table).map((reason) => {
-      const known = notFalse[`${kind} ${type}`];
+      const known = reasonsByStatus[`${kind} ${type}`];
       const status = (['True', 'Unknown'] as const).find((each) => known?.[each]?.split(' ').includes(reason));
-      return { kind, type, reason, ...makers[kind]([condition(type, status ?? 'False', reason, said)], reason) };
+      return { kind, type, reason, ...makers[kind]([condition(type, status ?? 'False', reason, conditionMessage)], reason) };
     });
   });
 }

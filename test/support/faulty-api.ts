@@ -11,10 +11,10 @@ export type FaultyApi = {
   /** Connects to the real API server through this proxy. */
   readonly kubeConfig: CredentialSource;
   /** The paths and queries of all requests since the last `forget`. */
-  readonly asked: readonly string[];
-  forget(): void;
+  readonly requests: readonly string[];
+  clearRequests(): void;
   /** Responds to each request for which the function returns a response, instead of forwarding it. */
-  fail(answer: ((url: string) => FaultyAnswer | undefined) | undefined): void;
+  fail(answer: ((url: string) => InjectedResponse | undefined) | undefined): void;
   /** Forwards the next watch request with a rewritten URL. */
   rewriteNextWatch(rewrite: (url: string) => string): void;
   /** The number of connections opened so far. */
@@ -22,11 +22,11 @@ export type FaultyApi = {
   /** Closes every open connection, including watches. */
   cut(): void;
   /** Leaves the open connections open but forwards no more of their responses, like a network partition. */
-  mute(): void;
+  stall(): void;
   stop(): Promise<void>;
 };
 
-export type FaultyAnswer = {
+export type InjectedResponse = {
   readonly status: number;
   readonly body: string;
   readonly headers?: Record<string, string>;
@@ -48,18 +48,18 @@ export async function openFaultyApi(kubeconfigPath: string): Promise<FaultyApi> 
     cert: bytes(user['client-certificate-data']),
     key: bytes(user['client-key-data']),
   };
-  const asked: string[] = [];
+  const requests: string[] = [];
   let rewriting: ((url: string) => string) | undefined;
-  let failure: ((url: string) => FaultyAnswer | undefined) | undefined;
-  let muted = 0;
+  let failure: ((url: string) => InjectedResponse | undefined) | undefined;
+  let stallCount = 0;
 
   function serve(incoming: IncomingMessage, outgoing: ServerResponse): void {
     const url = incoming.url ?? '';
-    asked.push(url);
-    const opened = muted;
-    const answer = failure?.(url);
-    if (answer !== undefined) {
-      outgoing.writeHead(answer.status, { 'content-type': 'application/json', ...answer.headers }).end(answer.body);
+    requests.push(url);
+    const stallCountAtStart = stallCount;
+    const injected = failure?.(url);
+    if (injected !== undefined) {
+      outgoing.writeHead(injected.status, { 'content-type': 'application/json', ...injected.headers }).end(injected.body);
       return;
     }
     const { method, headers } = incoming;
@@ -69,10 +69,10 @@ export async function openFaultyApi(kubeconfigPath: string): Promise<FaultyApi> 
       (response) => {
         outgoing.writeHead(response.statusCode ?? 500, response.headers);
         response.on('data', (chunk: Buffer) => {
-          if (muted === opened) outgoing.write(chunk);
+          if (stallCount === stallCountAtStart) outgoing.write(chunk);
         });
         response.on('end', () => {
-          if (muted === opened) outgoing.end();
+          if (stallCount === stallCountAtStart) outgoing.end();
         });
         response.on('error', () => outgoing.destroy());
       },
@@ -96,13 +96,13 @@ export async function openFaultyApi(kubeconfigPath: string): Promise<FaultyApi> 
   const address = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}`;
   return {
     kubeConfig: fixedCredentials(address),
-    asked,
-    forget: () => void asked.splice(0),
+    requests,
+    clearRequests: () => void requests.splice(0),
     fail: (answer) => void (failure = answer),
     rewriteNextWatch: (rewrite) => void (rewriting = rewrite),
     connections: () => connections,
     cut: () => server.closeAllConnections(),
-    mute: () => void (muted += 1),
+    stall: () => void (stallCount += 1),
     stop: () =>
       new Promise((resolve) => {
         server.close(() => resolve());

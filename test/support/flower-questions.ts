@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 
 /** Opens the overview page, and returns its panel with this title. */
 
-async function answerOn(page: Page, title: string) {
+async function openOverviewPanel(page: Page, title: string) {
   await page
     .getByRole('navigation', { name: 'Pages' })
     .getByRole('link', { name: /^Overview/ })
@@ -15,7 +15,7 @@ async function answerOn(page: Page, title: string) {
 
 /** What failed in the last ten minutes, and why? One click leads from the name of the task to its traceback. */
 export async function whyDidItFail(page: Page, task: string | RegExp): Promise<{ line: string; traceback: string }> {
-  const failed = await answerOn(page, 'Failed in the last 10 minutes');
+  const failed = await openOverviewPanel(page, 'Failed in the last 10 minutes');
   const item = failed.getByRole('listitem').filter({ hasText: task }).first();
   const line = await item.innerText();
   await item.getByRole('link').click();
@@ -25,7 +25,7 @@ export async function whyDidItFail(page: Page, task: string | RegExp): Promise<{
 
 /** What is running now, and for how long? One click leads to the full list. Returns the task's row. */
 export async function whatRunsNow(page: Page, task: string): Promise<string> {
-  const running = await answerOn(page, 'Running now');
+  const running = await openOverviewPanel(page, 'Running now');
   await running.getByRole('listitem').filter({ hasText: task }).first().waitFor();
   await running.getByRole('link', { name: 'Running now' }).click();
   const rows = page.getByRole('table', { name: 'Tasks' }).getByRole('row');
@@ -34,7 +34,7 @@ export async function whatRunsNow(page: Page, task: string): Promise<string> {
 
 /** Which tasks got slower since the last release? One click leads from the first of them to its releases. */
 export async function whatGotSlower(page: Page): Promise<{ tasks: readonly string[]; sentence: string }> {
-  const links = (await answerOn(page, 'Slower since the last release')).getByRole('listitem').getByRole('link');
+  const links = (await openOverviewPanel(page, 'Slower since the last release')).getByRole('listitem').getByRole('link');
   await links.first().waitFor();
   const tasks = await links.allInnerTexts();
   await links.first().click();

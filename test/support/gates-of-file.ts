@@ -15,7 +15,7 @@ export interface Gate {
  * Registers hooks for a temporary folder, and returns a function that creates a closed gate in it. Call this where
  * hooks can be registered, and call the returned function inside a test.
  */
-export function gatesOfFile(): () => Gate {
+export function gateFixture(): () => Gate {
   let folder = '';
   let count = 0;
   beforeAll(() => {

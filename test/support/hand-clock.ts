@@ -4,7 +4,7 @@ import type { Clock } from '#operator/engine/ports/run-ports.ts';
  * A fake clock that moves only when a test advances it. Callbacks of `soon` run in the event loop, as in a real
  * process.
  */
-export class HandClock implements Clock {
+export class ManualClock implements Clock {
   #nowMs = Date.UTC(2026, 0, 1);
   readonly #timers = new Set<{ readonly atMs: number; readonly call: () => void }>();
 

@@ -5,10 +5,10 @@ import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts
 import { Depths } from '#operator/maintenance/depths/depths.ts';
 import type { Job, JobDeps } from '#operator/maintenance/job.ts';
 import { runJobs } from '#operator/maintenance/run-jobs.ts';
-import { HandClock } from './hand-clock.ts';
+import { ManualClock } from './hand-clock.ts';
 
 /** Starts the jobs. Returns the clock, the log entries, and functions that change connections and queue depths. */
-export function benchOf(jobs: Readonly<Record<string, Job>>, deps: object = {}, clock = new HandClock()) {
+export function jobHarnessOf(jobs: Readonly<Record<string, Job>>, deps: object = {}, clock = new ManualClock()) {
   const [term, depths] = [new AbortController(), new Depths()];
   const states = new Map<string, ConnectionState>();
   const listeners = new Set<(ref: ConnectionRef) => void>();
@@ -21,9 +21,9 @@ export function benchOf(jobs: Readonly<Record<string, Job>>, deps: object = {}, 
   const levels = ['debug', 'info', 'warn', 'error'].map(
     (level) => [level, (fields: object, message: string) => logged.push({ level, message, fields })] as const,
   );
-  const usual = { connections, depths, timers: clock, nowMs: () => clock.nowMs(), term: term.signal };
-  runJobs(jobs, { ...usual, log: Object.fromEntries(levels), ...deps } as unknown as JobDeps);
-  const enter = (ref: ConnectionRef, state: object): void => {
+  const defaults = { connections, depths, timers: clock, nowMs: () => clock.nowMs(), term: term.signal };
+  runJobs(jobs, { ...defaults, log: Object.fromEntries(levels), ...deps } as unknown as JobDeps);
+  const setState = (ref: ConnectionRef, state: object): void => {
     states.set(ref.name, state as ConnectionState);
     for (const listener of listeners) listener(ref);
   };
@@ -31,8 +31,8 @@ export function benchOf(jobs: Readonly<Record<string, Job>>, deps: object = {}, 
     ...{ clock, logged, depths },
     /** Marks a connection as ready. Call it again to set or clear its `refusal`. */
     open: (connection: { readonly ref: ConnectionRef; readonly broker?: object }, refusal?: object) =>
-      enter(connection.ref, { state: 'Ready', connection, refusal }),
-    close: (ref: ConnectionRef) => enter(ref, { state: 'Opening' }),
+      setState(connection.ref, { state: 'Ready', connection, refusal }),
+    close: (ref: ConnectionRef) => setState(ref, { state: 'Opening' }),
     /** Records the queue depths of a connection. Without `reading`, records that they could not be read. */
     read: (ref: ConnectionRef, reading?: Partial<DepthReading>) =>
       depths.record(ref, reading && { waiting: new Map(), held: new Map(), leases: [], ...reading }),

@@ -10,7 +10,7 @@ import { AwsClient } from 'aws4fetch';
 import type { ObjectStore } from './object-store.ts';
 
 /** The running fake, which listens on the loopback address. */
-export interface KeyIssuer {
+export interface AwsCredentialsServer {
   /** The environment variables that EKS gives a pod, for each of the two mechanisms. */
   readonly env: Readonly<Record<'WebIdentity' | 'Container', Readonly<Record<string, string>>>>;
   /** How many times it has issued credentials. */
@@ -24,11 +24,11 @@ export interface KeyIssuer {
 }
 
 /** Starts the fake. It issues real temporary credentials of `store`, which rejects them without their session token. */
-export async function startKeyIssuer(store: ObjectStore): Promise<KeyIssuer> {
+export async function startAwsCredentialsServer(store: ObjectStore): Promise<AwsCredentialsServer> {
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'arpeggio-token-')), 'token');
   const role = 'arn:aws:iam::111122223333:role/values';
   let [token, issued] = ['', 0];
-  const answer = async (request: IncomingMessage): Promise<readonly [number, string]> => {
+  const respond = async (request: IncomingMessage): Promise<readonly [number, string]> => {
     const form = new URLSearchParams(await text(request));
     const isWeb = form.get('Action') === 'AssumeRoleWithWebIdentity' && form.get('RoleArn') === role;
     if (issuer.isAway) return [503, ''];
@@ -41,11 +41,11 @@ export async function startKeyIssuer(store: ObjectStore): Promise<KeyIssuer> {
     return [200, isWeb ? `<Credentials>${fields.join('')}</Credentials>` : JSON.stringify({ ...others, Token })];
   };
   const server = createServer((request, response) => {
-    void answer(request).then(([status, body]) => response.writeHead(status).end(body));
+    void respond(request).then(([status, body]) => response.writeHead(status).end(body));
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
-  const issuer: KeyIssuer = {
+  const issuer: AwsCredentialsServer = {
     env: {
       WebIdentity: { AWS_ROLE_ARN: role, AWS_WEB_IDENTITY_TOKEN_FILE: tokenFile, AWS_ENDPOINT_URL_STS: url },
       Container: { AWS_CONTAINER_CREDENTIALS_FULL_URI: url, AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE: tokenFile },

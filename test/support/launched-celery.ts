@@ -11,7 +11,7 @@ import { launcher, type Launcher } from '#operator/desired/runtimes/launcher.ts'
 import { startBoundProcess, type BoundProcess } from './bound-process.ts';
 import { celeryPython, moduleOf, type CeleryOptions } from './celery.ts';
 
-const READY_WITHIN_MS = 150_000;
+const READY_TIMEOUT_MS = 150_000;
 
 export type LaunchOptions = CeleryOptions & {
   readonly podUid: string;
@@ -40,9 +40,9 @@ export async function launchCelery(options: LaunchOptions): Promise<BoundProcess
   const python = await celeryPython(options);
   const folder = await mkdtemp(join(tmpdir(), 'arpeggio-connection-'));
   for (const [key, value] of Object.entries(options.connection ?? {})) await writeFile(join(folder, key), value);
-  const own = ['--pool', pool, '--concurrency', String(concurrency), '-l', 'INFO', ...(options.args ?? [])];
-  const words = ['-A', moduleOf(options), 'worker', ...own];
-  const pod = startBoundProcess([python, '-c', ...(options.launcher ?? launcher).words, ...words], {
+  const workerArgs = ['--pool', pool, '--concurrency', String(concurrency), '-l', 'INFO', ...(options.args ?? [])];
+  const celeryArgs = ['-A', moduleOf(options), 'worker', ...workerArgs];
+  const pod = startBoundProcess([python, '-c', ...(options.launcher ?? launcher).words, ...celeryArgs], {
     cwd: dirname(app),
     env: {
       CELERY_BROKER_URL: options.amqpUrl ?? redisUrl,
@@ -82,7 +82,7 @@ export async function startLaunched(options: LaunchOptions): Promise<BoundProces
       return leases.length > 0 && (await redis.exists(leases)) > 0;
     };
     const started = await launchCelery(options);
-    const untilMs = Date.now() + READY_WITHIN_MS;
+    const untilMs = Date.now() + READY_TIMEOUT_MS;
     while (!(await hasNewLease())) {
       if (started.child.exitCode !== null || Date.now() > untilMs)
         throw new Error(`the Celery worker of ${options.podUid} did not start: ${started.output()}`);

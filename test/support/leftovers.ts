@@ -21,10 +21,10 @@ export function endWithFile(leftover: Leftover): () => void {
  * Ends everything that is still registered, newest first. Resolves to descriptions of those that must fail the file.
  */
 export async function endLeftovers(): Promise<readonly string[]> {
-  const left = [...running].toReversed();
+  const leftovers = [...running].toReversed();
   running.clear();
-  const faults = left.flatMap(({ fault }) => fault ?? []);
-  for (const { end } of left) {
+  const faults = leftovers.flatMap(({ fault }) => fault ?? []);
+  for (const { end } of leftovers) {
     try {
       await end();
     } catch (error) {

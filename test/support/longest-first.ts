@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { ROOT } from '../../scripts/command.ts';
-import { usualSeconds } from '../../tools/test-run/file-times.ts';
+import { readTypicalSeconds } from '../../tools/test-run/file-times.ts';
 
 /**
  * A Vitest sequencer that starts the slowest test files first, by their recorded durations. In a fresh clone Vitest
@@ -10,8 +10,8 @@ import { usualSeconds } from '../../tools/test-run/file-times.ts';
  */
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const usual = usualSeconds();
-    const seconds = ({ moduleId }: TestSpecification): number => usual[relative(ROOT, moduleId)] ?? 0;
+    const typicalSeconds = readTypicalSeconds();
+    const seconds = ({ moduleId }: TestSpecification): number => typicalSeconds[relative(ROOT, moduleId)] ?? 0;
     return (await super.sort(files)).toSorted((one, other) => seconds(other) - seconds(one));
   }
 }

@@ -10,27 +10,27 @@ export interface HeldBack {
   readonly arrive: () => Promise<void>;
 }
 
-type Judge = (data: string) => boolean | Promise<boolean>;
+type DataMatcher = (data: string) => boolean | Promise<boolean>;
 
 /** A running proxy. Clients connect to `port` instead of the server. */
 export interface LossyLink {
   readonly port: number;
   /** Holds back the first data in this direction that `isIt` accepts. */
-  readonly hold: (direction: 'request' | 'answer', isIt: Judge) => Promise<HeldBack>;
+  readonly hold: (direction: 'request' | 'answer', isIt: DataMatcher) => Promise<HeldBack>;
   readonly close: () => void;
 }
 
 export async function openLossyLink(port: number): Promise<LossyLink> {
   const sockets = new Set<Socket>();
-  let wanted: { direction: string; isIt: Judge; found: (held: HeldBack) => void } | undefined;
-  const carry = async (direction: string, from: Socket, to: Socket, client: Socket): Promise<boolean> => {
+  let wanted: { direction: string; isIt: DataMatcher; found: (held: HeldBack) => void } | undefined;
+  const forward = async (direction: string, from: Socket, to: Socket, client: Socket): Promise<boolean> => {
     for await (const data of from.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
-      const asked = wanted;
-      if (asked?.direction === direction && (await asked.isIt(data.toString())) && wanted === asked) {
+      const trap = wanted;
+      if (trap?.direction === direction && (await trap.isIt(data.toString())) && wanted === trap) {
         wanted = undefined;
         const arrive = (): Promise<void> =>
           new Promise((resolve) => to.once('data', () => resolve()).write(data) as unknown);
-        asked.found({ cut: () => client.destroy(), arrive });
+        trap.found({ cut: () => client.destroy(), arrive });
         return false;
       }
       to.write(data);
@@ -38,13 +38,13 @@ export async function openLossyLink(port: number): Promise<LossyLink> {
     return true;
   };
   const server = createServer((client) => {
-    const onward = connect(port, '127.0.0.1');
+    const upstream = connect(port, '127.0.0.1');
     for (const [direction, from, to] of [
-      ['request', client, onward],
-      ['answer', onward, client],
+      ['request', client, upstream],
+      ['answer', upstream, client],
     ] as const) {
       sockets.add(from.setNoDelay().on('error', () => undefined));
-      carry(direction, from, to, client).then(
+      forward(direction, from, to, client).then(
         (hasEnded) => hasEnded && to.end(),
         () => to.destroy(),
       );

@@ -6,10 +6,10 @@ import { CanvasRunRegistry } from '#operator/sent-canvases/canvas-runs/canvas-ru
  * is the reflector of Workflows that it subscribes to.
  */
 export function emptyCanvasRunRegistry(workflows: object = { subscribe: () => undefined }): CanvasRunRegistry {
-  const silent = { subscribe: () => undefined };
+  const inert = { subscribe: () => undefined };
   const options = {
-    connections: silent,
-    reflectors: { workflows, taskQueues: silent, workerPools: silent },
+    connections: inert,
+    reflectors: { workflows, taskQueues: inert, workerPools: inert },
     engines: { onOpen: () => undefined },
     config: {},
   };

@@ -8,14 +8,14 @@ import { TIMES_FILE, type FileTime } from '../../tools/test-run/file-times.ts';
 
 
 const STAT = '/proc/self/stat';
-const TICKS_A_SECOND = 100;
+const TICKS_PER_SECOND = 100;
 
 function processorSeconds(): number {
   const { user, system } = process.cpuUsage();
   // Only Linux reports the CPU time of child processes that have exited: the fields cutime and cstime, counted from
   // after the program's name.
   const ticks = existsSync(STAT) ? readFileSync(STAT, 'utf8').replace(/.*\) /s, '').split(' ').slice(13, 15) : [];
-  return (user + system) / 1e6 + ticks.reduce((sum, each) => sum + Number(each), 0) / TICKS_A_SECOND;
+  return (user + system) / 1e6 + ticks.reduce((sum, each) => sum + Number(each), 0) / TICKS_PER_SECOND;
 }
 
 const before = { seconds: process.uptime(), processorSeconds: processorSeconds() };

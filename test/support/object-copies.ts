@@ -7,7 +7,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { poolGroups, queueGroups } from '#operator/observed/object-groups.ts';
 
 /** A reflector without an API server. `handedOut` counts the objects that `list` and `group` have returned. */
-export class CountingCopy<T extends KubeObject> {
+export class CountingReflector<T extends KubeObject> {
   handedOut = 0;
   readonly #store: ObjectStore<T>;
   readonly #listeners = new Set<(change: Change<T>) => void>();
@@ -57,6 +57,6 @@ export class CountingCopy<T extends KubeObject> {
 }
 
 /** Fake reflectors of TaskQueues and WorkerPools, with the same indexes as the operator's. */
-export function copiesOf(queues: readonly TaskQueue[] = [], pools: readonly WorkerPool[] = []) {
-  return { taskQueues: new CountingCopy(queueGroups, queues), workerPools: new CountingCopy(poolGroups, pools) };
+export function fakeReflectorsOf(queues: readonly TaskQueue[] = [], pools: readonly WorkerPool[] = []) {
+  return { taskQueues: new CountingReflector(queueGroups, queues), workerPools: new CountingReflector(poolGroups, pools) };
 }

@@ -61,8 +61,8 @@ export async function startObjectStore(certificate?: TestCertificate): Promise<O
     env: { ...process.env, MINIO_ROOT_USER: accessKey, MINIO_ROOT_PASSWORD: secretKey, MINIO_BROWSER: 'off' },
     stdio: ['ignore', 'ignore', 'pipe'],
   });
-  const said: string[] = [];
-  child.stderr.on('data', (text: Buffer) => said.push(text.toString('utf8')));
+  const stderr: string[] = [];
+  child.stderr.on('data', (text: Buffer) => stderr.push(text.toString('utf8')));
   const onExit = (): void => void child.kill('SIGKILL');
   process.once('exit', onExit);
   child.once('exit', endWithFile({ end: onExit }));
@@ -73,11 +73,11 @@ export async function startObjectStore(certificate?: TestCertificate): Promise<O
     for (const folder of [data, certificates]) rmSync(folder, { recursive: true, force: true });
   };
   await until('the object store answers', 60_000, async () => {
-    if (child.exitCode !== null) throw new Error(`minio has ended: ${said.join('').slice(-800)}`);
+    if (child.exitCode !== null) throw new Error(`minio has ended: ${stderr.join('').slice(-800)}`);
     // This client does not trust the test's certificate authority, so a certificate error also shows that the server is
     // up.
-    const answer = await fetch(`${endpoint}/minio/health/ready`).catch((error: unknown) => error as Error);
-    return answer instanceof Error ? /CERT|SIGNATURE/.test(JSON.stringify(answer.cause)) : answer.ok;
+    const response = await fetch(`${endpoint}/minio/health/ready`).catch((error: unknown) => error as Error);
+    return response instanceof Error ? /CERT|SIGNATURE/.test(JSON.stringify(response.cause)) : response.ok;
   }).catch(async (error: unknown) => {
     await stop();
     throw error;

@@ -6,14 +6,14 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { freePort } from '../../tools/cluster/free-port.ts';
 import { startBoundProcess } from './bound-process.ts';
 import type { InstalledChart } from './chart.ts';
-import { outsideEnvironment } from './operator.ts';
+import { outOfClusterEnvironment } from './operator.ts';
 
 type LogLine = { readonly level: string; readonly msg: string };
 
 export type OperatorProcess = {
   readonly child: ChildProcess;
   readonly lines: readonly LogLine[];
-  readonly said: (message: string) => boolean;
+  readonly hasLogged: (message: string) => boolean;
   readonly health: (path: string) => Promise<number>;
 };
 
@@ -27,7 +27,7 @@ export async function startOperatorProcess(
   const { child } = startBoundProcess([process.execPath, 'operator/main.ts'], {
     cwd: REPOSITORY,
     env: {
-      ...outsideEnvironment(chart),
+      ...outOfClusterEnvironment(chart),
       KUBECONFIG: chart.kubeconfigPath,
       ARPEGGIO_POD_NAME: podName,
       ARPEGGIO_HEALTH_PORT: String(port),
@@ -40,7 +40,7 @@ export async function startOperatorProcess(
   return {
     child,
     lines,
-    said: (message) => lines.some(({ msg }) => msg === message),
+    hasLogged: (message) => lines.some(({ msg }) => msg === message),
     health: async (path) => (await fetch(`http://127.0.0.1:${String(port)}${path}`)).status,
   };
 }

@@ -13,7 +13,7 @@ import { endWithFile } from './leftovers.ts';
  * The chart's environment for the operator, with the overrides that it needs to run outside a pod and to reach a Redis
  * on this machine.
  */
-export function outsideEnvironment(chart: InstalledChart): Record<string, string> {
+export function outOfClusterEnvironment(chart: InstalledChart): Record<string, string> {
   return {
     ...chart.operatorEnvironment,
     ARPEGGIO_NAMESPACE: operatorNamespace,
@@ -45,15 +45,15 @@ export async function startTestOperator(
     environment = {},
   }: TestOperatorOptions = {},
 ): Promise<RunningOperator> {
-  const config = parseConfig({ ...outsideEnvironment(chart), ...environment });
+  const config = parseConfig({ ...outOfClusterEnvironment(chart), ...environment });
   const operator = await startOperator({ kubeConfig, config, log: openLog(config), setups: controllerSetups });
   // If it kept running, it would act on the objects of the next test file that borrows this cluster.
-  const forget = endWithFile({ end: () => operator.stop(), fault: 'an operator' });
+  const unregister = endWithFile({ end: () => operator.stop(), fault: 'an operator' });
   await operator.ready;
   return {
     ...operator,
     stop: () => {
-      forget();
+      unregister();
       return operator.stop();
     },
   };

@@ -9,20 +9,20 @@ export function commandsIn(page: string): readonly string[] {
   const blocks = [...page.matchAll(/^```(\w*)\n([\s\S]*?)^```$/gm)].flatMap(([, language, text = '']) =>
     language === '' ? [text] : [],
   );
-  return blocks.flatMap((text) => (text.startsWith('$ ') ? promptedIn(text) : [text.trimEnd()]));
+  return blocks.flatMap((text) => (text.startsWith('$ ') ? promptedCommandsIn(text) : [text.trimEnd()]));
 }
 
-function promptedIn(block: string): string[] {
+function promptedCommandsIn(block: string): string[] {
   const commands: string[] = [];
-  let goesOn = false;
-  let end: string | undefined;
+  let isContinued = false;
+  let heredocEnd: string | undefined;
   for (const line of block.split('\n')) {
-    if (goesOn || end !== undefined) commands.push(`${commands.pop() ?? ''}\n${line}`);
+    if (isContinued || heredocEnd !== undefined) commands.push(`${commands.pop() ?? ''}\n${line}`);
     else if (line.startsWith('$ ')) commands.push(line.slice(2));
     else continue;
-    if (line === end) end = undefined;
-    else end ??= /<<(\w+)/.exec(line)?.[1];
-    goesOn = line.endsWith('\\');
+    if (line === heredocEnd) heredocEnd = undefined;
+    else heredocEnd ??= /<<(\w+)/.exec(line)?.[1];
+    isContinued = line.endsWith('\\');
   }
   return commands;
 }

@@ -38,26 +38,26 @@ export async function startPostgres(certificate?: TestCertificate): Promise<Runn
   if (isRoot) chownSync(folder, nobody, nobody);
   const data = join(folder, 'data');
   const options = { ...account, cwd: folder, env: { PATH: programs, LC_ALL: 'C' } };
-  const made = spawnSync(
+  const initdb = spawnSync(
     join(programs, 'initdb'),
     ['--pgdata', data, '--username', 'test', '--auth', 'trust', '--encoding', 'UTF8', '--no-sync'],
     { ...options, encoding: 'utf8' },
   );
-  if (made.status !== 0) throw new Error(`initdb ended with ${String(made.status)}: ${made.stderr.slice(-800)}`);
+  if (initdb.status !== 0) throw new Error(`initdb ended with ${String(initdb.status)}: ${initdb.stderr.slice(-800)}`);
   const settings = ['listen_addresses=127.0.0.1', `port=${port}`, `unix_socket_directories=${folder}`, 'fsync=off'];
-  if (certificate !== undefined) settings.push(giveCertificate(certificate, data));
+  if (certificate !== undefined) settings.push(installCertificate(certificate, data));
   const server = spawn(join(programs, 'postgres'), ['-D', data, ...settings.flatMap((each) => ['-c', each])], {
     ...options,
     stdio: ['ignore', 'ignore', 'pipe'],
   });
-  const said: string[] = [];
-  server.stderr.on('data', (text: Buffer) => said.push(text.toString('utf8')));
+  const stderr: string[] = [];
+  server.stderr.on('data', (text: Buffer) => stderr.push(text.toString('utf8')));
   const onExit = (): void => void server.kill('SIGKILL');
   process.once('exit', onExit);
   server.once('exit', endWithFile({ end: onExit }));
   await until('PostgreSQL takes connections', 60_000, () => {
-    if (server.exitCode !== null) throw new Error(`postgres has ended: ${said.join('').slice(-800)}`);
-    return Promise.resolve(said.join('').includes('ready to accept connections'));
+    if (server.exitCode !== null) throw new Error(`postgres has ended: ${stderr.join('').slice(-800)}`);
+    return Promise.resolve(stderr.join('').includes('ready to accept connections'));
   });
   return {
     url: `postgres://test@127.0.0.1:${port}/postgres`,
@@ -73,7 +73,7 @@ export async function startPostgres(certificate?: TestCertificate): Promise<Runn
 /**
  * Copies the certificate and key to their default paths in the data folder, and returns the setting that enables TLS.
  */
-function giveCertificate({ certificate, key }: TestCertificate, data: string): string {
+function installCertificate({ certificate, key }: TestCertificate, data: string): string {
   for (const [name, source] of Object.entries({ 'server.crt': certificate, 'server.key': key })) {
     writeFileSync(join(data, name), readFileSync(source), { mode: 0o600 });
     if (isRoot) chownSync(join(data, name), nobody, nobody);

@@ -18,10 +18,10 @@ export const SEED_VARIABLE = 'ARPEGGIO_PROPERTY_SEED';
 const FIXED_SEED = 1;
 
 /** The seed of all properties, given the value of `SEED_VARIABLE`. */
-export function propertySeed(wanted: string | undefined): number {
-  if (wanted === undefined || wanted === '') return FIXED_SEED;
-  if (/^-?\d{1,15}$/.test(wanted)) return Number(wanted);
-  throw new Error(`${SEED_VARIABLE} is ${wanted}; give a whole number, or leave it out for the fixed seed`);
+export function propertySeed(configured: string | undefined): number {
+  if (configured === undefined || configured === '') return FIXED_SEED;
+  if (/^-?\d{1,15}$/.test(configured)) return Number(configured);
+  throw new Error(`${SEED_VARIABLE} is ${configured}; give a whole number, or leave it out for the fixed seed`);
 }
 
 /** Test options that repeat a test with each seed that once found a bug: `test('…', alsoWithSeeds(42), …)`. */

@@ -14,7 +14,7 @@ import { releasePrograms } from './release-programs.ts';
 export type GitHubRelease = { path?: string; tag_name?: string; draft?: boolean; files: Record<string, number> };
 
 /** A running sandbox. */
-export interface Publisher {
+export interface PublishSandbox {
   /** The folder with cosign, gh and helm. */
   readonly bin: string;
   /** The environment of a GitHub Actions workflow in the repository `Ann/tasks`. */
@@ -29,26 +29,26 @@ export interface Publisher {
 
 const SERVER = 'https://github.localhost';
 
-export async function openPublisher(): Promise<Publisher> {
+export async function openPublishSandbox(): Promise<PublishSandbox> {
   const bin = await releasePrograms();
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-publisher-'));
   const [onGitHub, outsideCalls]: [GitHubRelease, string[]] = [{ files: {} }, []];
-  const gitHub = createServer((ask, answer) => {
-    void answerOf(ask, onGitHub).then((body) => answer.writeHead(body ? 200 : 404).end(JSON.stringify(body ?? {})));
+  const gitHub = createServer((request, response) => {
+    void gitHubResponseTo(request, onGitHub).then((body) => response.writeHead(body ? 200 : 404).end(JSON.stringify(body ?? {})));
   });
-  const proxy = createServer((ask, answer) => answer.writeHead(403).end(() => outsideCalls.push(ask.url ?? '')));
-  proxy.on('connect', (ask, socket) => {
-    outsideCalls.push(ask.url ?? '');
+  const proxy = createServer((request, response) => response.writeHead(403).end(() => outsideCalls.push(request.url ?? '')));
+  proxy.on('connect', (request, socket) => {
+    outsideCalls.push(request.url ?? '');
     socket.destroy();
   });
   const socket = join(folder, 'github.sock');
   await Promise.all([once(gitHub.listen(socket), 'listening'), once(proxy.listen(0, '127.0.0.1'), 'listening')]);
   writeFileSync(join(folder, 'config.yml'), `version: 1\nhttp_unix_socket: ${socket}\n`);
-  const trap = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  const proxyUrl = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
   const env = {
     ...{ GITHUB_SERVER_URL: SERVER, GITHUB_REPOSITORY: 'Ann/tasks', GH_TOKEN: 'token', GH_CONFIG_DIR: folder },
     ...{ GH_NO_UPDATE_NOTIFIER: '1', GH_TELEMETRY: 'false', COSIGN_PASSWORD: 'of-the-key', DOCKER_CONFIG: folder },
-    ...{ HTTP_PROXY: trap, HTTPS_PROXY: trap, http_proxy: trap, https_proxy: trap, NO_PROXY: '', no_proxy: '' },
+    ...{ HTTP_PROXY: proxyUrl, HTTPS_PROXY: proxyUrl, http_proxy: proxyUrl, https_proxy: proxyUrl, NO_PROXY: '', no_proxy: '' },
   };
   await runCommand(join(bin, 'cosign'), ['generate-key-pair'], { cwd: folder, env });
   const stop = (): void => {
@@ -60,16 +60,16 @@ export async function openPublisher(): Promise<Publisher> {
 }
 
 /** Implements the part of GitHub's API that `gh release create` uses. */
-async function answerOf(ask: IncomingMessage, release: GitHubRelease): Promise<object | undefined> {
-  const { pathname, searchParams } = new URL(ask.url ?? '', SERVER);
+async function gitHubResponseTo(request: IncomingMessage, release: GitHubRelease): Promise<object | undefined> {
+  const { pathname, searchParams } = new URL(request.url ?? '', SERVER);
   if (pathname.endsWith('/graphql')) return { data: { repository: { ref: { id: 'tag' } } } };
   if (pathname === '/upload') {
     let size = 0;
-    for await (const chunk of ask) size += (chunk as Buffer).length;
+    for await (const chunk of request) size += (chunk as Buffer).length;
     release.files[searchParams.get('name') ?? ''] = size;
     return {};
   }
-  if (ask.method !== 'POST' && ask.method !== 'PATCH') return undefined;
-  Object.assign(release, { path: release.path ?? pathname }, await json(ask));
+  if (request.method !== 'POST' && request.method !== 'PATCH') return undefined;
+  Object.assign(release, { path: release.path ?? pathname }, await json(request));
   return { id: 1, url: `${SERVER}/release`, upload_url: `${SERVER}/upload`, html_url: `${SERVER}/page` };
 }

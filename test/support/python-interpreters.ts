@@ -40,18 +40,18 @@ async function installFromConda(version: string): Promise<Interpreter> {
   return interpreterAt(join(folder, 'bin', 'python3'));
 }
 
-let ofMachine: Interpreter | undefined;
+let cachedMachinePython: Interpreter | undefined;
 
 /**
  * The `python3` on the PATH, or the system's if that has the same minor version. Distributions optimise their build and
  * pyenv does not, so Celery starts in a fifth less time on the system's.
  */
 function machinePython(): Interpreter {
-  if (ofMachine !== undefined) return ofMachine;
-  const own = interpreterAt('python3');
-  const system = spawnSync(SYSTEM_PYTHON, ['-c', 'import ensurepip']).status === 0 ? interpreterAt(SYSTEM_PYTHON) : own;
-  ofMachine = minorVersionOf(system) === minorVersionOf(own) ? system : own;
-  return ofMachine;
+  if (cachedMachinePython !== undefined) return cachedMachinePython;
+  const onPath = interpreterAt('python3');
+  const system = spawnSync(SYSTEM_PYTHON, ['-c', 'import ensurepip']).status === 0 ? interpreterAt(SYSTEM_PYTHON) : onPath;
+  cachedMachinePython = minorVersionOf(system) === minorVersionOf(onPath) ? system : onPath;
+  return cachedMachinePython;
 }
 
 function isMachinePython(version: string): boolean {
@@ -72,8 +72,8 @@ function interpreterAt(name: string): Interpreter {
 export function runInterpreter(program: string, args: readonly string[]): string {
   const { status, stdout, stderr, error } = spawnSync(program, args, { encoding: 'utf8', timeout: RUN_TIMEOUT_MS });
   if (status === 0) return stdout.trim();
-  const said = error?.message ?? `it ended with ${String(status)}: ${stderr.slice(-800)}`;
-  const way =
+  const reason = error?.message ?? `it ended with ${String(status)}: ${stderr.slice(-800)}`;
+  const advice =
     'Python 3 with venv is needed (Debian: apt-get install python3-venv), and a package index to install from';
-  throw new Error(`${program} ${args.join(' ')} failed: ${said}. ${way}`);
+  throw new Error(`${program} ${args.join(' ')} failed: ${reason}. ${advice}`);
 }

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { attempted } from '../../tools/cluster/attempts.ts';
+import { withRetries } from '../../tools/cluster/attempts.ts';
 import { cacheFolder } from '../../tools/cluster/folders.ts';
 import { withLock } from '../../tools/cluster/lock.ts';
 import { interpreterOf, runInterpreter } from './python-interpreters.ts';
@@ -23,17 +23,17 @@ export async function pythonWith(
     .slice(0, 12);
   const folder = join(cacheFolder(), `venv-${key}`);
   const python = join(folder, 'bin', 'python');
-  const whole = join(folder, 'whole');
-  if (existsSync(whole)) return python;
+  const completeMarker = join(folder, 'whole');
+  if (existsSync(completeMarker)) return python;
   await withLock(`${folder}.lock`, async () => {
-    if (existsSync(whole)) return;
+    if (existsSync(completeMarker)) return;
     // Remove what an interrupted build left behind.
     rmSync(folder, { recursive: true, force: true });
     console.error(`making a Python environment with ${requirements.join(', ')}`);
     runInterpreter(program, ['-m', 'venv', folder]);
     const install = ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', ...requirements];
-    await attempted('pip install', () => Promise.resolve().then(() => runInterpreter(python, install)));
-    writeFileSync(whole, `${requirements.join('\n')}\n`);
+    await withRetries('pip install', () => Promise.resolve().then(() => runInterpreter(python, install)));
+    writeFileSync(completeMarker, `${requirements.join('\n')}\n`);
   });
   return python;
 }

@@ -12,7 +12,7 @@ const [release, path] = process.argv.slice(2) as [RabbitRelease, string];
 
 const ready = startRabbit({ release });
 const connected = new Set<unknown>();
-let leaving: NodeJS.Timeout | undefined;
+let idleTimer: NodeJS.Timeout | undefined;
 
 async function end(): Promise<void> {
   rmSync(path, { force: true });
@@ -21,13 +21,13 @@ async function end(): Promise<void> {
 }
 
 const server = createServer((socket) => {
-  clearTimeout(leaving);
+  clearTimeout(idleTimer);
   connected.add(socket);
   socket.on('error', () => undefined);
   socket.on('close', () => {
     connected.delete(socket);
-    clearTimeout(leaving);
-    if (connected.size === 0) leaving = setTimeout(() => void end(), LINGER_MS);
+    clearTimeout(idleTimer);
+    if (connected.size === 0) idleTimer = setTimeout(() => void end(), LINGER_MS);
   });
   void ready.then(({ port, managementPort }) => socket.write(`${JSON.stringify({ port, managementPort })}\n`));
 });

@@ -9,7 +9,7 @@ import { startBoundProcess, type BoundProcess } from './bound-process.ts';
 import { manageRabbit, type ManagementMethod } from './rabbitmq-management.ts';
 import { rabbitProgram, type RabbitProgram, type RabbitRelease } from './rabbitmq-program.ts';
 
-const READY_WITHIN_MS = 240_000;
+const READY_TIMEOUT_MS = 240_000;
 
 export type RabbitOptions = {
   /** Default: 4.2. */
@@ -63,7 +63,7 @@ export async function startRabbit({ release = '4.2', settings = [] }: RabbitOpti
   ]);
   const node: Node = { program, folder, env, port, managementPort };
   // Start Erlang's port mapper here. Erlang would otherwise start it as a daemon, which nothing would stop.
-  const names = startBoundProcess(['epmd', '-port', String(epmdPort), '-address', '127.0.0.1'], { cwd: folder, env });
+  const epmd = startBoundProcess(['epmd', '-port', String(epmdPort), '-address', '127.0.0.1'], { cwd: folder, env });
   let server = await launch(node);
 
   const kill = (): Promise<void> => server.stop(0);
@@ -71,7 +71,7 @@ export async function startRabbit({ release = '4.2', settings = [] }: RabbitOpti
     port,
     managementPort,
     manage: (method, path, body) => manageRabbit(managementPort, method, path, body),
-    ctl: (...args) => control(node, args),
+    ctl: (...args) => runRabbitmqctl(node, args),
     kill,
     restart: async () => {
       await kill();
@@ -80,7 +80,7 @@ export async function startRabbit({ release = '4.2', settings = [] }: RabbitOpti
     freeze: () => void process.kill(server.pid, 'SIGSTOP'),
     thaw: () => void process.kill(server.pid, 'SIGCONT'),
     stop: async () => {
-      await Promise.all([kill(), names.stop(0)]);
+      await Promise.all([kill(), epmd.stop(0)]);
       rmSync(folder, { recursive: true, force: true });
     },
   };
@@ -90,7 +90,7 @@ export async function startRabbit({ release = '4.2', settings = [] }: RabbitOpti
  * Runs `rabbitmqctl` in its own session. Erlang's threads yield while they wait for each other, and Linux then prefers
  * all other busy processes of the same session, so alongside other tests a command would take half a minute.
  */
-async function control({ program, env }: Node, args: readonly string[]): Promise<string> {
+async function runRabbitmqctl({ program, env }: Node, args: readonly string[]): Promise<string> {
   const command = startBoundProcess([join(program.folder, 'rabbitmqctl'), ...args], { env });
   const [code] = (await once(command.child, 'close')) as [number | null];
   if (code !== 0) throw new Error(`rabbitmqctl ${args.join(' ')} ended with ${String(code)}: ${command.output()}`);
@@ -101,7 +101,7 @@ async function launch({ program, folder, env }: Node): Promise<BoundProcess> {
   const server = startBoundProcess([join(program.folder, 'rabbitmq-server')], { cwd: folder, env });
   await new Promise<void>((resolve, reject) => {
     const fail = (what: string): void => reject(new Error(`rabbitmq-server ${what}. It said: ${server.output()}`));
-    const timer = setTimeout(() => fail(`was not ready within ${READY_WITHIN_MS} ms`), READY_WITHIN_MS);
+    const timer = setTimeout(() => fail(`was not ready within ${READY_TIMEOUT_MS} ms`), READY_TIMEOUT_MS);
     const checkOutput = (): void => {
       if (!server.output().includes('Server startup complete')) return;
       clearTimeout(timer);

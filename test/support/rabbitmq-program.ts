@@ -27,7 +27,7 @@ export type RabbitProgram = {
 export async function rabbitProgram(release: RabbitRelease): Promise<RabbitProgram> {
   const configured = process.env[variableOf(release)];
   if (configured !== undefined && configured !== '') return programAt(configured);
-  return machinesOwn(release) ?? programAt(await installed(release));
+  return systemProgram(release) ?? programAt(await installFromConda(release));
 }
 
 /** Installs the releases that are missing. */
@@ -47,7 +47,7 @@ function programAt(server: string): RabbitProgram {
   return { folder: dirname(realpathSync(server)), path };
 }
 
-function machinesOwn(release: RabbitRelease): RabbitProgram | undefined {
+function systemProgram(release: RabbitRelease): RabbitProgram | undefined {
   const folders = ['/usr/lib/rabbitmq/bin', ...(process.env['PATH'] ?? '').split(delimiter)];
   const servers = folders.map((folder) => join(folder, 'rabbitmq-server')).filter((server) => existsSync(server));
   const found = servers.map(programAt).find(({ folder }) => majorOf(folder) === release.split('.')[0]);
@@ -61,7 +61,7 @@ function majorOf(folder: string): string | undefined {
   return names.map((name) => /^rabbit-(\d+)\./.exec(name)?.[1]).find((major) => major !== undefined);
 }
 
-async function installed(release: RabbitRelease): Promise<string> {
+async function installFromConda(release: RabbitRelease): Promise<string> {
   try {
     const folder = await condaPackages(`rabbitmq-${release}`, packages[release]);
     return join(folder, 'bin', 'rabbitmq-server');

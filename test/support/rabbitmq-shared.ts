@@ -22,7 +22,7 @@ export async function sharedRabbit(release: RabbitRelease = '4.2'): Promise<Shar
   await rabbitProgram(release);
   const path = join(cacheFolder(), `rabbitmq-${release}.sock`);
   for (let tries = 0; tries < 3; tries += 1) {
-    const socket = await withLock(`${path}.lock`, async () => (await connected(path)) ?? startKeeper(release, path));
+    const socket = await withLock(`${path}.lock`, async () => (await tryConnect(path)) ?? startOwnerProcess(release, path));
     const line = await firstLine(socket);
     socket.unref();
     if (line !== undefined) return { ...(JSON.parse(line) as RabbitPorts), leave: () => socket.destroy() };
@@ -38,20 +38,20 @@ function firstLine(socket: Socket): Promise<string | undefined> {
   });
 }
 
-async function startKeeper(release: RabbitRelease, path: string): Promise<Socket> {
+async function startOwnerProcess(release: RabbitRelease, path: string): Promise<Socket> {
   mkdirSync(cacheFolder(), { recursive: true });
   const log = openSync(`${path}.log`, 'w');
-  const keeper = fileURLToPath(new URL('./rabbitmq-keeper.ts', import.meta.url));
-  spawn(process.execPath, [keeper, release, path], { detached: true, stdio: ['ignore', log, log] }).unref();
+  const script = fileURLToPath(new URL('./rabbitmq-keeper.ts', import.meta.url));
+  spawn(process.execPath, [script, release, path], { detached: true, stdio: ['ignore', log, log] }).unref();
   for (let tries = 0; tries < 300; tries += 1) {
-    const socket = await connected(path);
+    const socket = await tryConnect(path);
     if (socket !== undefined) return socket;
     await sleep(100);
   }
   throw new Error(`the keeper of RabbitMQ does not start; see ${path}.log`);
 }
 
-function connected(path: string): Promise<Socket | undefined> {
+function tryConnect(path: string): Promise<Socket | undefined> {
   return new Promise((resolve) => {
     const socket = connect(path);
     socket.once('connect', () => resolve(socket));

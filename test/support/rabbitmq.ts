@@ -13,7 +13,7 @@ export { sharedRabbit, type SharedRabbit } from './rabbitmq-shared.ts';
 export { provideRabbitServers, rabbitReleases, type RabbitRelease } from './rabbitmq-program.ts';
 
 /** A virtual host for the tests of one file, on a server that other files use too. Use it within a test or a hook. */
-export interface RabbitOfFile {
+export interface RabbitFixture {
   readonly address: AmqpAddress;
   /** `amqp://guest:guest@127.0.0.1:port/vhost` */
   readonly url: string;
@@ -26,14 +26,14 @@ export interface RabbitOfFile {
 }
 
 /** Registers hooks that create and delete the virtual host. Call it outside of tests, where hooks can be registered. */
-export function rabbitOfFile(release: RabbitRelease = '4.2'): RabbitOfFile {
+export function rabbitFixture(release: RabbitRelease = '4.2'): RabbitFixture {
   const vhost = `test-${randomUUID().slice(0, 8)}`;
   let server: SharedRabbit | undefined;
   const ports = (): RabbitPorts => {
     if (server === undefined) throw new Error('the server runs only in tests and hooks');
     return server;
   };
-  const file: RabbitOfFile = {
+  const fixture: RabbitFixture = {
     get address() {
       return { tls: false, host: '127.0.0.1', port: ports().port, vhost };
     },
@@ -47,14 +47,14 @@ export function rabbitOfFile(release: RabbitRelease = '4.2'): RabbitOfFile {
     closeConnections: async () => {
       // The server's statistics lag behind its connections. With `disable_stats` it lists the connections directly.
       const list = async (): Promise<string[]> => {
-        const all = (await file.manage('GET', '/connections?disable_stats=true')) as { name: string; vhost: string }[];
+        const all = (await fixture.manage('GET', '/connections?disable_stats=true')) as { name: string; vhost: string }[];
         return all.filter((each) => each.vhost === vhost).map(({ name }) => name);
       };
       const polling = { timeout: 90_000, interval: 100 };
       await vi.waitFor(async () => expect(await list()).not.toEqual([]), polling);
       let open = await list();
       const close = (name: string) =>
-        file.manage('DELETE', `/connections/${encodeURIComponent(name)}?disable_stats=true`);
+        fixture.manage('DELETE', `/connections/${encodeURIComponent(name)}?disable_stats=true`);
       await vi.waitFor(async () => {
         const outcomes = await Promise.allSettled(open.map(close));
         // A request may fail because the client has already disconnected.
@@ -66,13 +66,13 @@ export function rabbitOfFile(release: RabbitRelease = '4.2'): RabbitOfFile {
   };
   beforeAll(async () => {
     server = await sharedRabbit(release);
-    await file.manage('PUT', '/vhosts/VHOST');
-    await file.manage('PUT', '/permissions/VHOST/guest', { configure: '.*', write: '.*', read: '.*' });
+    await fixture.manage('PUT', '/vhosts/VHOST');
+    await fixture.manage('PUT', '/permissions/VHOST/guest', { configure: '.*', write: '.*', read: '.*' });
   });
   afterAll(async () => {
     if (server === undefined) return;
-    await file.manage('DELETE', '/vhosts/VHOST');
+    await fixture.manage('DELETE', '/vhosts/VHOST');
     server.leave();
   });
-  return file;
+  return fixture;
 }

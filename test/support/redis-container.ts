@@ -12,10 +12,10 @@ import { archiveOf } from '../../tools/cluster/image-archive.ts';
 import { provideRedis } from '../../tools/cluster/local-images.ts';
 import { freePort } from '../../tools/cluster/free-port.ts';
 import { REDIS_IMAGE } from '../../tools/cluster/redis-image.ts';
-import { FOR_TESTS, type RedisOptions, type RunningRedis } from './running-redis.ts';
+import { TEST_SERVER_ARGS, type RedisOptions, type RunningRedis } from './running-redis.ts';
 
 const REDIS_PORT = 6379;
-const READY_WITHIN_MS = 120_000;
+const READY_TIMEOUT_MS = 120_000;
 const TEST_LABEL = 'arpeggio.dev/test';
 /** The label that holds the id of the process on this machine that started the container. */
 const PID_LABEL = 'arpeggio.dev/pid';
@@ -33,7 +33,7 @@ export async function startContainerRedis(options: RedisOptions = {}): Promise<R
     .withExposedPorts({ container: REDIS_PORT, host: port })
     .withLabels({ [TEST_LABEL]: 'redis', [PID_LABEL]: String(process.pid) })
     .withWaitStrategy(Wait.forLogMessage(/Ready to accept connections/))
-    .withStartupTimeout(READY_WITHIN_MS)
+    .withStartupTimeout(READY_TIMEOUT_MS)
     .start();
   const handle = (await getContainerRuntimeClient()).container.getById(container.getId());
   const host = container.getHost();
@@ -47,7 +47,7 @@ export async function startContainerRedis(options: RedisOptions = {}): Promise<R
     const { State: state } = await handle.inspect();
     if (state.Running) await handle.kill({ signal: 'SIGKILL' });
     await handle.start();
-    await answering(container, options);
+    await untilResponsive(container, options);
   }
   async function stop(): Promise<void> {
     if (stopped) return;
@@ -59,21 +59,21 @@ export async function startContainerRedis(options: RedisOptions = {}): Promise<R
 
 function commandOf(options: RedisOptions): string[] {
   // Protected mode would refuse clients outside the container. The port is open on this machine only.
-  const command = ['redis-server', '--protected-mode', 'no', ...FOR_TESTS];
+  const command = ['redis-server', '--protected-mode', 'no', ...TEST_SERVER_ARGS];
   if (options.appendOnly === true) command.push('--appendonly', 'yes', '--appendfsync', 'always');
   if (options.password !== undefined) command.push('--requirepass', options.password);
   return command;
 }
 
 /** Polls with PING, because after a restart the log still contains the ready message of the first start. */
-async function answering(container: StartedTestContainer, options: RedisOptions): Promise<void> {
+async function untilResponsive(container: StartedTestContainer, options: RedisOptions): Promise<void> {
   const password = options.password === undefined ? [] : ['-a', options.password, '--no-auth-warning'];
-  const until = Date.now() + READY_WITHIN_MS;
-  while (Date.now() < until) {
+  const deadlineMs = Date.now() + READY_TIMEOUT_MS;
+  while (Date.now() < deadlineMs) {
     const { output } = await container.exec(['redis-cli', ...password, 'ping']).catch(() => ({ output: '' }));
     if (output.includes('PONG')) return;
   }
-  throw new Error(`redis in its container did not answer PING within ${READY_WITHIN_MS} ms of a restart`);
+  throw new Error(`redis in its container did not answer PING within ${READY_TIMEOUT_MS} ms of a restart`);
 }
 
 /** Ensures that Docker has the Redis image: pulls it if it is missing, or else builds it here and loads it. */

@@ -8,7 +8,7 @@ import { redisClient } from './run-stores.ts';
  * A Redis for the tests of one file. It runs from before the first test until after the last, and closes the clients
  * that it opened.
  */
-export interface RedisOfFile {
+export interface RedisFixture {
   /** The URL of one of its databases, by default 0. Call it within a test or a hook. */
   url(db?: number): string;
   /** Opens a client of one of its databases, by default 0, as an account (`name:password`) or as the default user. */
@@ -16,7 +16,7 @@ export interface RedisOfFile {
 }
 
 /** Registers hooks that start and stop the server. Call it outside of tests, where hooks can be registered. */
-export function redisOfFile(options: () => RedisOptions = () => ({})): RedisOfFile {
+export function redisFixture(options: () => RedisOptions = () => ({})): RedisFixture {
   let redis: RunningRedis;
   const clients: Redis[] = [];
   beforeAll(async () => {

@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { freePort } from '../../tools/cluster/free-port.ts';
 import { boundToParent } from './bound-process.ts';
 import { endWithFile } from './leftovers.ts';
-import { FOR_TESTS, type RedisOptions, type RunningRedis } from './running-redis.ts';
+import { TEST_SERVER_ARGS, type RedisOptions, type RunningRedis } from './running-redis.ts';
 
-const READY_WITHIN_MS = 120_000;
+const READY_TIMEOUT_MS = 120_000;
 
 /** Starts the server on a free port of the loopback address, with a temporary data folder. */
 export async function startLocalRedis(options: RedisOptions = {}): Promise<RunningRedis> {
@@ -41,13 +41,13 @@ export async function startLocalRedis(options: RedisOptions = {}): Promise<Runni
 }
 
 async function launch(port: number, folder: string, options: RedisOptions): Promise<ChildProcess> {
-  const settings = ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--daemonize', 'no', ...FOR_TESTS];
+  const settings = ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--daemonize', 'no', ...TEST_SERVER_ARGS];
   if (options.appendOnly === true) settings.push('--appendonly', 'yes', '--appendfsync', 'always');
   if (options.password !== undefined) settings.push('--requirepass', options.password);
   const child = spawnBound(options.server ?? 'redis-server', settings);
   const output: string[] = [];
   try {
-    await ready(child, output);
+    await untilReady(child, output);
   } catch (error) {
     await end(child);
     throw error;
@@ -60,8 +60,8 @@ async function launch(port: number, folder: string, options: RedisOptions): Prom
  * it instead.
  */
 function spawnBound(command: string, args: readonly string[]): ChildProcess {
-  const [program, ...words] = boundToParent([command, ...args]);
-  const child = spawn(program, words, { stdio: ['ignore', 'pipe', 'pipe'] });
+  const [program, ...programArgs] = boundToParent([command, ...args]);
+  const child = spawn(program, programArgs, { stdio: ['ignore', 'pipe', 'pipe'] });
   const onExit = (): void => void child.kill('SIGKILL');
   process.once('exit', onExit);
   child.once('exit', endWithFile({ end: onExit }));
@@ -69,9 +69,9 @@ function spawnBound(command: string, args: readonly string[]): ChildProcess {
   return child;
 }
 
-function ready(child: ChildProcess, output: string[]): Promise<void> {
+function untilReady(child: ChildProcess, output: string[]): Promise<void> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => fail(`did not say it was ready within ${READY_WITHIN_MS} ms`), READY_WITHIN_MS);
+    const timer = setTimeout(() => fail(`did not say it was ready within ${READY_TIMEOUT_MS} ms`), READY_TIMEOUT_MS);
     function fail(what: string): void {
       clearTimeout(timer);
       reject(
@@ -97,7 +97,7 @@ function ready(child: ChildProcess, output: string[]): Promise<void> {
 
 async function end(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null || child.pid === undefined) return;
-  const gone = once(child, 'exit');
+  const exited = once(child, 'exit');
   child.kill('SIGKILL');
-  await gone;
+  await exited;
 }

@@ -21,13 +21,13 @@ export const otherServers = Object.keys(packages) as readonly OtherServer[];
  * that is already installed.
  */
 export async function otherServerPath(server: OtherServer): Promise<string> {
-  const words = server.replace(' ', '-');
-  const variable = `ARPEGGIO_TEST_${words.toUpperCase().replaceAll(/[-.]/g, '_')}`;
+  const slug = server.replace(' ', '-');
+  const variable = `ARPEGGIO_TEST_${slug.toUpperCase().replaceAll(/[-.]/g, '_')}`;
   const configured = process.env[variable];
   if (configured !== undefined) return configured;
-  const wanted = packages[server];
+  const packageSpec = packages[server];
   try {
-    return join(await condaPackages(words.toLowerCase(), [wanted]), 'bin', wanted.replace(/=.*/, ''));
+    return join(await condaPackages(slug.toLowerCase(), [packageSpec]), 'bin', packageSpec.replace(/=.*/, ''));
   } catch (cause) {
     throw new Error(`${server} is missing. Let ${variable} name a server`, { cause });
   }

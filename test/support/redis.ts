@@ -2,7 +2,7 @@
 // file from released commits by its path.
 import { errorText } from '#core/base/error-text.ts';
 import { startLocalRedis } from './redis-process.ts';
-import { dockerAnswers } from './docker-engine.ts';
+import { isDockerAvailable } from './docker-engine.ts';
 import type { RedisOptions, RunningRedis } from './running-redis.ts';
 
 export type { RedisOptions, RunningRedis } from './running-redis.ts';
@@ -19,9 +19,9 @@ export async function startRedis(options: RedisOptions = {}): Promise<RunningRed
 }
 
 async function isInContainer({ server, inContainer = false }: RedisOptions): Promise<boolean> {
-  const wanted = process.env['ARPEGGIO_TEST_REDIS'];
-  if (wanted === 'process' || server !== undefined) return false;
-  return wanted === 'container' || (inContainer && (await dockerAnswers()) && (await mayUseImage()));
+  const forced = process.env['ARPEGGIO_TEST_REDIS'];
+  if (forced === 'process' || server !== undefined) return false;
+  return forced === 'container' || (inContainer && (await isDockerAvailable()) && (await mayUseImage()));
 }
 
 /**

@@ -39,8 +39,8 @@ export async function startRegistry({ hasLogin = false } = {}): Promise<Registry
     await server.stop(0);
     rmSync(folder, { recursive: true, force: true });
   };
-  const answers = async (): Promise<boolean> => (await fetch(`http://127.0.0.1:${port}/`, { method: 'HEAD' })).ok;
-  await until('the registry answers', 120_000, answers).catch(async (error: unknown) => {
+  const isUp = async (): Promise<boolean> => (await fetch(`http://127.0.0.1:${port}/`, { method: 'HEAD' })).ok;
+  await until('the registry answers', 120_000, isUp).catch(async (error: unknown) => {
     await stop();
     throw new Error(`${errorText(error)}; it says: ${server.output()}`);
   });

@@ -20,7 +20,7 @@ interface PodList {
  * Keeps writing a lease for each running pod of the namespace, except the pods with the image `except`. It does not
  * overwrite a lease that the test wrote. Returns a function that stops it.
  */
-export function reportForPods(
+export function fakeWorkerLeases(
   { api, namespace, except }: { readonly api: KubeApi; readonly namespace: string; readonly except: string },
   redis: Redis,
   prefixes: readonly string[],

@@ -36,9 +36,9 @@ export function outbox(at: number, entry: string): Publish {
   return { at, slot: slot('Published'), dispatch: { by: 'Outbox', entry }, isCleanUp: false };
 }
 
-export async function begun(store: RunStore, uid = newUid(), fence?: number): Promise<{ run: RunKey; fence: number }> {
-  const own = fence ?? (await store.takeShard(shard));
-  const answer = await store.begin({ uid, planVersion: 1, digest: 'd1', fence: own });
-  if (!answer.ok) throw new Error('refused');
-  return { run: answer.run, fence: own };
+export async function beginRun(store: RunStore, uid = newUid(), fence?: number): Promise<{ run: RunKey; fence: number }> {
+  const shardFence = fence ?? (await store.takeShard(shard));
+  const reply = await store.begin({ uid, planVersion: 1, digest: 'd1', fence: shardFence });
+  if (!reply.ok) throw new Error('refused');
+  return { run: reply.run, fence: shardFence };
 }

@@ -16,7 +16,7 @@ import { slotOf } from '#core/workflow/state/layout.ts';
 import { encodeSlot, slotBytes, type Slot } from '#core/workflow/state/slots.ts';
 
 /** The state of one member of a task. A task that runs once has only member 0. */
-export interface Became extends Partial<Slot> {
+export interface MemberState extends Partial<Slot> {
   readonly member?: number;
   readonly kept?: string;
 }
@@ -35,7 +35,7 @@ const untouched: Slot = { state: 'Waiting', lost: 0, carried: false, attempt: 0,
  */
 export function aRunView(
   spec: object,
-  became: Readonly<Record<string, readonly Became[]>> = {},
+  taskStates: Readonly<Record<string, readonly MemberState[]>> = {},
   { cancelled = '', nowTicks = 0, begunAtMs = 0 }: RunViewOptions = {},
 ): RunView {
   const plan = planOf(normalise(parseJson(JSON.stringify(spec)) as WorkflowSpec));
@@ -43,19 +43,19 @@ export function aRunView(
   const payloadLimits = defaultPayloadLimits;
   const context = { nowTicks: 0, run48: 'aaaaaaaaaaaa', run, payloadLimits };
   const begun = decide(plan, initialState(begunAtMs), [], context).state;
-  const state = { ...begun, ...withBecome(plan, begun, became), cancelled };
+  const state = { ...begun, ...withTaskStates(plan, begun, taskStates), cancelled };
   return { plan, state, evaluation: evaluate(plan, state, { nowTicks, judge: () => 'Holds' }), payloadLimits };
 }
 
-function withBecome(
+function withTaskStates(
   plan: Plan,
   begun: RunState,
-  became: Readonly<Record<string, readonly Became[]>>,
+  taskStates: Readonly<Record<string, readonly MemberState[]>>,
 ): Pick<RunState, 'slots' | 'kept'> {
   const kept = new Map<number, JsonText>();
   const slots = begun.slots.slice();
   for (const step of plan.steps) {
-    for (const { member = 0, kept: text, ...slot } of step.kind === 'Task' ? (became[step.task] ?? []) : []) {
+    for (const { member = 0, kept: text, ...slot } of step.kind === 'Task' ? (taskStates[step.task] ?? []) : []) {
       const at = slotOf(plan, begun.maps, step.index, member);
       slots.set(encodeSlot({ ...untouched, ...slot }), at * slotBytes);
       if (text !== undefined) kept.set(at, text as JsonText);

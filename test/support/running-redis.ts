@@ -1,7 +1,7 @@
 // The options and the interface that both kinds of test Redis share: the child process and the container.
 
 /** No snapshots, and enough databases for each test of a file to have its own. */
-export const FOR_TESTS: readonly string[] = ['--save', '', '--databases', '64'];
+export const TEST_SERVER_ARGS: readonly string[] = ['--save', '', '--databases', '64'];
 
 export type RedisOptions = {
   /** Sync every change to an append-only file, so that a kill and a restart lose nothing. Default: persist nothing. */

@@ -16,7 +16,7 @@ export const group = (tasks: readonly object[], options = {}) =>
 export const chord = (header: readonly object[], body: object, options = {}) =>
   sig('celery.chord', [], { kwargs: { kwargs: {}, header, body }, options });
 
-export const canvasFacts: CanvasParseContext = {
+export const canvasParseContext: CanvasParseContext = {
   queue: {
     metadata: { name: 'workflows', namespace: 'a' },
     spec: { connection: 'arpeggio', canvases: {} },
@@ -32,9 +32,9 @@ export function runMessage(canvas: object | string, more: Partial<TaskMessageDra
 }
 
 /** The Workflow of a parsed canvas, with the metadata that the API server would add on creation. */
-export function workflowOf(reading: ParsedCanvas): Workflow {
-  if (reading.is !== 'Workflow') throw new Error(JSON.stringify(reading));
-  const { wanted } = reading;
+export function workflowOf(parsed: ParsedCanvas): Workflow {
+  if (parsed.is !== 'Workflow') throw new Error(JSON.stringify(parsed));
+  const { wanted } = parsed;
   const metadata = { ...wanted.metadata, uid: 'uid', creationTimestamp: '2027-01-01T00:00:00Z' };
   return { ...wanted, metadata } as Workflow;
 }

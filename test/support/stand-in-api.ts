@@ -7,17 +7,17 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-export interface StandInApi {
+export interface StubApi {
   /** A kubeconfig for the stub, with the token `none` and the namespace `ml`. */
   readonly kubeconfigPath: string;
   stop(): void;
 }
 
 /** Starts the stub. `answerOf` returns the response body for a path, or undefined for 404. */
-export async function startStandInApi(answerOf: (path: string) => string | undefined): Promise<StandInApi> {
+export async function startStubApi(respond: (path: string) => string | undefined): Promise<StubApi> {
   const server = createServer((request, response) => {
-    const answer = answerOf(request.url ?? '');
-    response.writeHead(answer === undefined ? 404 : 200).end(answer ?? '{"message":"there is none"}');
+    const body = respond(request.url ?? '');
+    response.writeHead(body === undefined ? 404 : 200).end(body ?? '{"message":"there is none"}');
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;

@@ -15,10 +15,10 @@ export async function openTcpSwitch(port: number): Promise<TcpSwitch> {
   let target = port;
   const sockets = new Set<Socket>();
   const server = createServer({ noDelay: true }, (socket) => {
-    const onward = connect({ port: target, host: '127.0.0.1', noDelay: true });
+    const upstream = connect({ port: target, host: '127.0.0.1', noDelay: true });
     for (const [one, other] of [
-      [socket, onward],
-      [onward, socket],
+      [socket, upstream],
+      [upstream, socket],
     ] as const) {
       sockets.add(one);
       one.on('error', () => other.destroy());

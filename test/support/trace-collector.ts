@@ -28,7 +28,7 @@ interface Attribute {
   readonly value: { readonly stringValue?: string };
 }
 
-interface Sent {
+interface ExportRequest {
   readonly resourceSpans: readonly {
     readonly resource: { readonly attributes: readonly Attribute[] };
     readonly scopeSpans: readonly { readonly spans: readonly Omit<CollectedSpan, 'service'>[] }[];
@@ -42,7 +42,7 @@ export async function startTraceCollector(): Promise<TraceCollector> {
     const chunks: Buffer[] = [];
     request.on('data', (chunk: Buffer) => chunks.push(chunk));
     request.on('end', () => {
-      const { resourceSpans } = JSON.parse(Buffer.concat(chunks).toString()) as Sent;
+      const { resourceSpans } = JSON.parse(Buffer.concat(chunks).toString()) as ExportRequest;
       for (const { resource, scopeSpans } of resourceSpans) {
         const service = resource.attributes.find(({ key }) => key === 'service.name')?.value.stringValue ?? '';
         spans.push(...scopeSpans.flatMap((scope) => scope.spans.map((span) => ({ service, ...span }))));

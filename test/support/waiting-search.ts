@@ -6,11 +6,11 @@ import type { FoundMessage, WaitingSearchOptions } from '#io/brokers/waiting-sea
 /** Runs a search to the end of the queue, and returns all matches. `between` runs before each step. */
 export async function searchAll(
   waiting: WaitingMessages,
-  order: WaitingSearchOptions = { matches: () => true },
+  options: WaitingSearchOptions = { matches: () => true },
   between: (step: number) => Promise<unknown> = () => Promise.resolve(),
 ): Promise<readonly FoundMessage[]> {
   const found: FoundMessage[] = [];
-  const search = waiting.search(order);
+  const search = waiting.search(options);
   for (let steps = 0; ; steps += 1) {
     await between(steps);
     const step = await search.next(5_000);

@@ -7,7 +7,7 @@ import { until } from '../../tools/cluster/kube-api.ts';
 import { startBoundProcess, type BoundProcess } from './bound-process.ts';
 import { callRedis } from './redis-call.ts';
 
-export interface WatchedRedisOptions {
+export interface SentinelRedisOptions {
   /** The number of Sentinels. Default: 3. */
   readonly sentinels?: number;
   /** Clients of the Sentinels need this password. Default: none. */
@@ -15,7 +15,7 @@ export interface WatchedRedisOptions {
 }
 
 /** The running servers, with methods that cause failures. */
-export interface WatchedRedis {
+export interface SentinelRedis {
   readonly sentinelPorts: readonly number[];
   /** The Sentinel URLs in Celery's format, separated by semicolons. */
   url(db?: number): string;
@@ -30,36 +30,36 @@ export interface WatchedRedis {
   /** Suspends the master with SIGSTOP, and resolves when the Sentinels have promoted the replica. */
   hangMaster(): Promise<void>;
   /** Starts the killed server again, without data, as a replica. */
-  startKilled(): Promise<void>;
+  restartKilled(): Promise<void>;
   /** Requests a failover from a Sentinel, and resolves when the replica is master. */
-  changeRoles(): Promise<void>;
+  forceFailover(): Promise<void>;
   stop(): Promise<void>;
 }
 
 /** The name under which the Sentinels watch the servers. */
 export const masterName = 'mymaster';
 
-const withinMs = 60_000;
+const timeoutMs = 60_000;
 /** Replication uses its own ACL user, so that a test can cut it by disabling that user. */
-const copying = ['user copier on nopass +psync +replconf +ping', 'masteruser copier', 'masterauth any'];
-const serverLines = [...copying, 'save ""', 'databases 64', 'repl-diskless-sync-delay 0'];
+const replicationLines = ['user copier on nopass +psync +replconf +ping', 'masteruser copier', 'masterauth any'];
+const serverLines = [...replicationLines, 'save ""', 'databases 64', 'repl-diskless-sync-delay 0'];
 
-export async function startWatchedRedis(options: WatchedRedisOptions = {}): Promise<WatchedRedis> {
+export async function startSentinelRedis(options: SentinelRedisOptions = {}): Promise<SentinelRedis> {
   const { sentinels = 3, sentinelPassword } = options;
   const [one = 0, other = 0, ...sentinelPorts] = await freePorts(2 + sentinels);
   const folder = await mkdtemp(join(tmpdir(), 'arpeggio-watched-'));
   const running = new Map<number, BoundProcess>();
   const [sentinel = 0] = sentinelPorts;
   const account = sentinelPassword === undefined ? '' : `:${sentinelPassword}@`;
-  const call = (port: number, ...words: readonly [string, ...string[]]): Promise<unknown> =>
-    callRedis(`redis://${sentinelPorts.includes(port) ? account : ''}127.0.0.1:${port}`, ...words);
+  const call = (port: number, ...args: readonly [string, ...string[]]): Promise<unknown> =>
+    callRedis(`redis://${sentinelPorts.includes(port) ? account : ''}127.0.0.1:${port}`, ...args);
 
-  async function start(port: number, lines: readonly string[], ...words: readonly string[]): Promise<void> {
+  async function start(port: number, lines: readonly string[], ...args: readonly string[]): Promise<void> {
     const file = join(folder, `${port}.conf`);
     await writeFile(file, [`port ${port}`, 'bind 127.0.0.1', `dir ${folder}`, ...lines, ''].join('\n'));
-    const server = startBoundProcess(['redis-server', file, ...words]);
+    const server = startBoundProcess(['redis-server', file, ...args]);
     running.set(port, server);
-    await until(`the server at ${port} answers`, withinMs, async () => {
+    await until(`the server at ${port} answers`, timeoutMs, async () => {
       if (server.child.exitCode !== null) throw new Error(server.output());
       return (await call(port, 'PING').catch(() => undefined)) === 'PONG';
     });
@@ -72,34 +72,34 @@ export async function startWatchedRedis(options: WatchedRedisOptions = {}): Prom
     new RegExp(`^${field}:(.*?)\r?$`, 'm').exec(String(await call(port, 'INFO')))?.[1] ?? '';
   const otherThan = (port: number): number => (port === one ? other : one);
   const untilChanged = (before: number): Promise<void> =>
-    until('the Sentinels name another master', withinMs, async () => {
+    until('the Sentinels name another master', timeoutMs, async () => {
       const now = await master();
       return now !== before && (await info(now, 'role')) === 'master';
     });
-  const giveUpAfter = (ms: number): Promise<unknown> =>
+  const setDownAfter = (ms: number): Promise<unknown> =>
     Promise.all(
       sentinelPorts.map((port) => call(port, 'SENTINEL', 'SET', masterName, 'down-after-milliseconds', `${ms}`)),
     );
   /** Shortens the Sentinels' timeout only while a failover is expected, so that a busy machine does not cause one. */
   const untilFailedOver = async (before: number): Promise<void> => {
     // Sentinel does not promote a replica that has been disconnected for ten times this long.
-    await giveUpAfter(1_000);
+    await setDownAfter(1_000);
     await untilChanged(before);
-    await giveUpAfter(withinMs);
+    await setDownAfter(timeoutMs);
   };
 
   await start(one, serverLines);
   await start(other, [...serverLines, `replicaof 127.0.0.1 ${one}`]);
-  const watching = [
+  const sentinelLines = [
     `sentinel monitor ${masterName} 127.0.0.1 ${one} ${Math.floor(sentinels / 2) + 1}`,
-    `sentinel down-after-milliseconds ${masterName} ${withinMs}`,
+    `sentinel down-after-milliseconds ${masterName} ${timeoutMs}`,
     `sentinel failover-timeout ${masterName} 2000`,
     ...(sentinelPassword === undefined
       ? []
       : [`requirepass ${sentinelPassword}`, `sentinel sentinel-pass ${sentinelPassword}`]),
   ];
-  await Promise.all(sentinelPorts.map((port) => start(port, watching, '--sentinel')));
-  await until('the Sentinels know each other and the replica', withinMs, async () => {
+  await Promise.all(sentinelPorts.map((port) => start(port, sentinelLines, '--sentinel')));
+  await until('the Sentinels know each other and the replica', timeoutMs, async () => {
     const known = await Promise.all(sentinelPorts.map((port) => info(port, 'master0')));
     return known.every((each) => each.endsWith(`slaves=1,sentinels=${sentinels}`));
   });
@@ -112,7 +112,7 @@ export async function startWatchedRedis(options: WatchedRedisOptions = {}): Prom
       const port = await master();
       const wanted = Number(await info(port, 'master_repl_offset'));
       const has = async (): Promise<boolean> => Number(await info(otherThan(port), 'slave_repl_offset')) >= wanted;
-      await until('the replica has everything', withinMs, has);
+      await until('the replica has everything', timeoutMs, has);
     },
     cutReplication: async () => {
       const port = await master();
@@ -129,15 +129,15 @@ export async function startWatchedRedis(options: WatchedRedisOptions = {}): Prom
       running.get(port)?.child.kill('SIGSTOP');
       await untilFailedOver(port);
     },
-    startKilled: async () => {
+    restartKilled: async () => {
       const port = await master();
       await start(otherThan(port), [...serverLines, `replicaof 127.0.0.1 ${port}`]);
     },
-    changeRoles: async () => {
+    forceFailover: async () => {
       const port = await master();
       const begin = async (): Promise<boolean> => (await call(sentinel, 'SENTINEL', 'FAILOVER', masterName)) === 'OK';
       // Sentinel refuses until it has discovered the replica.
-      await until('a fail-over begins', withinMs, begin);
+      await until('a fail-over begins', timeoutMs, begin);
       await untilChanged(port);
     },
     stop: async () => {

@@ -17,7 +17,7 @@ export function condition(type: string, status: Condition['status'], reason: str
 }
 
 export const ready = condition('Ready', 'True', 'Ready');
-export const atItsLimit = condition('ScalingLimited', 'True', 'TooManyReplicas');
+export const atMaxReplicas = condition('ScalingLimited', 'True', 'TooManyReplicas');
 
 /** The Workflow `nightly`, whose condition has this reason and message. */
 export function workflow(reason: string, message: string, status: WorkflowStatus = {}, spec: object = {}): Workflow {
@@ -28,13 +28,13 @@ export function workflow(reason: string, message: string, status: WorkflowStatus
 
 /** A ready pool for the queue `gpu`, with two pods at most. */
 export function pool(name: string, status: WorkerPool['status'], spec: object = {}): WorkerPool {
-  const usual = { queues: ['gpu'], autoscaling: { minReplicas: 0, maxReplicas: 2, tasksPerSlot: 1 } };
-  const whole = { spec: { ...usual, ...spec }, status: { conditions: [ready], ...status } };
-  return { kind: 'WorkerPool', metadata: metadataOf(name), ...whole } as WorkerPool;
+  const defaults = { queues: ['gpu'], autoscaling: { minReplicas: 0, maxReplicas: 2, tasksPerSlot: 1 } };
+  const parts = { spec: { ...defaults, ...spec }, status: { conditions: [ready], ...status } };
+  return { kind: 'WorkerPool', metadata: metadataOf(name), ...parts } as WorkerPool;
 }
 
 /** A ready queue. */
 export function queue(name: string, status: TaskQueue['status'], spec: object = {}): TaskQueue {
-  const whole = { spec: { connection: 'arpeggio', ...spec }, status: { conditions: [ready], ...status } };
-  return { kind: 'TaskQueue', metadata: metadataOf(name), ...whole } as TaskQueue;
+  const parts = { spec: { connection: 'arpeggio', ...spec }, status: { conditions: [ready], ...status } };
+  return { kind: 'TaskQueue', metadata: metadataOf(name), ...parts } as TaskQueue;
 }

@@ -15,7 +15,7 @@ export interface StoredMeta {
   readonly [key: string]: unknown;
 }
 
-const WITHIN_MS = 90_000;
+const TIMEOUT_MS = 90_000;
 
 /** A Redis server and worker processes for one test file, with functions to send tasks and to read their results. */
 export class WorkerHarness {
@@ -39,7 +39,7 @@ export class WorkerHarness {
     return new WorkerHarness(await startRedis(), tasks);
   }
 
-  async work(options: Partial<WorkerOptions> = {}): Promise<WorkerProcess> {
+  async addWorker(options: Partial<WorkerOptions> = {}): Promise<WorkerProcess> {
     const env = { ARPEGGIO_RESULTS_URL: this.redis.url, ...options.env };
     const worker = await startWorker({ url: this.redis.url, tasks: this.#tasks, ...options, env });
     this.#workers.push(worker);
@@ -66,14 +66,14 @@ export class WorkerHarness {
   }
 
   async until<T>(poll: () => Promise<T | undefined>, what: string): Promise<T> {
-    const end = Date.now() + WITHIN_MS;
+    const end = Date.now() + TIMEOUT_MS;
     while (Date.now() < end) {
       const found = await poll().catch(() => undefined);
       if (found !== undefined) return found;
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
-    const said = this.#workers.at(-1)?.output() ?? 'nothing';
-    throw new Error(`${what} did not come within ${WITHIN_MS} ms; the worker said: ${said}`);
+    const output = this.#workers.at(-1)?.output() ?? 'nothing';
+    throw new Error(`${what} did not come within ${TIMEOUT_MS} ms; the worker said: ${output}`);
   }
 
   /**
@@ -81,10 +81,10 @@ export class WorkerHarness {
    * to remote control, and a request is sent only once, so tests must wait for this.
    */
   async untilWorkersReply(workers: number): Promise<void> {
-    const questions = new RedisInspector({ client: this.queues, prefix: '' });
+    const inspector = new RedisInspector({ client: this.queues, prefix: '' });
     await this.until(async () => {
-      const [answers = []] = (await questions.ask([{ method: 'ping', arguments: {} }])).replies;
-      return answers.length >= workers ? true : undefined;
+      const [pongs = []] = (await inspector.inspect([{ method: 'ping', arguments: {} }])).replies;
+      return pongs.length >= workers ? true : undefined;
     }, `the answer of ${workers} workers`);
   }
 

@@ -61,22 +61,22 @@ export async function startWorker(options: WorkerOptions): Promise<WorkerProcess
     },
   });
   child.once('exit', endWithFile({ end: () => child.kill('SIGKILL') }));
-  const said: string[] = [];
+  const chunks: string[] = [];
   const connected = Promise.withResolvers<undefined>();
   const onOutput = (chunk: Buffer): void => {
-    said.push(chunk.toString());
-    if (said.join('').includes('the worker is connected')) connected.resolve(undefined);
+    chunks.push(chunk.toString());
+    if (chunks.join('').includes('the worker is connected')) connected.resolve(undefined);
   };
   child.stdout.on('data', onOutput);
   child.stderr.on('data', onOutput);
-  child.once('exit', (code) => connected.reject(new Error(`the worker ended with ${String(code)}: ${said.join('')}`)));
-  const output = (): string => said.join('');
+  child.once('exit', (code) => connected.reject(new Error(`the worker ended with ${String(code)}: ${chunks.join('')}`)));
+  const output = (): string => chunks.join('');
   await connected.promise;
   async function stop(signal: NodeJS.Signals): Promise<number | null> {
     if (child.exitCode !== null || child.signalCode !== null) return child.exitCode;
-    const gone = once(child, 'exit') as Promise<[number | null]>;
+    const exited = once(child, 'exit') as Promise<[number | null]>;
     child.kill(signal);
-    const [code] = await gone;
+    const [code] = await exited;
     return code;
   }
   return { child, output, stop };

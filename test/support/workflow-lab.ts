@@ -57,7 +57,7 @@ export interface LabOnRedis {
    * Resolves when exactly these Events exist, in any order. The operator writes Events asynchronously, so the change
    * that one reports may be visible before it.
    */
-  untilEvents(name: string, wanted: readonly string[]): Promise<void>;
+  untilEvents(name: string, expected: readonly string[]): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -145,8 +145,8 @@ export async function openLabOnRedis(name: string, redis: RedisOfLab, main?: str
     untilCalled: (gate, times = 1) =>
       until(`${gate} is called ${times} times`, 90_000, () => Promise.resolve(calls(gate).length >= times)),
     patch: async (workflow, spec) => {
-      const answer = await cluster.api.call('PATCH', pathOf(workflow), { spec }, 'application/merge-patch+json');
-      if (answer.status >= 400) throw new Error(`${workflow}: ${JSON.stringify(answer.body)}`);
+      const response = await cluster.api.call('PATCH', pathOf(workflow), { spec }, 'application/merge-patch+json');
+      if (response.status >= 400) throw new Error(`${workflow}: ${JSON.stringify(response.body)}`);
     },
     uidOf: async (workflow) => (await readObject(cluster.api, 'Workflow', name, workflow)).metadata.uid,
     delete: async (workflow) => {
@@ -154,14 +154,14 @@ export async function openLabOnRedis(name: string, redis: RedisOfLab, main?: str
     },
     untilState: (workflow, state, withinMs) => untilStatus(workflow, (status) => status.state === state, withinMs),
     isThere: async (workflow) => (await cluster.api.call('GET', pathOf(workflow))).status === 200,
-    untilEvents: async (workflow, wanted) => {
+    untilEvents: async (workflow, expected) => {
       let events: readonly string[] = [];
       await until(`events of ${workflow} are told`, 90_000, async () => {
         events = await eventsOf(workflow);
-        return events.length >= wanted.length;
+        return events.length >= expected.length;
       }).catch(() => undefined);
-      if (events.join() !== wanted.toSorted().join())
-        throw new Error(`of ${workflow} was told ${events.join(', ')} and not ${wanted.join(', ')}`);
+      if (events.join() !== expected.toSorted().join())
+        throw new Error(`of ${workflow} was told ${events.join(', ')} and not ${expected.join(', ')}`);
     },
     stop: async () => {
       await worker.stop('SIGKILL');

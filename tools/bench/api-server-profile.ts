@@ -13,11 +13,11 @@ export async function startApiServerProfile(
   folder: string,
   seconds: number,
 ): Promise<void> {
-  const own = join(folder, 'api-server');
-  mkdirSync(own, { recursive: true });
+  const profileFolder = join(folder, 'api-server');
+  mkdirSync(profileFolder, { recursive: true });
   const args = ['--kubeconfig', kubeconfigPath, 'get', '--raw', `/debug/pprof/profile?seconds=${seconds}`];
-  const getting = spawn(kubectl, args, { stdio: ['ignore', 'pipe', 'inherit'] });
-  getting.stdout.pipe(createWriteStream(join(own, 'cpu.pprof')));
-  const [code] = (await once(getting, 'close')) as [number | null];
+  const kubectlGet = spawn(kubectl, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  kubectlGet.stdout.pipe(createWriteStream(join(profileFolder, 'cpu.pprof')));
+  const [code] = (await once(kubectlGet, 'close')) as [number | null];
   if (code !== 0) throw new Error(`kubectl could not read the API server's profile: it ended with ${code}`);
 }

@@ -4,7 +4,7 @@ import { Redis } from 'ioredis';
 import { runCommand } from '../cluster/command.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { cachedInstall } from '../cluster/cached-install.ts';
-import { patienceMs } from './size.ts';
+import { rowTimeoutMs } from './size.ts';
 
 const sources = join(import.meta.dirname, 'asynq');
 
@@ -35,13 +35,13 @@ export async function installAsynq(): Promise<string> {
 export async function startAsynqPeer(options: BenchOptions, redisUrl: string): Promise<AsynqPeer> {
   const program = await installAsynq();
   const redis = new Redis(redisUrl);
-  const words = ['-redis', new URL(redisUrl).host, '-slots', String(options.concurrency)];
+  const args = ['-redis', new URL(redisUrl).host, '-slots', String(options.concurrency)];
   return {
     options,
     drained: async (tasks) => {
       await redis.flushdb();
-      const said = await runCommand(program, [...words, '-tasks', String(tasks)], { timeoutMs: patienceMs(options) });
-      return Number.parseFloat(said);
+      const output = await runCommand(program, [...args, '-tasks', String(tasks)], { timeoutMs: rowTimeoutMs(options) });
+      return Number.parseFloat(output);
     },
     stop: async () => {
       await redis.quit();

@@ -11,7 +11,7 @@ import { progress } from './progress.ts';
 import { OperatorReplicas } from './operator-seat.ts';
 import { bundlePrograms, startWorkerProcess } from './programs.ts';
 import type { BenchOptions } from './bench-options.ts';
-import { WorkflowFeed } from './workflow-feed.ts';
+import { WorkflowClient } from './workflow-feed.ts';
 
 /** The queues' names in Redis. The worker serves the first. The benchmark itself consumes the second. */
 export const benchQueue = 'bench';
@@ -24,7 +24,7 @@ export type Bench = {
   readonly api: KubeApi;
   readonly client: KubeClient;
   readonly namespace: TestNamespace;
-  readonly feed: WorkflowFeed;
+  readonly feed: WorkflowClient;
   readonly redisUrl: string;
   readonly redis: Redis;
   readonly operators: OperatorReplicas;
@@ -35,7 +35,7 @@ export type Bench = {
 };
 
 /** A namespace and its servers. The benchmark has one, and the row `rabbitmq` creates another. */
-export type Site = Pick<Bench, 'api' | 'namespace' | 'options' | 'redisUrl'> & {
+export type BenchNamespace = Pick<Bench, 'api' | 'namespace' | 'options' | 'redisUrl'> & {
   /** The broker, if that is a RabbitMQ. */
   readonly amqpUrl?: string;
 };
@@ -77,7 +77,7 @@ async function start(options: BenchOptions, redisUrl: string, undo: Undo[], stop
   const kubeConfig = credentialsIn(cluster.kubeconfigPath);
   const client = new KubeClient(kubeConfig);
   undo.push(() => client.close());
-  const feed = new WorkflowFeed(client, 'bench');
+  const feed = new WorkflowClient(client, 'bench');
   undo.push(() => feed.close());
   const parts = { options, cluster, api: cluster.api, client, namespace, feed, redisUrl, redis, operators };
   return {

@@ -7,14 +7,14 @@ import { Redis } from 'ioredis';
 import { startBoundProcess } from '../../test/support/bound-process.ts';
 import { cachedPackages } from '../cluster/cached-install.ts';
 import type { BenchOptions } from './bench-options.ts';
-import { each } from './each.ts';
+import { forEachConcurrently } from './each.ts';
 import { untilStarted } from './programs.ts';
 import type { ChainClient } from './sent-and-read.ts';
-import { patienceMs } from './size.ts';
+import { rowTimeoutMs } from './size.ts';
 
 const sources = join(import.meta.dirname, 'bullmq');
 const queueName = 'bench';
-const A_CALL = 1000;
+const ADD_BATCH_SIZE = 1000;
 const POLL_INTERVAL_MS = 5;
 
 /**
@@ -86,8 +86,8 @@ export function installBullMq(): Promise<string> {
 export async function startBullMqPeer(options: BenchOptions, url: string): Promise<BullMqPeer> {
   const folder = await installBullMq();
   const { Queue, FlowProducer } = createRequire(join(folder, 'package.json'))('bullmq') as Library;
-  const words = [folder, url, queueName, String(options.concurrency)];
-  const worker = startBoundProcess([process.execPath, join(sources, 'worker.mjs'), ...words], {
+  const workerArgs = [folder, url, queueName, String(options.concurrency)];
+  const worker = startBoundProcess([process.execPath, join(sources, 'worker.mjs'), ...workerArgs], {
     env: { NODE_ENV: 'production' },
   });
   await untilStarted("BullMQ's worker", worker, () => Promise.resolve(worker.output().includes('ready')));
@@ -100,15 +100,15 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
    * been read.
    */
   async function timed(jobs: number, submit: () => Promise<readonly string[]>, expected?: number): Promise<number> {
-    const wanted = (await completed()) + jobs;
+    const target = (await completed()) + jobs;
     const startedMs = performance.now();
     const ids = await submit();
-    while ((await completed()) < wanted) {
-      if (performance.now() - startedMs > patienceMs(options))
-        throw new Error(`${wanted - (await completed())} of ${jobs} jobs did not succeed: ${worker.output()}`);
+    while ((await completed()) < target) {
+      if (performance.now() - startedMs > rowTimeoutMs(options))
+        throw new Error(`${target - (await completed())} of ${jobs} jobs did not succeed: ${worker.output()}`);
       await sleep(POLL_INTERVAL_MS);
     }
-    await each(ids, async (id) => {
+    await forEachConcurrently(ids, async (id) => {
       const job = await queue.getJob(id);
       if (job?.finishedOn === undefined || job.returnvalue !== (expected ?? null))
         throw new Error(`job ${id} returned ${JSON.stringify(job?.returnvalue)}`);
@@ -118,10 +118,10 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
 
   async function timedDrain(tasks: number, jobOf: (nth: number) => NewJob, runs = tasks) {
     await queue.pause();
-    const sending = performance.now();
-    for (let sent = 0; sent < tasks; sent += A_CALL)
-      await queue.addBulk(Array.from({ length: Math.min(tasks - sent, A_CALL) }, (_each, at) => jobOf(sent + at)));
-    const sentMs = performance.now() - sending;
+    const sendStartMs = performance.now();
+    for (let sent = 0; sent < tasks; sent += ADD_BATCH_SIZE)
+      await queue.addBulk(Array.from({ length: Math.min(tasks - sent, ADD_BATCH_SIZE) }, (_each, at) => jobOf(sent + at)));
+    const sentMs = performance.now() - sendStartMs;
     return { sentMs, ranMs: 1000 * (await timed(runs, () => queue.resume().then(() => []))) };
   }
 

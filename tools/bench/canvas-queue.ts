@@ -11,33 +11,33 @@ import type * as ClientApi from '../../sdk/client-api.ts';
 import { inFlightPrefixOf } from '../../test/support/launched-celery.ts';
 import { until } from '../cluster/kube-api.ts';
 import { importMeasured } from './baseline.ts';
-import { benchQueue, type Bench, type Site } from './bench.ts';
+import { benchQueue, type Bench, type BenchNamespace } from './bench.ts';
 import { poolQueue, poolQueueInRedis } from './celery-pool.ts';
-import { each } from './each.ts';
+import { forEachConcurrently } from './each.ts';
 import type { ChainClient } from './sent-and-read.ts';
-import { patienceMs } from './size.ts';
+import { rowTimeoutMs } from './size.ts';
 
 /** Long enough that no run is promoted to a Workflow, however slow the machine is. */
-const withoutObjects: object = { workflowAfter: '1h' };
+const withoutPromotion: object = { workflowAfter: '1h' };
 
 /** Creates a canvas queue, waits until clients can send to it, calls `use`, and deletes the queue. */
 export async function withCanvasQueue<T>(
-  site: Site,
+  target: BenchNamespace,
   name: string,
   use: () => Promise<T>,
-  canvases = withoutObjects,
+  canvases = withoutPromotion,
 ): Promise<T> {
-  const { api, namespace, options, redisUrl, amqpUrl } = site;
+  const { api, namespace, options, redisUrl, amqpUrl } = target;
   await namespace.create('TaskQueue', name, { canvases });
   const keys = new BrokerKeys(amqpUrl === undefined ? '' : inFlightPrefixOf({ amqpUrl }));
   const redis = new Redis(redisUrl);
   try {
-    await until(`clients see that ${name} takes canvases`, patienceMs(options), async () =>
+    await until(`clients see that ${name} takes canvases`, rowTimeoutMs(options), async () =>
       takesCanvases((await redis.hget(keys.traffic, name)) ?? ''),
     );
     const isDirect = 'workflowAfter' in canvases && existsSync(join(options.checkout, 'operator/sent-canvases'));
-    const expected = isDirect ? await queuesWithWorkers(site) : [];
-    await until(`clients of ${name} may send to the workers`, patienceMs(options), async () => {
+    const expected = isDirect ? await queuesWithWorkers(target) : [];
+    await until(`clients of ${name} may send to the workers`, rowTimeoutMs(options), async () => {
       const { queues = {} } = JSON.parse(
         (await redis.hget(keys.directRule(name), 'rule')) ?? '{}',
       ) as Partial<DirectRule>;
@@ -50,7 +50,7 @@ export async function withCanvasQueue<T>(
   }
 }
 
-async function queuesWithWorkers({ api, namespace }: Site): Promise<readonly string[]> {
+async function queuesWithWorkers({ api, namespace }: BenchNamespace): Promise<readonly string[]> {
   const { status } = await api.call('GET', `${collectionPath(resources.taskQueues, namespace.name)}/${poolQueue}`);
   return status === 200 ? [benchQueue, poolQueueInRedis] : [benchQueue];
 }
@@ -88,6 +88,6 @@ export function withChainClient<T>(bench: Bench, canvasQueue: string, use: (clie
 export async function deleteCanvasWorkflows({ api, namespace }: Bench): Promise<void> {
   const path = collectionPath(resources.workflows, namespace.name);
   const { items } = (await api.expect('GET', path)) as { readonly items: readonly KubeObject[] };
-  const made = items.filter(({ metadata }) => metadata.name.startsWith('canvas-'));
-  await each(made, ({ metadata }) => api.expect('DELETE', `${path}/${metadata.name}`, undefined, [404]));
+  const promoted = items.filter(({ metadata }) => metadata.name.startsWith('canvas-'));
+  await forEachConcurrently(promoted, ({ metadata }) => api.expect('DELETE', `${path}/${metadata.name}`, undefined, [404]));
 }

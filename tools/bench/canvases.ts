@@ -2,11 +2,11 @@
 // maximum sizes.
 import { limits } from '#core/base/limits.ts';
 import type { BenchOptions } from './bench-options.ts';
-import { capped, counted, sized, type Cap } from './size.ts';
+import { capped, formatCount, sized, type Cap } from './size.ts';
 
-export const mapCap: Cap = { most: limits.mapItems, why: `a map has at most ${counted(limits.mapItems)} items` };
+export const mapCap: Cap = { most: limits.mapItems, why: `a map has at most ${formatCount(limits.mapItems)} items` };
 
-export const writtenOutCap: Cap = {
+export const listedMembersCap: Cap = {
   most: 30_000,
   why: 'etcd stores objects of 1.5 MiB, which leaves room for some 30,000 members that are written out',
 };
@@ -18,7 +18,7 @@ export function chainLength(options: BenchOptions): number {
 
 /** The size of a chord that both Arpeggio and Celery run in full, so that no time has to be extrapolated. */
 export function sharedMembers(options: BenchOptions): number {
-  return Math.min(capped(options, 1000, writtenOutCap), options.celeryMembers);
+  return Math.min(capped(options, 1000, listedMembersCap), options.celeryMembers);
 }
 
 /** `count` signatures of a task, all immutable: they get no result of an earlier task. */

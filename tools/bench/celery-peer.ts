@@ -7,7 +7,7 @@ import { celeryPython, startCeleryWorker } from '../../test/support/celery.ts';
 import { ROOT } from '../../scripts/command.ts';
 import type { BenchOptions } from './bench-options.ts';
 
-const DRIVE_WITHIN_MS = 20 * 60_000;
+const CLIENT_TIMEOUT_MS = 20 * 60_000;
 /** The tasks and the client of the benchmark in Python. */
 export const celeryApp = join(ROOT, 'tools', 'bench', 'celery', 'bench_app.py');
 
@@ -81,7 +81,7 @@ export async function driveClient<T>(
       PYTHONDONTWRITEBYTECODE: '1',
       PYTHONPATH: [join(options.checkout, 'python'), process.env['PYTHONPATH'] ?? []].flat().join(delimiter),
     },
-    timeout: DRIVE_WITHIN_MS,
+    timeout: CLIENT_TIMEOUT_MS,
     maxBuffer: 64 * 1024 * 1024,
   });
   return JSON.parse(stdout) as T;

@@ -5,14 +5,14 @@ import { Redis } from 'ioredis';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { probeQueue } from './bench.ts';
-import { successOf } from './success-of.ts';
+import { encodeNullResult } from './success-of.ts';
 
-const A_CALL = 500;
+const CLAIM_BATCH_SIZE = 500;
 const POLL_INTERVAL_MS = 5;
 /** Kombu's hash of claimed messages. The operator considers a message lost if it is neither there nor in its queue. */
 const UNACKED = 'unacked';
 
-export class Claimer {
+export class ManualWorker {
   readonly #redis: Redis;
   readonly #store: RedisResultStore;
 
@@ -27,7 +27,7 @@ export class Claimer {
     const endMs = performance.now() + withinMs;
     const ids: string[] = [];
     while (ids.length < count) {
-      const popped = (await this.#redis.rpop(probeQueue, Math.min(A_CALL, count - ids.length))) ?? [];
+      const popped = (await this.#redis.rpop(probeQueue, Math.min(CLAIM_BATCH_SIZE, count - ids.length))) ?? [];
       const entries = popped.map((text) => [idOf(text), `[${text},"","${probeQueue}"]`] as const);
       if (entries.length > 0) await this.#redis.hset(UNACKED, new Map(entries));
       ids.push(...entries.map(([id]) => id));
@@ -38,8 +38,8 @@ export class Claimer {
   }
 
   /** Stores a null result for each of these tasks in one call, and acknowledges their messages. */
-  async answer(ids: readonly string[]): Promise<void> {
-    await this.#store.store(ids.map((id) => ({ id, text: successOf(id) })));
+  async complete(ids: readonly string[]): Promise<void> {
+    await this.#store.store(ids.map((id) => ({ id, text: encodeNullResult(id) })));
     await this.#redis.hdel(UNACKED, ...ids);
   }
 

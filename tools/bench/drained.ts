@@ -8,26 +8,26 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import { treeCpuMicros } from './process-usage.ts';
 import { stagedQueue, type StagedQueue, type WorkerQueue } from './staged-queue.ts';
-import { Standstill } from './standstill.ts';
+import { StallDetector } from './standstill.ts';
 
-const A_CALL = 500;
+const BATCH_SIZE = 500;
 const POLL_INTERVAL_MS = 5;
 /** A worker may be slow on a busy machine, so a measurement fails only after this long without progress. */
 const STALL_TIMEOUT_MS = 60_000;
 
 /** Tasks per second. */
-export async function drained(of: WorkerQueue, task: string, tasks: number): Promise<number> {
-  return (tasks / (await timedDrain(of, { task, tasks })).ranMs) * 1000;
+export async function drainRate(workerQueue: WorkerQueue, task: string, tasks: number): Promise<number> {
+  return (tasks / (await timedDrain(workerQueue, { task, tasks })).ranMs) * 1000;
 }
 
 /** Also measures the CPU time that the worker, with its threads and child processes, spends on each task. */
-export async function drainedWithCpu(
-  of: WorkerQueue,
+export async function drainRateWithCpu(
+  workerQueue: WorkerQueue,
   calls: Calls,
   workerPid: number,
 ): Promise<{ perSecond: number; cpuMicros: number }> {
   const before = treeCpuMicros(workerPid);
-  const { ranMs } = await timedDrain(of, calls);
+  const { ranMs } = await timedDrain(workerQueue, calls);
   return { perSecond: (calls.tasks / ranMs) * 1000, cpuMicros: (treeCpuMicros(workerPid) - before) / calls.tasks };
 }
 
@@ -42,23 +42,23 @@ export interface Calls {
  * `sentMs` is the time to build and send the messages. `ranMs` starts when all appear in the queue at once, and ends when
  * every result is in Redis. Rejects if a task has failed.
  */
-export async function timedDrain(of: WorkerQueue, calls: Calls): Promise<{ sentMs: number; ranMs: number }> {
+export async function timedDrain(workerQueue: WorkerQueue, calls: Calls): Promise<{ sentMs: number; ranMs: number }> {
   const { task, tasks, kwargsOf = () => ({}) } = calls;
-  const redis = new Redis(of.redisUrl);
-  const queue = stagedQueue(of, redis);
+  const redis = new Redis(workerQueue.redisUrl);
+  const queue = stagedQueue(workerQueue, redis);
   try {
     const ids = Array.from({ length: tasks }, () => randomUUID());
-    const sending = performance.now();
-    for (let sent = 0; sent < tasks; sent += A_CALL) {
-      const some = ids.slice(sent, sent + A_CALL);
-      await queue.stage(some.map((id, at) => messageFor({ queue: of.name, task, id, kwargs: kwargsOf(sent + at) })));
+    const sendStartMs = performance.now();
+    for (let sent = 0; sent < tasks; sent += BATCH_SIZE) {
+      const some = ids.slice(sent, sent + BATCH_SIZE);
+      await queue.stage(some.map((id, at) => messageFor({ queue: workerQueue.name, task, id, kwargs: kwargsOf(sent + at) })));
     }
     const started = performance.now();
     await queue.open();
     await untilStored(redis, queue, ids);
     const ranMs = performance.now() - started;
-    await refuseFailures(redis, task, ids);
-    return { sentMs: started - sending, ranMs };
+    await assertNoFailures(redis, task, ids);
+    return { sentMs: started - sendStartMs, ranMs };
   } finally {
     await queue.close();
     redis.disconnect();
@@ -66,16 +66,16 @@ export async function timedDrain(of: WorkerQueue, calls: Calls): Promise<{ sentM
 }
 
 async function untilStored(redis: Redis, queue: StagedQueue, ids: readonly string[]): Promise<void> {
-  const standstill = new Standstill(STALL_TIMEOUT_MS);
-  let left = ids;
-  while (left.length > 0) {
-    const some = left.slice(-A_CALL).map(resultKey);
+  const stall = new StallDetector(STALL_TIMEOUT_MS);
+  let remaining = ids;
+  while (remaining.length > 0) {
+    const some = remaining.slice(-BATCH_SIZE).map(resultKey);
     const waiting = await queue.waiting();
     // Check for results only when the queue is empty, because checking takes CPU time from the workers.
     const stored = waiting === 0 ? await redis.exists(...some) : 0;
-    if (stored === some.length) left = left.slice(0, -A_CALL);
-    else if (standstill.holds(`${waiting} ${left.length} ${stored}`, performance.now()))
-      throw new Error(await stillText(redis, queue, ids));
+    if (stored === some.length) remaining = remaining.slice(0, -BATCH_SIZE);
+    else if (stall.isStalled(`${waiting} ${remaining.length} ${stored}`, performance.now()))
+      throw new Error(await describeStall(redis, queue, ids));
     else await sleep(POLL_INTERVAL_MS);
   }
 }
@@ -84,9 +84,9 @@ async function untilStored(redis: Redis, queue: StagedQueue, ids: readonly strin
  * A stored result may be a failure. Results are read only after the timing has ended, because reading costs more than
  * counting them.
  */
-async function refuseFailures(redis: Redis, task: string, ids: readonly string[]): Promise<void> {
-  for (let first = 0; first < ids.length; first += A_CALL) {
-    for (const text of await redis.mget(ids.slice(first, first + A_CALL).map(resultKey))) {
+async function assertNoFailures(redis: Redis, task: string, ids: readonly string[]): Promise<void> {
+  for (let first = 0; first < ids.length; first += BATCH_SIZE) {
+    for (const text of await redis.mget(ids.slice(first, first + BATCH_SIZE).map(resultKey))) {
       const result = decodeResultMeta(text ?? '');
       // A worker that stalls for a second stores `STARTED` first.
       if (!result.ok || !['SUCCESS', 'STARTED'].includes(result.value.status))
@@ -95,7 +95,7 @@ async function refuseFailures(redis: Redis, task: string, ids: readonly string[]
   }
 }
 
-async function stillText(redis: Redis, queue: StagedQueue, ids: readonly string[]): Promise<string> {
+async function describeStall(redis: Redis, queue: StagedQueue, ids: readonly string[]): Promise<string> {
   const stored = await redis.exists(...ids.map(resultKey));
   const waiting = await queue.waiting();
   return `nothing has moved for ${STALL_TIMEOUT_MS / 1000} s: ${stored} of ${ids.length} tasks have a result, and ${waiting} messages wait in the queue`;
@@ -106,7 +106,7 @@ export function resultKey(id: string): string {
 }
 
 /** A message for a task without arguments. */
-export function noArguments(queue: string, task: string, id: string): string {
+export function messageWithoutArguments(queue: string, task: string, id: string): string {
   const empty = { argsText: '[]' as JsonText, kwargsText: '{}' as JsonText };
   return encodeTaskMessage({ id, task, ...empty, queue, deliveryTag: randomUUID() });
 }

@@ -4,14 +4,14 @@
 /** How many requests the benchmark has in flight by default. */
 const DEFAULT_CONCURRENCY = 32;
 
-export async function each<T>(
+export async function forEachConcurrently<T>(
   items: readonly T[],
   act: (item: T) => Promise<unknown>,
   concurrency = DEFAULT_CONCURRENCY,
 ): Promise<void> {
-  const left = items.values();
+  const remaining = items.values();
   const work = async (): Promise<void> => {
-    for (const item of left) await act(item);
+    for (const item of remaining) await act(item);
   };
   await Promise.all(Array.from({ length: concurrency }, work));
 }

@@ -9,7 +9,7 @@ import { runAggregationPass } from '#io/attempts/aggregation-pass.ts';
 import { AttemptStatsStore, type AttemptStatsLocation } from '#io/attempts/attempt-stats-store.ts';
 import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 
-export interface FillOptions extends AttemptStatsLocation {
+export interface SeedOptions extends AttemptStatsLocation {
   readonly namespace: string;
   /** The number of ended attempts. */
   readonly count: number;
@@ -41,9 +41,9 @@ const tasks: readonly (readonly [name: string, ms: number, error?: (n: number) =
  * Writes attempt events as workers do, and aggregates them as the operator does. The second release began a day ago.
  * Three attempts stay running, until an operator finds that their pod does not exist.
  */
-export async function fillTasks(options: FillOptions): Promise<void> {
+export async function seedAttempts(options: SeedOptions): Promise<void> {
   const { client, prefix, namespace, count, queue = 'celery' } = options;
-  const [record, reader] = [new AttemptEventWriter(client, prefix), new AttemptEventReader(client, prefix)];
+  const [writer, reader] = [new AttemptEventWriter(client, prefix), new AttemptEventReader(client, prefix)];
   const aggregates = { kept: new AttemptStatsStore(options), cluster };
   const nowMs = Date.now();
   let serial = 0;
@@ -52,17 +52,17 @@ export async function fillTasks(options: FillOptions): Promise<void> {
     const failures = events.filter(({ error }) => error !== undefined).slice(-eventLimits.tracebacksOfKind);
     const tracebacks = Object.fromEntries(failures.map((event) => [event.id, tracebackOf(event)]));
     const head = { atMs: events[0]?.beganAtMs ?? nowMs, worker, namespace, podUid: worker, startedAtMs: nowMs, serial };
-    await record.write({ batch: { ...head, tracebacks, notes: events }, latest: new Map() });
+    await writer.write({ batch: { ...head, tracebacks, notes: events }, latest: new Map() });
   };
-  const surroundings = { namespaceOf: () => namespace, open: () => Promise.resolve(aggregates), nowMs };
+  const context = { namespaceOf: () => namespace, open: () => Promise.resolve(aggregates), nowMs };
   const aggregate = async (): Promise<void> => {
-    while ((await runAggregationPass(reader, surroundings)).hasMore);
+    while ((await runAggregationPass(reader, context)).hasMore);
   };
   for (let first = 0; first < count; first += eventLimits.inBatch) {
     const events = Array.from({ length: Math.min(eventLimits.inBatch, count - first) }, (_, at) =>
       endedEvent(first + at, { count, queue, nowMs }),
     );
-    for (const [worker, own] of Map.groupBy(events, (event) => event.worker)) await write(worker, own);
+    for (const [worker, workerEvents] of Map.groupBy(events, (event) => event.worker)) await write(worker, workerEvents);
     if (first % (10 * eventLimits.inBatch) === 0) await aggregate();
   }
   const running = { attempt: 'Begun', queue, worker: workerOf(1, 0), retries: 0 } as const;
@@ -91,10 +91,10 @@ function workerOf(release: 0 | 1, n: number): string {
 }
 
 function endedEvent(n: number, { count, queue, nowMs }: { count: number; queue: string; nowMs: number }): AttemptEvent {
-  const [task = '', usualMs = 0, errorOf] = tasks[n % tasks.length] ?? [];
+  const [task = '', typicalMs = 0, errorOf] = tasks[n % tasks.length] ?? [];
   const endedAtMs = Math.round(nowMs - (2 * dayMs * (count - 1 - n)) / count);
   const release = endedAtMs > nowMs - dayMs ? 1 : 0;
-  const ranMs = Math.round(usualMs * (0.5 + hashFraction(`ran ${n}`)) * (release === 1 && task === slowerTask ? 3 : 1));
+  const ranMs = Math.round(typicalMs * (0.5 + hashFraction(`ran ${n}`)) * (release === 1 && task === slowerTask ? 3 : 1));
   const event = {
     id: randomUUID(),
     task,

@@ -8,7 +8,7 @@ import { openTestNamespace } from '../../test/support/namespace.ts';
 import type { Bench } from './bench.ts';
 import { celeryApp } from './celery-peer.ts';
 import { launcherOf } from './celery-pool.ts';
-import { standIn, startWorkerProcess } from './programs.ts';
+import { createPlaceholderPod, startWorkerProcess } from './programs.ts';
 import { sized } from './size.ts';
 
 export type Runtime = 'TypeScript' | 'Celery';
@@ -36,23 +36,23 @@ export async function withIdlePools<T>(
   const namespace = `bench-idle-${runtime.toLowerCase()}`;
   const redisUrl = bench.redisUrl.replace(/\/\d+$/, `/${databases[runtime]}`);
   const space = await openTestNamespace(api, namespace, redisUrl);
-  const ofRuntime = runtime === 'Celery' ? { image: 'stands-for-a-process', celery: { app: 'bench_app' } } : {};
+  const runtimeSpec = runtime === 'Celery' ? { image: 'stands-for-a-process', celery: { app: 'bench_app' } } : {};
   const workers: BoundProcess[] = [];
   try {
     for (let index = 0; index < sized(options, IDLE_POOLS); index += 1) {
       const pool = `idle-${index}`;
       const queues = Array.from({ length: QUEUES_PER_POOL }, (_, number) => `${pool}-${number}`);
       for (const queue of queues) await space.create('TaskQueue', queue, {});
-      await space.create('WorkerPool', pool, { queues, runtime, replicas: 0, ...ofRuntime });
+      await space.create('WorkerPool', pool, { queues, runtime, replicas: 0, ...runtimeSpec });
       const start = runtime === 'Celery' ? startCeleryWorker : startTypeScriptWorker;
       workers.push(await start(bench, { namespace, pool, queues, redisUrl }));
     }
     return await use(databases[runtime]);
   } finally {
     await Promise.all(workers.map((worker) => worker.stop()));
-    const own = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}`;
-    await api.expect('DELETE', `${own}/workerpools`);
-    await api.expect('DELETE', `${own}/taskqueues`);
+    const namespacePath = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}`;
+    await api.expect('DELETE', `${namespacePath}/workerpools`);
+    await api.expect('DELETE', `${namespacePath}/taskqueues`);
     await api.expect('DELETE', `/api/v1/namespaces/${namespace}/pods?gracePeriodSeconds=0`);
     await api.expect('DELETE', `/api/v1/namespaces/${namespace}`);
   }
@@ -73,7 +73,7 @@ async function startCeleryWorker({ api, options }: Bench, idle: IdlePool): Promi
     app: celeryApp,
     redisUrl,
     queues,
-    podUid: await standIn({ api, namespace, pool }, `${pool}-outside`),
+    podUid: await createPlaceholderPod({ api, namespace, pool }, `${pool}-outside`),
     launcher: await launcherOf(options),
     env: { ARPEGGIO_POOL: pool, ARPEGGIO_POD_NAMESPACE: namespace },
   });

@@ -9,11 +9,11 @@ import { benchQueue, type Bench } from './bench.ts';
 import { messageFor, resultKey } from './drained.ts';
 import type { Values } from './row.ts';
 import { setRules } from './ruled-queue.ts';
-import { patienceMs, repeats } from './size.ts';
+import { rowTimeoutMs, repeats } from './size.ts';
 import { stagedQueue } from './staged-queue.ts';
 
-export const LOUD_TASK_MS = 100;
-const A_CALL = 500;
+export const NOISY_TASK_MS = 100;
+const BATCH_SIZE = 500;
 const QUIET_TASKS = 5;
 const perKey = { key: 'args[1]' };
 
@@ -21,15 +21,15 @@ const perKey = { key: 'args[1]' };
  * Lets the backlog be sorted into its per-key queue, and then sends the other tenant's tasks one by one. Leaves the
  * queue empty and paused.
  */
-export async function besideLoudTenant(bench: Bench, backlog: number): Promise<Values> {
+export async function measureNoisyTenant(bench: Bench, backlog: number): Promise<Values> {
   const { redis, redisUrl, options } = bench;
   await setRules(bench, { perKey, paused: true });
   const queue = stagedQueue({ name: benchQueue, redisUrl }, redis);
   const ids = Array.from({ length: backlog }, () => randomUUID());
-  const loud = (id: string): string =>
-    messageFor({ queue: benchQueue, task: 'pause', id, args: [LOUD_TASK_MS, 'loud'], kwargs: {} });
+  const noisyMessage = (id: string): string =>
+    messageFor({ queue: benchQueue, task: 'pause', id, args: [NOISY_TASK_MS, 'loud'], kwargs: {} });
   const before = await usedBytes(redis);
-  for (let sent = 0; sent < backlog; sent += A_CALL) await queue.stage(ids.slice(sent, sent + A_CALL).map(loud));
+  for (let sent = 0; sent < backlog; sent += BATCH_SIZE) await queue.stage(ids.slice(sent, sent + BATCH_SIZE).map(noisyMessage));
   const listedBytes = ((await usedBytes(redis)) - before) / backlog;
   const started = performance.now();
   await queue.open();
@@ -56,7 +56,7 @@ async function quietWaitMs(bench: Bench): Promise<number> {
 async function resultOf({ redis, options }: Bench, id: string): Promise<number> {
   const stored = async () =>
     JSON.parse((await redis.get(resultKey(id))) ?? '{}') as { status?: string; result?: number };
-  await until(`task ${id} succeeds`, patienceMs(options), async () => (await stored()).status === 'SUCCESS');
+  await until(`task ${id} succeeds`, rowTimeoutMs(options), async () => (await stored()).status === 'SUCCESS');
   return (await stored()).result ?? Number.NaN;
 }
 

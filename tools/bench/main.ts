@@ -13,8 +13,8 @@ import { installPeers, peerKinds, type MissingPeers } from './peers.ts';
 import { progress } from './progress.ts';
 import { peerNames, type Row } from './row.ts';
 import { rows } from './rows.ts';
-import { Stage } from './stage.ts';
-import { figureJson, tableText, type Measured } from './table.ts';
+import { SystemsUnderTest } from './stage.ts';
+import { figureJson, formatTable, type Measured } from './table.ts';
 
 const failures: string[] = [];
 
@@ -42,7 +42,7 @@ async function measureAll(
   chosen: readonly ChosenRow[],
 ): Promise<Measured[]> {
   const measured: Measured[] = [];
-  let stage = new Stage(options, baseline);
+  let stage = new SystemsUnderTest(options, baseline);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.once(signal, () => void stage.stop().then(() => process.exit(130)));
   for (const each of chosen) {
@@ -53,7 +53,7 @@ async function measureAll(
     if (outcome.failures.length === 0) continue;
     // Start new servers, because what the failed row left behind would affect the next rows.
     await stage.stop();
-    stage = new Stage(options, baseline);
+    stage = new SystemsUnderTest(options, baseline);
   }
   await stage.stop();
   return measured;
@@ -68,8 +68,8 @@ function report(
   const ran = peerNames.filter((name) => measured.some(({ peers }) => name in peers));
   const programs = [`Node ${node}`, `Redis ${redis}`, ...ran.map((name) => peerKinds[name].label)].join(', ');
   console.log(`${cores} × ${cpu}, ${memoryGb} GB; ${programs}; size ${size}, rounds ${rounds}\n`);
-  console.log(tableText(measured, against));
-  for (const [name, why] of Object.entries(missingPeers)) console.log(`\n${name} could not be installed: ${why}`);
+  console.log(formatTable(measured, against));
+  for (const [name, reason] of Object.entries(missingPeers)) console.log(`\n${name} could not be installed: ${reason}`);
   for (const failure of failures) console.log(`\nFAILED: ${failure}`);
   if (json === undefined) return;
   const all = { machine: machine(), size, rounds, against, missingPeers, failures, figures: measured.map(figureJson) };
@@ -77,12 +77,12 @@ function report(
 }
 
 async function main(): Promise<void> {
-  const words = process.argv.slice(2);
-  if (words.includes('--help')) {
+  const args = process.argv.slice(2);
+  if (args.includes('--help')) {
     console.log(usage);
     return;
   }
-  const { options, isList } = parseOptions(words);
+  const { options, isList } = parseOptions(args);
   if (isList) {
     for (const { id } of rows) console.log(id);
     return;
@@ -91,8 +91,8 @@ async function main(): Promise<void> {
   const baseline = checkOutBaseline(options);
   await installPrerequisites(['integration']);
   const missing = await installPeers(peerNames.filter((name) => chosen.some(({ peers }) => peers.includes(name))));
-  const possible = chosen.map((each) => ({ ...each, peers: each.peers.filter((name) => !(name in missing)) }));
-  report(options, await measureAll(options, baseline, possible), missing);
+  const runnable = chosen.map((each) => ({ ...each, peers: each.peers.filter((name) => !(name in missing)) }));
+  report(options, await measureAll(options, baseline, runnable), missing);
 }
 
 // Each server and worker adds an exit listener to this process.

@@ -2,12 +2,12 @@
 // afterwards, and a way to keep Kubernetes from creating their pods.
 import { Redis } from 'ioredis';
 import { collectionPath, resources } from '#io/kube/resource.ts';
-import { ourProcesses } from '../cluster/processes.ts';
+import { clusterProcesses } from '../cluster/processes.ts';
 import { until } from '../cluster/kube-api.ts';
 import { openTestNamespace, type TestNamespace } from '../../test/support/namespace.ts';
 import type { Bench } from './bench.ts';
-import { each } from './each.ts';
-import { patienceMs } from './size.ts';
+import { forEachConcurrently } from './each.ts';
+import { rowTimeoutMs } from './size.ts';
 
 /** A namespace with its own Redis database. */
 interface RowNamespace {
@@ -30,7 +30,7 @@ export async function withNamespace<T>(
     redis.disconnect();
     for (const resource of [resources.workerPools, resources.taskQueues])
       await deleteAll(api, collectionPath(resource, name));
-    await until(`the Deployments of ${name} are gone`, patienceMs(options), async () => {
+    await until(`the Deployments of ${name} are gone`, rowTimeoutMs(options), async () => {
       const { items } = (await api.expect('GET', collectionPath(resources.deployments, name))) as { items: unknown[] };
       return items.length === 0;
     });
@@ -40,12 +40,12 @@ export async function withNamespace<T>(
 /** Deletes objects one by one, because a request to delete a collection of thousands times out. */
 async function deleteAll(api: Bench['api'], path: string): Promise<void> {
   const { items } = (await api.expect('GET', path)) as { items: { metadata: { name: string } }[] };
-  await each(items, ({ metadata }) => api.call('DELETE', `${path}/${metadata.name}`));
+  await forEachConcurrently(items, ({ metadata }) => api.call('DELETE', `${path}/${metadata.name}`));
 }
 
 /** Suspends kube-controller-manager during `act`, so that Deployments get no pods, which would use up the machine. */
 export async function withoutPods<T>({ cluster }: Bench, act: () => Promise<T>): Promise<T> {
-  const controllers = ourProcesses(cluster.folder).filter(({ name }) => name === 'kube-controller-manager');
+  const controllers = clusterProcesses(cluster.folder).filter(({ name }) => name === 'kube-controller-manager');
   for (const { pid } of controllers) process.kill(pid, 'SIGSTOP');
   try {
     return await act();

@@ -4,11 +4,11 @@ import { errorText } from '#core/base/error-text.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { progress } from './progress.ts';
 import type { Figure, PeerName, Peers, PeerSides, Row } from './row.ts';
-import type { Stage } from './stage.ts';
+import type { SystemsUnderTest } from './stage.ts';
 import type { Measured } from './table.ts';
 import { runInterleaved, type Side, type Values } from './turns.ts';
 
-const us = 'Arpeggio';
+const arpeggioName = 'Arpeggio';
 const baselineName = 'the other commit';
 
 /** A row that the command line has selected, with the peers that will run it. */
@@ -24,7 +24,7 @@ export interface RowOutcome {
   readonly failures: readonly string[];
 }
 
-type StageAccess = Pick<Stage, 'bench' | 'baseline' | 'peer' | 'settle'>;
+type StageAccess = Pick<SystemsUnderTest, 'bench' | 'baseline' | 'peer' | 'settle'>;
 
 /** Never rejects. After a failure, work of the row may still be running. */
 export async function measureRow(chosen: ChosenRow, stage: StageAccess, options: BenchOptions): Promise<RowOutcome> {
@@ -39,26 +39,26 @@ export async function measureRow(chosen: ChosenRow, stage: StageAccess, options:
     if (baseline !== undefined)
       sides.push({ name: baselineName, measure: (measureRounds) => row.ours(baseline, { measureRounds, isWhole }) });
     // Arpeggio comes last, so that if it has only one round, a peer has rounds before and after it.
-    sides.push({ name: us, measure: (measureRounds) => row.ours(bench, { measureRounds, isWhole }) });
-    const onRound = (name: string, round: Values): void => progress(`  ${name}: ${valuesText(round)}`);
+    sides.push({ name: arpeggioName, measure: (measureRounds) => row.ours(bench, { measureRounds, isWhole }) });
+    const onRound = (name: string, round: Values): void => progress(`  ${name}: ${formatValues(round)}`);
     const measuring = runInterleaved(sides, { rounds: options.rounds, settle: () => stage.settle(), onRound });
-    for (const [at, result] of (await within(deadlineSeconds(row, options), measuring)).entries()) {
-      const name = sides[at]?.name ?? us;
+    for (const [at, result] of (await withDeadline(deadlineSeconds(row, options), measuring)).entries()) {
+      const name = sides[at]?.name ?? arpeggioName;
       if (result.status === 'fulfilled') values.set(name, result.value);
-      else failures.push(`${name}: ${reported(result.reason)}`);
+      else failures.push(`${name}: ${logError(result.reason)}`);
     }
   } catch (error) {
-    failures.push(reported(error));
+    failures.push(logError(error));
   }
   const figures = row.figures(options).filter(({ ratioTarget }) => isWhole || ratioTarget !== undefined);
   const measured = figures.map((figure) => ({
     row: row.id,
-    figure: atSize(figure, options),
-    ours: values.get(us)?.[figure.key] ?? Number.NaN,
+    figure: withTargetForSize(figure, options),
+    ours: values.get(arpeggioName)?.[figure.key] ?? Number.NaN,
     baseline: values.get(baselineName)?.[figure.key],
     peers: Object.fromEntries(peers.flatMap((name) => peerValue(figure, name, values.get(name)))),
   }));
-  return { measured, failures: failures.length > 0 ? failures : measured.flatMap(withoutValue) };
+  return { measured, failures: failures.length > 0 ? failures : measured.flatMap(describeMissingValues) };
 }
 
 function peerSide<Name extends PeerName>(name: Name, peer: Peers[Name], sides: PeerSides, isWhole: boolean): Side {
@@ -71,36 +71,36 @@ function peerValue({ key, ratioTarget }: Figure, name: PeerName, values: Values 
   return value === undefined ? [] : [[name, value]];
 }
 
-function withoutValue({ figure, ours, peers }: Measured): string[] {
-  const wrong = Object.entries({ [us]: ours, ...peers }).filter(([, value]) => !Number.isFinite(value));
+function describeMissingValues({ figure, ours, peers }: Measured): string[] {
+  const wrong = Object.entries({ [arpeggioName]: ours, ...peers }).filter(([, value]) => !Number.isFinite(value));
   return wrong.map(([name, value]) => `${name}: the figure ${figure.key} is ${value}`);
 }
 
 /** Drops an absolute target unless the size is 1, the only size for which it holds. */
-function atSize(figure: Figure, { size }: BenchOptions): Figure {
+function withTargetForSize(figure: Figure, { size }: BenchOptions): Figure {
   const { target: _target, ...rest } = figure;
   return size === 1 || figure.unit === '×' ? figure : rest;
 }
 
 function deadlineSeconds({ isHeavy }: Row, { deadline, size, celeryMembers, rounds }: BenchOptions): number {
-  const usual = isHeavy === true ? 3600 : 900;
-  return deadline ?? Math.ceil(usual * Math.max(1, size, celeryMembers / 1000) * Math.max(1, rounds / 3));
+  const defaultSeconds = isHeavy === true ? 3600 : 900;
+  return deadline ?? Math.ceil(defaultSeconds * Math.max(1, size, celeryMembers / 1000) * Math.max(1, rounds / 3));
 }
 
-function within<T>(seconds: number, work: Promise<T>): Promise<T> {
+function withDeadline<T>(seconds: number, work: Promise<T>): Promise<T> {
   const late = Promise.withResolvers<never>();
-  const giveUp = (): void => late.reject(new Error(`it did not finish within ${seconds} s (--deadline)`));
-  const timer = setTimeout(giveUp, Math.min(seconds * 1000, 2 ** 31 - 1));
+  const onDeadline = (): void => late.reject(new Error(`it did not finish within ${seconds} s (--deadline)`));
+  const timer = setTimeout(onDeadline, Math.min(seconds * 1000, 2 ** 31 - 1));
   return Promise.race([work, late.promise]).finally(() => clearTimeout(timer));
 }
 
 /** Prints the error's stack, and returns its message. */
-function reported(error: unknown): string {
+function logError(error: unknown): string {
   progress(error instanceof Error ? (error.stack ?? error.message) : String(error));
   return errorText(error);
 }
 
-function valuesText(values: Values): string {
+function formatValues(values: Values): string {
   return Object.entries(values)
     .map(([key, value]) => `${key} ${Number(value.toPrecision(4))}`)
     .join(', ');

@@ -6,16 +6,16 @@ import type { BoundProcess } from '../../test/support/bound-process.ts';
 import { openTestNamespace } from '../../test/support/namespace.ts';
 import { startRabbit, type RunningRabbit } from '../../test/support/rabbitmq.ts';
 import type { BenchOptions } from './bench-options.ts';
-import { benchQueue, type Bench, type Site } from './bench.ts';
+import { benchQueue, type Bench, type BenchNamespace } from './bench.ts';
 import { celeryQueue, startCeleryPeer, type CeleryPeer } from './celery-peer.ts';
 import { startWorkerProcess, type WorkerTarget } from './programs.ts';
 import type { WorkerQueue } from './staged-queue.ts';
-import { WorkflowFeed } from './workflow-feed.ts';
+import { WorkflowClient } from './workflow-feed.ts';
 
 export type BrokerName = 'Redis' | 'RabbitMQ';
 
 /** Arpeggio on one broker: the namespace for its Workflows, and the queue that its worker serves. */
-export type ArpeggioOnBroker = { readonly site: Site; readonly feed: WorkflowFeed; readonly queue: WorkerQueue };
+export type ArpeggioOnBroker = { readonly site: BenchNamespace; readonly feed: WorkflowClient; readonly queue: WorkerQueue };
 
 /** Celery on one broker. */
 export type CeleryOnBroker = { readonly peer: CeleryPeer; readonly queue: WorkerQueue };
@@ -41,7 +41,7 @@ export async function withArpeggioOn<T>(
     const { concurrency } = options;
     await space.create('WorkerPool', 'bench', { queues: ['default'], replicas: 0, concurrency });
     const worker = await startWorkerOn({ api, redisUrl: resultsUrl, brokerUrl: url }, options);
-    const rabbitFeed = new WorkflowFeed(client, namespace);
+    const rabbitFeed = new WorkflowClient(client, namespace);
     try {
       const rabbit = { url, workerPid: worker.pid };
       const site = { api, namespace: space, options, redisUrl: resultsUrl, amqpUrl: url };

@@ -9,7 +9,7 @@ import { startOperatorProcess } from './programs.ts';
 export class OperatorReplicas {
   readonly #start: () => Promise<BoundProcess>;
   #leader: BoundProcess;
-  #standBy: BoundProcess | undefined;
+  #standby: BoundProcess | undefined;
 
   private constructor(leader: BoundProcess, start: () => Promise<BoundProcess>) {
     this.#leader = leader;
@@ -31,28 +31,28 @@ export class OperatorReplicas {
   }
 
   /** Starts a second operator. Resolves when it has read the cluster's objects and waits for the Lease. */
-  async standBy(): Promise<void> {
-    this.#standBy ??= await this.#start();
+  async startStandby(): Promise<void> {
+    this.#standby ??= await this.#start();
   }
 
   /** Signals the leader, and resolves when its process has exited. The standby, if there is one, becomes the leader. */
-  async end(signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
+  async stopLeader(signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
     const { child } = this.#leader;
-    const gone = once(child, 'exit');
+    const exited = once(child, 'exit');
     child.kill(signal);
-    await gone;
-    if (this.#standBy === undefined) return;
-    this.#leader = this.#standBy;
-    this.#standBy = undefined;
+    await exited;
+    if (this.#standby === undefined) return;
+    this.#leader = this.#standby;
+    this.#standby = undefined;
   }
 
   /** Starts a new leader after `end`. Resolves when it has read the cluster's objects. */
-  async begin(): Promise<void> {
+  async startLeader(): Promise<void> {
     this.#leader = await this.#start();
   }
 
   async stop(): Promise<void> {
-    await this.#standBy?.stop();
+    await this.#standby?.stop();
     await this.#leader.stop();
   }
 }

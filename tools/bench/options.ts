@@ -31,11 +31,11 @@ export class UsageError extends Error {
 }
 
 /** Throws `UsageError` for unknown options. `isList` is true when the user asks for the ids only. */
-export function parseOptions(words: readonly string[]): { readonly options: BenchOptions; readonly isList: boolean } {
-  const { values } = parsed(words);
+export function parseOptions(args: readonly string[]): { readonly options: BenchOptions; readonly isList: boolean } {
+  const { values } = parseFlags(args);
   const size = aboveZero('--size', values.size) ?? 1;
-  const amount = (name: 'celery-chord' | 'flood' | 'schedules', usual: number): number =>
-    positive(`--${name}`, values[name] ?? String(sized({ size }, usual)));
+  const amount = (name: 'celery-chord' | 'flood' | 'schedules', defaultAmount: number): number =>
+    positive(`--${name}`, values[name] ?? String(sized({ size }, defaultAmount)));
   return {
     isList: values.list === true,
     options: {
@@ -58,10 +58,10 @@ export function parseOptions(words: readonly string[]): { readonly options: Benc
   };
 }
 
-function parsed(words: readonly string[]) {
+function parseFlags(args: readonly string[]) {
   try {
     return parseArgs({
-      args: [...words],
+      args: [...args],
       options: {
         only: { type: 'string', multiple: true },
         headline: { type: 'boolean' },

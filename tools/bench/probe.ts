@@ -4,7 +4,7 @@ import { Redis } from 'ioredis';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { probeQueue, type Bench } from './bench.ts';
-import { successOf } from './success-of.ts';
+import { encodeNullResult } from './success-of.ts';
 
 /** A running probe. */
 export type Probe = {
@@ -36,7 +36,7 @@ export async function openProbe({ redisUrl }: Bench): Promise<Probe> {
       if (rootId === run) gapsMs.push(atMs - storedMs);
       run = rootId;
       storedMs = performance.now();
-      void store.store([{ id, text: successOf(id) }]);
+      void store.store([{ id, text: encodeNullResult(id) }]);
     }
   }
   const served = serve();

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 
 /** Clock ticks per second of /proc: 100 on every Linux that Node runs on. */
-const TICKS = 100;
+const TICKS_PER_SECOND = 100;
 
 /** Resident memory in MB (10^6 bytes). */
 export function residentMb(pid: number): number {
@@ -15,28 +15,28 @@ export function residentMb(pid: number): number {
 export function cpuSeconds(pid: number): number {
   const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return (Number(fields[11]) + Number(fields[12])) / TICKS;
+  return (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND;
 }
 
 /** The resident memory of a process and of those that its main thread has started. Shared pages count for each. */
-export function familyMb(pid: number): number {
+export function treeResidentMb(pid: number): number {
   const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'latin1').split(' ').filter(Boolean);
-  return children.reduce((sum, child) => sum + familyMb(Number(child)), residentMb(pid));
+  return children.reduce((sum, child) => sum + treeResidentMb(Number(child)), residentMb(pid));
 }
 
 /** The CPU time of the live threads of a process. The scheduler counts in nanoseconds, and only the time in which a thread ran. */
 export function cpuMicros(pid: number): number {
-  const times = ofThreads(pid, 'schedstat').map((text) => Number(text.split(' ')[0]));
+  const times = readThreadFiles(pid, 'schedstat').map((text) => Number(text.split(' ')[0]));
   return times.reduce((sum, each) => sum + each, 0) / 1000;
 }
 
 /** The CPU time of a process and all its descendants. */
 export function treeCpuMicros(pid: number): number {
-  const children = ofThreads(pid, 'children').flatMap((text) => text.match(/\d+/g) ?? []);
+  const children = readThreadFiles(pid, 'children').flatMap((text) => text.match(/\d+/g) ?? []);
   return children.reduce((sum, child) => sum + treeCpuMicros(Number(child)), cpuMicros(pid));
 }
 
-function ofThreads(pid: number, file: string): readonly string[] {
+function readThreadFiles(pid: number, file: string): readonly string[] {
   return readdirSync(`/proc/${pid}/task`).flatMap((id) => {
     try {
       return [readFileSync(`/proc/${pid}/task/${id}/${file}`, 'latin1')];

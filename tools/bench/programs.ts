@@ -7,12 +7,12 @@ import { until, type KubeApi } from '../cluster/kube-api.ts';
 import { startBoundProcess, type BoundProcess } from '../../test/support/bound-process.ts';
 import type { InstalledChart } from '../../test/support/chart.ts';
 import { freePort } from '../cluster/free-port.ts';
-import { outsideEnvironment } from '../../test/support/operator.ts';
+import { outOfClusterEnvironment } from '../../test/support/operator.ts';
 import { ROOT, runQuietly } from '../../scripts/command.ts';
 import { isBaseline } from './baseline.ts';
 import type { BenchOptions } from './bench-options.ts';
 
-const READY_WITHIN_MS = 150_000;
+const READY_TIMEOUT_MS = 150_000;
 
 /** The folder of the bundles. This checkout's are not in `dist`, because another command may be reading that. */
 function bundlesOf(options: BenchOptions): string {
@@ -41,7 +41,7 @@ export async function startOperatorProcess(
   const operator = startBoundProcess(programOf('operator', options), {
     cwd: ROOT,
     env: {
-      ...outsideEnvironment(chart),
+      ...outOfClusterEnvironment(chart),
       KUBECONFIG: chart.kubeconfigPath,
       ARPEGGIO_HEALTH_PORT: String(port),
       ARPEGGIO_POD_NAME: podName,
@@ -88,7 +88,7 @@ export type WorkerTarget = {
 /** Starts one worker of a pool as a process outside the cluster, with a placeholder pod that represents it. */
 export async function startWorkerProcess(target: WorkerTarget, options: BenchOptions): Promise<BoundProcess> {
   const name = target.pod?.name ?? `${target.pool}-outside`;
-  const uid = target.pod?.uid ?? (await standIn(target, name));
+  const uid = target.pod?.uid ?? (await createPlaceholderPod(target, name));
   const worker = startBoundProcess(programOf('worker', options), {
     cwd: ROOT,
     env: {
@@ -113,7 +113,7 @@ export async function startWorkerProcess(target: WorkerTarget, options: BenchOpt
 }
 
 /** Creates a pod object, because the operator checks that a worker's pod exists. Returns its UID. */
-export async function standIn(
+export async function createPlaceholderPod(
   { api, namespace, pool }: Pick<WorkerTarget, 'api' | 'namespace' | 'pool'>,
   name: string,
 ): Promise<string> {
@@ -121,21 +121,21 @@ export async function standIn(
   const labels = { 'arpeggio.dev/pool': pool, 'app.kubernetes.io/managed-by': 'arpeggio' };
   const spec = { containers: [{ name: 'worker', image: 'stands-for-a-process' }] };
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels }, spec };
-  const made = (await api.expect('POST', path, pod)) as { metadata: { uid: string } };
-  return made.metadata.uid;
+  const created = (await api.expect('POST', path, pod)) as { metadata: { uid: string } };
+  return created.metadata.uid;
 }
 
 function programOf(folder: 'dashboard' | 'operator' | 'worker', options: BenchOptions): [string, ...string[]] {
   const { profile } = options;
   const profiled = profile === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${join(profile, folder)}`];
   // The same options as in the images.
-  const usual = folder === 'worker' ? ['--enable-source-maps'] : ['--max-semi-space-size=16', '--liftoff-only'];
-  return [process.execPath, ...usual, ...profiled, join(bundlesOf(options), folder, 'main.mjs')];
+  const imageFlags = folder === 'worker' ? ['--enable-source-maps'] : ['--max-semi-space-size=16', '--liftoff-only'];
+  return [process.execPath, ...imageFlags, ...profiled, join(bundlesOf(options), folder, 'main.mjs')];
 }
 
-export async function untilStarted(what: string, program: BoundProcess, holds: () => Promise<boolean>): Promise<void> {
+export async function untilStarted(what: string, program: BoundProcess, isReady: () => Promise<boolean>): Promise<void> {
   try {
-    await until(`${what} is ready`, READY_WITHIN_MS, async () => program.child.exitCode !== null || holds());
+    await until(`${what} is ready`, READY_TIMEOUT_MS, async () => program.child.exitCode !== null || isReady());
     if (program.child.exitCode !== null) throw new Error(`${what} ended with code ${program.child.exitCode}`);
   } catch (error) {
     await program.stop(0);

@@ -4,7 +4,7 @@ import { Redis } from 'ioredis';
 import { until } from '../cluster/kube-api.ts';
 import { median } from './percentile.ts';
 
-const ANNOUNCED_WITHIN_MS = 60_000;
+const NOTIFICATION_TIMEOUT_MS = 60_000;
 
 /**
  * Records when a queue's list was pushed to, and when each result was published. One connection receives both, so they
@@ -42,7 +42,7 @@ export class RedisObserver {
    * published. Waits for notifications that have not arrived yet.
    */
   async spansMs(finalIds: readonly string[]): Promise<number[]> {
-    await until('every final result is announced', ANNOUNCED_WITHIN_MS, () =>
+    await until('every final result is announced', NOTIFICATION_TIMEOUT_MS, () =>
       Promise.resolve(finalIds.every((id) => this.resultsMs.has(id))),
     );
     let before = 0;

@@ -6,7 +6,7 @@ import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { until } from '../cluster/kube-api.ts';
 import { benchQueue, type Bench } from './bench.ts';
-import { patienceMs } from './size.ts';
+import { rowTimeoutMs } from './size.ts';
 
 export type Rules = Pick<TaskQueueSpec, 'perKey' | 'unique' | 'paused'>;
 
@@ -25,18 +25,18 @@ export async function setRules({ client, redis, options }: Bench, rules: Rules):
     body: JSON.stringify(patch),
   });
   const trafficRules = trafficRulesOf(rules);
-  const wanted = trafficRules === undefined ? null : encodeTrafficRules(trafficRules);
+  const expected = trafficRules === undefined ? null : encodeTrafficRules(trafficRules);
   const isKeyed = (rules.perKey ?? rules.unique) !== undefined;
-  await until(`the queue has the rules ${JSON.stringify(rules)}`, patienceMs(options), async () => {
+  await until(`the queue has the rules ${JSON.stringify(rules)}`, rowTimeoutMs(options), async () => {
     const stored = await redis.hget(keys.traffic, benchQueue);
-    return stored === wanted && (await redis.sismember(keys.keyedQueues, benchQueue)) === Number(isKeyed);
+    return stored === expected && (await redis.sismember(keys.keyedQueues, benchQueue)) === Number(isKeyed);
   });
 }
 
 /** The bytes that the per-key queues still use in Redis once no task holds a permit. */
 export async function bytesOfIdleKeyQueues({ redis, options }: Bench): Promise<number> {
   const base = keys.keyQueues(benchQueue);
-  await until('all places are free', patienceMs(options), async () => (await redis.exists(`${base}workers`)) === 0);
+  await until('all places are free', rowTimeoutMs(options), async () => (await redis.exists(`${base}workers`)) === 0);
   const sizes = await Promise.all((await redis.keys(`${base}*`)).map((key) => redis.memory('USAGE', key)));
   return sizes.reduce<number>((sum, bytes) => sum + (bytes ?? 0), 0);
 }

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText } from '#core/base/error-text.ts';
 import { startLocalRedis } from '../../test/support/redis-process.ts';
-import { ourProcesses } from '../cluster/processes.ts';
+import { clusterProcesses } from '../cluster/processes.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { startBench, type Bench } from './bench.ts';
 import { peerKinds } from './peers.ts';
@@ -15,9 +15,9 @@ import { waitMs } from './size.ts';
 const SAMPLE_INTERVAL_MS = 200;
 /** When idle, the operator, the worker and Kubernetes together use about half of this fraction of a core. */
 const QUIET_CORE_FRACTION = 0.2;
-const SETTLE_WITHIN_MS = 10_000;
+const SETTLE_TIMEOUT_MS = 10_000;
 
-export class Stage {
+export class SystemsUnderTest {
   readonly #options: BenchOptions;
   readonly #undo: (() => Promise<void>)[] = [];
   readonly #peers = new Map<PeerName, unknown>();
@@ -58,10 +58,10 @@ export class Stage {
     const pids = benches.flatMap(({ operatorPid, workerPid, cluster }) => [
       operatorPid,
       workerPid,
-      ...ourProcesses(cluster.folder).map(({ pid }) => pid),
+      ...clusterProcesses(cluster.folder).map(({ pid }) => pid),
     ]);
     const used = (): number => pids.reduce((sum, pid) => sum + cpuSeconds(pid), 0);
-    for (let leftMs = waitMs(this.#options, SETTLE_WITHIN_MS); leftMs > SAMPLE_INTERVAL_MS; leftMs -= SAMPLE_INTERVAL_MS) {
+    for (let leftMs = waitMs(this.#options, SETTLE_TIMEOUT_MS); leftMs > SAMPLE_INTERVAL_MS; leftMs -= SAMPLE_INTERVAL_MS) {
       const before = used();
       await sleep(SAMPLE_INTERVAL_MS);
       if (used() - before < (benches.length * QUIET_CORE_FRACTION * SAMPLE_INTERVAL_MS) / 1000) return;

@@ -49,8 +49,8 @@ function inRabbit({ url, workerPid }: NonNullable<WorkerQueue['rabbit']>, queue:
   return {
     stage: async (texts) => {
       process.kill(workerPid, 'SIGSTOP');
-      const fates = await transport.publish(texts.map((text) => ({ queue, priority: 0, text })));
-      if (fates.some((fate) => fate !== 'Taken')) throw new Error(`RabbitMQ did not take all messages for ${queue}`);
+      const outcomes = await transport.publish(texts.map((text) => ({ queue, priority: 0, text })));
+      if (outcomes.some((fate) => fate !== 'Taken')) throw new Error(`RabbitMQ did not take all messages for ${queue}`);
     },
     open: () => {
       process.kill(workerPid, 'SIGCONT');

@@ -2,7 +2,7 @@
  * Distinguishes work that is slow, as on a busy machine, from work that has stopped. The benchmark fails a measurement
  * only for the latter.
  */
-export class Standstill {
+export class StallDetector {
   readonly #timeoutMs: number;
   #seen: string | undefined;
   #sinceMs = 0;
@@ -12,7 +12,7 @@ export class Standstill {
   }
 
   /** Whether `seen` has been unchanged for longer than the timeout. It must change whenever there is progress. */
-  holds(seen: string, nowMs: number): boolean {
+  isStalled(seen: string, nowMs: number): boolean {
     if (seen !== this.#seen) this.#sinceMs = nowMs;
     this.#seen = seen;
     return nowMs - this.#sinceMs > this.#timeoutMs;

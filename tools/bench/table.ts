@@ -16,7 +16,7 @@ export type Measured = {
  * Formats the table as Markdown, so that it can be pasted into a page. Footnotes follow as a list. `against` is the
  * heading of the baseline's columns.
  */
-export function tableText(measured: readonly Measured[], against?: string): string {
+export function formatTable(measured: readonly Measured[], against?: string): string {
   const shownPeers = peerNames.filter((name) => measured.some(({ peers }) => name in peers));
   const baselineHead = against === undefined ? [] : [against, `ratio to ${against}`];
   const head = ['what', 'Arpeggio', ...baselineHead, ...shownPeers, 'ratio', 'target', ''];
@@ -84,26 +84,26 @@ function cellsOf(measured: Measured, shownPeers: readonly PeerName[], hasBaselin
   const unjudged = figure.ratioTarget === undefined ? '' : 'not judged';
   return [
     figure.what,
-    amount(ours, figure.unit),
-    ...(hasBaseline ? [amount(baseline, figure.unit), amount(timesBetter(measured, baseline), '×')] : []),
-    ...shownPeers.map((name) => amount(peers[name], figure.unit)),
-    amount(ratioTo(measured, peerNames), '×'),
-    targetText(figure),
+    formatAmount(ours, figure.unit),
+    ...(hasBaseline ? [formatAmount(baseline, figure.unit), formatAmount(timesBetter(measured, baseline), '×')] : []),
+    ...shownPeers.map((name) => formatAmount(peers[name], figure.unit)),
+    formatAmount(ratioTo(measured, peerNames), '×'),
+    formatTarget(figure),
     met === undefined ? unjudged : met ? 'met' : 'NOT MET',
   ];
 }
 
-function targetText({ target, ratioTarget, better, unit }: Figure): string {
-  if (ratioTarget !== undefined) return `≥ ${amount(ratioTarget.times, '×')}`;
-  return target === undefined ? '–' : `${better === 'Lower' ? '<' : '≥'} ${amount(target, unit)}`;
+function formatTarget({ target, ratioTarget, better, unit }: Figure): string {
+  if (ratioTarget !== undefined) return `≥ ${formatAmount(ratioTarget.times, '×')}`;
+  return target === undefined ? '–' : `${better === 'Lower' ? '<' : '≥'} ${formatAmount(target, unit)}`;
 }
 
-function amount(value: number | undefined, unit: Figure['unit']): string {
+function formatAmount(value: number | undefined, unit: Figure['unit']): string {
   if (value === undefined) return '–';
-  return unit === '' || unit === '×' ? short(value) + unit : `${short(value)} ${unit}`;
+  return unit === '' || unit === '×' ? formatNumber(value) + unit : `${formatNumber(value)} ${unit}`;
 }
 
-function short(value: number): string {
+function formatNumber(value: number): string {
   if (!Number.isFinite(value)) return '?';
   if (value >= 100) return Math.round(value).toLocaleString('en-US');
   return value.toFixed(value >= 10 ? 1 : 2).replace(/\.?0+$/, '');

@@ -1,7 +1,7 @@
 // Measures the CPU time per no-op task of several workers and of Redis, in alternating rounds. The benchmark row
 // `task-cost` uses it to compare variants of a worker.
 import { Redis } from 'ioredis';
-import { drained } from './drained.ts';
+import { drainRate } from './drained.ts';
 import { median } from './percentile.ts';
 import { cpuMicros, treeCpuMicros } from './process-usage.ts';
 
@@ -42,7 +42,7 @@ export async function taskCosts(
           redis: await redisMicros(redis),
         });
         const before = await read();
-        await drained({ redisUrl, name: queue }, 'noop', tasks);
+        await drainRate({ redisUrl, name: queue }, 'noop', tasks);
         const after = await read();
         cost.worker.push((after.worker - before.worker) / tasks);
         cost.main.push((after.main - before.main) / tasks);

@@ -28,24 +28,24 @@ export interface RoundOptions {
  * Runs all sides of a row under a FIFO lock: A prepares, B prepares, then A, B, A, B, …. A side that fails does not
  * stop the others.
  */
-export function runInterleaved(sides: readonly Side[], rules: RoundOptions): Promise<PromiseSettledResult<Values>[]> {
+export function runInterleaved(sides: readonly Side[], options: RoundOptions): Promise<PromiseSettledResult<Values>[]> {
   let lockTail: Promise<unknown> = Promise.resolve();
   const run = async ({ name, measure }: Side): Promise<Values> => {
-    let own = Promise.withResolvers<undefined>();
+    let lock = Promise.withResolvers<undefined>();
     const reacquireLock = async (): Promise<void> => {
-      own.resolve(undefined);
-      own = Promise.withResolvers();
+      lock.resolve(undefined);
+      lock = Promise.withResolvers();
       const before = lockTail;
-      lockTail = own.promise;
+      lockTail = lock.promise;
       await before;
-      await rules.settle();
+      await options.settle();
     };
     const measureRounds: MeasureRounds = async (round, maxRounds = Infinity) => {
       const all: Values[] = [];
-      while (all.length < Math.min(maxRounds, rules.rounds)) {
+      while (all.length < Math.min(maxRounds, options.rounds)) {
         await reacquireLock();
         const values = await round();
-        rules.onRound(name, values);
+        options.onRound(name, values);
         all.push(values);
       }
       return mediansOf(all);
@@ -54,7 +54,7 @@ export function runInterleaved(sides: readonly Side[], rules: RoundOptions): Pro
       await reacquireLock();
       return await measure(measureRounds);
     } finally {
-      own.resolve(undefined);
+      lock.resolve(undefined);
     }
   };
   return Promise.allSettled(sides.map(run));

@@ -7,14 +7,14 @@ import { startObjectStore } from '../../test/support/object-store.ts';
 import type { Bench } from './bench.ts';
 import { celeryApp, celeryProcesses } from './celery-peer.ts';
 import { launcherOf } from './celery-pool.ts';
-import { standIn, startWorkerProcess } from './programs.ts';
-import { WorkflowFeed } from './workflow-feed.ts';
+import { createPlaceholderPod, startWorkerProcess } from './programs.ts';
+import { WorkflowClient } from './workflow-feed.ts';
 
 /** Each runtime has a TaskQueue and a pool, named after it in lower case. */
 export const runtimes = ['TypeScript', 'Celery'] as const;
 
 export interface ValueStoreSetup {
-  readonly feed: WorkflowFeed;
+  readonly feed: WorkflowClient;
   readonly workerPids: Readonly<Record<(typeof runtimes)[number], number>>;
 }
 
@@ -38,9 +38,9 @@ async function open({ api, client, options, ...bench }: Bench, undo: (() => unkn
   const space = await openTestNamespace(api, namespace, redisUrl, keys);
   undo.push(() => api.expect('DELETE', `/api/v1/namespaces/${namespace}`));
   const celery = { runtime: 'Celery', image: 'stands-for-a-process', celery: { app: 'bench_app' } };
-  for (const [name, own] of Object.entries({ typescript: {}, celery })) {
+  for (const [name, runtimeSpec] of Object.entries({ typescript: {}, celery })) {
     await space.create('TaskQueue', name, { queueName: name });
-    await space.create('WorkerPool', name, { queues: [name], replicas: 0, concurrency, ...own });
+    await space.create('WorkerPool', name, { queues: [name], replicas: 0, concurrency, ...runtimeSpec });
   }
   const redis = new Redis(redisUrl);
   undo.push(() => redis.disconnect());
@@ -56,11 +56,11 @@ async function open({ api, client, options, ...bench }: Bench, undo: (() => unkn
   const pod = await startLaunched({
     ...{ app: celeryApp, redisUrl, concurrency, connection: keys, cluster: metadata.uid, args: ['-l', 'WARNING'] },
     launcher: await launcherOf(options),
-    podUid: await standIn({ api, namespace, pool: 'celery' }, 'celery-outside'),
+    podUid: await createPlaceholderPod({ api, namespace, pool: 'celery' }, 'celery-outside'),
     env: { ARPEGGIO_POOL: 'celery', ARPEGGIO_POD_NAMESPACE: namespace },
   });
   undo.push(() => pod.stop());
-  const feed = new WorkflowFeed(client, namespace);
+  const feed = new WorkflowClient(client, namespace);
   undo.push(() => feed.close());
   return { feed, workerPids: { TypeScript: worker.pid, Celery: pod.pid } };
 }

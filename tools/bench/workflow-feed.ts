@@ -18,18 +18,18 @@ type WatchLine = {
 };
 
 /** Creates Workflows and watches them until they end, as a user would. Times are `performance.now()`. */
-export class WorkflowFeed {
+export class WorkflowClient {
   readonly #client: KubeClient;
   readonly #namespace: string;
   readonly #stop = new AbortController();
   readonly #ended = new Map<string, EndedWorkflow>();
   readonly #waiting = new Map<string, (ended: EndedWorkflow) => void>();
-  #named = 0;
+  #nameCount = 0;
 
   constructor(client: KubeClient, namespace: string) {
     this.#client = client;
     this.#namespace = namespace;
-    void this.#follow();
+    void this.#watch();
   }
 
   /** Resolves with the times at which the request was sent and accepted. */
@@ -62,7 +62,7 @@ export class WorkflowFeed {
    * Creates a Workflow and waits until it succeeds. Times are in milliseconds, counted both from sending the request
    * and from its acceptance.
    */
-  async run(name: string, spec: object, withinMs = 300_000): Promise<EndedWorkflow & Run> {
+  async run(name: string, spec: object, withinMs = 300_000): Promise<EndedWorkflow & RunTimes> {
     const times = await this.create(name, spec);
     const ended = await this.ended(name, withinMs);
     if (ended.status.state !== 'Succeeded') throw new Error(`workflow ${name} is ${JSON.stringify(ended.status)}`);
@@ -75,9 +75,9 @@ export class WorkflowFeed {
   }
 
   /** As `run`, under a name that begins with `kind` and is new in this namespace. */
-  runNext(kind: string, spec: object): Promise<EndedWorkflow & Run> {
-    this.#named += 1;
-    return this.run(`${kind}-${this.#named}`, spec);
+  runNext(kind: string, spec: object): Promise<EndedWorkflow & RunTimes> {
+    this.#nameCount += 1;
+    return this.run(`${kind}-${this.#nameCount}`, spec);
   }
 
   close(): void {
@@ -88,7 +88,7 @@ export class WorkflowFeed {
    * Watches until closed. The API server ends a watch that is read too slowly. The next watch resumes from the last
    * event, because one that began by replaying tens of thousands of objects would be ended again.
    */
-  async #follow(): Promise<void> {
+  async #watch(): Promise<void> {
     const path = collectionPath(resources.workflows, this.#namespace);
     let resourceVersion: string | undefined;
     while (this.#isOpen()) {
@@ -134,7 +134,7 @@ export class WorkflowFeed {
   }
 }
 
-export type Run = {
+export type RunTimes = {
   readonly sentMs: number;
   readonly acceptedMs: number;
   readonly acceptedToEndMs: number;

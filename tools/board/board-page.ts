@@ -14,7 +14,7 @@ body { display: grid; grid-template-columns: 620px 620px; gap: 4px 16px; margin:
 h2 { grid-column: 1 / 3; margin: 8px 0 0; font-size: 18px; border-bottom: 1px solid #ccc }
 .u-title { font-size: 14px } .u-legend { font-size: 11px }`;
 
-const drawing = `
+const chartScript = `
 const colours = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9', '#000000'];
 const units = {
   short: (n) => n,
@@ -41,7 +41,7 @@ export function buildBoardPage(times: readonly number[], panels: readonly DrawnP
   return `<!doctype html><meta charset="utf-8"><title>Arpeggio</title>
 <style>${readLibrary('uPlot.min.css')}${style}</style>
 <body><script>${readLibrary('uPlot.iife.min.js')}</script>
-<script>const { times, panels } = ${data};${drawing}</script>`;
+<script>const { times, panels } = ${data};${chartScript}</script>`;
 }
 
 function readLibrary(file: string): string {

@@ -13,7 +13,7 @@ const USAGE = `usage: npm run board -- URL
 const STEP_SECONDS = 10;
 const STEPS = 180;
 
-async function ask(prometheus: string, expression: string, times: readonly number[]): Promise<readonly Series[]> {
+async function queryRange(prometheus: string, expression: string, times: readonly number[]): Promise<readonly Series[]> {
   const query = withoutVariables(expression);
   const range = { start: String(times[0]), end: String(times.at(-1)), step: String(STEP_SECONDS) };
   const response = await fetch(`${prometheus.replace(/\/$/, '')}/api/v1/query_range`, {
@@ -31,10 +31,10 @@ async function draw(prometheus: string): Promise<void> {
   const drawn: DrawnPanel[] = [];
   for (const [row, panels] of Object.entries(dashboardRows)) {
     for (const panel of panels) {
-      const asked = panel.queries.map(async ([query, legend]) =>
-        linesOf(await ask(prometheus, query, times), legend, times),
+      const queried = panel.queries.map(async ([query, legend]) =>
+        linesOf(await queryRange(prometheus, query, times), legend, times),
       );
-      const lines = (await Promise.all(asked)).flat();
+      const lines = (await Promise.all(queried)).flat();
       if (lines.length === 0) console.log(`no data: ${panel.title}`);
       drawn.push({ ...panel, row, lines });
     }
@@ -44,13 +44,13 @@ async function draw(prometheus: string): Promise<void> {
   console.log(`${PAGE} has ${drawn.length} panels`);
 }
 
-const [word = '', ...more] = process.argv.slice(2);
-if (/^https?:\/\//.test(word) && more.length === 0) {
-  await draw(word).catch((error: unknown) => {
-    console.error(`cannot draw the board from ${word}: ${errorText(error)}`);
+const [url = '', ...extraArgs] = process.argv.slice(2);
+if (/^https?:\/\//.test(url) && extraArgs.length === 0) {
+  await draw(url).catch((error: unknown) => {
+    console.error(`cannot draw the board from ${url}: ${errorText(error)}`);
     process.exitCode = 1;
   });
 } else {
   console.log(USAGE);
-  process.exitCode = word === '--help' ? 0 : 2;
+  process.exitCode = url === '--help' ? 0 : 2;
 }

@@ -18,8 +18,8 @@ export function withoutVariables(expression: string): string {
 }
 
 /** One line for each series, sampled at `times`. A series without any finite value, as from 0/0, is dropped. */
-export function linesOf(answer: readonly Series[], legend: string, times: readonly number[]): readonly Line[] {
-  const lines = answer.map(({ metric, values }): Line => {
+export function linesOf(series: readonly Series[], legend: string, times: readonly number[]): readonly Line[] {
+  const lines = series.map(({ metric, values }): Line => {
     const byTime = new Map(values);
     return {
       label: legend.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => metric[name] ?? ''),

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { durationText, ROOT, runQuietly, type Command, type Outcome } from '../../scripts/command.ts';
 
 const CONCURRENCY = 2;
-const REMIND_AFTER_MS = 10_000;
+const PROGRESS_INTERVAL_MS = 10_000;
 
 const bin = (name: string): string => join(ROOT, 'node_modules', '.bin', name);
 
@@ -47,7 +47,7 @@ export async function runChecks(checks: readonly Command[]): Promise<Outcome[]> 
   const waiting = [...checks];
   const outcomes: Outcome[] = [];
   const running = new Set<string>();
-  const reminder = setInterval(() => console.log(`  …    ${[...running].join(', ')}`), REMIND_AFTER_MS);
+  const progressTimer = setInterval(() => console.log(`  …    ${[...running].join(', ')}`), PROGRESS_INTERVAL_MS);
   async function work(): Promise<void> {
     for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
       running.add(next.name);
@@ -60,7 +60,7 @@ export async function runChecks(checks: readonly Command[]): Promise<Outcome[]> 
     }
   }
   await Promise.all(Array.from({ length: CONCURRENCY }, work));
-  clearInterval(reminder);
+  clearInterval(progressTimer);
   for (const { name, code, output } of outcomes) {
     if (code !== 0) console.log(`\n── ${name} failed (exit code ${code}) ──\n${output.trimEnd()}`);
   }

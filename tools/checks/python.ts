@@ -40,7 +40,7 @@ if (commands === undefined) {
   process.exit(2);
 }
 const python = await pythonWith(withPythonChecks);
-for (const words of commands) {
-  const { code } = await runWithOutput({ name, argv: [python, '-B', '-m', ...words] });
+for (const args of commands) {
+  const { code } = await runWithOutput({ name, argv: [python, '-B', '-m', ...args] });
   if (code !== 0) process.exitCode = 1;
 }

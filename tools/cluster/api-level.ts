@@ -8,7 +8,7 @@ import { clientPrograms, controlPlaneBinary } from './binary.ts';
 import { startControlPlane, untilControllersWork, type ControlPlane } from './control-plane.ts';
 import type { KubeApi } from './kube-api.ts';
 import { FAKE_NODES, startFakeNodes, type FakeNode } from './kwok.ts';
-import { boundLauncher, endProcesses, ourProcesses, type Launcher } from './processes.ts';
+import { boundLauncher, terminateProcesses, clusterProcesses, type ProcessLauncher } from './processes.ts';
 import { serviceAccountKubeconfig } from './service-account.ts';
 
 /** A running cluster of the api level: an API server with RBAC, controllers and a scheduler. */
@@ -46,7 +46,7 @@ export async function startApiCluster(options: ApiClusterOptions = {}): Promise<
   let controlPlane: ControlPlane | undefined;
   async function stop(): Promise<void> {
     controlPlane?.api.close();
-    await endApiLevel(folder);
+    await stopApiLevel(folder);
     await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   }
   try {
@@ -71,7 +71,7 @@ export async function startApiCluster(options: ApiClusterOptions = {}): Promise<
 /** Starts the processes of an api level cluster. The launcher decides how long they live. */
 export async function startApiLevel(
   binary: string,
-  launcher: Launcher,
+  launcher: ProcessLauncher,
   nodes: readonly FakeNode[],
 ): Promise<ControlPlane> {
   const [api = 0, etcd = 0, etcdPeer = 0] = await freePorts(3);
@@ -88,9 +88,9 @@ export async function startApiLevel(
 }
 
 /** Ends every process of the cluster in this folder, even if another program started it. */
-export async function endApiLevel(folder: string): Promise<void> {
-  await endProcesses(
-    ourProcesses(folder).map(({ pid }) => pid),
+export async function stopApiLevel(folder: string): Promise<void> {
+  await terminateProcesses(
+    clusterProcesses(folder).map(({ pid }) => pid),
     // No grace period is needed, because the data is deleted with the folder.
     0,
   );

@@ -13,14 +13,14 @@ const PAUSES_MS = [5_000, 20_000];
  * Runs `work`, and after a failure runs it again after the next pause. Prints every failure but the last, which it
  * throws.
  */
-export async function attempted<T>(what: string, work: () => Promise<T>, pausesMs = PAUSES_MS): Promise<T> {
+export async function withRetries<T>(what: string, work: () => Promise<T>, pausesMs = PAUSES_MS): Promise<T> {
   for (const [index, pauseMs] of pausesMs.entries()) {
     try {
       return await work();
     } catch (error) {
-      const said = errorText(error);
+      const reason = errorText(error);
       const count = `attempt ${index + 1} of ${pausesMs.length + 1}`;
-      say(`${what} failed (${count}); trying again in ${pauseMs / 1_000} s: ${said}`);
+      say(`${what} failed (${count}); trying again in ${pauseMs / 1_000} s: ${reason}`);
       await sleep(pauseMs);
     }
   }

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { attempted } from './attempts.ts';
+import { withRetries } from './attempts.ts';
 import { findProgram, runCommand, tryCommand } from './command.ts';
 import { cacheFolder, REPOSITORY } from './folders.ts';
 import { withLock } from './lock.ts';
@@ -13,7 +13,7 @@ import { withProgress } from './progress.ts';
 const KUBERNETES_VERSION = 'v1.36.3';
 
 const MODULE = join(REPOSITORY, 'tools/cluster/controlplane');
-const INSTEAD =
+const ALTERNATIVE_ADVICE =
   'or set ARPEGGIO_CLUSTER=existing to use the cluster of your current kubeconfig (docs/contribute/clusters.md)';
 
 /**
@@ -22,7 +22,7 @@ const INSTEAD =
  */
 export function controlPlaneBinary(): Promise<string> {
   const what = `building Kubernetes ${KUBERNETES_VERSION}, once for this machine (about 6 minutes on 2 cores)`;
-  return built('controlplane', what, (path) => build(path, '.', versionFlags()));
+  return buildCached('controlplane', what, (path) => build(path, '.', versionFlags()));
 }
 
 /**
@@ -30,10 +30,10 @@ export function controlPlaneBinary(): Promise<string> {
  * namespaces.
  */
 export function pauseBinary(): Promise<string> {
-  return built('pause', 'building the pause program', (path) => build(path, './pause', []));
+  return buildCached('pause', 'building the pause program', (path) => build(path, './pause', []));
 }
 
-async function built(name: string, what: string, make: (path: string) => Promise<void>): Promise<string> {
+async function buildCached(name: string, what: string, make: (path: string) => Promise<void>): Promise<string> {
   const path = join(cacheFolder(), `${name}-${moduleHash()}`);
   if (existsSync(path)) return path;
   return withLock(`${path}.lock`, async () => {
@@ -43,7 +43,7 @@ async function built(name: string, what: string, make: (path: string) => Promise
     try {
       // Retry, because Go downloads its modules and the network can fail. Go's build cache keeps what is already
       // compiled.
-      await withProgress(what, () => attempted(`building ${name}`, () => make(unfinished)));
+      await withProgress(what, () => withRetries(`building ${name}`, () => make(unfinished)));
       renameSync(unfinished, path);
     } finally {
       rmSync(unfinished, { force: true });
@@ -76,17 +76,17 @@ function moduleHash(): string {
 }
 
 async function assertGo(): Promise<void> {
-  const wanted = /^go (\S+)$/m.exec(readFileSync(join(MODULE, 'go.mod'), 'utf8'))?.[1] ?? '1.26.0';
+  const required = /^go (\S+)$/m.exec(readFileSync(join(MODULE, 'go.mod'), 'utf8'))?.[1] ?? '1.26.0';
   if (process.platform !== 'linux')
-    throw new Error(`the cluster needs Linux and this is ${process.platform}; use a Linux machine ${INSTEAD}`);
+    throw new Error(`the cluster needs Linux and this is ${process.platform}; use a Linux machine ${ALTERNATIVE_ADVICE}`);
   if (findProgram('go') === undefined)
-    throw new Error(`Go is missing: install Go ${wanted} or newer from https://go.dev/dl ${INSTEAD}`);
+    throw new Error(`Go is missing: install Go ${required} or newer from https://go.dev/dl ${ALTERNATIVE_ADVICE}`);
   // In the module's folder an older Go (1.21 or newer) downloads the version from go.mod, if it is allowed to.
   const { code, stdout, stderr } = await tryCommand('go', ['env', 'GOVERSION'], { cwd: MODULE });
-  const has = stdout.trim().replace(/^go/, '');
-  if (code === 0 && !isOlder(has, wanted)) return;
-  const why = code === 0 ? `is ${has}` : `said: ${stderr.trim().split('\n')[0] ?? ''}`;
-  throw new Error(`Go is too old (it ${why}): install Go ${wanted} or newer from https://go.dev/dl ${INSTEAD}`);
+  const installed = stdout.trim().replace(/^go/, '');
+  if (code === 0 && !isOlder(installed, required)) return;
+  const why = code === 0 ? `is ${installed}` : `said: ${stderr.trim().split('\n')[0] ?? ''}`;
+  throw new Error(`Go is too old (it ${why}): install Go ${required} or newer from https://go.dev/dl ${ALTERNATIVE_ADVICE}`);
 }
 
 /** Whether version `a` is older than `b`. Both are dotted numbers; text after the numbers is ignored. */

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { attempted } from './attempts.ts';
+import { withRetries } from './attempts.ts';
 import { findProgram, runCommand } from './command.ts';
 import { cacheFolder } from './folders.ts';
 import { withLock } from './lock.ts';
@@ -34,7 +34,7 @@ export async function cachedInstall({ name, files, needs, install }: InstallReci
     const unfinished = `${folder}.part`;
     rmSync(unfinished, { recursive: true, force: true });
     mkdirSync(unfinished);
-    await withProgress(`installing ${name}`, () => attempted(`installing ${name}`, () => install(unfinished)));
+    await withProgress(`installing ${name}`, () => withRetries(`installing ${name}`, () => install(unfinished)));
     renameSync(unfinished, folder);
   });
   return folder;
@@ -49,8 +49,8 @@ export function cachedPackages(name: string, sources: string): Promise<string> {
     needs: { program: 'npm', from: 'https://nodejs.org' },
     install: (folder) => {
       for (const file of pins) copyFileSync(join(sources, file), join(folder, file));
-      const words = ['ci', '--prefix', folder, '--ignore-scripts', '--no-audit', '--no-fund', '--include=optional'];
-      return runCommand('npm', words, { cwd: folder });
+      const args = ['ci', '--prefix', folder, '--ignore-scripts', '--no-audit', '--no-fund', '--include=optional'];
+      return runCommand('npm', args, { cwd: folder });
     },
   });
 }

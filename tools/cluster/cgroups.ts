@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from './kube-api.ts';
-import { endProcesses } from './processes.ts';
+import { terminateProcesses } from './processes.ts';
 
 const ROOT = '/sys/fs/cgroup';
 
@@ -17,7 +17,7 @@ export function makeCgroup(path: string): void {
  * Gives a cgroup the CPU weight of this many processes. By default it has the weight of one, however many pods it
  * holds, and on a busy machine they would fail their probes.
  */
-export function weighCgroup(path: string, processes: number): void {
+export function setCgroupWeight(path: string, processes: number): void {
   const weights = isUnified()
     ? [{ file: join(ROOT, path, 'cpu.weight'), ofOne: 100 }]
     : hierarchies().map((hierarchy) => ({ file: join(hierarchy, path, 'cpu.shares'), ofOne: 1024 }));
@@ -29,10 +29,10 @@ export async function removeCgroup(path: string): Promise<void> {
   const folders = (isUnified() ? [ROOT] : hierarchies())
     .map((hierarchy) => join(hierarchy, path))
     .filter((folder) => existsSync(folder));
-  const pids = new Set(folders.flatMap((folder) => below(folder)).flatMap((folder) => processesOf(folder)));
-  await endProcesses([...pids], 0);
+  const pids = new Set(folders.flatMap((folder) => descendantsOf(folder)).flatMap((folder) => processesOf(folder)));
+  await terminateProcesses([...pids], 0);
   await until(`the cgroup ${path} is removed`, 120_000, () => {
-    for (const folder of folders) for (const child of below(folder).reverse()) rmdirSync(child);
+    for (const folder of folders) for (const child of descendantsOf(folder).reverse()) rmdirSync(child);
     return Promise.resolve(true);
   });
 }
@@ -81,10 +81,10 @@ function enable(folder: string, controller: string): void {
 }
 
 /** This folder and all folders below it, parents first. */
-function below(folder: string): string[] {
+function descendantsOf(folder: string): string[] {
   if (!existsSync(folder)) return [];
   const children = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  return [folder, ...children.flatMap((child) => below(join(folder, child.name)))];
+  return [folder, ...children.flatMap((child) => descendantsOf(join(folder, child.name)))];
 }
 
 function processesOf(folder: string): number[] {

@@ -11,7 +11,7 @@ import { NODES, startFullLevel } from './full-level.ts';
 import { buildImages, IMAGE_NAMES, type Image } from './images.ts';
 import { openKubeApi } from './kube-api.ts';
 import { withLock } from './lock.ts';
-import { ourProcesses } from './processes.ts';
+import { clusterProcesses } from './processes.ts';
 import type { Cluster } from './running-cluster.ts';
 import { say, withProgress } from './progress.ts';
 import { slotOf } from './slot.ts';
@@ -22,7 +22,7 @@ export type { Cluster } from './running-cluster.ts';
 const CONTROL_PLANE = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
 /** The processes of each level. If one of them is missing, the cluster is broken. */
-const PARTS: Readonly<Record<ClusterState['level'], readonly string[]>> = {
+const COMPONENTS: Readonly<Record<ClusterState['level'], readonly string[]>> = {
   api: [...CONTROL_PLANE, 'kwok'],
   full: [
     ...CONTROL_PLANE,
@@ -46,8 +46,8 @@ export async function openCluster(folder = clusterFolder()): Promise<Cluster> {
  */
 export async function openFullCluster(folder: string): Promise<Cluster> {
   return withLock(`${folder}.lock`, async () => {
-    const missing = missingParts(folder, 'full');
-    if (missing.length > 0 || !(await answers(folder))) {
+    const missing = missingComponents(folder, 'full');
+    if (missing.length > 0 || !(await isApiReady(folder))) {
       const controlPlane = await startFullLevel(folder);
       controlPlane.api.close();
     }
@@ -74,9 +74,9 @@ export async function loadImages(cluster: Cluster): Promise<Image[]> {
 }
 
 /** The names of the processes that a cluster of this level needs, and that are not running for this folder. */
-export function missingParts(folder: string, level: ClusterState['level']): string[] {
-  const running = new Set(ourProcesses(folder).map(({ name }) => name));
-  return PARTS[level].filter((name) => !running.has(name));
+export function missingComponents(folder: string, level: ClusterState['level']): string[] {
+  const running = new Set(clusterProcesses(folder).map(({ name }) => name));
+  return COMPONENTS[level].filter((name) => !running.has(name));
 }
 
 /**
@@ -84,10 +84,10 @@ export function missingParts(folder: string, level: ClusterState['level']): stri
  * exists, and its address may belong to something else.
  */
 export function hasApiServer(folder: string): boolean {
-  return existsSync(join(folder, 'kubeconfig')) && ourProcesses(folder).some(({ name }) => name === 'kube-apiserver');
+  return existsSync(join(folder, 'kubeconfig')) && clusterProcesses(folder).some(({ name }) => name === 'kube-apiserver');
 }
 
-async function answers(folder: string): Promise<boolean> {
+async function isApiReady(folder: string): Promise<boolean> {
   if (readState(folder)?.level !== 'full' || !hasApiServer(folder)) return false;
   const api = openKubeApi(join(folder, 'kubeconfig'));
   try {

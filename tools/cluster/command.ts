@@ -64,18 +64,18 @@ export async function runCommandWithLog(
   const [startMs, { timeoutMs = defaultTimeoutMs }] = [performance.now(), options];
   const { code, stdout, stderr } = await tryCommand(command, args, options);
   if (code === 0) return { code, stdout, stderr };
-  const said = (stderr.trim() === '' ? stdout : stderr).trim().slice(-2_000);
+  const outputTail = (stderr.trim() === '' ? stdout : stderr).trim().slice(-2_000);
   if (code === null && performance.now() - startMs >= timeoutMs) {
-    const output = said === '' ? '' : `. Its output until then, which may be unrelated:\n${said}`;
+    const output = outputTail === '' ? '' : `. Its output until then, which may be unrelated:\n${outputTail}`;
     throw new Error(
       `${command} ${args.join(' ')} was stopped: its time limit of ${timeoutMs / 1_000} s passed${output}`,
     );
   }
-  throw new Error(`${command} ${args.join(' ')} ended with ${code === null ? 'a signal' : `code ${code}`}: ${said}`);
+  throw new Error(`${command} ${args.join(' ')} ended with ${code === null ? 'a signal' : `code ${code}`}: ${outputTail}`);
 }
 
 /** Quotes any text as one word of a shell command. */
-export function quoted(word: string): string {
+export function shellQuote(word: string): string {
   return `'${word.replaceAll("'", `'\\''`)}'`;
 }
 

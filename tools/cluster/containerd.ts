@@ -5,22 +5,22 @@ import { join } from 'node:path';
 import { errorText } from '#core/base/error-text.ts';
 import { findProgram, runCommand, tryCommand } from './command.ts';
 import { until } from './kube-api.ts';
-import { tailOf, type Launcher } from './processes.ts';
-import type { NodeName, Slot } from './slot.ts';
+import { logTailOf, type ProcessLauncher } from './processes.ts';
+import type { NodeName, ClusterSlot } from './slot.ts';
 
 /** The image of the container that holds a pod's namespaces. We build it ourselves, so that nodes need not pull it. */
 export const PAUSE_IMAGE = 'arpeggio.dev/pause:1';
 
 const CNI_FOLDERS = ['/usr/lib/cni', '/opt/cni/bin', '/usr/libexec/cni'];
 
-export function socketOf(slot: Slot, node: NodeName): string {
+export function socketOf(slot: ClusterSlot, node: NodeName): string {
   return join(slot.runFolder, node, 'containerd.sock');
 }
 
 /** Starts a separate containerd for this node. It shares no root, state, socket or network with the machine's own. */
 export async function startContainerd(
-  launcher: Launcher,
-  slot: Slot,
+  launcher: ProcessLauncher,
+  slot: ClusterSlot,
   node: NodeName,
   snapshotter: string,
 ): Promise<void> {
@@ -45,24 +45,24 @@ export async function startContainerd(
   await until(`containerd of node ${node} answers`, 120_000, async () => {
     return (await tryCommand('ctr', ['--address', socketOf(slot, node), 'version'])).code === 0;
   }).catch((error: unknown) => {
-    throw new Error(`${errorText(error)}; it says:\n${tailOf(launcher.folder, name)}`);
+    throw new Error(`${errorText(error)}; it says:\n${logTailOf(launcher.folder, name)}`);
   });
 }
 
 /**
  * Imports every image of a docker or OCI archive into this node's containerd. Returns the names of the images there.
  */
-export async function importImage(slot: Slot, node: NodeName, archive: string): Promise<readonly string[]> {
+export async function importImage(slot: ClusterSlot, node: NodeName, archive: string): Promise<readonly string[]> {
   const address = ['--address', socketOf(slot, node), '--namespace', 'k8s.io'];
-  const said = await runCommand('ctr', [...address, 'images', 'import', archive]);
-  return [...said.matchAll(/^unpacking (\S+)/gm)].map(([, name = '']) => name);
+  const output = await runCommand('ctr', [...address, 'images', 'import', archive]);
+  return [...output.matchAll(/^unpacking (\S+)/gm)].map(([, name = '']) => name);
 }
 
 /**
  * Gives an image on this node an additional name. A pod that uses that name pulls nothing, whatever digest the name
  * contains.
  */
-export async function nameImage(slot: Slot, node: NodeName, image: string, name: string): Promise<void> {
+export async function tagImage(slot: ClusterSlot, node: NodeName, image: string, name: string): Promise<void> {
   await runCommand('ctr', ['--address', socketOf(slot, node), '--namespace', 'k8s.io', 'images', 'tag', image, name]);
 }
 
@@ -80,7 +80,7 @@ function registriesOf(folder: string): string {
  * The CNI configuration. The network is routed, not bridged, so that every packet between pods passes the iptables
  * rules that implement Services.
  */
-function networkOf(slot: Slot, node: NodeName, run: string): object {
+function networkOf(slot: ClusterSlot, node: NodeName, run: string): object {
   const ipam = {
     type: 'host-local',
     ranges: [[{ subnet: slot.podRange[node] }]],
@@ -151,7 +151,7 @@ function cniFolder(): string {
 /**
  * Removes files that containerd's helpers leave outside its folders: sockets of shims and results of network plugins.
  */
-export async function removeContainerdTraces(slot: Slot): Promise<void> {
+export async function removeContainerdLeftovers(slot: ClusterSlot): Promise<void> {
   for (const node of ['cpu', 'gpu'] as const) {
     const tasks = join(slot.runFolder, node, 'containerd', 'io.containerd.runtime.v2.task', 'k8s.io');
     for (const id of await entriesOf(tasks)) {

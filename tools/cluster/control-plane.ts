@@ -10,11 +10,11 @@ import {
   type CertificateRequest,
 } from './certificates.ts';
 import { openKubeApi, until, type KubeApi } from './kube-api.ts';
-import { isRunning, tailOf, type Launcher } from './processes.ts';
+import { isRunning, logTailOf, type ProcessLauncher } from './processes.ts';
 
 export type ControlPlaneOptions = {
   readonly binary: string;
-  readonly launcher: Launcher;
+  readonly launcher: ProcessLauncher;
   /** The address at which the API server listens and is reached. */
   readonly address: string;
   readonly ports: { readonly api: number; readonly etcd: number; readonly etcdPeer: number };
@@ -38,7 +38,7 @@ export type ControlPlane = {
   readonly storeUrl: string;
 };
 
-const READY_WITHIN_MS = 240_000;
+const READY_TIMEOUT_MS = 240_000;
 
 /** Starts etcd, the API server, the controller manager and the scheduler; resolves when the API server is ready. */
 export async function startControlPlane(options: ControlPlaneOptions): Promise<ControlPlane> {
@@ -53,8 +53,8 @@ export async function startControlPlane(options: ControlPlaneOptions): Promise<C
     args: etcdArguments(folder, ports),
     network: options.network,
   });
-  const own = controlPlaneCertificates([address, '127.0.0.1'], options.services.first);
-  await makeCertificates(binary, pki, [...own, ...(options.certificates ?? [])]);
+  const certificates = controlPlaneCertificates([address, '127.0.0.1'], options.services.first);
+  await makeCertificates(binary, pki, [...certificates, ...(options.certificates ?? [])]);
   const apiServer = launcher.launch({
     name: 'kube-apiserver',
     command: binary,
@@ -70,7 +70,7 @@ export async function startControlPlane(options: ControlPlaneOptions): Promise<C
     write('scheduler'),
   ]);
   const api = openKubeApi(adminKubeconfig);
-  await until('the API server is ready', READY_WITHIN_MS, async () => {
+  await until('the API server is ready', READY_TIMEOUT_MS, async () => {
     assertRunning(folder, { etcd, 'kube-apiserver': apiServer });
     return (await api.call('GET', '/readyz')).status === 200;
   }).catch((error: unknown) => {
@@ -88,7 +88,7 @@ export async function untilControllersWork(api: KubeApi): Promise<void> {
   const account = '/api/v1/namespaces/default/serviceaccounts/default';
   await until(
     'the controller manager works',
-    READY_WITHIN_MS,
+    READY_TIMEOUT_MS,
     async () => (await api.call('GET', account)).status === 200,
   );
 }
@@ -96,7 +96,7 @@ export async function untilControllersWork(api: KubeApi): Promise<void> {
 function assertRunning(folder: string, parts: Readonly<Record<string, number>>): void {
   for (const [name, pid] of Object.entries(parts)) {
     if (!isRunning(pid))
-      throw new Error(`${name} ended; its log ${join(folder, 'logs', `${name}.log`)} says:\n${tailOf(folder, name)}`);
+      throw new Error(`${name} ended; its log ${join(folder, 'logs', `${name}.log`)} says:\n${logTailOf(folder, name)}`);
   }
 }
 

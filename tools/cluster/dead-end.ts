@@ -10,17 +10,17 @@ const METRIC = String(2 ** 32 - 1);
  * then gets `EHOSTUNREACH`. We never remove this route, because there is no way to know when the last client has
  * exited.
  */
-export async function makeDeadEnd(range: string): Promise<void> {
+export async function addUnreachableRoute(range: string): Promise<void> {
   await runCommand('ip', ['route', 'replace', 'unreachable', range, 'metric', METRIC]);
 }
 
 /** Whether a line of `ip route show` is such a route. */
-export function isDeadEnd(route: string): boolean {
+export function isUnreachableRoute(route: string): boolean {
   return route.startsWith('unreachable ') && route.includes(` metric ${METRIC}`);
 }
 
 /** Rejects if this address still has a route despite the unreachable one. The routing rules of a VPN can cause that. */
-export async function assertLeadsNowhere(address: string): Promise<void> {
+export async function assertUnreachable(address: string): Promise<void> {
   const { code, stdout } = await tryCommand('ip', ['route', 'get', address]);
   if (code !== 0) return;
   const [route = ''] = stdout.split('\n');

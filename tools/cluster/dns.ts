@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeKubeconfig, type CertificateRequest } from './certificates.ts';
 import type { ControlPlane } from './control-plane.ts';
-import type { ClusterParts } from './cluster-parts.ts';
+import type { ClusterContext } from './cluster-parts.ts';
 
 export const DNS_CERTIFICATE: CertificateRequest = { name: 'coredns', commonName: 'system:coredns' };
 
@@ -12,8 +12,8 @@ export const DNS_CERTIFICATE: CertificateRequest = { name: 'coredns', commonName
  * Starts CoreDNS at the DNS address of the pods. It resolves the names of Services from the API server, and forwards
  * all others to the machine's resolver.
  */
-export async function startDns({ launcher, binary, slot, controlPlane }: ClusterParts): Promise<void> {
-  await allowToRead(controlPlane);
+export async function startDns({ launcher, binary, slot, controlPlane }: ClusterContext): Promise<void> {
+  await grantReadAccess(controlPlane);
   const kubeconfig = join(launcher.folder, 'coredns.kubeconfig');
   await writeKubeconfig(kubeconfig, controlPlane.pki, controlPlane.server, { certificate: 'coredns' });
   const upstream = existsSync('/run/systemd/resolve/resolv.conf')
@@ -40,7 +40,7 @@ export async function startDns({ launcher, binary, slot, controlPlane }: Cluster
   launcher.launch({ name: 'coredns', command: binary, args: ['coredns', '-conf', corefile], network: slot.network });
 }
 
-async function allowToRead({ api }: ControlPlane): Promise<void> {
+async function grantReadAccess({ api }: ControlPlane): Promise<void> {
   const rbac = '/apis/rbac.authorization.k8s.io/v1';
   const conflict = [409];
   const rules = [

@@ -2,7 +2,7 @@
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cacheFolder } from '../../scripts/cache-folder.ts';
-import { quoted } from './command.ts';
+import { shellQuote } from './command.ts';
 
 /** The root folder of this repository. */
 export const REPOSITORY = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
@@ -14,8 +14,8 @@ export { cacheFolder };
  * cache.
  */
 export function clusterFolder(): string {
-  const own = process.env['ARPEGGIO_CLUSTER_DIR'];
-  return own === undefined || own === '' ? join(cacheFolder(), 'cluster') : resolve(own);
+  const configured = process.env['ARPEGGIO_CLUSTER_DIR'];
+  return configured === undefined || configured === '' ? join(cacheFolder(), 'cluster') : resolve(configured);
 }
 
 /**
@@ -23,7 +23,7 @@ export function clusterFolder(): string {
  * set, because every command needs it.
  */
 export function clusterCommand(command: string): string {
-  const own = process.env['ARPEGGIO_CLUSTER_DIR'];
-  const which = own === undefined || own === '' ? '' : `ARPEGGIO_CLUSTER_DIR=${quoted(clusterFolder())} `;
-  return `${which}npm run cluster -- ${command}`;
+  const configured = process.env['ARPEGGIO_CLUSTER_DIR'];
+  const envPrefix = configured === undefined || configured === '' ? '' : `ARPEGGIO_CLUSTER_DIR=${shellQuote(clusterFolder())} `;
+  return `${envPrefix}npm run cluster -- ${command}`;
 }

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { cacheFolder } from './folders.ts';
 import { withLock } from './lock.ts';
 
-const FIRST = 15_000;
+const FIRST_PORT = 15_000;
 /** Kubernetes uses the ports from here on. */
-const END = 30_000;
-const FEWEST = 1_000;
+const END_PORT = 30_000;
+const MIN_RANGE_SIZE = 1_000;
 
 /** A free TCP port of the loopback address. It is not returned again for thousands of calls. */
 export async function freePort(): Promise<number> {
@@ -29,12 +29,12 @@ export async function freePorts(count: number, folder = cacheFolder()): Promise<
 async function nextPorts(count: number, file: string): Promise<number[]> {
   const end = endOfRange();
   const ports: number[] = [];
-  let last = lastPort(file) ?? FIRST + Math.floor(Math.random() * (end - FIRST));
-  for (let tries = 0; tries < end - FIRST && ports.length < count; tries += 1) {
-    last = last + 1 < end ? last + 1 : FIRST;
+  let last = lastPort(file) ?? FIRST_PORT + Math.floor(Math.random() * (end - FIRST_PORT));
+  for (let tries = 0; tries < end - FIRST_PORT && ports.length < count; tries += 1) {
+    last = last + 1 < end ? last + 1 : FIRST_PORT;
     if (await isFree(last)) ports.push(last);
   }
-  if (ports.length < count) throw new Error(`fewer than ${count} of the ports ${FIRST} to ${end - 1} are free`);
+  if (ports.length < count) throw new Error(`fewer than ${count} of the ports ${FIRST_PORT} to ${end - 1} are free`);
   writeFileSync(file, String(last));
   return ports;
 }
@@ -45,12 +45,12 @@ async function nextPorts(count: number, file: string): Promise<number[]> {
  */
 function endOfRange(): number {
   const low = Number.parseInt(contentOf('/proc/sys/net/ipv4/ip_local_port_range'), 10);
-  return low >= FIRST + FEWEST ? Math.min(low, END) : END;
+  return low >= FIRST_PORT + MIN_RANGE_SIZE ? Math.min(low, END_PORT) : END_PORT;
 }
 
 function lastPort(file: string): number | undefined {
   const port = Number.parseInt(contentOf(file), 10);
-  return port >= FIRST && port < END ? port : undefined;
+  return port >= FIRST_PORT && port < END_PORT ? port : undefined;
 }
 
 function contentOf(path: string): string {

@@ -1,20 +1,20 @@
 // Starts the "full" level of the local Kubernetes cluster: a control plane and two real nodes, each with its own
 // kubelet and containerd, in one network namespace. It runs real pods, and needs Linux and root.
 import { controlPlaneBinary } from './binary.ts';
-import { makeCgroup, weighCgroup } from './cgroups.ts';
+import { makeCgroup, setCgroupWeight } from './cgroups.ts';
 import { importImage, startContainerd } from './containerd.ts';
 import { startControlPlane, untilControllersWork, type ControlPlane } from './control-plane.ts';
 import { DNS_CERTIFICATE, startDns } from './dns.ts';
-import { rememberMachine } from './machine.ts';
-import { holdsOverlay } from './mounts.ts';
+import { saveHostSettings } from './machine.ts';
+import { supportsOverlay } from './mounts.ts';
 import { makeNetwork } from './network.ts';
 import { KUBE_PROXY_CERTIFICATE, nodeCertificate, startKubelet, startKubeProxy, untilNodesReady } from './node.ts';
 import { installForFullLevel } from './packages.ts';
 import { pauseArchive } from './pause-image.ts';
-import { detachedLauncher, type Launcher } from './processes.ts';
+import { detachedLauncher, type ProcessLauncher } from './processes.ts';
 import { withProgress } from './progress.ts';
-import { claimSlot, type NodeName, type Slot } from './slot.ts';
-import { endFullLevel } from './teardown.ts';
+import { claimSlot, type NodeName, type ClusterSlot } from './slot.ts';
+import { stopFullLevel } from './teardown.ts';
 import { makeVolumes } from './volumes.ts';
 
 export const NODES: readonly NodeName[] = ['cpu', 'gpu'];
@@ -36,18 +36,18 @@ export async function startFullLevel(folder: string): Promise<ControlPlane> {
   assertMayRun(folder);
   await installForFullLevel();
   const [binary, pause] = [await controlPlaneBinary(), await pauseArchive()];
-  await endFullLevel(folder);
-  rememberMachine();
+  await stopFullLevel(folder);
+  saveHostSettings();
   const slot = await claimSlot(folder);
   return withProgress('starting the control plane and two nodes', () => start(folder, slot, binary, pause));
 }
 
-async function start(folder: string, slot: Slot, binary: string, pause: string): Promise<ControlPlane> {
+async function start(folder: string, slot: ClusterSlot, binary: string, pause: string): Promise<ControlPlane> {
   const launcher = detachedLauncher(folder);
   await makeNetwork(slot);
   for (const node of NODES) makeCgroup(`${slot.cgroup}/${node}`);
-  weighCgroup(slot.cgroup, PODS_WEIGHT);
-  const snapshotter = (await holdsOverlay(folder)) ? 'overlayfs' : 'native';
+  setCgroupWeight(slot.cgroup, PODS_WEIGHT);
+  const snapshotter = (await supportsOverlay(folder)) ? 'overlayfs' : 'native';
   const [controlPlane] = await Promise.all([
     startControlPlane({
       binary,
@@ -69,7 +69,7 @@ async function start(folder: string, slot: Slot, binary: string, pause: string):
   return controlPlane;
 }
 
-async function joinNodes(launcher: Launcher, binary: string, slot: Slot, controlPlane: ControlPlane): Promise<void> {
+async function joinNodes(launcher: ProcessLauncher, binary: string, slot: ClusterSlot, controlPlane: ControlPlane): Promise<void> {
   const kubelets = await Promise.all(NODES.map((node) => startKubelet({ launcher, binary, slot, controlPlane }, node)));
   await startKubeProxy({ launcher, binary, slot, controlPlane });
   await startDns({ launcher, binary, slot, controlPlane });
@@ -79,15 +79,15 @@ async function joinNodes(launcher: Launcher, binary: string, slot: Slot, control
 }
 
 function assertMayRun(folder: string): void {
-  const instead =
+  const alternative =
     'or set ARPEGGIO_CLUSTER=existing to use the cluster of your current kubeconfig (docs/contribute/clusters.md)';
   if (process.platform !== 'linux')
     throw new Error(
-      `a cluster of real nodes needs Linux and this is ${process.platform}; use a Linux machine ${instead}`,
+      `a cluster of real nodes needs Linux and this is ${process.platform}; use a Linux machine ${alternative}`,
     );
   if (process.getuid?.() !== 0)
     throw new Error(
-      `a cluster of real nodes needs root: run with sudo, use '--level api' for one without pods, ${instead}`,
+      `a cluster of real nodes needs root: run with sudo, use '--level api' for one without pods, ${alternative}`,
     );
   if (folder.length > MAX_FOLDER_LENGTH) {
     throw new Error(

@@ -43,7 +43,7 @@ export async function buildImage(build: ImageBuild, files?: readonly string[]): 
     const stages = Object.entries(build.stages ?? {});
     const from = stages.flatMap(([stage, folder]) => ['--build-context', `${stage}=${folder}`]);
     const args = Object.entries(build.args ?? {}).flatMap(([name, value]) => ['--build-arg', `${name}=${value}`]);
-    const what = [
+    const buildArgs = [
       '--file',
       build.dockerfile,
       ...from,
@@ -56,23 +56,23 @@ export async function buildImage(build: ImageBuild, files?: readonly string[]): 
       build.name,
       build.context,
     ];
-    await buildah(['bud', '--quiet', '--isolation', 'chroot', ...what]);
+    await buildah(['bud', '--quiet', '--isolation', 'chroot', ...buildArgs]);
     // Remove the previous image of this name, which is now untagged and as large as this one. Images that another build
     // uses, or used when it was interrupted, cannot be removed. That only costs disk space.
     await buildah(['rmi', '--prune']).catch(() => undefined);
-    return archive(build.name, key);
+    return writeArchive(build.name, key);
   });
 }
 
 /** The archive of an image in buildah's storage. */
 export async function archiveOf(name: string): Promise<string> {
   const key = (await imageId(name)).replace(/^sha256:/, '').slice(0, 12);
-  return existsSync(archivePath(name, key)) ? archivePath(name, key) : archive(name, key);
+  return existsSync(archivePath(name, key)) ? archivePath(name, key) : writeArchive(name, key);
 }
 
 /** The label of images that we build. It holds a hash of all inputs. */
 const KEY_LABEL = 'arpeggio.dev/inputs';
-const FORGET_AFTER_MS = 24 * 60 * 60 * 1000;
+const ARCHIVE_RETENTION_MS = 24 * 60 * 60 * 1000;
 
 function archivePath(name: string, key: string): string {
   return join(cacheFolder(), 'images', `${stemOf(name)}-${key}.tar`);
@@ -82,7 +82,7 @@ function stemOf(name: string): string {
   return name.replaceAll(/[/:]/g, '_');
 }
 
-async function archive(name: string, key: string): Promise<string> {
+async function writeArchive(name: string, key: string): Promise<string> {
   const path = archivePath(name, key);
   return withLock(`${path}.lock`, async () => {
     rmSync(`${path}.part`, { force: true });
@@ -98,14 +98,14 @@ function removeOld(stem: string): void {
   const folder = join(cacheFolder(), 'images');
   const archives = readdirSync(folder).filter((entry) => entry.startsWith(`${stem}-`) && entry.endsWith('.tar'));
   for (const path of archives.map((entry) => join(folder, entry))) {
-    if (statSync(path).mtimeMs < Date.now() - FORGET_AFTER_MS) rmSync(path, { force: true });
+    if (statSync(path).mtimeMs < Date.now() - ARCHIVE_RETENTION_MS) rmSync(path, { force: true });
   }
 }
 
 async function keyOf(build: ImageBuild, files: readonly string[]): Promise<string> {
   const hash = createHash('sha256').update(readFileSync(build.dockerfile));
   for (const base of build.bases ?? []) hash.update(await imageId(base));
-  for (const folder of [...files, ...Object.values(build.stages ?? {})]) addTree(hash, folder);
+  for (const folder of [...files, ...Object.values(build.stages ?? {})]) hashTree(hash, folder);
   return hash.digest('hex').slice(0, 12);
 }
 
@@ -113,7 +113,7 @@ async function keyOf(build: ImageBuild, files: readonly string[]): Promise<strin
  * Adds all files under a folder to the hash. A symlink is hashed by its target path, as the image stores it: it may
  * point to a folder, or to nothing.
  */
-export function addTree(hash: ReturnType<typeof createHash>, folder: string): void {
+export function hashTree(hash: ReturnType<typeof createHash>, folder: string): void {
   const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
   const paths = entries.filter((entry) => !entry.isDirectory()).map((entry) => join(entry.parentPath, entry.name));
   for (const path of paths.sort()) {

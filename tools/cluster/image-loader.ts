@@ -4,7 +4,7 @@ import { errorText } from '#core/base/error-text.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import { quoted, runCommand, runCommandWithLog, type CommandOutcome } from './command.ts';
+import { shellQuote, runCommand, runCommandWithLog, type CommandOutcome } from './command.ts';
 import type { Image } from './images.ts';
 import { say } from './progress.ts';
 
@@ -138,7 +138,7 @@ export function loadCommand(template: string, { archive, name }: Image): string 
       `ARPEGGIO_LOAD_IMAGE is "${template}" and names neither {archive} nor {image}; see docs/contribute/clusters.md`,
     );
   }
-  return template.replaceAll('{archive}', () => quoted(archive)).replaceAll('{image}', () => quoted(name));
+  return template.replaceAll('{archive}', () => shellQuote(archive)).replaceAll('{image}', () => shellQuote(name));
 }
 
 async function runTool(program: string, args: readonly string[], env: Record<string, string> = {}): Promise<string> {

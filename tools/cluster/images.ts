@@ -32,7 +32,7 @@ export async function buildImages(): Promise<Image[]> {
   await provideRedis();
   return withLock(join(cacheFolder(), 'images', 'build.lock'), async () => {
     const stage = await buildStage();
-    const ours = (name: string, program: string): Promise<string> =>
+    const buildProgramImage = (name: string, program: string): Promise<string> =>
       buildImage(
         {
           dockerfile: join(REPOSITORY, program, 'Dockerfile'),
@@ -44,8 +44,8 @@ export async function buildImages(): Promise<Image[]> {
         },
         [],
       );
-    const operator = await ours(OPERATOR_IMAGE, 'operator');
-    const worker = await ours(WORKER_IMAGE, 'worker-image');
+    const operator = await buildProgramImage(OPERATOR_IMAGE, 'operator');
+    const worker = await buildProgramImage(WORKER_IMAGE, 'worker-image');
     const context = join(REPOSITORY, 'examples');
     const dockerfile = join(context, 'Dockerfile');
     const examples = await buildImage({
@@ -71,14 +71,14 @@ async function buildStage(): Promise<string> {
   rmSync(stage, { recursive: true, force: true });
   const program = join(stage, 'usr/local/bin/node');
   mkdirSync(join(stage, 'usr/local/bin'), { recursive: true });
-  copyLinked(node, program);
+  linkOrCopy(node, program);
   chmodSync(program, 0o755);
   const bundle = ['scripts/bundle.ts', join(stage, 'src/dist')];
   await withProgress('bundling the programs', () => runCommand(node, bundle, { cwd: REPOSITORY }));
   return stage;
 }
 
-function copyLinked(from: string, to: string): void {
+function linkOrCopy(from: string, to: string): void {
   try {
     linkSync(from, to);
   } catch {

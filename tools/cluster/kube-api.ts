@@ -6,20 +6,20 @@ import { load } from 'js-yaml';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText } from '#core/base/error-text.ts';
 
-const CALL_WITHIN_MS = 60_000;
+const REQUEST_TIMEOUT_MS = 60_000;
 /**
  * The API server closes a connection after 90 s without a request, and a request sent at that moment gets no response.
  * So close idle connections earlier.
  */
-const IDLE_MS = 30_000;
+const IDLE_TIMEOUT_MS = 30_000;
 
-export type ApiAnswer = { readonly status: number; readonly body: unknown };
+export type ApiResponse = { readonly status: number; readonly body: unknown };
 
 /** The part of the Kubernetes API that starting a cluster needs. */
 export type KubeApi = {
   readonly server: string;
   /** Resolves with any status. Rejects only if there is no response. */
-  call(method: string, path: string, body?: unknown, contentType?: string): Promise<ApiAnswer>;
+  call(method: string, path: string, body?: unknown, contentType?: string): Promise<ApiResponse>;
   /** Rejects with the server's message unless the status is below 400 or listed in `also`. */
   expect(method: string, path: string, body?: unknown, also?: readonly number[]): Promise<unknown>;
   close(): void;
@@ -39,7 +39,7 @@ export function openKubeApi(kubeconfigPath: string): KubeApi {
     text === undefined ? undefined : Buffer.from(text, 'base64');
   const agent = new Agent({
     keepAlive: true,
-    timeout: IDLE_MS,
+    timeout: IDLE_TIMEOUT_MS,
     ca: bytes(cluster['certificate-authority-data']),
     cert: bytes(user['client-certificate-data']),
     key: bytes(user['client-key-data']),
@@ -47,14 +47,14 @@ export function openKubeApi(kubeconfigPath: string): KubeApi {
   const authorization = user.token === undefined ? {} : { authorization: `Bearer ${user.token}` };
   let isClosed = false;
 
-  function call(method: string, path: string, body?: unknown, contentType = 'application/json'): Promise<ApiAnswer> {
+  function call(method: string, path: string, body?: unknown, contentType = 'application/json'): Promise<ApiResponse> {
     // Once a cluster has stopped, its address may belong to another server.
     if (isClosed) return Promise.reject(new Error(`${method} ${path}: the client is closed`));
     return new Promise((resolve, reject) => {
       const headers = { accept: 'application/json', 'content-type': contentType, ...authorization };
       const outgoing = request(
         new URL(path, cluster?.server),
-        { agent, method, headers, timeout: CALL_WITHIN_MS },
+        { agent, method, headers, timeout: REQUEST_TIMEOUT_MS },
         (response) => {
           const chunks: Buffer[] = [];
           response.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -65,16 +65,16 @@ export function openKubeApi(kubeconfigPath: string): KubeApi {
         },
       );
       outgoing.once('timeout', () =>
-        outgoing.destroy(new Error(`${method} ${path}: no answer within ${CALL_WITHIN_MS} ms`)),
+        outgoing.destroy(new Error(`${method} ${path}: no answer within ${REQUEST_TIMEOUT_MS} ms`)),
       );
       outgoing.once('error', reject);
       outgoing.end(body === undefined ? undefined : JSON.stringify(body));
     });
   }
   async function expect(method: string, path: string, body?: unknown, also: readonly number[] = []): Promise<unknown> {
-    const answer = await call(method, path, body);
-    if (answer.status < 400 || also.includes(answer.status)) return answer.body;
-    throw new Error(`${method} ${path} answered ${answer.status}: ${messageOf(answer.body)}`);
+    const response = await call(method, path, body);
+    if (response.status < 400 || also.includes(response.status)) return response.body;
+    throw new Error(`${method} ${path} answered ${response.status}: ${messageOf(response.body)}`);
   }
   function close(): void {
     isClosed = true;
@@ -84,16 +84,16 @@ export function openKubeApi(kubeconfigPath: string): KubeApi {
 }
 
 /** Polls until `holds` returns true; an error counts as false. On timeout, rejects with `what` and the last error. */
-export async function until(what: string, withinMs: number, holds: () => Promise<boolean>): Promise<void> {
-  const endMs = Date.now() + withinMs;
+export async function until(what: string, timeoutMs: number, condition: () => Promise<boolean>): Promise<void> {
+  const endMs = Date.now() + timeoutMs;
   let last = 'it is not so yet';
   for (;;) {
     try {
-      if (await holds()) return;
+      if (await condition()) return;
     } catch (error) {
       last = errorText(error);
     }
-    if (Date.now() >= endMs) throw new Error(`${what}: not within ${Math.round(withinMs / 1000)} s (${last})`);
+    if (Date.now() >= endMs) throw new Error(`${what}: not within ${Math.round(timeoutMs / 1000)} s (${last})`);
     await sleep(100);
   }
 }

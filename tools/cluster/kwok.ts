@@ -5,7 +5,7 @@ import { errorText } from '#core/base/error-text.ts';
 import type { ControlPlane } from './control-plane.ts';
 import { REPOSITORY } from './folders.ts';
 import { until } from './kube-api.ts';
-import { tailOf, type Launcher } from './processes.ts';
+import { logTailOf, type ProcessLauncher } from './processes.ts';
 
 /**
  * The node label that names the kind of GPU, and by which pods select it. NVIDIA's feature discovery sets it on real
@@ -26,7 +26,7 @@ export const FAKE_NODES: readonly FakeNode[] = [
 /** Starts kwok and resolves when each of these nodes is Ready. `kwok-stages.yaml` defines how their pods behave. */
 export async function startFakeNodes(
   controlPlane: ControlPlane,
-  launcher: Launcher,
+  launcher: ProcessLauncher,
   binary: string,
   nodes: readonly FakeNode[],
 ): Promise<void> {
@@ -57,7 +57,7 @@ export async function startFakeNodes(
     return list.items.length >= nodes.length && list.items.every(isReady);
   }).catch((error: unknown) => {
     const reason = errorText(error);
-    throw new Error(`${reason}; kwok says:\n${tailOf(launcher.folder, 'kwok')}`);
+    throw new Error(`${reason}; kwok says:\n${logTailOf(launcher.folder, 'kwok')}`);
   });
 }
 

@@ -12,7 +12,7 @@ import { readState } from './state.ts';
 import { buildUserImage } from './user-image.ts';
 
 /** An image that a user wants to load: an archive, or a folder with a Dockerfile and the name for its image. */
-export type Loadable =
+export type ImageSource =
   | { readonly kind: 'Archive'; readonly archive: string }
   | { readonly kind: 'Folder'; readonly folder: string; readonly name: string };
 
@@ -20,7 +20,7 @@ export type Loadable =
  * Parses the command's arguments. Relative paths are resolved from `from`. Throws an error that says what to enter
  * instead.
  */
-export function loadableOf([what, name, ...more]: readonly string[], from = process.cwd()): Loadable {
+export function parseImageSource([what, name, ...more]: readonly string[], from = process.cwd()): ImageSource {
   if (what === undefined || more.length > 0)
     throw new Error('load takes an archive, or a folder and the name of its image');
   const path = resolve(from, what);
@@ -33,7 +33,7 @@ export function loadableOf([what, name, ...more]: readonly string[], from = proc
   return folderSource(what, path, name);
 }
 
-function folderSource(what: string, folder: string, name: string | undefined): Loadable {
+function folderSource(what: string, folder: string, name: string | undefined): ImageSource {
   if (!existsSync(join(folder, 'Dockerfile')))
     throw new Error(`${what} holds no Dockerfile; give the folder with it, or an archive`);
   if (name === undefined)
@@ -49,15 +49,15 @@ function folderSource(what: string, folder: string, name: string | undefined): L
  * Loads an image into every node of the cluster in this folder, or of the user's own cluster. Returns the image's names
  * there.
  */
-export async function loadIntoCluster(folder: string, loadable: Loadable): Promise<readonly string[]> {
+export async function loadIntoCluster(folder: string, source: ImageSource): Promise<readonly string[]> {
   const load = process.env['ARPEGGIO_CLUSTER'] === 'existing' ? await intoExisting() : intoNodes(folder);
   const image =
-    loadable.kind === 'Archive'
-      ? { name: '', archive: loadable.archive }
-      : await buildUserImage(loadable.folder, loadable.name);
+    source.kind === 'Archive'
+      ? { name: '', archive: source.archive }
+      : await buildUserImage(source.folder, source.name);
   const names = await withProgress('loading the image into the nodes', () => load(image));
   // The archive of a build contains additional names, which the user does not need.
-  return loadable.kind === 'Folder' ? [loadable.name] : names;
+  return source.kind === 'Folder' ? [source.name] : names;
 }
 
 type Load = (image: Image) => Promise<readonly string[]>;

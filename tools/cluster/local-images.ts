@@ -22,7 +22,7 @@ export const BASE_IMAGE = 'gcr.io/distroless/cc-debian13:nonroot';
  * libraries.
  */
 export function provideBase(): Promise<void> {
-  return provide({
+  return provideImage({
     name: BASE_IMAGE,
     programs: [],
     librariesOf: [realpathSync(process.execPath)],
@@ -39,7 +39,7 @@ export async function provideRedis(): Promise<void> {
   if (findProgram('redis-server') === undefined) await installPackages(['redis-server']);
   const programs = ['redis-server', 'redis-cli'].map((name) => findProgram(name)).filter((path) => path !== undefined);
   const config = ['--user', '999:999', '--workingdir', '/data', '--port', '6379', '--cmd', '["redis-server"]'];
-  await provide({
+  await provideImage({
     name: REDIS_IMAGE,
     programs: [...new Set(programs.flatMap((path) => [path, realpathSync(path)]))],
     librariesOf: [],
@@ -57,13 +57,13 @@ export async function provideLocal(image: RootFilesystem): Promise<void> {
 }
 
 const LOCK = join(cacheFolder(), 'images', 'provide.lock');
-const PULL_WITHIN_MS = 120_000;
+const PULL_TIMEOUT_MS = 120_000;
 
 /** Puts an image into buildah's storage: pulled or, where that fails, made from this machine's files. */
-export async function provide(image: RootFilesystem): Promise<void> {
+export async function provideImage(image: RootFilesystem): Promise<void> {
   await withLock(LOCK, async () => {
     if (await isCurrent(image)) return;
-    if (!(await hasImage(image.name)) && (await isPulled(image.name))) return;
+    if (!(await hasImage(image.name)) && (await tryPull(image.name))) return;
     await makeImage(image);
   });
 }
@@ -74,13 +74,13 @@ export async function provide(image: RootFilesystem): Promise<void> {
  */
 async function isCurrent(image: RootFilesystem): Promise<boolean> {
   if (!(await hasImage(image.name))) return false;
-  const made = await imageLabel(image.name, RECIPE_LABEL);
-  return made === '' || made === recipeOf(image);
+  const recipe = await imageLabel(image.name, RECIPE_LABEL);
+  return recipe === '' || recipe === recipeOf(image);
 }
 
-async function isPulled(name: string): Promise<boolean> {
+async function tryPull(name: string): Promise<boolean> {
   try {
-    await buildah(['pull', '--quiet', '--retry', '0', name], { timeoutMs: PULL_WITHIN_MS });
+    await buildah(['pull', '--quiet', '--retry', '0', name], { timeoutMs: PULL_TIMEOUT_MS });
     return true;
   } catch {
     say(`${name} cannot be pulled; making one of that name from this machine's programs and libraries`);

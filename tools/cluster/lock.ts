@@ -21,7 +21,7 @@ export async function withLock<T>(path: string, work: () => Promise<T>): Promise
 
 async function acquire(path: string): Promise<void> {
   let hasReported = false;
-  while (!take(path)) {
+  while (!tryAcquire(path)) {
     const holder = holderOf(path);
     if (holder !== undefined && identityOf(Number.parseInt(holder, 10)) !== holder) {
       rmSync(path, { recursive: true, force: true });
@@ -33,7 +33,7 @@ async function acquire(path: string): Promise<void> {
   }
 }
 
-function take(path: string): boolean {
+function tryAcquire(path: string): boolean {
   try {
     mkdirSync(path);
   } catch (error) {

@@ -4,18 +4,18 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorText } from '#core/base/error-text.ts';
-import { endApiLevel, startApiLevel } from './api-level.ts';
+import { stopApiLevel, startApiLevel } from './api-level.ts';
 import { controlPlaneBinary } from './binary.ts';
 import { hasApiServer, openCluster } from './cluster.ts';
 import { clusterFolder } from './folders.ts';
 import { FAKE_NODES } from './kwok.ts';
-import { loadableOf, loadIntoCluster } from './load.ts';
+import { parseImageSource, loadIntoCluster } from './load.ts';
 import { withLock } from './lock.ts';
 import { detachedLauncher } from './processes.ts';
 import { say, withProgress } from './progress.ts';
 import { writeState } from './state.ts';
 import { describeCluster } from './status.ts';
-import { endFullLevel } from './teardown.ts';
+import { stopFullLevel } from './teardown.ts';
 
 const USAGE = `usage: npm run cluster -- <command>
   up [--level full|api]   full (default): two real nodes, needs root; api: an API server over nodes that do not exist
@@ -40,7 +40,7 @@ async function up(folder: string, level: string): Promise<void> {
 async function upApiLevel(folder: string): Promise<void> {
   const binary = await controlPlaneBinary();
   await withLock(`${folder}.lock`, async () => {
-    await endAnyLevel(folder);
+    await stopAnyLevel(folder);
     writeState(folder, { level: 'api' });
     const started = await withProgress('starting the API server', () =>
       startApiLevel(binary, detachedLauncher(folder), FAKE_NODES),
@@ -50,19 +50,19 @@ async function upApiLevel(folder: string): Promise<void> {
 }
 
 async function down(folder: string): Promise<void> {
-  const wasThere = existsSync(folder);
-  await withLock(`${folder}.lock`, () => withProgress('taking the cluster down', () => endAnyLevel(folder)));
+  const existed = existsSync(folder);
+  await withLock(`${folder}.lock`, () => withProgress('taking the cluster down', () => stopAnyLevel(folder)));
   say(
-    wasThere
+    existed
       ? `down. Built images and programs stay in the cache for the next time; docs/contribute/clusters.md says what else stays`
       : 'no cluster was up',
   );
 }
 
 /** Only root can remove a full cluster. An api level cluster can be removed by the user who started it. */
-async function endAnyLevel(folder: string): Promise<void> {
-  if (process.getuid?.() === 0) return endFullLevel(folder);
-  await endApiLevel(folder);
+async function stopAnyLevel(folder: string): Promise<void> {
+  if (process.getuid?.() === 0) return stopFullLevel(folder);
+  await stopApiLevel(folder);
   await rm(folder, { recursive: true, force: true });
 }
 
@@ -74,7 +74,7 @@ function kubeconfig(folder: string): void {
 }
 
 async function load(folder: string, args: readonly string[]): Promise<void> {
-  const names = await loadIntoCluster(folder, loadableOf(args, process.env['INIT_CWD']));
+  const names = await loadIntoCluster(folder, parseImageSource(args, process.env['INIT_CWD']));
   console.log(names.length === 0 ? 'loaded' : names.map((name) => `image: ${name}`).join('\n'));
 }
 

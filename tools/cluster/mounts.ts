@@ -26,7 +26,7 @@ function unescape(path: string): string {
 /**
  * Whether overlayfs can be mounted on this folder's filesystem. It cannot on a filesystem that is itself an overlay.
  */
-export async function holdsOverlay(folder: string): Promise<boolean> {
+export async function supportsOverlay(folder: string): Promise<boolean> {
   const parts = ['lower', 'upper', 'work', 'merged'].map((name) => `${folder}/overlay-trial/${name}`);
   const [lower = '', upper = '', work = '', merged = ''] = parts;
   await runCommand('mkdir', ['-p', ...parts]);

@@ -2,20 +2,20 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { errorText } from '#core/base/error-text.ts';
 import { runCommand, tryCommand } from './command.ts';
-import { assertLeadsNowhere, makeDeadEnd } from './dead-end.ts';
+import { assertUnreachable, addUnreachableRoute } from './dead-end.ts';
 import { say } from './progress.ts';
-import type { Slot } from './slot.ts';
+import type { ClusterSlot } from './slot.ts';
 
 /**
  * Creates the network namespace, and a veth pair to it. The iptables rules of kube-proxy and of the nodes are inside
  * the namespace and vanish with it. The host gets only one interface, one route and two rules, with which it reaches
  * pods and Services, and pods reach the outside.
  */
-export async function makeNetwork(slot: Slot): Promise<void> {
+export async function makeNetwork(slot: ClusterSlot): Promise<void> {
   const { network, cable } = slot;
   // Do this first, so that no later crash can leave cluster addresses that are routed outside the machine.
-  await makeDeadEnd(slot.range);
-  await assertLeadsNowhere(slot.apiAddress);
+  await addUnreachableRoute(slot.range);
+  await assertUnreachable(slot.apiAddress);
   await runCommand('ip', ['netns', 'add', network]);
   await runCommand('ip', ['link', 'add', cable, 'type', 'veth', 'peer', 'name', 'uplink', 'netns', network]);
   await runCommand('ip', ['addr', 'add', `${slot.hostAddress}/24`, 'dev', cable]);
@@ -30,11 +30,11 @@ export async function makeNetwork(slot: Slot): Promise<void> {
   await runCommand('ip', ['-netns', network, '-batch', '-'], { input: `${inside.join('\n')}\n` });
   await inNetwork(slot, ['sh', '-c', 'echo 1 > /proc/sys/net/ipv4/ip_forward']);
   await runCommand('ip', ['route', 'add', slot.range, 'via', slot.apiAddress, 'dev', cable]);
-  await openToTheWorld(slot);
+  await enableOutboundNat(slot);
 }
 
 /** Runs a program inside the cluster's network namespace. */
-function inNetwork(slot: Slot, command: readonly string[]): Promise<string> {
+function inNetwork(slot: ClusterSlot, command: readonly string[]): Promise<string> {
   return runCommand('nsenter', [`--net=/run/netns/${slot.network}`, '--', ...command]);
 }
 
@@ -42,7 +42,7 @@ function inNetwork(slot: Slot, command: readonly string[]): Promise<string> {
  * Lets pods reach addresses beyond this machine. If this fails, the cluster still works: its pods reach each other and
  * this machine.
  */
-async function openToTheWorld({ chain, range }: Slot): Promise<void> {
+async function enableOutboundNat({ chain, range }: ClusterSlot): Promise<void> {
   try {
     writeFileSync('/proc/sys/net/ipv4/ip_forward', '1');
     await runCommand('iptables', ['-w', '-t', 'nat', '-N', chain]);
@@ -58,9 +58,9 @@ async function openToTheWorld({ chain, range }: Slot): Promise<void> {
 }
 
 /** Removes everything that `makeNetwork` created, even if only parts of it exist, except the unreachable route. */
-export async function removeNetwork({ network, cable, chain, range }: Slot): Promise<void> {
+export async function removeNetwork({ network, cable, chain, range }: ClusterSlot): Promise<void> {
   // An older checkout may have started the cluster without that route.
-  await makeDeadEnd(range);
+  await addUnreachableRoute(range);
   if (existsSync(`/run/netns/${network}`)) await runCommand('ip', ['netns', 'del', network]);
   // The veth pair disappears a moment after the namespace. If there was no namespace, it may have been left behind.
   await tryCommand('ip', ['link', 'del', cable]);

@@ -10,16 +10,16 @@ import { socketOf } from './containerd.ts';
 import type { ControlPlane } from './control-plane.ts';
 import { until } from './kube-api.ts';
 import { GPU_PRODUCT_LABEL } from './kwok.ts';
-import { isRunning, tailOf } from './processes.ts';
-import type { ClusterParts } from './cluster-parts.ts';
-import type { NodeName, Slot } from './slot.ts';
+import { isRunning, logTailOf } from './processes.ts';
+import type { ClusterContext } from './cluster-parts.ts';
+import type { NodeName, ClusterSlot } from './slot.ts';
 
 const GPU_COUNT = 2;
 const GPU_PRODUCT = 'NVIDIA-A100-SXM4-40GB';
 const MAX_STARTS = 5;
 
 /** A node's certificate: its identity towards the API server, and the server certificate of its kubelet. */
-export function nodeCertificate(slot: Slot, node: NodeName): CertificateRequest {
+export function nodeCertificate(slot: ClusterSlot, node: NodeName): CertificateRequest {
   return {
     name: `node-${node}`,
     commonName: `system:node:${node}`,
@@ -35,8 +35,8 @@ export interface StartedKubelet {
 }
 
 /** Starts this node's kubelet. `untilNodesReady` waits until the node has joined. */
-export async function startKubelet(parts: ClusterParts, node: NodeName): Promise<StartedKubelet> {
-  const { launcher, binary, slot, controlPlane } = parts;
+export async function startKubelet(context: ClusterContext, node: NodeName): Promise<StartedKubelet> {
+  const { launcher, binary, slot, controlPlane } = context;
   const home = join(launcher.folder, 'nodes', node);
   const root = join(home, 'kubelet');
   await mkdir(root, { recursive: true });
@@ -67,7 +67,7 @@ export async function startKubelet(parts: ClusterParts, node: NodeName): Promise
   return { node, restartIfEnded };
 }
 
-function kubeletConfiguration(home: string, slot: Slot, node: NodeName, pki: string): object {
+function kubeletConfiguration(home: string, slot: ClusterSlot, node: NodeName, pki: string): object {
   const address = slot.nodeAddress[node];
   return {
     apiVersion: 'kubelet.config.k8s.io/v1beta1',
@@ -116,8 +116,8 @@ function kubeletConfiguration(home: string, slot: Slot, node: NodeName, pki: str
  * use its upstream servers instead.
  */
 function resolvConf(): string {
-  const behindStub = '/run/systemd/resolve/resolv.conf';
-  return existsSync(behindStub) ? behindStub : '/etc/resolv.conf';
+  const upstreamConfig = '/run/systemd/resolve/resolv.conf';
+  return existsSync(upstreamConfig) ? upstreamConfig : '/etc/resolv.conf';
 }
 
 type Node = {
@@ -136,8 +136,8 @@ export async function untilNodesReady(controlPlane: ControlPlane, kubelets: read
       });
       if (kubelet.state === 'GivenUp') throw new Error(`node ${node} does not start in ${MAX_STARTS} attempts`);
     } catch (error) {
-      const said = tailOf(controlPlane.folder, `kubelet-${node}`);
-      throw new Error(`${errorText(error)}; its kubelet says:\n${said}`, { cause: error });
+      const logTail = logTailOf(controlPlane.folder, `kubelet-${node}`);
+      throw new Error(`${errorText(error)}; its kubelet says:\n${logTail}`, { cause: error });
     }
   }
 }
@@ -165,7 +165,7 @@ async function advertiseGpus(controlPlane: ControlPlane, name: NodeName): Promis
 }
 
 /** One kube-proxy serves both nodes, because they share a network namespace. */
-export async function startKubeProxy({ launcher, binary, slot, controlPlane }: ClusterParts): Promise<void> {
+export async function startKubeProxy({ launcher, binary, slot, controlPlane }: ClusterContext): Promise<void> {
   const kubeconfig = join(launcher.folder, 'kube-proxy.kubeconfig');
   await writeKubeconfig(kubeconfig, controlPlane.pki, controlPlane.server, { certificate: 'kube-proxy' });
   launcher.launch({

@@ -1,7 +1,7 @@
 // Installs the Debian packages that the local cluster and the tests need, with apt-get.
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
-import { attempted } from './attempts.ts';
+import { withRetries } from './attempts.ts';
 import { findProgram, runCommand } from './command.ts';
 import nodePrograms from './node-programs.json' with { type: 'json' };
 import { say, withProgress } from './progress.ts';
@@ -11,9 +11,9 @@ import { say, withProgress } from './progress.ts';
  * each Debian package to the names or paths at which one of its programs may be found.
  */
 export async function installForFullLevel(): Promise<void> {
-  const isThere = (nameOrPath: string): boolean =>
+  const isInstalled = (nameOrPath: string): boolean =>
     isAbsolute(nameOrPath) ? existsSync(nameOrPath) : findProgram(nameOrPath) !== undefined;
-  const missing = Object.entries(nodePrograms).filter(([, candidates]) => !candidates.some(isThere));
+  const missing = Object.entries(nodePrograms).filter(([, candidates]) => !candidates.some(isInstalled));
   await installPackages(missing.map(([name]) => name));
 }
 
@@ -33,7 +33,7 @@ export async function installPackages(packages: readonly string[]): Promise<void
     await runCommand('sh', ['-c', withoutServices(`${apt} install -y --no-install-recommends ${names}`)], { env });
   };
   // The mirror may change its indexes and packages during the download. The next attempt reads the indexes again.
-  await withProgress('apt-get', () => attempted('apt-get', install));
+  await withProgress('apt-get', () => withRetries('apt-get', install));
 }
 
 /**

@@ -11,7 +11,7 @@ import { findProgram, runCommand } from './command.ts';
  */
 export async function withPipSettings<T>(build: (volumes: readonly string[]) => Promise<T>): Promise<T> {
   if (findProgram('python3') === undefined) return build([]);
-  const settings = pipSettings(await runCommand('python3', ['-m', 'pip', 'config', 'list']).catch(() => ''));
+  const settings = parsePipSettings(await runCommand('python3', ['-m', 'pip', 'config', 'list']).catch(() => ''));
   if (settings.size === 0) return build([]);
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-pip-'));
   const file = join(folder, 'pip.conf');
@@ -28,7 +28,7 @@ export async function withPipSettings<T>(build: (volumes: readonly string[]) => 
  * Parses the output of `pip config list`: `global.index-url='…'`, or `:env:.index-url='…'` for an environment variable,
  * which takes precedence.
  */
-export function pipSettings(listing: string): ReadonlyMap<string, string> {
+export function parsePipSettings(listing: string): ReadonlyMap<string, string> {
   const lines = [...listing.matchAll(/^(global|install|:env:)\.([\w-]+)='(.*)'$/gm)];
   const isVariable = ([, section]: RegExpExecArray): boolean => section === ':env:';
   const ordered = [...lines.filter((line) => !isVariable(line)), ...lines.filter(isVariable)];

@@ -1,6 +1,6 @@
 // Fault injection for the local cluster: kills or freezes the processes of pods from the host, bypassing Kubernetes.
 import { readdirSync, readFileSync } from 'node:fs';
-import { ourProcesses } from './processes.ts';
+import { clusterProcesses } from './processes.ts';
 import type { NodeName } from './slot.ts';
 
 /**
@@ -16,7 +16,7 @@ export function killPodProcesses(podName: string): number {
  * Returns a function that resumes them.
  */
 export function freezeNode(folder: string, node: NodeName, podNames: readonly string[]): () => void {
-  const kubelet = ourProcesses(folder).filter(({ name }) => name === `kubelet-${node}`);
+  const kubelet = clusterProcesses(folder).filter(({ name }) => name === `kubelet-${node}`);
   const pids = [...kubelet.map(({ pid }) => pid), ...podNames.flatMap(podProcesses)];
   for (const pid of pids) signal(pid, 'SIGSTOP');
   return () => {

@@ -11,11 +11,11 @@ import { CONTROL_PLANE_SLACK, withTimerSlack } from './timer-slack.ts';
  * Every process that we start has this variable, with its cluster's folder and its name as the value. Nothing else
  * identifies a process as ours.
  */
-const MARK = 'ARPEGGIO_CLUSTER_PROCESS';
+const TAG_VARIABLE = 'ARPEGGIO_CLUSTER_PROCESS';
 
 const CONTROL_PLANE = new Set(['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kwok']);
 
-export type Launch = {
+export type ProcessSpec = {
   readonly name: string;
   readonly command: string;
   readonly args: readonly string[];
@@ -24,28 +24,28 @@ export type Launch = {
   readonly network?: string | undefined;
 };
 
-export type OurProcess = { readonly pid: number; readonly name: string };
+export type ClusterProcess = { readonly pid: number; readonly name: string };
 
 /** Starts processes of one cluster. Their logs are `<folder>/logs/<name>.log`. */
-export type Launcher = {
+export type ProcessLauncher = {
   readonly folder: string;
   /** Starts a process and returns its id immediately. The caller must check whether it is still running. */
-  launch(what: Launch): number;
+  launch(what: ProcessSpec): number;
 };
 
 /** A launcher whose processes live on when the caller ends. */
-export function detachedLauncher(folder: string): Launcher {
+export function detachedLauncher(folder: string): ProcessLauncher {
   return { folder, launch: (what) => start(folder, what, []) };
 }
 
 /** A launcher whose processes die with the caller, however it dies. */
-export function boundLauncher(folder: string): Launcher {
+export function boundLauncher(folder: string): ProcessLauncher {
   const setpriv = findProgram('setpriv');
   const binding = setpriv === undefined ? [] : [setpriv, '--pdeathsig', 'KILL'];
   return { folder, launch: (what) => start(folder, what, binding) };
 }
 
-function start(folder: string, what: Launch, binding: readonly string[]): number {
+function start(folder: string, what: ProcessSpec, binding: readonly string[]): number {
   const logPath = logOf(folder, what.name);
   mkdirSync(dirname(logPath), { recursive: true });
   const network = what.network === undefined ? [] : ['nsenter', `--net=/run/netns/${what.network}`, '--'];
@@ -58,7 +58,7 @@ function start(folder: string, what: Launch, binding: readonly string[]): number
         detached: true,
         cwd: folder,
         stdio: ['ignore', log, log],
-        env: { ...process.env, ...what.env, [MARK]: `${folder}#${what.name}` },
+        env: { ...process.env, ...what.env, [TAG_VARIABLE]: `${folder}#${what.name}` },
       }),
     );
     // The caller waits for the program to become ready, and so notices a failure. Without a listener, this event would
@@ -76,12 +76,12 @@ function logOf(folder: string, name: string): string {
 }
 
 /** The running processes that are tagged with this folder, whichever command started them. */
-export function ourProcesses(folder: string): OurProcess[] {
-  const mark = `${MARK}=${folder}#`;
-  const found: OurProcess[] = [];
+export function clusterProcesses(folder: string): ClusterProcess[] {
+  const tagPrefix = `${TAG_VARIABLE}=${folder}#`;
+  const found: ClusterProcess[] = [];
   for (const entry of readdirSync('/proc')) {
     if (!/^\d+$/.test(entry)) continue;
-    const name = variableOf(entry, mark);
+    const name = variableOf(entry, tagPrefix);
     if (name !== undefined && Number(entry) !== process.pid)
       found.push({ pid: Number(entry), name: nameOf(entry, name) });
   }
@@ -100,11 +100,11 @@ function variableOf(pid: string, start: string): string | undefined {
 /**
  * A container's shim inherits the tag of the containerd that started it, so only its executable distinguishes the two.
  */
-function nameOf(pid: string, marked: string): string {
+function nameOf(pid: string, taggedName: string): string {
   try {
-    return readlinkSync(`/proc/${pid}/exe`).includes('containerd-shim') ? `${marked}-shim` : marked;
+    return readlinkSync(`/proc/${pid}/exe`).includes('containerd-shim') ? `${taggedName}-shim` : taggedName;
   } catch {
-    return marked;
+    return taggedName;
   }
 }
 
@@ -112,15 +112,15 @@ function nameOf(pid: string, marked: string): string {
  * Sends SIGTERM to the processes, kills those that are still running after `graceMs`, and resolves when all have
  * exited.
  */
-export async function endProcesses(pids: readonly number[], graceMs: number): Promise<void> {
+export async function terminateProcesses(pids: readonly number[], graceMs: number): Promise<void> {
   for (const pid of pids) signal(pid, 'SIGTERM');
-  if (await goneWithin(pids, graceMs)) return;
+  if (await exitedWithin(pids, graceMs)) return;
   for (const pid of pids) signal(pid, 'SIGKILL');
-  if (!(await goneWithin(pids, 60_000)))
+  if (!(await exitedWithin(pids, 60_000)))
     throw new Error(`processes ${pids.filter(isRunning).join(', ')} do not end even by SIGKILL`);
 }
 
-async function goneWithin(pids: readonly number[], withinMs: number): Promise<boolean> {
+async function exitedWithin(pids: readonly number[], withinMs: number): Promise<boolean> {
   const endMs = Date.now() + withinMs;
   while (pids.some(isRunning)) {
     if (Date.now() >= endMs) return false;
@@ -162,7 +162,7 @@ export function identityOf(pid: number): string | undefined {
 }
 
 /** The last lines of a component's log, for the error message if it does not start. */
-export function tailOf(folder: string, name: string, lines = 12): string {
+export function logTailOf(folder: string, name: string, lines = 12): string {
   try {
     return readFileSync(logOf(folder, name), 'utf8').trimEnd().split('\n').slice(-lines).join('\n');
   } catch {

@@ -1,6 +1,6 @@
 // Progress messages on stderr for the slow steps of the developer tools.
 
-const QUIET_FOR_MS = 2_000;
+const FIRST_MESSAGE_AFTER_MS = 2_000;
 const REPEAT_INTERVAL_MS = 10_000;
 
 /** Prints one line for the user on standard error. */
@@ -14,13 +14,13 @@ export function say(line: string): void {
  */
 export async function withProgress<T>(what: string, work: () => Promise<T>): Promise<T> {
   const startedAtMs = Date.now();
-  const age = (): number => Date.now() - startedAtMs;
-  const seconds = (): string => `${Math.round(age() / 1000)} s`;
-  const first = setTimeout(() => say(`${what} …`), QUIET_FOR_MS);
+  const elapsedMs = (): number => Date.now() - startedAtMs;
+  const seconds = (): string => `${Math.round(elapsedMs() / 1000)} s`;
+  const first = setTimeout(() => say(`${what} …`), FIRST_MESSAGE_AFTER_MS);
   const repeated = setInterval(() => say(`${what} … (${seconds()})`), REPEAT_INTERVAL_MS);
   try {
     const result = await work();
-    if (age() >= QUIET_FOR_MS) say(`${what}: done in ${seconds()}`);
+    if (elapsedMs() >= FIRST_MESSAGE_AFTER_MS) say(`${what}: done in ${seconds()}`);
     return result;
   } finally {
     clearTimeout(first);

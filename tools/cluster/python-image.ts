@@ -17,7 +17,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findProgram, runCommand } from './command.ts';
-import { provide } from './local-images.ts';
+import { provideImage } from './local-images.ts';
 import { installPackages } from './packages.ts';
 
 /** Where a Python installation keeps its files, as it reports them. */
@@ -33,7 +33,7 @@ type PythonPaths = {
  * Resolves a virtual environment to its base Python. It has no standard library of its own, and the image would not
  * find packages in its folder.
  */
-const ASK_BASE = 'import os, sys; print(os.path.realpath(sys._base_executable))';
+const PRINT_BASE_EXECUTABLE = 'import os, sys; print(os.path.realpath(sys._base_executable))';
 
 const PRINT_PATHS = `
 import json, os, sys, sysconfig
@@ -49,7 +49,7 @@ const PROGRAMS = ['sh', 'cat', 'chmod', 'chown', 'cp', 'env', 'grep', 'ls', 'mkd
 const TIME_ZONES = '/usr/share/zoneinfo';
 
 /** Parts of the standard library that no worker needs. They are two thirds of it. */
-const LEFT_OUT = /^(test|idlelib|tkinter|turtledemo|lib2to3|config-.*|site-packages|dist-packages|EXTERNALLY-MANAGED)$/;
+const EXCLUDED = /^(test|idlelib|tkinter|turtledemo|lib2to3|config-.*|site-packages|dist-packages|EXTERNALLY-MANAGED)$/;
 
 /**
  * Puts the image into buildah's storage. The substitute has a shell and pip, but no system package manager, and may
@@ -60,7 +60,7 @@ export async function providePython(name: string): Promise<void> {
   const paths = await pythonPathsOf('python3');
   const modules = join(paths.library, 'lib-dynload');
   const path = [...new Set(['/usr/local/bin', paths.scripts, '/usr/bin', '/bin'])].join(':');
-  await provide({
+  await provideImage({
     name,
     programs: [paths.program, ...PROGRAMS.map((program) => `/bin/${program}`).filter((path) => existsSync(path))],
     libraries: LIBRARIES,
@@ -76,7 +76,7 @@ export async function providePython(name: string): Promise<void> {
 
 /** The paths of a Python installation. For a virtual environment, those of its base Python. */
 export async function pythonPathsOf(python: string): Promise<PythonPaths> {
-  const base = (await runCommand(python, ['-c', ASK_BASE])).trim();
+  const base = (await runCommand(python, ['-c', PRINT_BASE_EXECUTABLE])).trim();
   return JSON.parse(await runCommand(base, ['-c', PRINT_PATHS])) as PythonPaths;
 }
 
@@ -93,7 +93,7 @@ async function addPython(root: string, paths: PythonPaths): Promise<void> {
     recursive: true,
     // Otherwise every start of a worker would compile the whole library again.
     preserveTimestamps: true,
-    filter: (path) => !LEFT_OUT.test(basename(path)) && !/\.opt-\d\.pyc$/.test(path),
+    filter: (path) => !EXCLUDED.test(basename(path)) && !/\.opt-\d\.pyc$/.test(path),
   });
   if (existsSync(TIME_ZONES)) cpSync(TIME_ZONES, join(root, TIME_ZONES), { recursive: true, verbatimSymlinks: true });
   await addPip(join(root, paths.packages));

@@ -110,7 +110,7 @@ async function fill(root: string, image: RootFilesystem): Promise<void> {
  * The shared libraries of these programs, the dynamic loader itself, and the libraries that libc loads only to resolve
  * names.
  */
-async function librariesOf(programs: readonly string[], further: readonly string[] = []): Promise<string[]> {
+async function librariesOf(programs: readonly string[], extra: readonly string[] = []): Promise<string[]> {
   const found = new Set<string>();
   for (const program of programs) {
     const listing = await runCommand('ldd', [program]);
@@ -119,7 +119,7 @@ async function librariesOf(programs: readonly string[], further: readonly string
   const libc = [...found].find((path) => path.endsWith('/libc.so.6'));
   if (libc === undefined)
     throw new Error(`${programs.join(', ')} load no libc; images are made from dynamically linked programs`);
-  for (const name of ['libnss_dns.so.2', 'libnss_files.so.2', 'libresolv.so.2', ...further]) {
+  for (const name of ['libnss_dns.so.2', 'libnss_files.so.2', 'libresolv.so.2', ...extra]) {
     const path = join(dirname(libc), name);
     if (existsSync(path)) found.add(path);
   }

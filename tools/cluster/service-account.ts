@@ -20,9 +20,9 @@ export async function serviceAccountKubeconfig(
     kind: 'TokenRequest',
     spec: { expirationSeconds: TOKEN_SECONDS },
   };
-  const answer = (await controlPlane.api.expect('POST', path, body)) as { status: { token: string } };
+  const response = (await controlPlane.api.expect('POST', path, body)) as { status: { token: string } };
   const file = join(controlPlane.folder, `serviceaccount-${namespace}-${name}.kubeconfig`);
-  await writeKubeconfig(file, controlPlane.pki, controlPlane.server, { token: answer.status.token });
+  await writeKubeconfig(file, controlPlane.pki, controlPlane.server, { token: response.status.token });
   return file;
 }
 

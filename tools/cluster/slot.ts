@@ -3,17 +3,17 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand } from './command.ts';
-import { isDeadEnd } from './dead-end.ts';
+import { isUnreachableRoute } from './dead-end.ts';
 import { writeState } from './state.ts';
 
 /** How many full clusters can run on one machine. */
-const SLOTS = 16;
+const MAX_CLUSTERS = 16;
 const FIRST_NETWORK = 231;
 
 export type NodeName = 'cpu' | 'gpu';
 
 /** The names and addresses that one full cluster uses on the machine. No other cluster uses the same. */
-export type Slot = {
+export type ClusterSlot = {
   readonly number: number;
   /** The network namespace that holds the control plane, both nodes and every iptables rule of the cluster. */
   readonly network: string;
@@ -41,7 +41,7 @@ export type Slot = {
   readonly chain: string;
 };
 
-export function slotOf(number: number): Slot {
+export function slotOf(number: number): ClusterSlot {
   const net = `10.${FIRST_NETWORK + number}`;
   return {
     number,
@@ -66,16 +66,16 @@ export function slotOf(number: number): Slot {
  * Claims a slot for the cluster in this folder: the first that no cluster holds, and whose addresses have no route
  * except our unreachable one. Concurrent callers get different slots.
  */
-export async function claimSlot(folder: string): Promise<Slot> {
+export async function claimSlot(folder: string): Promise<ClusterSlot> {
   const lines = (await runCommand('ip', ['-4', 'route', 'show', 'table', 'all'])).split('\n');
-  const routes = lines.filter((route) => !isDeadEnd(route)).join('\n');
-  for (let number = 0; number < SLOTS; number++) {
+  const routes = lines.filter((route) => !isUnreachableRoute(route)).join('\n');
+  for (let number = 0; number < MAX_CLUSTERS; number++) {
     const slot = slotOf(number);
     const isFree = !existsSync(`/run/netns/${slot.network}`) && !routes.includes(`10.${FIRST_NETWORK + number}.`);
-    if (isFree && take(slot, folder)) return slot;
+    if (isFree && tryClaim(slot, folder)) return slot;
   }
   throw new Error(
-    `all ${SLOTS} places for a cluster on this machine are taken (see 'ip netns'); take one down with 'npm run cluster -- down'`,
+    `all ${MAX_CLUSTERS} places for a cluster on this machine are taken (see 'ip netns'); take one down with 'npm run cluster -- down'`,
   );
 }
 
@@ -83,17 +83,17 @@ export async function claimSlot(folder: string): Promise<Slot> {
  * Whether the cluster in this folder still holds this slot. After a reboot, slots are assigned anew, so another cluster
  * may hold it.
  */
-export function isHolder(slot: Slot, folder: string): boolean {
+export function holdsSlot(slot: ClusterSlot, folder: string): boolean {
   try {
-    return readFileSync(join(slot.runFolder, OWNER), 'utf8') === folder;
+    return readFileSync(join(slot.runFolder, OWNER_FILE), 'utf8') === folder;
   } catch {
     return false;
   }
 }
 
-const OWNER = 'cluster';
+const OWNER_FILE = 'cluster';
 
-function take(slot: Slot, folder: string): boolean {
+function tryClaim(slot: ClusterSlot, folder: string): boolean {
   try {
     mkdirSync(slot.runFolder, { mode: 0o755 });
   } catch (error) {
@@ -102,6 +102,6 @@ function take(slot: Slot, folder: string): boolean {
   }
   // Write the state first: a cluster that does not know its slot could never release it.
   writeState(folder, { level: 'full', slot: slot.number });
-  writeFileSync(join(slot.runFolder, OWNER), folder);
+  writeFileSync(join(slot.runFolder, OWNER_FILE), folder);
   return true;
 }

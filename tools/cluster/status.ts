@@ -1,9 +1,9 @@
 // Implements `npm run cluster -- status`.
 import { join } from 'node:path';
-import { hasApiServer, missingParts } from './cluster.ts';
+import { hasApiServer, missingComponents } from './cluster.ts';
 import { clusterCommand } from './folders.ts';
 import { openKubeApi } from './kube-api.ts';
-import { ourProcesses } from './processes.ts';
+import { clusterProcesses } from './processes.ts';
 import { readState } from './state.ts';
 
 type Node = {
@@ -17,14 +17,14 @@ type Node = {
  */
 export async function describeCluster(folder: string): Promise<{ text: string; isWhole: boolean }> {
   const level = readState(folder)?.level;
-  const running = ourProcesses(folder);
+  const running = clusterProcesses(folder);
   if (level === undefined && running.length === 0) {
     return {
       text: "no cluster is up. Next: 'npm run cluster -- up', or 'npm run demo' for the whole of it",
       isWhole: false,
     };
   }
-  const missing = level === undefined ? [] : missingParts(folder, level);
+  const missing = level === undefined ? [] : missingComponents(folder, level);
   const kubeconfig = join(folder, 'kubeconfig');
   const nodes = await describeNodes(folder);
   const isWhole = missing.length === 0 && nodes !== undefined;

@@ -4,7 +4,7 @@ import { chmod, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ControlPlane } from './control-plane.ts';
 
-const VOLUMES = 16;
+const VOLUME_COUNT = 16;
 
 /** Creates the StorageClass and its volumes. They are folders to which any user of any pod may write. */
 export async function makeVolumes({ api, folder }: ControlPlane): Promise<void> {
@@ -15,7 +15,7 @@ export async function makeVolumes({ api, folder }: ControlPlane): Promise<void> 
     reclaimPolicy: 'Retain',
   };
   await api.expect('POST', '/apis/storage.k8s.io/v1/storageclasses', storageClass);
-  for (let i = 0; i < VOLUMES; i++) {
+  for (let i = 0; i < VOLUME_COUNT; i++) {
     const path = join(folder, 'volumes', `volume-${i}`);
     await mkdir(path, { recursive: true });
     await chmod(path, 0o777);

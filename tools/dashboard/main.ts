@@ -66,13 +66,13 @@ async function main(): Promise<void> {
   });
   console.log(`http://127.0.0.1:${dashboard.port}/#token=${token}`);
   let tick = 0;
-  const changing = setInterval(() => {
+  const changeTimer = setInterval(() => {
     tick += 1;
     void changeSampleWorkflow(cluster.api, NAMESPACE, tick % workflows, tick);
   }, 500);
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     process.once(signal, () => {
-      clearInterval(changing);
+      clearInterval(changeTimer);
       void dashboard.stop().then(() => cluster.stop());
     });
   }

@@ -7,32 +7,32 @@ import { labelsOfPool } from '#core/resources/worker-labels.ts';
 import type { KubeApi } from '../cluster/kube-api.ts';
 
 const apiVersion = 'arpeggio.dev/v1alpha1';
-const at = (secondsAgo: number): string => new Date(Date.now() - secondsAgo * 1_000).toISOString().slice(0, 19) + 'Z';
+const timeAgo = (secondsAgo: number): string => new Date(Date.now() - secondsAgo * 1_000).toISOString().slice(0, 19) + 'Z';
 const condition = (type: string, status: 'True' | 'False' | 'Unknown', reason: string, message: string) => ({
   ...{ type, status, reason, message },
-  lastTransitionTime: at(60),
+  lastTransitionTime: timeAgo(60),
 });
 
 /** Builds one kind of sample status. `n` varies its numbers. */
-type Case = (n: number) => WorkflowStatus;
+type StatusFactory = (n: number) => WorkflowStatus;
 
-const running: Case = (n) => ({
+const running: StatusFactory = (n) => ({
   conditions: [condition('Succeeded', 'Unknown', 'Running', `${n % 7} of 8 tasks are done`)],
   ...{ state: 'Running', done: n % 7, total: 8, running: 1, failed: 0, progress: `${n % 7}/8`, step: 'train_model' },
-  startedAt: at(n % 4_000),
+  startedAt: timeAgo(n % 4_000),
 });
-const succeeded: Case = (n) => ({
+const succeeded: StatusFactory = (n) => ({
   conditions: [condition('Succeeded', 'True', 'Succeeded', 'All 8 tasks succeeded')],
   ...{ state: 'Succeeded', done: 8, total: 8, running: 0, failed: 0, progress: '8/8' },
-  ...{ startedAt: at(5_000 + n), finishedAt: at(n % 4_000), duration: '16m40s' },
+  ...{ startedAt: timeAgo(5_000 + n), finishedAt: timeAgo(n % 4_000), duration: '16m40s' },
 });
-const failed: Case = (n) => ({
+const failed: StatusFactory = (n) => ({
   conditions: [condition('Succeeded', 'False', 'Failed', 'score[3] failed: ValueError: <b>no such user</b>')],
-  ...{ state: 'Failed', done: 5, total: 8, running: 0, failed: 1, progress: '5/8', startedAt: at(9_000 + n) },
-  finishedAt: at(n % 8_000),
+  ...{ state: 'Failed', done: 5, total: 8, running: 0, failed: 1, progress: '5/8', startedAt: timeAgo(9_000 + n) },
+  finishedAt: timeAgo(n % 8_000),
   failures: [{ step: 3, path: 'spec.chain[1]', task: 'score', type: 'ValueError', message: '<b>no such user</b>' }],
 });
-const cases: readonly Case[] = [succeeded, succeeded, succeeded, running, running, failed];
+const cases: readonly StatusFactory[] = [succeeded, succeeded, succeeded, running, running, failed];
 
 /** The status of sample number `n`. A different `turn` gives a different status. */
 export function sampleStatus(n: number, revision = 0): WorkflowStatus {
@@ -43,13 +43,13 @@ export function sampleStatus(n: number, revision = 0): WorkflowStatus {
 const queueStatus: TaskQueueStatus = {
   conditions: [condition('Ready', 'True', 'Ready', 'The queue can be used')],
   ...{ queueName: 'default', waiting: 128, held: 40, inFlight: 12, scheduled: 3, dead: 2, workers: 3 },
-  ...{ oldestSince: at(95), rateIn: '12/s', rateOut: '30/m' },
+  ...{ oldestSince: timeAgo(95), rateIn: '12/s', rateOut: '30/m' },
 };
 
 const poolStatus: WorkerPoolStatus = {
   conditions: [condition('Ready', 'True', 'Ready', 'All pods are ready')],
   ...{ replicas: 3, readyReplicas: 3, slots: { busy: 12, free: 0 } },
-  lastDecision: { replicas: 3, reason: 'MaxReplicas', at: at(300), inputs: { waiting: 128, maxReplicas: 3 } },
+  lastDecision: { replicas: 3, reason: 'MaxReplicas', at: timeAgo(300), inputs: { waiting: 128, maxReplicas: 3 } },
 };
 
 interface SampleObject {
@@ -68,14 +68,14 @@ async function write(api: KubeApi, path: string, object: SampleObject): Promise<
 
 async function writeStatus(api: KubeApi, path: string, status: object): Promise<void> {
   const patch = [{ op: 'add', path: '/status', value: status }];
-  const answer = await api.call('PATCH', `${path}/status`, patch, 'application/json-patch+json');
-  if (answer.status >= 400) throw new Error(`${path}: ${JSON.stringify(answer.body)}`);
+  const response = await api.call('PATCH', `${path}/status`, patch, 'application/json-patch+json');
+  if (response.status >= 400) throw new Error(`${path}: ${JSON.stringify(response.body)}`);
 }
 
-const ours = (namespace: string, plural: string): string => `/apis/${apiVersion}/namespaces/${namespace}/${plural}`;
+const collectionPathOf = (namespace: string, plural: string): string => `/apis/${apiVersion}/namespaces/${namespace}/${plural}`;
 
 export async function createSampleWorkflow(api: KubeApi, namespace: string, n: number): Promise<void> {
-  await write(api, ours(namespace, 'workflows'), {
+  await write(api, collectionPathOf(namespace, 'workflows'), {
     ...{ apiVersion, kind: 'Workflow' },
     metadata: { name: nameOf(n), labels: { team: `team-${n % 5}` } },
     spec: { chain: [{ task: 'load_data' }, { task: 'train_model', args: [n] }, { task: 'report' }] },
@@ -84,7 +84,7 @@ export async function createSampleWorkflow(api: KubeApi, namespace: string, n: n
 }
 
 export async function changeSampleWorkflow(api: KubeApi, namespace: string, n: number, revision: number): Promise<void> {
-  await writeStatus(api, `${ours(namespace, 'workflows')}/${nameOf(n)}`, sampleStatus(n, revision));
+  await writeStatus(api, `${collectionPathOf(namespace, 'workflows')}/${nameOf(n)}`, sampleStatus(n, revision));
 }
 
 const nameOf = (n: number): string => `train-${String(n).padStart(5, '0')}`;
@@ -93,10 +93,10 @@ const nameOf = (n: number): string => `train-${String(n).padStart(5, '0')}`;
 export async function createSampleNamespace(api: KubeApi, name: string): Promise<void> {
   await api.expect('POST', '/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, [409]);
   const queue = { apiVersion, kind: 'TaskQueue', metadata: { name: 'default' }, spec: {}, status: queueStatus };
-  await write(api, ours(name, 'taskqueues'), queue);
+  await write(api, collectionPathOf(name, 'taskqueues'), queue);
   const spec = { queues: ['default'], autoscaling: { maxReplicas: 3 } };
   const pool = { apiVersion, kind: 'WorkerPool', metadata: { name: 'cpu' }, spec, status: poolStatus };
-  await write(api, ours(name, 'workerpools'), pool);
+  await write(api, collectionPathOf(name, 'workerpools'), pool);
   for (const pod of ['a', 'b', 'c']) await write(api, `/api/v1/namespaces/${name}/pods`, podNamed(`cpu-${pod}`));
 }
 

@@ -46,7 +46,7 @@ export async function runNativeCanvases(kubectl: Kubectl): Promise<string> {
 }
 
 /** A Python script that sends the same request as the site's button, and polls until the canvas has ended. */
-const USE_SITE = `
+const SUBMIT_AND_POLL_SCRIPT = `
 import json, time
 from urllib.request import urlopen
 started = json.load(urlopen("http://localhost:8000/start", data=b""))
@@ -64,7 +64,7 @@ export interface SiteRun {
 }
 
 export async function runCanvasOfSite(kubectl: Kubectl): Promise<SiteRun> {
-  const output = await kubectl.run(['exec', '-n', CELERY_NAMESPACE, 'deployment/site', '--', 'python', '-c', USE_SITE]);
+  const output = await kubectl.run(['exec', '-n', CELERY_NAMESPACE, 'deployment/site', '--', 'python', '-c', SUBMIT_AND_POLL_SCRIPT]);
   return JSON.parse(output) as SiteRun;
 }
 

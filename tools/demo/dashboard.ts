@@ -11,15 +11,15 @@ const LOCAL_PORT = 8080;
  * URL with its token. The nodes of the demo's own cluster are on this machine, so its Services are reachable without
  * port forwarding.
  */
-export async function dashboardDirections(
+export async function dashboardInstructions(
   kubectl: Kubectl,
   namespaces: readonly [string, ...string[]],
-  isOurs: boolean,
+  isLocalCluster: boolean,
 ): Promise<string> {
-  const [home] = namespaces;
-  await kubectl.run(['apply', '-f', '-'], JSON.stringify(visitorOf(home, namespaces)));
-  const token = (await kubectl.run(['create', 'token', USER, '-n', home, '--duration=24h'])).trim();
-  if (!isOurs) {
+  const [accountNamespace] = namespaces;
+  await kubectl.run(['apply', '-f', '-'], JSON.stringify(visitorManifests(accountNamespace, namespaces)));
+  const token = (await kubectl.run(['create', 'token', USER, '-n', accountNamespace, '--duration=24h'])).trim();
+  if (!isLocalCluster) {
     const forward = `kubectl port-forward -n ${OPERATOR_NAMESPACE} service/${SERVICE} ${LOCAL_PORT}:80`;
     return `Dashboard, while ${forward} runs:\n  http://localhost:${LOCAL_PORT}/#token=${token}`;
   }
@@ -29,13 +29,13 @@ export async function dashboardDirections(
   return `Dashboard:\n  http://${spec.clusterIP}/#token=${token}`;
 }
 
-function visitorOf(home: string, namespaces: readonly string[]): object {
+function visitorManifests(accountNamespace: string, namespaces: readonly string[]): object {
   const rbac = 'rbac.authorization.k8s.io';
-  const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: USER, namespace: home } };
+  const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: USER, namespace: accountNamespace } };
   const bindings = namespaces.map((namespace) => ({
     ...{ apiVersion: `${rbac}/v1`, kind: 'RoleBinding', metadata: { name: USER, namespace } },
     roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'admin' },
-    subjects: [{ kind: 'ServiceAccount', name: USER, namespace: home }],
+    subjects: [{ kind: 'ServiceAccount', name: USER, namespace: accountNamespace }],
   }));
   return { apiVersion: 'v1', kind: 'List', items: [account, ...bindings] };
 }

@@ -23,16 +23,16 @@ export type Installation = {
 export async function installArpeggio(
   cluster: Pick<Cluster, 'helm' | 'kubeconfigPath' | 'context'>,
   kubectl: Kubectl,
-  wanted: Installation,
+  installation: Installation,
 ): Promise<void> {
-  for (const namespace of wanted.namespaces) await applyNamespace(kubectl, namespace);
+  for (const namespace of installation.namespaces) await applyNamespace(kubectl, namespace);
   const values = [
     'redis.enabled=true',
     'metrics.enabled=true',
     // Without a digest, because an image that was built on this machine does not have the chart's digest.
     `redis.image=${REDIS_IMAGE}`,
-    `redis.connectionNamespaces={${wanted.namespaces.join(',')}}`,
-    `podAnnotations.arpeggio\\.dev/image=${basename(wanted.operator.archive)}`,
+    `redis.connectionNamespaces={${installation.namespaces.join(',')}}`,
+    `podAnnotations.arpeggio\\.dev/image=${basename(installation.operator.archive)}`,
   ];
   const context = cluster.context === undefined ? [] : ['--kube-context', cluster.context];
   await runCommand(cluster.helm, [

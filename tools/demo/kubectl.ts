@@ -16,9 +16,9 @@ export function kubectlFor({
   kubeconfigPath,
   context,
 }: Pick<Cluster, 'kubectl' | 'kubeconfigPath' | 'context'>): Kubectl {
-  const where = ['--kubeconfig', kubeconfigPath, ...(context === undefined ? [] : ['--context', context])];
+  const clusterFlags = ['--kubeconfig', kubeconfigPath, ...(context === undefined ? [] : ['--context', context])];
   function run(args: readonly string[], input?: string): Promise<string> {
-    return runCommand(kubectl, [...where, ...args], input === undefined ? {} : { input });
+    return runCommand(kubectl, [...clusterFlags, ...args], input === undefined ? {} : { input });
   }
   async function read<T>(args: readonly string[]): Promise<T> {
     return JSON.parse(await run([...args, '-o', 'json'])) as T;

@@ -14,19 +14,19 @@ import {
   runCanvasOfSite,
   runNativeCanvases,
 } from './celery-app.ts';
-import { dashboardDirections } from './dashboard.ts';
+import { dashboardInstructions } from './dashboard.ts';
 import { installArpeggio, OPERATOR_NAMESPACE } from './install.ts';
 import { kubectlFor, type Kubectl } from './kubectl.ts';
-import { judge, promisesOfCeleryApp, promisesOfExamples, type Verdict } from './promise.ts';
+import { checkExpectations, celeryAppExpectations, exampleExpectations, type Verdict } from './promise.ts';
 import { runPipelineAgain } from './pipeline-again.ts';
 import { applyPools, applyWorkflows, watchWorkflows } from './run-examples.ts';
 import { Steering } from './steering.ts';
 import { step } from './step.ts';
 
 const NAMESPACE = 'examples';
-const RUN_WITHIN_MS = 180_000;
+const RUN_TIMEOUT_MS = 180_000;
 /** Whether the demo starts its own cluster. */
-const isOurs = process.env['ARPEGGIO_CLUSTER'] !== 'existing';
+const isLocalCluster = process.env['ARPEGGIO_CLUSTER'] !== 'existing';
 const USAGE = `usage: npm run demo
   Starts a Kubernetes cluster on this machine, installs Arpeggio and runs the examples. It takes no arguments.
   ARPEGGIO_CLUSTER=existing npm run demo uses the cluster of your kubeconfig: docs/contribute/clusters.md`;
@@ -54,13 +54,13 @@ async function runExamples(kubectl: Kubectl): Promise<Verdict[]> {
   const gpus = await gpuNodes(kubectl);
   await step('apply queues and pools: no pod yet', () => applyPools(kubectl, NAMESPACE));
   const seen = await step('apply the workflows and watch', async () => {
-    const tell = teller();
+    const tell = timestampedPrinter();
     await applyWorkflows(kubectl, NAMESPACE);
     const steering = new Steering(kubectl, NAMESPACE);
-    return watchWorkflows(kubectl, NAMESPACE, { withinMs: RUN_WITHIN_MS, tell, steering });
+    return watchWorkflows(kubectl, NAMESPACE, { withinMs: RUN_TIMEOUT_MS, tell, steering });
   });
-  await show(kubectl, NAMESPACE);
-  return judge(promisesOfExamples(gpus), seen);
+  await printObjects(kubectl, NAMESPACE);
+  return checkExpectations(exampleExpectations(gpus), seen);
 }
 
 async function runCeleryApp(cluster: Cluster, kubectl: Kubectl): Promise<Verdict[]> {
@@ -68,24 +68,24 @@ async function runCeleryApp(cluster: Cluster, kubectl: Kubectl): Promise<Verdict
   await step('apply its Redis, its site, queues and pools: no worker yet', () => applyCeleryApp(kubectl));
   const seen = await step('apply three of its canvases as workflows and watch', async () => {
     await applyCeleryWorkflows(kubectl);
-    return watchWorkflows(kubectl, CELERY_NAMESPACE, { withinMs: RUN_WITHIN_MS, tell: teller() });
+    return watchWorkflows(kubectl, CELERY_NAMESPACE, { withinMs: RUN_TIMEOUT_MS, tell: timestampedPrinter() });
   });
   const printed = await step('run python canvases.py: the same and more, natively', () => runNativeCanvases(kubectl));
   console.log(printed.replaceAll(/^/gm, '  '));
   const run = await step('let its Django site start a canvas, with arpeggio_celery', () => runCanvasOfSite(kubectl));
   console.log(`  ${run.workflow ?? 'natively'}: ${run.state} ${JSON.stringify(run.result)}`);
-  await show(kubectl, CELERY_NAMESPACE);
+  await printObjects(kubectl, CELERY_NAMESPACE);
   const kept = run.workflow !== null && run.state === 'SUCCESS';
-  return [...judge(promisesOfCeleryApp, seen), { workflow: 'site', says: 'its canvas ran through Arpeggio', kept }];
+  return [...checkExpectations(celeryAppExpectations, seen), { workflow: 'site', says: 'its canvas ran through Arpeggio', kept }];
 }
 
 /** Returns a function that prints lines with the time elapsed since this call. */
-function teller(): (line: string) => void {
+function timestampedPrinter(): (line: string) => void {
   const began = performance.now();
   return (line) => console.log(`  ${durationText(performance.now() - began).padStart(8)}  ${line}`);
 }
 
-async function show(kubectl: Kubectl, namespace: string): Promise<void> {
+async function printObjects(kubectl: Kubectl, namespace: string): Promise<void> {
   console.log(`\n$ kubectl get workflows -n ${namespace}`);
   console.log(await kubectl.run(['get', 'workflows', '-n', namespace]));
   console.log(`$ kubectl get pods -n ${namespace} -o wide`);
@@ -106,7 +106,7 @@ Look around:
   kubectl port-forward -n ${CELERY_NAMESPACE} service/site 8000:80         # a Django site that trains: http://localhost:8000
   kubectl explain workflow.spec.chain
 Try tasks of your own: docs/contribute/clusters.md, "Your own tasks on it"; in Python: docs/celery/bring-your-celery-app.md
-Stop: ${isOurs ? clusterCommand('down') : `${helm} uninstall arpeggio -n ${OPERATOR_NAMESPACE}; kubectl delete namespace ${NAMESPACE} ${CELERY_NAMESPACE}`}`);
+Stop: ${isLocalCluster ? clusterCommand('down') : `${helm} uninstall arpeggio -n ${OPERATOR_NAMESPACE}; kubectl delete namespace ${NAMESPACE} ${CELERY_NAMESPACE}`}`);
 }
 
 async function main(args: readonly string[]): Promise<boolean> {
@@ -120,15 +120,15 @@ async function main(args: readonly string[]): Promise<boolean> {
   await install(cluster, kubectl);
   const verdicts = [...(await runExamples(kubectl)), ...(await runCeleryApp(cluster, kubectl))];
   const again = 'run the ML pipeline again: the cache has its features, and its GPU pod starts ahead';
-  verdicts.push(await step(again, () => runPipelineAgain(kubectl, NAMESPACE, teller())));
+  verdicts.push(await step(again, () => runPipelineAgain(kubectl, NAMESPACE, timestampedPrinter())));
   for (const { workflow, says, kept } of verdicts) console.log(`  ${kept ? '✔' : '✘'} ${workflow}: ${says}`);
   printNextSteps(cluster);
-  const broken = verdicts.filter(({ kept }) => !kept).length;
+  const failures = verdicts.filter(({ kept }) => !kept).length;
   const summary =
-    broken === 0 ? 'All examples did what they promise' : `Not all examples did what they promise: ${broken} ✘`;
+    failures === 0 ? 'All examples did what they promise' : `Not all examples did what they promise: ${failures} ✘`;
   console.log(`\n${summary} (${durationText(performance.now() - started)})`);
-  console.log(await dashboardDirections(kubectl, [NAMESPACE, CELERY_NAMESPACE], isOurs));
-  return broken === 0;
+  console.log(await dashboardInstructions(kubectl, [NAMESPACE, CELERY_NAMESPACE], isLocalCluster));
+  return failures === 0;
 }
 
 try {

@@ -24,7 +24,7 @@ export type Observation = {
   readonly livePods: number;
 };
 
-export const nothingSeen: Observation = { workflows: new Map(), pools: new Map(), pods: new Map(), livePods: 0 };
+export const emptyObservation: Observation = { workflows: new Map(), pools: new Map(), pods: new Map(), livePods: 0 };
 
 /** Reads Workflows, pools and worker pods once, and merges them into the earlier observation. */
 export async function observe(kubectl: Kubectl, namespace: string, before: Observation): Promise<Observation> {
@@ -54,7 +54,7 @@ function poolOf({ labels }: Listed['metadata']): string | undefined {
 }
 
 /** Whether the workflow has ended, successfully or not, including its handlers. */
-export function isOver(status: WorkflowStatus | undefined): boolean {
+export function hasEnded(status: WorkflowStatus | undefined): boolean {
   const succeeded = status?.conditions?.find(({ type }) => type === 'Succeeded');
   return succeeded?.status === 'True' || succeeded?.status === 'False';
 }

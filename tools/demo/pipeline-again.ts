@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { until } from '../cluster/kube-api.ts';
 import { ROOT } from '../../scripts/command.ts';
 import type { Kubectl } from './kubectl.ts';
-import { isAllAtZero, nothingSeen, observe } from './observation.ts';
+import { isAllAtZero, emptyObservation, observe } from './observation.ts';
 import type { Verdict } from './promise.ts';
 import { watchWorkflows } from './run-examples.ts';
 
 const workflow = 'ml-pipeline-again';
-const WITHIN_MS = 180_000;
+const TIMEOUT_MS = 180_000;
 
 /** Waits until all pools are at zero, applies the Workflow under a new name, and prints what it and the GPU pool do. */
 export async function runPipelineAgain(
@@ -18,11 +18,11 @@ export async function runPipelineAgain(
   namespace: string,
   print: (line: string) => void,
 ): Promise<Verdict> {
-  await until('every pool at zero', WITHIN_MS, async () => isAllAtZero(await observe(kubectl, namespace, nothingSeen)));
+  await until('every pool at zero', TIMEOUT_MS, async () => isAllAtZero(await observe(kubectl, namespace, emptyObservation)));
   const first = readFileSync(join(ROOT, 'examples/ml-pipeline/workflow.yaml'), 'utf8');
   await kubectl.run(['apply', '-n', namespace, '-f', '-'], first.replace('name: ml-pipeline', `name: ${workflow}`));
   const seen = await watchWorkflows(kubectl, namespace, {
-    withinMs: WITHIN_MS,
+    withinMs: TIMEOUT_MS,
     tell: (line) => {
       if (line.startsWith(`workflow ${workflow} `) || line.startsWith('pool gpu ')) print(line);
     },

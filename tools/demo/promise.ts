@@ -4,7 +4,7 @@ import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Observation } from './observation.ts';
 
 /** One expected outcome: `says` describes it, and `holds` checks it. */
-export type Promised = {
+export type Expectation = {
   readonly workflow: string;
   readonly says: string;
   readonly holds: (status: WorkflowStatus, seen: Observation) => boolean;
@@ -26,7 +26,7 @@ function fieldOf(result: unknown, name: string): unknown {
 }
 
 /** Expectations that do not depend on the cluster's nodes. */
-const promisesAnywhere: readonly Promised[] = [
+const commonExpectations: readonly Expectation[] = [
   {
     workflow: 'sum-of-squares',
     says: 'Succeeded with 385',
@@ -112,7 +112,7 @@ const promisesAnywhere: readonly Promised[] = [
 ];
 
 /** The expectations for the examples, on a cluster in which these nodes have a GPU. */
-export function promisesOfExamples(gpuNodes: readonly string[]): readonly Promised[] {
+export function exampleExpectations(gpuNodes: readonly string[]): readonly Expectation[] {
   return [
     {
       workflow: 'ml-pipeline',
@@ -127,12 +127,12 @@ export function promisesOfExamples(gpuNodes: readonly string[]): readonly Promis
         return trainer?.pool === 'gpu' && gpuNodes.includes(trainer.node);
       },
     },
-    ...promisesAnywhere,
+    ...commonExpectations,
   ];
 }
 
 /** The expectations for `examples/celery-app`, which has its own namespace. */
-export const promisesOfCeleryApp: readonly Promised[] = [
+export const celeryAppExpectations: readonly Expectation[] = [
   {
     workflow: 'training',
     says: 'Succeeded, with a model that explains its data',
@@ -153,8 +153,8 @@ export const promisesOfCeleryApp: readonly Promised[] = [
 export type Verdict = { readonly workflow: string; readonly says: string; readonly kept: boolean };
 
 /** Returns a verdict for each expectation. One whose Workflow was not observed is not met. */
-export function judge(promises: readonly Promised[], seen: Observation): Verdict[] {
-  return promises.map(({ workflow, says, holds }) => {
+export function checkExpectations(expectations: readonly Expectation[], seen: Observation): Verdict[] {
+  return expectations.map(({ workflow, says, holds }) => {
     const status = seen.workflows.get(workflow);
     return { workflow, says, kept: status !== undefined && holds(status, seen) };
   });

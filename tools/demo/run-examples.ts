@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { until } from '../cluster/kube-api.ts';
 import { ROOT } from '../../scripts/command.ts';
 import type { Kubectl } from './kubectl.ts';
-import { isAllAtZero, isOver, nothingSeen, observe, type Observation } from './observation.ts';
+import { isAllAtZero, hasEnded, emptyObservation, observe, type Observation } from './observation.ts';
 import { steeredWorkflow, type Steering } from './steering.ts';
 
 const POLL_INTERVAL_MS = 1_000;
@@ -28,7 +28,7 @@ export async function applyPools(
   await kubectl.run(['apply', '-n', namespace, '-f', file]);
   // An interrupted run may have left messages in a queue. Pods start for them, and stop again after scaleDownDelay.
   await until('every pool at zero, by its own status', 300_000, async () =>
-    isAllAtZero(await observe(kubectl, namespace, nothingSeen)),
+    isAllAtZero(await observe(kubectl, namespace, emptyObservation)),
   );
 }
 
@@ -47,7 +47,7 @@ export async function watchWorkflows(
   options: { readonly withinMs: number; readonly tell: (line: string) => void; readonly steering?: Steering },
 ): Promise<Observation> {
   const endMs = performance.now() + options.withinMs;
-  let seen = nothingSeen;
+  let seen = emptyObservation;
   const printed = new Map<string, string>();
   for (;;) {
     const polledAtMs = performance.now();
@@ -56,10 +56,10 @@ export async function watchWorkflows(
       if (printed.get(subject) !== line) options.tell(`${subject.padEnd(24)} ${line}`);
       printed.set(subject, line);
     }
-    const steered = await options.steering?.attend(seen);
+    const steered = await options.steering?.applyNextPatch(seen);
     if (steered !== undefined) options.tell(`workflow ${steeredWorkflow}`.padEnd(24) + ` ${steered}`);
     const states = [...seen.workflows.values()];
-    if ((options.steering?.isDone !== false && states.every(isOver)) || performance.now() > endMs) return seen;
+    if ((options.steering?.isDone !== false && states.every(hasEnded)) || performance.now() > endMs) return seen;
     await new Promise((resolve) => setTimeout(resolve, Math.max(0, polledAtMs + POLL_INTERVAL_MS - performance.now())));
   }
 }

@@ -32,11 +32,11 @@ export class Steering {
   }
 
   /** Performs the next action once the workflow is in the expected state, and returns what it did. */
-  async attend({ workflows }: Observation): Promise<string | undefined> {
+  async applyNextPatch({ workflows }: Observation): Promise<string | undefined> {
     const [state, patch] = steeringSteps[this.#done] ?? [];
     if (patch === undefined || workflows.get(steeredWorkflow)?.state !== state) return undefined;
-    const where = ['patch', 'workflow', steeredWorkflow, '-n', this.#namespace];
-    await this.#kubectl.run([...where, '--type', 'merge', '--patch-file', patch]);
+    const patchArgs = ['patch', 'workflow', steeredWorkflow, '-n', this.#namespace];
+    await this.#kubectl.run([...patchArgs, '--type', 'merge', '--patch-file', patch]);
     this.#done += 1;
     return `patched with ${relative(ROOT, patch)}`;
   }

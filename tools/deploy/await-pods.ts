@@ -9,12 +9,12 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { deleteObject } from '#io/kube/verbs.ts';
 import { unlessForbidden } from './cluster-needs.ts';
-import { troubleOf, type Pod } from './pod-trouble.ts';
+import { podFailureOf, type Pod } from './pod-trouble.ts';
 import { isWorkload, readRollout, type Rollout } from './workloads.ts';
 
 const POLL_INTERVAL_MS = 500;
 
-export interface Waiting {
+export interface AwaitPodsOptions {
   readonly namespace: string;
   /** The chart's objects. */
   readonly objects: readonly KubeObject[];
@@ -26,29 +26,29 @@ export interface Waiting {
  * Resolves when all Deployments and StatefulSets are rolled out. Rejects as soon as a pod cannot pull its image or
  * start. A problem that may be transient, such as the lack of a node, is printed immediately and waited out.
  */
-export async function awaitPods(client: KubeClient, { namespace, objects, timeoutMs, say }: Waiting): Promise<void> {
+export async function awaitPods(client: KubeClient, { namespace, objects, timeoutMs, say }: AwaitPodsOptions): Promise<void> {
   const untilMs = Date.now() + timeoutMs;
   const readRollouts = (): Promise<Rollout[]> =>
     Promise.all(objects.filter(isWorkload).map((each) => readRollout(client, each)));
   await replaceStuck(client, await readRollouts());
-  const said = new Set<string>();
+  const printed = new Set<string>();
   for (;;) {
     await sleep(POLL_INTERVAL_MS);
-    const rollouts = await readRollouts().catch(unlessPassing);
-    const open = (rollouts ?? []).filter(({ isDone }) => !isDone);
-    if (rollouts !== undefined && open.length === 0) return;
-    await Promise.all(open.flatMap(({ newPods }) => newPods).map((pod) => assertHopeful(client, pod)));
-    const warnings = await warningsOf(client, namespace, open);
-    for (const line of warnings.filter((each) => !said.has(each))) say(line);
-    for (const line of warnings) said.add(line);
+    const rollouts = await readRollouts().catch(ignoreRetryable);
+    const unfinished = (rollouts ?? []).filter(({ isDone }) => !isDone);
+    if (rollouts !== undefined && unfinished.length === 0) return;
+    await Promise.all(unfinished.flatMap(({ newPods }) => newPods).map((pod) => assertMayBecomeReady(client, pod)));
+    const warnings = await warningsOf(client, namespace, unfinished);
+    for (const line of warnings.filter((each) => !printed.has(each))) say(line);
+    for (const line of warnings) printed.add(line);
     if (Date.now() < untilMs) continue;
-    const names = open.map(({ name }) => name).join(', ') || 'the cluster does not answer';
-    const way = `kubectl describe pods -n ${namespace} says more, and --timeout gives more time`;
-    throw new Error([`not ready after ${formatDuration(timeoutMs)}: ${names}`, ...warnings, way].join('\n'));
+    const names = unfinished.map(({ name }) => name).join(', ') || 'the cluster does not answer';
+    const advice = `kubectl describe pods -n ${namespace} says more, and --timeout gives more time`;
+    throw new Error([`not ready after ${formatDuration(timeoutMs)}: ${names}`, ...warnings, advice].join('\n'));
   }
 }
 
-function unlessPassing(error: unknown): undefined {
+function ignoreRetryable(error: unknown): undefined {
   if (!isKubeError(error) || !error.retryable) throw error;
 }
 
@@ -58,19 +58,19 @@ function unlessPassing(error: unknown): undefined {
  */
 async function replaceStuck(client: KubeClient, rollouts: readonly Rollout[]): Promise<void> {
   const isStuck = (pod: Pod, { newPods }: Rollout): boolean =>
-    troubleOf(pod) !== undefined || (pod.status?.phase === 'Pending' && !newPods.includes(pod));
+    podFailureOf(pod) !== undefined || (pod.status?.phase === 'Pending' && !newPods.includes(pod));
   for (const { metadata } of rollouts.flatMap((rollout) => rollout.pods.filter((pod) => isStuck(pod, rollout))))
     await unlessForbidden(deleteObject(client, resources.pods, { namespace: '', ...metadata }));
 }
 
-async function assertHopeful(client: KubeClient, pod: Pod): Promise<void> {
-  const trouble = troubleOf(pod);
-  if (trouble === undefined) return;
-  if (trouble.logOf === undefined) throw new Error(trouble.sentence);
+async function assertMayBecomeReady(client: KubeClient, pod: Pod): Promise<void> {
+  const failure = podFailureOf(pod);
+  if (failure === undefined) return;
+  if (failure.logOf === undefined) throw new Error(failure.sentence);
   const path = objectPath(resources.pods, { namespace: '', ...pod.metadata }, 'log');
-  const query = { container: trouble.logOf, tailLines: 15 };
+  const query = { container: failure.logOf, tailLines: 15 };
   const log = await client.call({ method: 'GET', path, query, accept: '*/*' }).catch(() => 'its log cannot be read');
-  throw new Error(`${trouble.sentence}\n${log.trimEnd().replaceAll(/^/gm, '  | ')}`);
+  throw new Error(`${failure.sentence}\n${log.trimEnd().replaceAll(/^/gm, '  | ')}`);
 }
 
 interface KubeEvent extends KubeObject {
@@ -84,9 +84,9 @@ interface KubeEvent extends KubeObject {
  * The warning Events about pods that cannot be created, scheduled or given a volume. `Failed` is left to `troubleOf`.
  * `Unhealthy` is ignored, because a probe that fails while its pod is still pending has only run too early.
  */
-async function warningsOf(client: KubeClient, namespace: string, open: readonly Rollout[]): Promise<readonly string[]> {
-  const pods = open.flatMap(({ newPods }) => newPods).filter(({ status }) => status?.phase === 'Pending');
-  const uids = new Set([...open.flatMap(({ makers }) => makers), ...pods.map(({ metadata }) => metadata.uid)]);
+async function warningsOf(client: KubeClient, namespace: string, unfinished: readonly Rollout[]): Promise<readonly string[]> {
+  const pods = unfinished.flatMap(({ newPods }) => newPods).filter(({ status }) => status?.phase === 'Pending');
+  const uids = new Set([...unfinished.flatMap(({ ownerUids: makers }) => makers), ...pods.map(({ metadata }) => metadata.uid)]);
   const claims = new Set(pods.map(({ metadata }) => `data-${metadata.name}`));
   const listed = await listObjects<KubeEvent>(client, { resource: resources.events, namespace }).catch(() => undefined);
   const lines = (listed?.objects ?? []).flatMap(({ type, reason, note = '', regarding }) =>

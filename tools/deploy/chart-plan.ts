@@ -3,7 +3,7 @@
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Helm } from './helm.ts';
 import { LOCAL_REPOSITORY, localTag } from './local-images.ts';
-import type { Request } from './request.ts';
+import type { DeployRequest } from './request.ts';
 
 /** What Helm will be asked to install, as far as that is known before the images are built. */
 export interface ChartPlan {
@@ -12,48 +12,48 @@ export interface ChartPlan {
   readonly values: readonly string[];
   readonly objects: readonly KubeObject[];
   /** The user's own default image for pools, which is preserved. Undefined if they use ours. */
-  readonly ownWorkerImage: string | undefined;
+  readonly customWorkerImage: string | undefined;
 }
 
-export interface Earlier {
+export interface InstalledRelease {
   readonly isUpgrade: boolean;
   /** The release's values, as JSON. */
   readonly values: string;
 }
 
-export const nothingEarlier: Earlier = { isUpgrade: false, values: '{}' };
+export const noInstalledRelease: InstalledRelease = { isUpgrade: false, values: '{}' };
 
 /** Reads the state of the installed release. Rejects if it is pending, because Helm would refuse an upgrade. */
-export async function readEarlier(helm: Helm, { release, namespace }: Request): Promise<Earlier> {
+export async function readInstalledRelease(helm: Helm, { release, namespace }: DeployRequest): Promise<InstalledRelease> {
   const history = await helm.history();
   const last = history.at(-1);
-  if (last === undefined || last.status === 'uninstalled') return nothingEarlier;
+  if (last === undefined || last.status === 'uninstalled') return noInstalledRelease;
   if (last.status.startsWith('pending')) {
     const undo = `helm ${history.length === 1 ? 'uninstall' : 'rollback'} ${release} -n ${namespace}`;
     throw new Error(`the release ${release} is ${last.status}; if no Helm works on it any more, run: ${undo}`);
   }
   // Helm reuses the values of this same revision.
-  const kept = history.findLast(({ status }) => status === 'deployed') ?? last;
-  return { isUpgrade: true, values: await helm.valuesOf(kept) };
+  const current = history.findLast(({ status }) => status === 'deployed') ?? last;
+  return { isUpgrade: true, values: await helm.valuesOf(current) };
 }
 
-export async function planChart(helm: Helm, request: Request, earlier: Earlier): Promise<ChartPlan> {
-  const values = [...request.helmValues, ...(await redisValues(helm, request, earlier))];
-  const objects = await helm.render(earlier.values, values);
-  return { isUpgrade: earlier.isUpgrade, values, objects, ownWorkerImage: ownWorkerImageOf(objects, request) };
+export async function planChart(helm: Helm, request: DeployRequest, installed: InstalledRelease): Promise<ChartPlan> {
+  const values = [...request.helmValues, ...(await redisValues(helm, request, installed))];
+  const objects = await helm.render(installed.values, values);
+  return { isUpgrade: installed.isUpgrade, values, objects, customWorkerImage: customWorkerImageOf(objects, request) };
 }
 
 /** Helm replaces a list as a whole, so the namespaces that already have a connection must be listed again. */
-async function redisValues(helm: Helm, { redis, helmValues }: Request, earlier: Earlier): Promise<readonly string[]> {
+async function redisValues(helm: Helm, { redis, helmValues }: DeployRequest, installed: InstalledRelease): Promise<readonly string[]> {
   if (redis === undefined) return [];
   const enabled = '--set=redis.enabled=true';
-  const objects = await helm.render(earlier.values, [...helmValues, enabled, '--set=crds.install=false']);
-  const connected = connectedIn(objects);
+  const objects = await helm.render(installed.values, [...helmValues, enabled, '--set=crds.install=false']);
+  const connected = connectedNamespacesIn(objects);
   return [enabled, `--set-string=redis.connectionNamespaces={${[...new Set([...connected, ...redis])].join(',')}}`];
 }
 
 /** The namespaces to which these objects give a connection to the trial Redis. */
-export function connectedIn(objects: readonly KubeObject[]): readonly string[] {
+export function connectedNamespacesIn(objects: readonly KubeObject[]): readonly string[] {
   const isConnection = (object: KubeObject): boolean => 'type' in object && object.type === 'arpeggio.dev/connection';
   return objects.filter(isConnection).flatMap(({ metadata }) => metadata.namespace ?? []);
 }
@@ -79,14 +79,14 @@ export function operatorContainerOf(objects: readonly Workload[]): Container | u
  * Our worker image is in the same folder of the registry as the operator's, the installed or the new one. The name
  * alone is not enough, because users also call their images `worker`.
  */
-function ownWorkerImageOf(objects: readonly Workload[], request: Request): string | undefined {
+function customWorkerImageOf(objects: readonly Workload[], request: DeployRequest): string | undefined {
   const { helmValues, registry = LOCAL_REPOSITORY } = request;
   const operator = operatorContainerOf(objects);
   if (operator === undefined) return undefined;
   const image = workerImageOf(operator) ?? '';
-  const ours = [operator.image.replace(/[^/]*$/, 'worker'), `${registry}/worker`];
-  const isTyped = helmValues.some((word) => /[=,]workerImage=[^,]/.test(word));
-  return isTyped || !ours.includes(image.replace(/[:@][^/]*$/, '')) ? image : undefined;
+  const defaultRepositories = [operator.image.replace(/[^/]*$/, 'worker'), `${registry}/worker`];
+  const isSetExplicitly = helmValues.some((arg) => /[=,]workerImage=[^,]/.test(arg));
+  return isSetExplicitly || !defaultRepositories.includes(image.replace(/[:@][^/]*$/, '')) ? image : undefined;
 }
 
 export interface Digests {
@@ -98,7 +98,7 @@ export interface Digests {
  * Refers to the images by their content, so that changed images of the same version replace the pods, and unchanged
  * ones do not.
  */
-export function imageValues({ registry }: Request, digests: Digests, { ownWorkerImage }: ChartPlan): readonly string[] {
+export function imageValues({ registry }: DeployRequest, digests: Digests, { customWorkerImage }: ChartPlan): readonly string[] {
   const repository = registry ?? LOCAL_REPOSITORY;
   const [host = '', ...path] = repository.split('/');
   const isLocal = registry === undefined;
@@ -108,6 +108,6 @@ export function imageValues({ registry }: Request, digests: Digests, { ownWorker
     `image.repository=${[...path, 'operator'].join('/')}`,
     // The chart prefers a digest to a tag, so the digest of an earlier push must be cleared.
     ...(isLocal ? [`image.tag=${localTag(digests.operator)}`, 'image.digest='] : [`image.digest=${digests.operator}`]),
-    `workerImage=${ownWorkerImage ?? `${repository}/${worker}`}`,
+    `workerImage=${customWorkerImage ?? `${repository}/${worker}`}`,
   ].map((value) => `--set-string=${value}`);
 }

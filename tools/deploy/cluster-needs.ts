@@ -21,9 +21,9 @@ export async function versionOf(client: KubeClient): Promise<string> {
   return (JSON.parse(await client.call({ method: 'GET', path: '/version' })) as { gitVersion: string }).gitVersion;
 }
 
-export function versionLacks(version: string): readonly string[] {
-  const isNew = version.slice(1).localeCompare(OLDEST_KUBERNETES, 'en', { numeric: true }) >= 0;
-  return isNew ? [] : [`the cluster has Kubernetes ${version}; Arpeggio needs ${OLDEST_KUBERNETES} or newer`];
+export function versionProblems(version: string): readonly string[] {
+  const isSupported = version.slice(1).localeCompare(OLDEST_KUBERNETES, 'en', { numeric: true }) >= 0;
+  return isSupported ? [] : [`the cluster has Kubernetes ${version}; Arpeggio needs ${OLDEST_KUBERNETES} or newer`];
 }
 
 interface Node extends KubeObject {
@@ -52,8 +52,8 @@ export async function absentNamespaces(client: KubeClient, names: readonly strin
   const isAbsent = (name: string): Promise<boolean | undefined> =>
     unlessForbidden(readClusterObject(client, resources.namespaces, name).then((found) => found === undefined));
   const unique = [...new Set(names)];
-  const answers = await Promise.all(unique.map(isAbsent));
-  return unique.filter((_, at) => answers[at] === true);
+  const results = await Promise.all(unique.map(isAbsent));
+  return unique.filter((_, at) => results[at] === true);
 }
 
 /**
@@ -61,7 +61,7 @@ export async function absentNamespaces(client: KubeClient, names: readonly strin
  * forgotten to name it, or has the wrong context: `ARPEGGIO_LOAD_IMAGE` makes any cluster look local, and its nodes
  * could not pull the new images.
  */
-export async function registryLacks(client: KubeClient, objects: readonly KubeObject[]): Promise<readonly string[]> {
+export async function registryProblems(client: KubeClient, objects: readonly KubeObject[]): Promise<readonly string[]> {
   const planned = objects.find((each) => operatorContainerOf([each]) !== undefined);
   if (planned === undefined) return [];
   const { namespace = '', name } = planned.metadata;
@@ -80,35 +80,35 @@ interface TrialServer extends KubeObject {
 }
 
 /** Each of the chart's trial servers needs a StorageClass for its volume, unless its claim already exists. */
-export async function storageLacks(client: KubeClient, objects: readonly KubeObject[]): Promise<readonly string[]> {
-  const lacks: string[] = [];
+export async function storageProblems(client: KubeClient, objects: readonly KubeObject[]): Promise<readonly string[]> {
+  const problems: string[] = [];
   for (const { metadata, spec } of objects.filter((each): each is TrialServer => each.kind === 'StatefulSet')) {
-    const [wanted] = spec.volumeClaimTemplates ?? [];
+    const [template] = spec.volumeClaimTemplates ?? [];
     const claim = { namespace: metadata.namespace ?? '', name: `data-${metadata.name}-0` };
-    if (wanted === undefined || (await unlessForbidden(readObject(client, claims, claim))) !== undefined) continue;
+    if (template === undefined || (await unlessForbidden(readObject(client, claims, claim))) !== undefined) continue;
     const listed = await unlessForbidden(listObjects(client, { resource: classes }));
     const server = metadata.labels?.['app.kubernetes.io/component'] ?? '';
-    if (listed !== undefined) lacks.push(...classLacks(server, wanted.spec.storageClassName, listed.objects));
+    if (listed !== undefined) problems.push(...storageClassProblems(server, template.spec.storageClassName, listed.objects));
   }
-  return lacks;
+  return problems;
 }
 
-function classLacks(server: string, named: string | undefined, all: readonly KubeObject[]): readonly string[] {
+function storageClassProblems(server: string, named: string | undefined, all: readonly KubeObject[]): readonly string[] {
   const fits = ({ metadata: { name, annotations = {} } }: KubeObject): boolean =>
     named === undefined ? annotations['storageclass.kubernetes.io/is-default-class'] === 'true' : name === named;
   if (all.some(fits)) return [];
-  const lack = named === undefined ? 'no default StorageClass' : `no StorageClass ${named}`;
+  const problem = named === undefined ? 'no default StorageClass' : `no StorageClass ${named}`;
   const names = all.map(({ metadata }) => metadata.name).join(' or ');
   const other = names === '' ? '' : `--set ${server}.persistence.storageClass=NAME with ${names}, or `;
   return [
-    `the cluster has ${lack} for the disk of the trial ${server}; add ${other}--set ${server}.persistence.enabled=false to lose its data at each restart`,
+    `the cluster has ${problem} for the disk of the trial ${server}; add ${other}--set ${server}.persistence.enabled=false to lose its data at each restart`,
   ];
 }
 
 /** Resolves to undefined if the user lacks the permission for the request. */
-export async function unlessForbidden<T>(answer: Promise<T>): Promise<T | undefined> {
+export async function unlessForbidden<T>(request: Promise<T>): Promise<T | undefined> {
   try {
-    return await answer;
+    return await request;
   } catch (error) {
     if (isKubeError(error, 'Forbidden')) return undefined;
     throw error;

@@ -16,15 +16,15 @@ import { pushImage } from '../../scripts/images/push-image.ts';
 import { step } from '../demo/step.ts';
 import { awaitPods } from './await-pods.ts';
 import { imageValues, type Digests } from './chart-plan.ts';
-import { loadAppImage, loadOwnImages } from './local-images.ts';
+import { loadAppImage, loadArpeggioImages } from './local-images.ts';
 import { buildPlugin, installPlugin } from './plugin.ts';
-import type { Plan } from './preflight.ts';
-import type { Request } from './request.ts';
+import type { DeployPlan } from './preflight.ts';
+import type { DeployRequest } from './request.ts';
 
-const DATA_API_WITHIN_MS = 60_000;
+const DATA_API_TIMEOUT_MS = 60_000;
 
 /** Carries out the plan. `scratch` is an empty folder. */
-export async function deploy(request: Request, plan: Plan, scratch: string): Promise<void> {
+export async function deploy(request: DeployRequest, plan: DeployPlan, scratch: string): Promise<void> {
   const { pluginFolder, architectures } = plan;
   // Everything is built before the cluster changes, so a build that fails leaves no partial installation.
   const [images, plugin] = await step(`build the images${pluginFolder === undefined ? '' : ' and the plugin'}`, () =>
@@ -42,7 +42,7 @@ export async function deploy(request: Request, plan: Plan, scratch: string): Pro
     const say = (line: string): void => console.log(`  ${line}`);
     await awaitPods(client, { namespace: request.namespace, objects, timeoutMs: request.timeout, say });
     const hasDataApi = objects.some(({ metadata }) => metadata.labels?.['app.kubernetes.io/component'] === 'data-api');
-    if (hasDataApi && !(await dataApiAnswers(client)))
+    if (hasDataApi && !(await isDataApiReachable(client)))
       say('warning: the API server does not reach the data API; workflows run without it: docs/watch/data-api.md');
   });
   if (plugin !== undefined && pluginFolder !== undefined)
@@ -50,8 +50,8 @@ export async function deploy(request: Request, plan: Plan, scratch: string): Pro
 }
 
 async function deliverImages(
-  { registry = '', plainHttp }: Request,
-  { local }: Plan,
+  { registry = '', plainHttp }: DeployRequest,
+  { local }: DeployPlan,
   images: Readonly<Record<'operator' | 'worker', Image>>,
   scratch: string,
 ): Promise<void> {
@@ -62,7 +62,7 @@ async function deliverImages(
     });
     return;
   }
-  await step('load the images into the nodes', () => loadOwnImages(local, images, scratch));
+  await step('load the images into the nodes', () => loadArpeggioImages(local, images, scratch));
   for (const image of local.appImages) await step(`load ${image.name}`, () => loadAppImage(local, image, scratch));
 }
 
@@ -70,13 +70,13 @@ async function deliverImages(
  * `--plain-http` applies only to the user's registry. The credentials for a mirror on another host must not be sent
  * without TLS.
  */
-export function baseOptionsOf(request: Request): Pick<BuildOptions, 'baseImage' | 'plainHttp'> {
+export function baseOptionsOf(request: DeployRequest): Pick<BuildOptions, 'baseImage' | 'plainHttp'> {
   const { registry = '', baseImage, plainHttp = false } = request;
   if (baseImage === undefined) return {};
   return { baseImage, plainHttp: plainHttp && parseImageName(baseImage).host === registry.split('/')[0] };
 }
 
-export async function applyChart(request: Request, plan: Plan, digests: Digests): Promise<void> {
+export async function applyChart(request: DeployRequest, plan: DeployPlan, digests: Digests): Promise<void> {
   const { cluster, helm, chart } = plan;
   for (const name of plan.newNamespaces)
     await createObject(cluster.client, resources.namespaces, { metadata: { name } }).catch((error: unknown) => {
@@ -90,11 +90,11 @@ export async function applyChart(request: Request, plan: Plan, digests: Digests)
  * Polls, because the data API registers itself only after it has started. On some clusters a firewall permanently keeps
  * the API server from reaching it.
  */
-async function dataApiAnswers(client: KubeClient): Promise<boolean> {
-  const untilMs = Date.now() + DATA_API_WITHIN_MS;
+async function isDataApiReachable(client: KubeClient): Promise<boolean> {
+  const untilMs = Date.now() + DATA_API_TIMEOUT_MS;
   while (Date.now() < untilMs) {
-    const answer = await client.call({ method: 'GET', path: `/apis/${dataApiGroupVersion}` }).catch(() => undefined);
-    if (answer !== undefined) return true;
+    const response = await client.call({ method: 'GET', path: `/apis/${dataApiGroupVersion}` }).catch(() => undefined);
+    if (response !== undefined) return true;
     await sleep(500);
   }
   return false;

@@ -7,10 +7,10 @@ import { ROOT } from '../../scripts/command.ts';
 import { tryCommand } from '../cluster/command.ts';
 
 const CHART = join(ROOT, 'charts/arpeggio');
-const WAY_TO_HELM = 'install Helm 3.14 or newer, or Helm 4: https://helm.sh/docs/intro/install';
+const HELM_INSTALL_ADVICE = 'install Helm 3.14 or newer, or Helm 4: https://helm.sh/docs/intro/install';
 
 /** A release of the chart, which need not exist yet. */
-export interface Release {
+export interface HelmRelease {
   readonly name: string;
   readonly namespace: string;
   readonly kubeconfig: string | undefined;
@@ -26,21 +26,21 @@ export interface Revision {
 /** The Helm commands for one release. They reject with Helm's error message. */
 export class Helm {
   readonly version: string;
-  readonly #release: Release;
+  readonly #release: HelmRelease;
 
-  private constructor(version: string, release: Release) {
+  private constructor(version: string, release: HelmRelease) {
     this.version = version;
     this.#release = release;
   }
 
   /** Rejects if Helm is missing, or too old to combine a release's values with the defaults of a newer chart. */
-  static async open(release: Release): Promise<Helm> {
-    const answer = await tryCommand('helm', ['version', '--template={{.Version}}']).catch(() => undefined);
-    if (answer === undefined) throw new Error(`the program helm is not on the PATH; ${WAY_TO_HELM}`);
-    const version = /^v(\d+\.\d+(\.\d+)?)/.exec(answer.stdout)?.[1];
+  static async open(release: HelmRelease): Promise<Helm> {
+    const outcome = await tryCommand('helm', ['version', '--template={{.Version}}']).catch(() => undefined);
+    if (outcome === undefined) throw new Error(`the program helm is not on the PATH; ${HELM_INSTALL_ADVICE}`);
+    const version = /^v(\d+\.\d+(\.\d+)?)/.exec(outcome.stdout)?.[1];
     if (version !== undefined && version.localeCompare('3.14', 'en', { numeric: true }) >= 0)
       return new Helm(version, release);
-    throw new Error(`helm has the version ${version ?? 'unknown'}; ${WAY_TO_HELM}`);
+    throw new Error(`helm has the version ${version ?? 'unknown'}; ${HELM_INSTALL_ADVICE}`);
   }
 
   /** Whether this Helm has `--take-ownership`. */
@@ -64,29 +64,29 @@ export class Helm {
   }
 
   /** Renders the chart with `values` on top of the installed release's. It does not contact the cluster. */
-  async render(earlier: string, values: readonly string[]): Promise<readonly KubeObject[]> {
+  async render(installedValues: string, values: readonly string[]): Promise<readonly KubeObject[]> {
     // Without a cluster, Helm assumes the Kubernetes version of its own release date, which the chart may reject.
-    const words = ['template', this.#release.name, CHART, '--kube-version=1.99.0', '--values=-', ...values];
-    return (loadAll(await this.#run(words, earlier)) as (KubeObject | null)[]).filter((each) => each !== null);
+    const args = ['template', this.#release.name, CHART, '--kube-version=1.99.0', '--values=-', ...values];
+    return (loadAll(await this.#run(args, installedValues)) as (KubeObject | null)[]).filter((each) => each !== null);
   }
 
   /** Installs or upgrades, and does not wait for pods. The release keeps the values that these do not replace. */
-  async upgrade(words: readonly string[]): Promise<void> {
+  async upgrade(args: readonly string[]): Promise<void> {
     // Helm 4 uses server-side apply, in which kubectl owns the fields of CRDs that it created. Conflicts can be forced
     // only in that mode, and Helm would not choose it by itself for a release made by Helm 3.
     const force = this.version.startsWith('3.') ? [] : ['--server-side=true', '--force-conflicts'];
-    const how = ['--install', '--reset-then-reuse-values', ...force];
-    await this.#run(['upgrade', this.#release.name, CHART, ...how, ...words]);
+    const flags = ['--install', '--reset-then-reuse-values', ...force];
+    await this.#run(['upgrade', this.#release.name, CHART, ...flags, ...args]);
   }
 
-  async #run(words: readonly string[], input = ''): Promise<string> {
+  async #run(args: readonly string[], input = ''): Promise<string> {
     const { namespace, kubeconfig, context } = this.#release;
     // Always name the context, because the current one may change while the images are built.
-    const where = [`--namespace=${namespace}`, `--kube-context=${context}`];
-    if (kubeconfig !== undefined) where.push(`--kubeconfig=${kubeconfig}`);
+    const targetFlags = [`--namespace=${namespace}`, `--kube-context=${context}`];
+    if (kubeconfig !== undefined) targetFlags.push(`--kubeconfig=${kubeconfig}`);
     // Clear the variables that would make Helm use a different cluster or user than the one that was checked and shown.
     const env = { HELM_KUBEAPISERVER: '', HELM_KUBETOKEN: '', HELM_KUBEASUSER: '', HELM_KUBEASGROUPS: '' };
-    const { code, stdout, stderr } = await tryCommand('helm', [...words, ...where], { input, env });
+    const { code, stdout, stderr } = await tryCommand('helm', [...args, ...targetFlags], { input, env });
     if (code === 0) return stdout;
     // Omit the command line, which may contain a password.
     throw new Error(`helm says: ${stderr.replace(/^[\s\S]*^Error: /m, '').trim()}`);

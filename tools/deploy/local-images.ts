@@ -14,7 +14,7 @@ import type { ImageLoader } from '../cluster/image-loader.ts';
 /** Its host is `localhost`, so a node that lacks an image never pulls a stranger's image of the same name. */
 export const LOCAL_REPOSITORY = 'localhost/arpeggio';
 
-export type Engine = 'docker' | 'podman';
+export type ContainerEngine = 'docker' | 'podman';
 
 /** How images reach a local cluster. */
 export interface LocalDelivery {
@@ -23,7 +23,7 @@ export interface LocalDelivery {
    * The source of the images of `--load-image`. It also gets the worker image, for users to build on. Undefined if
    * neither Docker nor Podman responds.
    */
-  readonly engine: Engine | undefined;
+  readonly engine: ContainerEngine | undefined;
   readonly appImages: readonly AppImage[];
 }
 
@@ -43,10 +43,10 @@ export function localTag(digest: string): string {
   return `${version()}-${digest.replace('sha256:', '').slice(0, 12)}`;
 }
 
-export async function findEngine(): Promise<Engine | undefined> {
+export async function findContainerEngine(): Promise<ContainerEngine | undefined> {
   for (const engine of ['docker', 'podman'] as const) {
-    const answer = await tryCommand(engine, ['info'], { timeoutMs: 60_000 }).catch(() => undefined);
-    if (answer?.code === 0) return engine;
+    const outcome = await tryCommand(engine, ['info'], { timeoutMs: 60_000 }).catch(() => undefined);
+    if (outcome?.code === 0) return engine;
   }
   return undefined;
 }
@@ -56,23 +56,23 @@ export async function findEngine(): Promise<Engine | undefined> {
  * emulation.
  */
 export async function findAppImage(
-  engine: Engine | undefined,
-  typed: string,
+  engine: ContainerEngine | undefined,
+  requestedName: string,
   nodes: Architecture,
   say: (line: string) => void,
 ): Promise<AppImage> {
   if (engine === undefined) throw new Error('--load-image needs Docker or Podman, and neither answers; start one');
-  const { code, stdout } = await tryCommand(engine, ['image', 'inspect', typed]);
-  if (code !== 0) throw new Error(`${engine} has no image ${typed} for --load-image; build or pull it first`);
+  const { code, stdout } = await tryCommand(engine, ['image', 'inspect', requestedName]);
+  if (code !== 0) throw new Error(`${engine} has no image ${requestedName} for --load-image; build or pull it first`);
   const [inspected] = JSON.parse(stdout) as [{ readonly Architecture?: string; readonly RepoTags: readonly string[] }];
   // Docker's containerd store gives no architecture for a multi-platform image that lacks this machine's platform.
   const { Architecture: architecture = '', RepoTags: tags } = inspected;
-  const sameName = tags.find((tag) => isDeepStrictEqual(parseImageName(tag), parseImageName(typed)));
+  const sameName = tags.find((tag) => isDeepStrictEqual(parseImageName(tag), parseImageName(requestedName)));
   // Podman completes a short name, for a built image with localhost/. Kubernetes would complete it with docker.io/.
-  const name = sameName ?? tags.find((tag) => tag.endsWith(`/${typed}`));
+  const name = sameName ?? tags.find((tag) => tag.endsWith(`/${requestedName}`));
   if (name === undefined)
-    throw new Error(`${engine} knows ${typed} only as ${tags.join(', ')}; give --load-image the full name`);
-  if (sameName === undefined) say(`Warning:    ${typed} is loaded as ${name}; use that name with init and in pools`);
+    throw new Error(`${engine} knows ${requestedName} only as ${tags.join(', ')}; give --load-image the full name`);
+  if (sameName === undefined) say(`Warning:    ${requestedName} is loaded as ${name}; use that name with init and in pools`);
   if (architecture === nodes || architecture === '') return { name, architectures: [nodes] };
   say(
     `Warning:    ${name} is for ${architecture} and the nodes are ${nodes}; if its pods fail, build it with --platform linux/${nodes}`,
@@ -81,7 +81,7 @@ export async function findAppImage(
 }
 
 /** Loads the operator and worker images into the nodes. Their archives are written to `folder`. */
-export async function loadOwnImages(
+export async function loadArpeggioImages(
   { loader, engine }: LocalDelivery,
   images: Readonly<Record<'operator' | 'worker', Image>>,
   folder: string,
@@ -110,7 +110,7 @@ export async function loadAppImage(local: LocalDelivery, image: AppImage, folder
  * Without `--platform`, Docker's containerd store exports the index of a pulled image with platforms whose content it
  * lacks, and the nodes refuse that archive. Podman and Docker before 28 do not have the option.
  */
-async function saveImage(engine: Engine, { name, architectures }: AppImage, archive: string): Promise<void> {
+async function saveImage(engine: ContainerEngine, { name, architectures }: AppImage, archive: string): Promise<void> {
   for (const architecture of engine === 'docker' ? architectures : []) {
     const { code } = await tryCommand(engine, [
       'save',

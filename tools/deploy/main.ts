@@ -10,13 +10,13 @@ import { version } from '#cli/version.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { shellQuote } from '#core/why/suggested-commands.ts';
 import { exitOnSignals } from '../../scripts/command.ts';
-import { connectedIn } from './chart-plan.ts';
+import { connectedNamespacesIn } from './chart-plan.ts';
 import { deploy } from './deploy.ts';
 import { LOCAL_REPOSITORY } from './local-images.ts';
-import { preflight, type Plan } from './preflight.ts';
-import { readRequest, type Request } from './request.ts';
+import { preflight, type DeployPlan } from './preflight.ts';
+import { parseDeployRequest, type DeployRequest } from './request.ts';
 
-function planText({ registry = LOCAL_REPOSITORY, release, namespace, redis }: Request, plan: Plan): string {
+function formatPlan({ registry = LOCAL_REPOSITORY, release, namespace, redis }: DeployRequest, plan: DeployPlan): string {
   const { architectures, chart, helm, local, pluginFolder } = plan;
   const how = chart.isUpgrade ? 'is upgraded and keeps its values' : 'is new';
   const appImages = local?.appImages.map(({ name }) => name).join(', ');
@@ -24,7 +24,7 @@ function planText({ registry = LOCAL_REPOSITORY, release, namespace, redis }: Re
     `Images:     ${registry}/operator and ${registry}/worker, ${version()} for ${architectures.join(' and ')}`,
     local && `            loaded into ${local.loader.target}${appImages ? `, with ${appImages}` : ''}`,
     `Release:    ${release} in namespace ${namespace} ${how} (Helm ${helm.version})`,
-    chart.ownWorkerImage && `            workerImage stays ${chart.ownWorkerImage}`,
+    chart.customWorkerImage && `            workerImage stays ${chart.customWorkerImage}`,
     redis && `Redis:      for trying out, with a connection in ${redis.join(', ')}`,
     pluginFolder && `Plugin:     in ${pluginFolder}`,
   ]
@@ -32,10 +32,10 @@ function planText({ registry = LOCAL_REPOSITORY, release, namespace, redis }: Re
     .join('\n');
 }
 
-async function nextSteps(request: Request, { chart, cluster, local }: Plan): Promise<string> {
+async function nextSteps(request: DeployRequest, { chart, cluster, local }: DeployPlan): Promise<string> {
   const { registry = LOCAL_REPOSITORY, redis, context, kubeconfig } = request;
   const image = local?.appImages[0]?.name ?? 'IMAGE';
-  const [namespace, ...otherNamespaces] = redis ?? connectedIn(chart.objects);
+  const [namespace, ...otherNamespaces] = redis ?? connectedNamespacesIn(chart.objects);
   const flags = Object.entries({ context, kubeconfig }).flatMap(([name, value]) =>
     value === undefined ? [] : [`--${name}=${shellQuote(value)}`],
   );
@@ -58,21 +58,21 @@ async function nextSteps(request: Request, { chart, cluster, local }: Plan): Pro
 async function main(): Promise<void> {
   // npm runs this in the root of the clone, but the user's paths are relative to where the command was typed.
   process.chdir(process.env['INIT_CWD'] ?? '.');
-  const request = readRequest(process.argv.slice(2));
+  const request = parseDeployRequest(process.argv.slice(2));
   const plan = await preflight(request, console.log);
-  console.log(planText(request, plan));
+  console.log(formatPlan(request, plan));
   if (request.check) console.log('Nothing is missing.');
-  else await carryOut(request, plan);
+  else await runDeployment(request, plan);
 }
 
-async function carryOut(request: Request, plan: Plan): Promise<void> {
+async function runDeployment(request: DeployRequest, plan: DeployPlan): Promise<void> {
   const scratch = mkdtempSync(join(tmpdir(), 'arpeggio-deploy-'));
   process.once('exit', () => rmSync(scratch, { recursive: true, force: true, maxRetries: 3 }));
   try {
     await deploy(request, plan, scratch);
   } catch (error) {
-    const again = 'What was done stays. Run the command again when that is fixed.';
-    throw new Error(`${formatCommandError(error) ?? errorText(error)}\n${again}`, { cause: error });
+    const advice = 'What was done stays. Run the command again when that is fixed.';
+    throw new Error(`${formatCommandError(error) ?? errorText(error)}\n${advice}`, { cause: error });
   }
   console.log(await nextSteps(request, plan));
 }

@@ -3,7 +3,7 @@
 import type { KubeClient } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 
-interface Right {
+interface Permission {
   readonly verb: string;
   readonly group: string;
   readonly resource: string;
@@ -11,7 +11,7 @@ interface Right {
   readonly namespace: string | undefined;
 }
 
-export interface Work {
+export interface PlannedInstall {
   readonly objects: readonly KubeObject[];
   /** The operator's namespace. */
   readonly namespace: string;
@@ -19,24 +19,24 @@ export interface Work {
 }
 
 /** One message that lists all the permissions that the user lacks, or no message. */
-export async function rightLacks(client: KubeClient, work: Work): Promise<readonly string[]> {
-  const rights = [...new Map(rightsFor(work).map((right) => [JSON.stringify(right), right])).values()];
-  const answers = await Promise.all(rights.map((right) => isAllowed(client, right)));
-  const refused = rights.filter((_, at) => answers[at] === false);
+export async function permissionProblems(client: KubeClient, install: PlannedInstall): Promise<readonly string[]> {
+  const permissions = [...new Map(permissionsFor(install).map((permission) => [JSON.stringify(permission), permission])).values()];
+  const allowed = await Promise.all(permissions.map((permission) => isAllowed(client, permission)));
+  const refused = permissions.filter((_, at) => allowed[at] === false);
   if (refused.length === 0) return [];
   const byScope = Map.groupBy(refused, ({ namespace }) =>
     namespace === undefined ? 'the cluster' : `namespace ${namespace}`,
   );
-  const lines = [...byScope].flatMap(([scope, there]) =>
-    [...Map.groupBy(there, ({ resource }) => resource)].map(
+  const lines = [...byScope].flatMap(([scope, inScope]) =>
+    [...Map.groupBy(inScope, ({ resource }) => resource)].map(
       ([resource, some]) => `${some.map(({ verb }) => verb).join(', ')} ${resource} in ${scope}`,
     ),
   );
   return [['you lack these rights, which the role cluster-admin has:', ...lines].join('\n')];
 }
 
-function rightsFor({ objects, namespace, makesNamespaces }: Work): readonly Right[] {
-  const each = (verbs: readonly string[], what: Omit<Right, 'verb'>): readonly Right[] =>
+function permissionsFor({ objects, namespace, makesNamespaces }: PlannedInstall): readonly Permission[] {
+  const each = (verbs: readonly string[], what: Omit<Permission, 'verb'>): readonly Permission[] =>
     verbs.map((verb) => ({ verb, ...what }));
   return [
     ...each(makesNamespaces ? ['create'] : [], { group: '', resource: 'namespaces', namespace: undefined }),
@@ -58,7 +58,7 @@ function pluralOf(kind: string): string {
   return `${kind.toLowerCase().replace(/s$/, 'se').replace(/y$/, 'ie')}s`;
 }
 
-async function isAllowed(client: KubeClient, resourceAttributes: Right): Promise<boolean> {
+async function isAllowed(client: KubeClient, resourceAttributes: Permission): Promise<boolean> {
   const review = {
     apiVersion: 'authorization.k8s.io/v1',
     kind: 'SelfSubjectAccessReview',

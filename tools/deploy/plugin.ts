@@ -15,17 +15,17 @@ const PLUGIN = 'kubectl-arpeggio';
 export function pluginFolderOf(named: string | undefined, path = process.env['PATH'] ?? '', home = homedir()): string {
   // npm prepends folders of this clone, which are not on the PATH of the user's shell.
   const folders = path.split(delimiter).filter((each) => isAbsolute(each) && !each.includes('node_modules'));
-  const usual = [...['.local/bin', 'bin', '.krew/bin'].map((each) => join(home, each)), '/usr/local/bin'];
+  const conventional = [...['.local/bin', 'bin', '.krew/bin'].map((each) => join(home, each)), '/usr/local/bin'];
   // Version managers clear their shim folders, and /bin and /usr/bin belong to the system.
   const isBesideKubectl = (folder: string): boolean =>
     existsSync(join(folder, 'kubectl')) && !/shims|^(\/usr)?\/bin$/.test(folder);
   const fits = (folder: string): boolean =>
-    existsSync(join(folder, PLUGIN)) || ((usual.includes(folder) || isBesideKubectl(folder)) && isWritable(folder));
+    existsSync(join(folder, PLUGIN)) || ((conventional.includes(folder) || isBesideKubectl(folder)) && isWritable(folder));
   const folder = named === undefined ? folders.map((each) => resolve(each)).find(fits) : resolve(named);
   if (folder !== undefined && isWritable(folder)) return folder;
-  const lack =
+  const problem =
     folder === undefined ? 'no folder of your PATH can take the plugin' : `you may not write ${join(folder, PLUGIN)}`;
-  throw new Error(`${lack}; run export PATH="$HOME/.local/bin:$PATH" first, or name a folder with --plugin-folder`);
+  throw new Error(`${problem}; run export PATH="$HOME/.local/bin:$PATH" first, or name a folder with --plugin-folder`);
 }
 
 /** A folder that does not exist counts if it can be made. */

@@ -16,40 +16,40 @@ export interface Pod extends KubeObject {
   readonly status?: { readonly phase?: string; readonly containerStatuses?: readonly Container[] };
 }
 
-export interface PodTrouble {
+export interface PodFailure {
   readonly sentence: string;
   /** The container whose log has the details. */
   readonly logOf?: string;
 }
 
-const PULLS = /^(ErrImagePull|ImagePullBackOff|ErrImageNeverPull|InvalidImageName)$/;
-const STARTS = /^(CreateContainerConfigError|CreateContainerError|RunContainerError)$/;
+const PULL_ERRORS = /^(ErrImagePull|ImagePullBackOff|ErrImageNeverPull|InvalidImageName)$/;
+const START_ERRORS = /^(CreateContainerConfigError|CreateContainerError|RunContainerError)$/;
 /** Errors that a busy node reports before it succeeds. */
-const BUSY = /failed to sync \w+ cache|deadline exceeded|failed to reserve container name/;
+const TRANSIENT_ERRORS = /failed to sync \w+ cache|deadline exceeded|failed to reserve container name/;
 /** One crash may be transient, because the roles of a new ServiceAccount take a moment to apply. */
-const LASTING_RESTARTS = 2;
+const CRASH_LOOP_RESTARTS = 2;
 
 /** Why it is pointless to wait for this pod. Undefined while it may still become ready. */
-export function troubleOf({ metadata, status }: Pod): PodTrouble | undefined {
-  const troubles = (status?.containerStatuses ?? []).map((each) => containerTrouble(`pod ${metadata.name}`, each));
-  return troubles.find((each) => each !== undefined);
+export function podFailureOf({ metadata, status }: Pod): PodFailure | undefined {
+  const failures = (status?.containerStatuses ?? []).map((each) => containerFailureOf(`pod ${metadata.name}`, each));
+  return failures.find((each) => each !== undefined);
 }
 
-function containerTrouble(pod: string, container: Container): PodTrouble | undefined {
+function containerFailureOf(pod: string, container: Container): PodFailure | undefined {
   const { reason = '', message = reason } = container.state?.waiting ?? {};
-  if (PULLS.test(reason) && !message.includes('pull QPS exceeded')) {
-    const way = container.image.startsWith(`${LOCAL_REPOSITORY}/`)
+  if (PULL_ERRORS.test(reason) && !message.includes('pull QPS exceeded')) {
+    const advice = container.image.startsWith(`${LOCAL_REPOSITORY}/`)
       ? 'The node does not have the loaded image. Its disk may be full: the kubelet then deletes unused images'
       : `The nodes must reach the registry by that name. If it asks for a login, make a Secret of type docker-registry beside the pod, and add --set 'imagePullSecrets[0].name=SECRET'`;
-    return { sentence: `${pod} cannot pull ${container.image}: ${message.replaceAll(container.image, '…')}\n${way}` };
+    return { sentence: `${pod} cannot pull ${container.image}: ${message.replaceAll(container.image, '…')}\n${advice}` };
   }
-  if (!STARTS.test(reason)) return crashOf(pod, container);
-  return BUSY.test(message) ? undefined : { sentence: `${pod} cannot start: ${message}` };
+  if (!START_ERRORS.test(reason)) return crashOf(pod, container);
+  return TRANSIENT_ERRORS.test(message) ? undefined : { sentence: `${pod} cannot start: ${message}` };
 }
 
-function crashOf(pod: string, { name, restartCount, state = {}, lastState = {} }: Container): PodTrouble | undefined {
+function crashOf(pod: string, { name, restartCount, state = {}, lastState = {} }: Container): PodFailure | undefined {
   const end = state.terminated ?? lastState.terminated;
-  if (end === undefined || state.running !== undefined || restartCount < LASTING_RESTARTS) return undefined;
+  if (end === undefined || state.running !== undefined || restartCount < CRASH_LOOP_RESTARTS) return undefined;
   const how = [end.reason, `exit code ${String(end.exitCode)}`, end.message].filter(Boolean).join(', ');
   return { sentence: `${pod} ends again and again (${how})`, logOf: name };
 }

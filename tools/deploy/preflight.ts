@@ -10,23 +10,23 @@ import { checkPush } from '../../scripts/images/push-image.ts';
 import { nodeForSingleFile } from '../../scripts/single-file-node.ts';
 import { findProgram } from '../cluster/command.ts';
 import { findImageLoader } from '../cluster/image-loader.ts';
-import { nothingEarlier, operatorContainerOf, planChart, readEarlier, type ChartPlan } from './chart-plan.ts';
+import { noInstalledRelease, operatorContainerOf, planChart, readInstalledRelease, type ChartPlan } from './chart-plan.ts';
 import {
   absentNamespaces,
   architecturesOfNodes,
-  registryLacks,
-  storageLacks,
+  registryProblems,
+  storageProblems,
   unlessForbidden,
-  versionLacks,
+  versionProblems,
   versionOf,
 } from './cluster-needs.ts';
 import { Helm } from './helm.ts';
-import { findAppImage, findEngine, type AppImage, type LocalDelivery } from './local-images.ts';
-import { rightLacks } from './needed-rights.ts';
+import { findAppImage, findContainerEngine, type AppImage, type LocalDelivery } from './local-images.ts';
+import { permissionProblems } from './needed-rights.ts';
 import { pluginFolderOf } from './plugin.ts';
-import type { Request } from './request.ts';
+import type { DeployRequest } from './request.ts';
 
-interface OnCluster {
+interface ClusterPlan {
   readonly cluster: Cluster;
   readonly helm: Helm;
   readonly chart: ChartPlan;
@@ -37,73 +37,73 @@ interface OnCluster {
 }
 
 /** What will be done, once nothing is missing. */
-export interface Plan extends OnCluster {
+export interface DeployPlan extends ClusterPlan {
   readonly pluginFolder: string | undefined;
 }
 
 /** Collects problems, so that one failed check does not hide the others. */
-class Lacks {
-  readonly sentences: string[] = [];
+class Problems {
+  readonly messages: string[] = [];
 
   /** Runs `work`. If it throws, records the error as a problem and returns undefined. */
   async attempt<T>(work: () => T | Promise<T>): Promise<T | undefined> {
     try {
       return await work();
     } catch (error) {
-      this.sentences.push(formatCommandError(error) ?? errorText(error));
+      this.messages.push(formatCommandError(error) ?? errorText(error));
       return undefined;
     }
   }
 
   async add(find: () => Promise<readonly string[]>): Promise<void> {
     const found = await this.attempt(find);
-    this.sentences.push(...(found ?? []));
+    this.messages.push(...(found ?? []));
   }
 }
 
 /** Changes nothing. Rejects with a list of all problems. */
-export async function preflight(request: Request, say: (line: string) => void): Promise<Plan> {
-  const [here, there] = [new Lacks(), new Lacks()];
+export async function preflight(request: DeployRequest, say: (line: string) => void): Promise<DeployPlan> {
+  const [localProblems, clusterProblems] = [new Problems(), new Problems()];
   const { registry, plainHttp } = request;
   const repositories = registry === undefined ? [] : [`${registry}/operator`, `${registry}/worker`];
-  const [onCluster, pluginFolder] = await Promise.all([
-    checkCluster(request, there, say),
-    request.plugin && here.attempt(() => pluginFolderOf(request.pluginFolder)),
-    request.plugin && here.attempt(() => nodeForSingleFile()),
-    ...repositories.map((name) => here.attempt(() => checkPush(name, defined({ plainHttp })))),
+  const [clusterPlan, pluginFolder] = await Promise.all([
+    checkCluster(request, clusterProblems, say),
+    request.plugin && localProblems.attempt(() => pluginFolderOf(request.pluginFolder)),
+    request.plugin && localProblems.attempt(() => nodeForSingleFile()),
+    ...repositories.map((name) => localProblems.attempt(() => checkPush(name, defined({ plainHttp })))),
   ]);
   if (request.plugin && findProgram('kubectl') === undefined)
-    here.sentences.push('the program kubectl is not on the PATH; install it: https://kubernetes.io/docs/tasks/tools');
-  const lacks = [...new Set([...there.sentences, ...here.sentences])];
-  if (onCluster !== undefined && lacks.length === 0) return { ...onCluster, pluginFolder };
-  const list = lacks.map((lack) => `  - ${lack.replaceAll('\n', '\n      ')}`);
+    localProblems.messages.push('the program kubectl is not on the PATH; install it: https://kubernetes.io/docs/tasks/tools');
+  const problems = [...new Set([...clusterProblems.messages, ...localProblems.messages])];
+  if (clusterPlan !== undefined && problems.length === 0) return { ...clusterPlan, pluginFolder };
+  const list = problems.map((problem) => `  - ${problem.replaceAll('\n', '\n      ')}`);
   throw new Error(['Nothing was changed, because this is missing:', ...list].join('\n'));
 }
 
 async function checkCluster(
-  request: Request,
-  lacks: Lacks,
+  request: DeployRequest,
+  problems: Problems,
   say: (line: string) => void,
-): Promise<OnCluster | undefined> {
-  const cluster = await lacks.attempt(() => reachCluster(request, lacks, say));
-  const planned = await checkChart(request, cluster, lacks);
+): Promise<ClusterPlan | undefined> {
+  const cluster = await problems.attempt(() => connectToCluster(request, problems, say));
+  const planned = await checkChart(request, cluster, problems);
   if (cluster === undefined) return undefined;
   const objects = planned?.chart.objects ?? [];
-  const found = await checkClusterResources(cluster, request, objects, lacks);
+  const found = await checkClusterResources(cluster, request, objects, problems);
   const local =
-    request.registry === undefined ? await checkLocal(cluster, request, { objects, lacks, say }) : undefined;
+    request.registry === undefined ? await checkLocal(cluster, request, { objects, lacks: problems, say }) : undefined;
   if (planned === undefined || found === undefined) return undefined;
   const { helm, chart } = planned;
   // Skip the dry run after other problems, because it would only repeat them in Helm's words.
-  if (lacks.sentences.length === 0) await lacks.add(() => refusalsOfHelm(helm, chart, request));
+  if (problems.messages.length === 0) await problems.add(() => helmDryRunProblems(helm, chart, request));
   return { cluster, helm, chart, local, ...found };
 }
 
 /** Whether images can be loaded into this cluster, and its nodes would run them. */
 async function checkLocal(
   { client, context }: Cluster,
-  request: Request,
-  { objects, lacks, say }: { objects: readonly KubeObject[]; lacks: Lacks; say: (line: string) => void },
+  request: DeployRequest,
+  { objects, lacks, say }: { objects: readonly KubeObject[]; lacks: Problems; say: (line: string) => void },
 ): Promise<LocalDelivery | undefined> {
   const loader = await lacks.attempt(async () => {
     const found = await unlessForbidden(findImageLoader(client, context));
@@ -113,10 +113,10 @@ async function checkLocal(
     );
   });
   if (loader === undefined) return undefined;
-  if (!request.switchToLocal) await lacks.add(() => registryLacks(client, objects));
-  const [engine] = await Promise.all([findEngine(), lacks.attempt(() => loader.check())]);
+  if (!request.switchToLocal) await lacks.add(() => registryProblems(client, objects));
+  const [engine] = await Promise.all([findContainerEngine(), lacks.attempt(() => loader.check())]);
   if (operatorContainerOf(objects)?.imagePullPolicy === 'Always')
-    lacks.sentences.push(
+    lacks.messages.push(
       'with the pull policy Always, nodes ignore loaded images; add --set image.pullPolicy=IfNotPresent',
     );
   const architecture = await lacks.attempt(() => loadedArchitecture(client, request));
@@ -130,40 +130,40 @@ async function checkLocal(
 }
 
 /** An archive holds one architecture. It must be that of the nodes, whatever this machine or its Node has. */
-async function loadedArchitecture(client: Cluster['client'], { architectures }: Request): Promise<Architecture> {
+async function loadedArchitecture(client: Cluster['client'], { architectures }: DeployRequest): Promise<Architecture> {
   const ofNodes = await architecturesOfNodes(client);
   const [only, ...others] = architectures ?? ofNodes;
   if (only !== undefined && others.length === 0 && ofNodes.includes(only)) return only;
-  const way = architectures === undefined ? 'choose one with --architectures' : 'leave out --architectures';
+  const advice = architectures === undefined ? 'choose one with --architectures' : 'leave out --architectures';
   throw new Error(
-    `loaded images have one architecture, and the nodes are ${ofNodes.join(' and ')}; ${way}, or name a registry`,
+    `loaded images have one architecture, and the nodes are ${ofNodes.join(' and ')}; ${advice}, or name a registry`,
   );
 }
 
 /** Without a cluster, the values can still be checked. */
 async function checkChart(
-  request: Request,
+  request: DeployRequest,
   cluster: Cluster | undefined,
-  lacks: Lacks,
-): Promise<Pick<OnCluster, 'helm' | 'chart'> | undefined> {
+  problems: Problems,
+): Promise<Pick<ClusterPlan, 'helm' | 'chart'> | undefined> {
   const { release: name, namespace, kubeconfig } = request;
-  const helm = await lacks.attempt(() => Helm.open({ name, namespace, kubeconfig, context: cluster?.context ?? '' }));
+  const helm = await problems.attempt(() => Helm.open({ name, namespace, kubeconfig, context: cluster?.context ?? '' }));
   if (helm === undefined) return undefined;
-  const earlier = cluster && (await lacks.attempt(() => readEarlier(helm, request)));
-  const chart = await lacks.attempt(() => planChart(helm, request, earlier ?? nothingEarlier));
+  const installed = cluster && (await problems.attempt(() => readInstalledRelease(helm, request)));
+  const chart = await problems.attempt(() => planChart(helm, request, installed ?? noInstalledRelease));
   return chart && { helm, chart };
 }
 
-async function reachCluster(
-  { kubeconfig, context }: Request,
-  lacks: Lacks,
+async function connectToCluster(
+  { kubeconfig, context }: DeployRequest,
+  problems: Problems,
   say: (line: string) => void,
 ): Promise<Cluster> {
   const cluster = openCluster(defined({ kubeconfig, context }));
   say(`Context:    ${cluster.context === '' ? 'none' : cluster.context} (--context names another)`);
   const version = await versionOf(cluster.client);
   say(`Kubernetes: ${version}`);
-  lacks.sentences.push(...versionLacks(version));
+  problems.messages.push(...versionProblems(version));
   return cluster;
 }
 
@@ -173,27 +173,27 @@ async function reachCluster(
  */
 async function checkClusterResources(
   { client }: Cluster,
-  request: Request,
+  request: DeployRequest,
   objects: readonly KubeObject[],
-  lacks: Lacks,
-): Promise<Pick<OnCluster, 'architectures' | 'newNamespaces'> | undefined> {
-  const ours = [request.namespace, ...(request.redis ?? [])];
+  problems: Problems,
+): Promise<Pick<ClusterPlan, 'architectures' | 'newNamespaces'> | undefined> {
+  const creatable = [request.namespace, ...(request.redis ?? [])];
   const named = objects.flatMap(({ metadata }) => metadata.namespace ?? []);
-  const absent = (await lacks.attempt(() => absentNamespaces(client, [...ours, ...named]))) ?? [];
-  const newNamespaces = absent.filter((name) => ours.includes(name));
-  for (const name of absent.filter((each) => !ours.includes(each)))
-    lacks.sentences.push(
+  const absent = (await problems.attempt(() => absentNamespaces(client, [...creatable, ...named]))) ?? [];
+  const newNamespaces = absent.filter((name) => creatable.includes(name));
+  for (const name of absent.filter((each) => !creatable.includes(each)))
+    problems.messages.push(
       `there is no namespace ${name}; create it, or take it out of watchNamespaces or redis.connectionNamespaces with --set`,
     );
   const makesNamespaces = newNamespaces.length > 0;
-  await lacks.add(() => rightLacks(client, { objects, namespace: request.namespace, makesNamespaces }));
-  await lacks.add(() => storageLacks(client, objects));
-  const architectures = request.architectures ?? (await lacks.attempt(() => architecturesOfNodes(client)));
+  await problems.add(() => permissionProblems(client, { objects, namespace: request.namespace, makesNamespaces }));
+  await problems.add(() => storageProblems(client, objects));
+  const architectures = request.architectures ?? (await problems.attempt(() => architecturesOfNodes(client)));
   return architectures && { architectures, newNamespaces };
 }
 
 /** Runs the upgrade as a dry run, because only Helm knows which existing objects belong to something else. */
-async function refusalsOfHelm(helm: Helm, chart: ChartPlan, { takeOwnership }: Request): Promise<readonly string[]> {
+async function helmDryRunProblems(helm: Helm, chart: ChartPlan, { takeOwnership }: DeployRequest): Promise<readonly string[]> {
   const newerHelm = `install Helm 3.17 or newer (this is ${helm.version})`;
   if (takeOwnership && !helm.canTakeOwnership) return [`for --take-ownership, ${newerHelm}`];
   try {
@@ -203,9 +203,9 @@ async function refusalsOfHelm(helm: Helm, chart: ChartPlan, { takeOwnership }: R
     const [, object] = /(\w+ "[^"]+" in namespace "[^"]*") exists and cannot be imported/.exec(errorText(error)) ?? [];
     if (object === undefined) throw error;
     const takeOver = `${helm.canTakeOwnership ? '' : `${newerHelm} and `}add --take-ownership`;
-    const way = object.startsWith('Secret "arpeggio"')
+    const advice = object.startsWith('Secret "arpeggio"')
       ? 'give --redis a namespace without a connection, or leave --redis out to use this one'
       : `if helm list -A shows Arpeggio, name it with --release and --namespace; otherwise ${takeOver}`;
-    return [`${object.replace(' in namespace ""', '')} exists and does not belong to this release; ${way}`];
+    return [`${object.replace(' in namespace ""', '')} exists and does not belong to this release; ${advice}`];
   }
 }

@@ -4,7 +4,7 @@ import { parseDurationMs } from '#core/base/duration.ts';
 import { ARCHITECTURES, type Architecture } from '../../scripts/images/build-images.ts';
 
 /** The parsed options. */
-export interface Request {
+export interface DeployRequest {
   /** The images become `REGISTRY/operator` and `REGISTRY/worker`. Without it, they are loaded into a local cluster. */
   readonly registry: string | undefined;
   /** Images of the user's Docker or Podman that are also loaded into a local cluster. */
@@ -39,7 +39,7 @@ const VALUE_FLAGS = [
 ];
 
 /** Throws `CommanderError` after it has printed the help or a usage error. */
-export function readRequest(words: readonly string[], output: OutputConfiguration = {}): Request {
+export function parseDeployRequest(args: readonly string[], output: OutputConfiguration = {}): DeployRequest {
   const helmValues: string[] = [];
   const program = new Command('npm run deploy --')
     .description('Builds the images, loads or pushes them, installs or upgrades the chart, and waits for the operator.')
@@ -70,12 +70,12 @@ export function readRequest(words: readonly string[], output: OutputConfiguratio
     .exitOverride();
   for (const flags of VALUE_FLAGS) {
     const option = new Option(flags, 'values of the chart, as in Helm; may be repeated');
-    program.addOption(option.argParser((value) => helmValues.push(`${option.long ?? ''}=${notOfImage(value)}`)));
+    program.addOption(option.argParser((value) => helmValues.push(`${option.long ?? ''}=${rejectImageValue(value)}`)));
   }
-  refuseTakenByNpm(program);
-  program.parse(words, { from: 'user' });
+  rejectOptionsConsumedByNpm(program);
+  program.parse(args, { from: 'user' });
   const [registry] = program.processedArgs as [string | undefined];
-  const options = program.opts<Omit<Request, 'registry' | 'helmValues'>>();
+  const options = program.opts<Omit<DeployRequest, 'registry' | 'helmValues'>>();
   if (registry !== undefined && options.loadImage !== undefined)
     program.error('error: --load-image is for a local cluster; leave out the registry, or push your image to it');
   if (registry !== undefined && options.switchToLocal)
@@ -87,7 +87,7 @@ export function readRequest(words: readonly string[], output: OutputConfiguratio
  * npm turns an option that comes before `--` into an environment variable, and does not pass it on. Running without the
  * user's `--context` or `--check` could do harm.
  */
-function refuseTakenByNpm(program: Command): void {
+function rejectOptionsConsumedByNpm(program: Command): void {
   const isTaken = (name: string): boolean => process.env[`npm_config_${name.replaceAll('-', '_')}`] !== undefined;
   // A timeout may be npm's own setting.
   const taken = program.options.map((option) => option.name()).find((name) => name !== 'timeout' && isTaken(name));
@@ -137,7 +137,7 @@ function durationOf(text: string): number {
   throw new InvalidArgumentError('Write a duration such as 90s or 10m');
 }
 
-function notOfImage(value: string): string {
+function rejectImageValue(value: string): string {
   if (!/(^|,)image\.(registry|repository|tag|digest)=/.test(value)) return value;
   throw new InvalidArgumentError("This command names the operator's image itself. To install another one, use Helm");
 }

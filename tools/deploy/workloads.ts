@@ -29,7 +29,7 @@ export interface Rollout {
   /** The pods of the newest template. An older pod may be broken, but is being replaced. */
   readonly newPods: readonly Pod[];
   /** The UIDs of the objects whose Events explain why pods are missing. */
-  readonly makers: readonly (string | undefined)[];
+  readonly ownerUids: readonly (string | undefined)[];
 }
 
 export function isWorkload({ kind }: KubeObject): boolean {
@@ -47,7 +47,7 @@ export async function readRollout(client: KubeClient, { kind, metadata }: KubeOb
   const pods = objects.filter((pod) => pod.metadata.deletionTimestamp === undefined);
   // Until the controller has seen this generation, the status describes the previous template.
   if (workload.status?.observedGeneration !== workload.metadata.generation)
-    return { name, isDone: false, pods, newPods: [], makers: [] };
+    return { name, isDone: false, pods, newPods: [], ownerUids: [] };
   const sets = kind === 'Deployment' ? (await listObjects(client, { resource: replicaSets, ...scope })).objects : [];
   return { name, isDone: isRolledOut(workload), pods, ...newestOf(workload, sets, pods) };
 }
@@ -62,11 +62,11 @@ function newestOf(
   workload: Workload,
   sets: readonly KubeObject[],
   pods: readonly Pod[],
-): Pick<Rollout, 'newPods' | 'makers'> {
+): Pick<Rollout, 'newPods' | 'ownerUids'> {
   const revisionOf = ({ metadata }: KubeObject): string | undefined => metadata.annotations?.[REVISION];
   const { uid } = (sets.find((set) => revisionOf(set) === revisionOf(workload)) ?? workload).metadata;
   const isNew = ({ metadata: { ownerReferences = [], labels = {} } }: Pod): boolean =>
     ownerReferences.some((owner) => owner.uid === uid) &&
     labels['controller-revision-hash'] === workload.status?.updateRevision;
-  return { newPods: pods.filter(isNew), makers: [uid] };
+  return { newPods: pods.filter(isNew), ownerUids: [uid] };
 }

@@ -2,7 +2,7 @@
 // whether it finished them or they were requeued. Also finds tasks that ended twice.
 
 /** A pod whose termination was requested. */
-export interface AskedPod {
+export interface TerminatedPod {
   readonly name: string;
   /** When that happened. Kubernetes stores whole seconds, so the true moment is up to a second later. */
   readonly atMs: number;
@@ -11,7 +11,7 @@ export interface AskedPod {
 }
 
 /** What became of the busy pods that were terminated for one reason. */
-export interface GonePods {
+export interface DrainOutcomes {
   /** The number that finished all their tasks. */
   readonly finished: number;
   /** The number of the others, whose tasks ran again elsewhere. */
@@ -31,19 +31,19 @@ const PRECISION_MS = 1_000;
  * Counts the outcomes, by reason, of the pods that were running tasks when they were terminated. Each of `lines` is
  * `began STEP/ITEM POD MS`, or the same with `ended`.
  */
-export function busyPodsGone(lines: readonly string[], asked: readonly AskedPod[]): ReadonlyMap<string, GonePods> {
+export function drainOutcomesOf(lines: readonly string[], terminated: readonly TerminatedPod[]): ReadonlyMap<string, DrainOutcomes> {
   const spans = spansByPod(lines);
-  const gone = new Map<string, GonePods>();
-  for (const { name, atMs, why } of asked) {
+  const outcomes = new Map<string, DrainOutcomes>();
+  for (const { name, atMs, why } of terminated) {
     const running = (spans.get(name) ?? []).filter(
       ({ beganMs, endedMs = Infinity }) => beganMs <= atMs && endedMs > atMs + PRECISION_MS,
     );
     if (running.length === 0) continue;
     const isFinished = running.every(({ endedMs }) => endedMs !== undefined);
-    const { finished, handedBack } = gone.get(why) ?? { finished: 0, handedBack: 0 };
-    gone.set(why, { finished: finished + Number(isFinished), handedBack: handedBack + Number(!isFinished) });
+    const { finished, handedBack } = outcomes.get(why) ?? { finished: 0, handedBack: 0 };
+    outcomes.set(why, { finished: finished + Number(isFinished), handedBack: handedBack + Number(!isFinished) });
   }
-  return gone;
+  return outcomes;
 }
 
 /** The tasks that ended more than once, with the pods in which they did. */
@@ -71,8 +71,8 @@ function spansByPod(lines: readonly string[]): ReadonlyMap<string, readonly Span
 }
 
 /** The counts as a table. */
-export function tableOf(gone: ReadonlyMap<string, GonePods>): readonly string[] {
-  const rows = [...gone].map(([why, { finished, handedBack }]) => [why, finished + handedBack, finished, handedBack]);
+export function formatDrainTable(outcomes: ReadonlyMap<string, DrainOutcomes>): readonly string[] {
+  const rows = [...outcomes].map(([why, { finished, handedBack }]) => [why, finished + handedBack, finished, handedBack]);
   const sums = [1, 2, 3].map((at) => rows.reduce((sum, row) => sum + Number(row[at]), 0));
   const head = ['busy pods', 'had to go', 'finished their tasks', 'handed tasks back'];
   return [head, ...rows, ['all', ...sums]].map(([why, ...counts]) =>

@@ -3,22 +3,22 @@
 import type { Kubectl } from '../demo/kubectl.ts';
 import { leaderOf } from '../demo/leader-of.ts';
 import { killPodProcesses } from '../cluster/pod-process.ts';
-import { freshWork, type Work } from './load.ts';
+import { newReleaseWorkflow, type PlannedWorkflow } from './load.ts';
 import { preempt } from './preemption.ts';
 import { apply, NAMESPACE, POOL, poolOf, RELEASES } from './setup.ts';
 
 /** What a disturbance needs in order to act on the cluster. */
-export interface Disturber {
+export interface FaultContext {
   readonly kubectl: Kubectl;
   /** The names of the live worker pods. */
   readonly pods: () => readonly string[];
   /** Creates this Workflow, and resolves when it has ended. */
-  readonly submit: (work: Work) => Promise<void>;
+  readonly submit: (work: PlannedWorkflow) => Promise<void>;
   /** Records that this pod was ended on purpose. */
   readonly ended: (pod: string) => void;
 }
 
-type Disturbance = (on: Disturber, number: number) => Promise<void>;
+type Disturbance = (context: FaultContext, number: number) => Promise<void>;
 
 /** They are applied in rotation, each while tasks are running. */
 export const disturbances: readonly (readonly [what: string, Disturbance])[] = [
@@ -28,7 +28,7 @@ export const disturbances: readonly (readonly [what: string, Disturbance])[] = [
   ['the pool may have two pods only', ({ kubectl }) => apply(kubectl, poolOf(RELEASES[0], 2))],
   ['a pod is deleted', ({ kubectl, pods }) => onFirst(pods(), (pod) => run(kubectl, ['delete', 'pod', pod]))],
   ['the pool may have six pods', ({ kubectl }) => apply(kubectl, poolOf(RELEASES[0], 6))],
-  ['a node is drained', (on) => drain(on)],
+  ['a node is drained', (context) => drain(context)],
   ['a spot node is taken away', loseSpotNode],
   ['the leading operator is killed', killLeader],
   ['urgent work preempts the pods of a node', ({ kubectl }) => preempt(kubectl)],
@@ -38,7 +38,7 @@ async function run(kubectl: Kubectl, args: readonly string[]): Promise<void> {
   await kubectl.run([...args, '-n', NAMESPACE, ...(args[0] === 'delete' ? ['--wait=false'] : [])]);
 }
 
-export function restartPool({ kubectl }: Disturber): Promise<void> {
+export function restartPool({ kubectl }: FaultContext): Promise<void> {
   return run(kubectl, ['rollout', 'restart', `deployment/${POOL}`]);
 }
 
@@ -46,7 +46,7 @@ async function onFirst(pods: readonly string[], act: (pod: string) => Promise<vo
   if (pods[0] !== undefined) await act(pods[0]);
 }
 
-function killWorker({ pods, ended }: Disturber): Promise<void> {
+function killWorker({ pods, ended }: FaultContext): Promise<void> {
   return onFirst(pods(), (pod) => {
     ended(pod);
     killPodProcesses(pod);
@@ -58,26 +58,26 @@ function killWorker({ pods, ended }: Disturber): Promise<void> {
  * Submits the new task and changes the image together, so that pods of the old release receive a task that they do not
  * know.
  */
-async function rollOut({ kubectl, submit }: Disturber, number: number): Promise<void> {
-  const over = submit(freshWork(`fresh${String(number)}`));
+async function rollOut({ kubectl, submit }: FaultContext, number: number): Promise<void> {
+  const finished = submit(newReleaseWorkflow(`fresh${String(number)}`));
   await apply(kubectl, poolOf(RELEASES[1], 6));
-  await over;
+  await finished;
 }
 
 /**
  * Clouds give a minute or two of notice, and some only seconds, which is less than pods may need to finish their tasks.
  */
-export function loseSpotNode(on: Disturber): Promise<void> {
-  return drain(on, ['--grace-period=10']);
+export function loseSpotNode(context: FaultContext): Promise<void> {
+  return drain(context, ['--grace-period=10']);
 }
 
-export async function drain({ kubectl }: Disturber, more: readonly string[] = []): Promise<void> {
-  const options = ['--ignore-daemonsets', '--delete-emptydir-data', '--force', '--timeout=60s', ...more];
+export async function drain({ kubectl }: FaultContext, extraFlags: readonly string[] = []): Promise<void> {
+  const options = ['--ignore-daemonsets', '--delete-emptydir-data', '--force', '--timeout=60s', ...extraFlags];
   // Tasks that outlast the timeout are interrupted and run again, which is not a failure of the drain.
   await kubectl.run(['drain', 'gpu', ...options]).catch(() => undefined);
   await kubectl.run(['uncordon', 'gpu']);
 }
 
-async function killLeader({ kubectl }: Disturber): Promise<void> {
+async function killLeader({ kubectl }: FaultContext): Promise<void> {
   killPodProcesses(await leaderOf(kubectl, NAMESPACE));
 }

@@ -3,24 +3,24 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { durationText } from '../../scripts/command.ts';
 import { clusterFolder } from '../cluster/folders.ts';
-import { busyPodsGone, endedTwice, tableOf, type GonePods } from './busy-pods.ts';
-import { drain, loseSpotNode, restartPool, type Disturber } from './disturbances.ts';
-import { judge } from './judge.ts';
-import { steadyWork } from './load.ts';
+import { drainOutcomesOf, endedTwice, formatDrainTable, type DrainOutcomes } from './busy-pods.ts';
+import { drain, loseSpotNode, restartPool, type FaultContext } from './disturbances.ts';
+import { checkOutcomes } from './judge.ts';
+import { steadyWorkflowOf } from './load.ts';
 import { preempt } from './preemption.ts';
 import { apply, NAMESPACE, POOL, setUp, steadyPool } from './setup.ts';
-import { Watched } from './watched.ts';
+import { ClusterTracker } from './watched.ts';
 
 const POLL_INTERVAL_MS = 1_000;
 /** The number of Workflows that are kept running, which is more work than all pods can do. */
 const OPEN_WORKFLOWS = 4;
 /** How long to wait for all pods to be busy again before the next interruption. */
-const BUSY_WITHIN_MS = 120_000;
-const END_WITHIN_MS = 900_000;
+const BUSY_TIMEOUT_MS = 120_000;
+const END_TIMEOUT_MS = 900_000;
 /** The time limit for each pod to be interrupted. If it is exceeded, something is wrong with the cluster. */
 const MAX_MS_PER_POD = 120_000;
 
-type Interruption = (on: Disturber) => Promise<void>;
+type Interruption = (context: FaultContext) => Promise<void>;
 
 /** In this order, each finds the pods on the node that it needs. */
 const interruptions: readonly (readonly [why: string, Interruption])[] = [
@@ -30,9 +30,9 @@ const interruptions: readonly (readonly [why: string, Interruption])[] = [
   ['on a lost spot node', loseSpotNode],
 ];
 
-async function rollOut(on: Disturber): Promise<void> {
-  await restartPool(on);
-  await on.kubectl.run(['rollout', 'status', `deployment/${POOL}`, '-n', NAMESPACE, '--timeout=180s']);
+async function rollOut(context: FaultContext): Promise<void> {
+  await restartPool(context);
+  await context.kubectl.run(['rollout', 'status', `deployment/${POOL}`, '-n', NAMESPACE, '--timeout=180s']);
 }
 
 /**
@@ -40,25 +40,25 @@ async function rollOut(on: Disturber): Promise<void> {
  * whether the test passed.
  */
 export async function interruptPods(count: number): Promise<boolean> {
-  const watched = new Watched(await setUp(clusterFolder()));
-  await apply(watched.kubectl, steadyPool());
+  const tracker = new ClusterTracker(await setUp(clusterFolder()));
+  await apply(tracker.kubectl, steadyPool());
   const began = performance.now();
   const print = (text: string): void => console.log(`${durationText(performance.now() - began).padStart(10)}  ${text}`);
   const end = new AbortController();
-  const working = keepBusy(watched, end.signal);
-  await interrupt(watched, { count, tell: print }).finally(() => end.abort());
+  const working = keepBusy(tracker, end.signal);
+  await interrupt(tracker, { count, tell: print }).finally(() => end.abort());
   await working;
-  print(`nothing more is begun; ${watched.summary}`);
-  for (const endMs = performance.now() + END_WITHIN_MS; watched.open > 0 && performance.now() < endMs;) {
-    await watched.poll();
+  print(`nothing more is begun; ${tracker.summary}`);
+  for (const endMs = performance.now() + END_TIMEOUT_MS; tracker.open > 0 && performance.now() < endMs;) {
+    await tracker.poll();
     await sleep(POLL_INTERVAL_MS);
   }
-  const verdict = judge(await watched.seen());
-  const lines = await watched.lines();
-  const gone = busyPodsGone(lines, watched.asked);
-  for (const line of tableOf(gone)) console.log(line);
+  const verdict = checkOutcomes(await tracker.observations());
+  const lines = await tracker.lines();
+  const terminated = drainOutcomesOf(lines, tracker.terminatedPods);
+  for (const line of formatDrainTable(terminated)) console.log(line);
   const faults = [...verdict.faults, ...endedTwice(lines)];
-  if (sizeOf(gone) < count) faults.push(`only ${sizeOf(gone)} busy pods had to go`);
+  if (podCountOf(terminated) < count) faults.push(`only ${podCountOf(terminated)} busy pods had to go`);
   print(`${verdict.tasks} tasks; ${verdict.explainedRuns} ran again, each since its pod had ended`);
   for (const fault of faults) console.log(`  ✘ ${fault}`);
   console.log(faults.length === 0 ? '✔ each task ended once' : `${faults.length} faults`);
@@ -66,35 +66,35 @@ export async function interruptPods(count: number): Promise<boolean> {
 }
 
 /** Keeps submitting more work than the pods can do, and polls the cluster every second. */
-async function keepBusy(watched: Watched, end: AbortSignal): Promise<void> {
+async function keepBusy(tracker: ClusterTracker, end: AbortSignal): Promise<void> {
   for (let made = 0; !end.aborted;) {
-    await watched.poll();
-    if (watched.open < OPEN_WORKFLOWS) await watched.create(steadyWork(made++));
+    await tracker.poll();
+    if (tracker.open < OPEN_WORKFLOWS) await tracker.create(steadyWorkflowOf(made++));
     else await sleep(POLL_INTERVAL_MS);
   }
 }
 
 async function interrupt(
-  watched: Watched,
+  tracker: ClusterTracker,
   { count, tell }: { readonly count: number; readonly tell: (text: string) => void },
 ): Promise<void> {
   const endMs = performance.now() + count * MAX_MS_PER_POD;
   for (let at = 0; performance.now() < endMs; at += 1) {
-    await untilBusy(watched);
-    const gone = sizeOf(busyPodsGone(await watched.lines(), watched.asked));
-    if (gone >= count) return;
+    await untilBusy(tracker);
+    const terminated = podCountOf(drainOutcomesOf(await tracker.lines(), tracker.terminatedPods));
+    if (terminated >= count) return;
     const [why, act] = interruptions[at % interruptions.length]!;
-    tell(`${gone} busy pods had to go; next: ${why}; ${watched.summary}`);
-    watched.because(why);
-    await act(watched).catch((error: unknown) => tell(`  failed: ${String(error)}`));
+    tell(`${terminated} busy pods had to go; next: ${why}; ${tracker.summary}`);
+    tracker.setTerminationReason(why);
+    await act(tracker).catch((error: unknown) => tell(`  failed: ${String(error)}`));
   }
 }
 
 /** Waits until every pod has begun a task. */
-async function untilBusy(watched: Watched): Promise<void> {
-  for (const endMs = performance.now() + BUSY_WITHIN_MS; performance.now() < endMs;) {
-    const lines = await watched.lines();
-    const pods = watched.pods();
+async function untilBusy(tracker: ClusterTracker): Promise<void> {
+  for (const endMs = performance.now() + BUSY_TIMEOUT_MS; performance.now() < endMs;) {
+    const lines = await tracker.lines();
+    const pods = tracker.pods();
     const isBusy = (pod: string): boolean =>
       lines.some((line) => line.startsWith('began ') && line.includes(` ${pod} `));
     if (pods.length >= steadyPool().spec.replicas && pods.every(isBusy)) return;
@@ -102,6 +102,6 @@ async function untilBusy(watched: Watched): Promise<void> {
   }
 }
 
-function sizeOf(gone: ReadonlyMap<string, GonePods>): number {
-  return [...gone.values()].reduce((sum, { finished, handedBack }) => sum + finished + handedBack, 0);
+function podCountOf(terminated: ReadonlyMap<string, DrainOutcomes>): number {
+  return [...terminated.values()].reduce((sum, { finished, handedBack }) => sum + finished + handedBack, 0);
 }

@@ -1,9 +1,9 @@
 // The oracle of the cluster endurance tests. It checks that no task was lost, that no healthy Workflow failed, and that
 // a task ran again only if its pod had ended.
-import type { TaskMarks } from './ledger.ts';
+import type { TaskExecutions } from './ledger.ts';
 
 /** What became of one workflow. */
-export interface SeenWorkflow {
+export interface ObservedWorkflow {
   readonly name: string;
   /** Whether all its tasks are healthy, in which case it must succeed. */
   readonly isHealthy: boolean;
@@ -16,9 +16,9 @@ export interface SeenWorkflow {
 }
 
 /** Everything that was observed, once all Workflows have had time to end. */
-export interface Seen {
-  readonly workflows: readonly SeenWorkflow[];
-  readonly marks: ReadonlyMap<string, TaskMarks>;
+export interface Observations {
+  readonly workflows: readonly ObservedWorkflow[];
+  readonly marks: ReadonlyMap<string, TaskExecutions>;
   /** Pods that were terminated or killed, or whose container died at least once. */
   readonly endedPods: ReadonlySet<string>;
 }
@@ -32,7 +32,7 @@ export interface Verdict {
   readonly faults: readonly string[];
 }
 
-export function judge({ workflows, marks, endedPods }: Seen): Verdict {
+export function checkOutcomes({ workflows, marks, endedPods }: Observations): Verdict {
   const faults = workflows.flatMap(faultOf);
   let explainedRuns = 0;
   for (const { isHealthy, tasks } of workflows)
@@ -47,7 +47,7 @@ export function judge({ workflows, marks, endedPods }: Seen): Verdict {
 }
 
 /** What is wrong with the way in which a Workflow ended, if anything. */
-function faultOf({ name, isHealthy, outcome, message = '' }: SeenWorkflow): readonly string[] {
+function faultOf({ name, isHealthy, outcome, message = '' }: ObservedWorkflow): readonly string[] {
   if (outcome === undefined) return [`${name} did not end: ${message}`];
   if (isHealthy && outcome === 'Failed') return [`${name} is healthy and failed: ${message}`];
   return !isHealthy && outcome === 'Succeeded' ? [`${name} kills its workers and succeeded`] : [];

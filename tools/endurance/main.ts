@@ -4,7 +4,7 @@ import { durationText } from '../../scripts/command.ts';
 import { installPrerequisites } from '../test-run/prerequisites.ts';
 import { endureBeat } from './beat/endure-beat.ts';
 import { brokers, isBroker, isServer, servers } from './celery/broker.ts';
-import { endureCelery, type Endured } from './celery/endure-celery.ts';
+import { endureCelery, type EnduranceResult } from './celery/endure-celery.ts';
 import { endureCluster } from './endure-cluster.ts';
 import { interruptPods } from './interrupt-pods.ts';
 import { endureMemory } from './memory/endure-memory.ts';
@@ -13,7 +13,7 @@ import { parseOptions, usage, type EndureOptions } from './options.ts';
 /** The average time between two faults. A Celery worker needs some seconds to start. */
 const FAULT_INTERVAL_MS = 4_000;
 
-async function celery(options: EndureOptions): Promise<boolean> {
+async function runCeleryTest(options: EndureOptions): Promise<boolean> {
   const { minutes, tasks, seed, broker, interrupt, evidence } = options;
   if (!isBroker(broker)) {
     console.error(`--broker is ${broker}; there are: ${Object.keys(brokers).join(', ')}`);
@@ -36,7 +36,7 @@ async function celery(options: EndureOptions): Promise<boolean> {
   return ended.faults.length === 0;
 }
 
-function reportOf({ ended, deaths, explained, unsent, faults, parts, returns }: Endured): readonly string[] {
+function reportOf({ ended, deaths, explained, unsent, faults, parts, returns }: EnduranceResult): readonly string[] {
   const count = (origin: string): number => parts.filter((part) => part.origin === origin).length;
   const countdowns = parts.filter(({ origin, countdownMs }) => origin === 'Step' && countdownMs > 0).length;
   return [
@@ -51,7 +51,7 @@ function reportOf({ ended, deaths, explained, unsent, faults, parts, returns }: 
 
 function endure(options: EndureOptions): Promise<boolean> {
   if (options.isMemory) return endureMemory(options.minutes);
-  if (options.isCelery) return celery(options);
+  if (options.isCelery) return runCeleryTest(options);
   if (options.beat > 0) return endureBeat(options.beat);
   return options.interrupted > 0 ? interruptPods(options.interrupted) : endureCluster(options.minutes * 60_000);
 }

@@ -63,7 +63,7 @@ export function parseOptions(args: readonly string[]): EndureOptions | 'Help' | 
     });
     if (values.help) return 'Help';
     const { celery: isCelery, minutes = defaultMinutes(values), tasks, seed, interrupted, beat, ...words } = values;
-    const error = wrongNumber({ minutes, tasks, seed, interrupted, beat });
+    const error = describeInvalidNumber({ minutes, tasks, seed, interrupted, beat });
     if (error !== undefined) return { error };
     const { broker, interrupt, evidence } = words;
     return {
@@ -88,7 +88,7 @@ function defaultMinutes({ celery, memory }: { readonly celery: boolean; readonly
   return celery ? '5' : '120';
 }
 
-function wrongNumber(numbers: Readonly<Record<string, string | undefined>>): string | undefined {
+function describeInvalidNumber(numbers: Readonly<Record<string, string | undefined>>): string | undefined {
   const wrong = Object.entries(numbers).find(([, text = '1']) => !/^[1-9]\d*$/.test(text));
   return wrong && `--${wrong[0]} is ${String(wrong[1])}; give a whole number from 1`;
 }

@@ -19,7 +19,7 @@ export function evictingMillicores(allocatable: string, pods: readonly PodOnNode
   const requests = others.flatMap(({ spec }) =>
     spec.containers.map(({ resources }) => resources?.requests?.cpu ?? '0'),
   );
-  return requests.reduce((left, request) => left - millicoresOf(request), millicoresOf(allocatable));
+  return requests.reduce((remaining, request) => remaining - millicoresOf(request), millicoresOf(allocatable));
 }
 
 function millicoresOf(quantity: string): number {

@@ -7,7 +7,7 @@ import { loadImages, openCluster } from '../cluster/cluster.ts';
 import { REPOSITORY } from '../cluster/folders.ts';
 import { buildImage } from '../cluster/image-archive.ts';
 import { OPERATOR_IMAGE, WORKER_IMAGE } from '../cluster/images.ts';
-import { RUN } from './load.ts';
+import { TASK_LOG_NAME } from './load.ts';
 
 export const NAMESPACE = 'endurance';
 export const POOL = 'workers';
@@ -32,7 +32,7 @@ export async function setUp(folder: string): Promise<Kubectl> {
   if (operator === undefined) throw new Error(`${OPERATOR_IMAGE} was not built`);
   await installArpeggio(cluster, kubectl, { namespaces: [NAMESPACE], operator });
   await kubectl.run(['delete', 'workflows,workerpools,taskqueues', '--all', '-n', NAMESPACE, '--wait']);
-  await redis(kubectl, 'DEL', `${NAMESPACE}:effects:${RUN}`);
+  await redisCli(kubectl, 'DEL', `${NAMESPACE}:effects:${TASK_LOG_NAME}`);
   await apply(kubectl, { kind: 'TaskQueue', metadata: { name: 'default' }, spec: {} }, poolOf(RELEASES[0], MAX_PODS), {
     kind: 'WorkerPool',
     metadata: { name: 'cannot-run' },
@@ -67,6 +67,6 @@ export async function apply(kubectl: Kubectl, ...objects: readonly object[]): Pr
 }
 
 /** Runs a command in the chart's Redis, to which the tasks write their log. */
-export function redis(kubectl: Kubectl, ...command: readonly string[]): Promise<string> {
+export function redisCli(kubectl: Kubectl, ...command: readonly string[]): Promise<string> {
   return kubectl.run(['exec', '-n', OPERATOR_NAMESPACE, 'arpeggio-redis-0', '--', 'redis-cli', ...command]);
 }

@@ -1,14 +1,14 @@
 // Tracks a cluster endurance test: it creates the Workflows, polls their statuses and the pool's pods with kubectl, and
 // remembers which pods ended and why. The test's oracle evaluates what it has collected.
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { isOver } from '../demo/observation.ts';
+import { hasEnded } from '../demo/observation.ts';
 import type { Kubectl } from '../demo/kubectl.ts';
-import type { AskedPod } from './busy-pods.ts';
-import type { Disturber } from './disturbances.ts';
-import type { Seen, SeenWorkflow } from './judge.ts';
-import { readMarks } from './ledger.ts';
-import { RUN, type Work } from './load.ts';
-import { apply, NAMESPACE, POOL, redis } from './setup.ts';
+import type { TerminatedPod } from './busy-pods.ts';
+import type { FaultContext } from './disturbances.ts';
+import type { Observations, ObservedWorkflow } from './judge.ts';
+import { parseTaskLog } from './ledger.ts';
+import { TASK_LOG_NAME, type PlannedWorkflow } from './load.ts';
+import { apply, NAMESPACE, POOL, redisCli } from './setup.ts';
 
 type Pod = {
   readonly metadata: {
@@ -20,15 +20,15 @@ type Pod = {
 };
 type Workflow = { readonly metadata: { readonly name: string }; readonly status?: WorkflowStatus };
 
-export class Watched implements Disturber {
+export class ClusterTracker implements FaultContext {
   readonly kubectl: Kubectl;
-  readonly #works = new Map<string, Work>();
+  readonly #planned = new Map<string, PlannedWorkflow>();
   readonly #statuses = new Map<string, WorkflowStatus>();
-  readonly #over = new Map<string, () => void>();
+  readonly #onEnd = new Map<string, () => void>();
   readonly #endedPods = new Set<string>();
-  readonly #asked = new Map<string, AskedPod>();
+  readonly #terminated = new Map<string, TerminatedPod>();
   #live: readonly string[] = [];
-  #why = '';
+  #terminationReason = '';
 
   constructor(kubectl: Kubectl) {
     this.kubectl = kubectl;
@@ -41,33 +41,33 @@ export class Watched implements Disturber {
   };
 
   /** The pods that were observed while they were terminating. */
-  get asked(): readonly AskedPod[] {
-    return [...this.#asked.values()];
+  get terminatedPods(): readonly TerminatedPod[] {
+    return [...this.#terminated.values()];
   }
 
   /** Sets the reason that is recorded for the pods that terminate from now on. */
-  because(why: string): void {
-    this.#why = why;
+  setTerminationReason(why: string): void {
+    this.#terminationReason = why;
   }
 
-  async create(work: Work): Promise<void> {
-    this.#works.set(work.name, work);
+  async create(work: PlannedWorkflow): Promise<void> {
+    this.#planned.set(work.name, work);
     await apply(this.kubectl, { kind: 'Workflow', metadata: { name: work.name }, spec: work.spec });
   }
 
-  readonly submit = async (work: Work): Promise<void> => {
-    const over = new Promise<void>((resolve) => this.#over.set(work.name, resolve));
+  readonly submit = async (work: PlannedWorkflow): Promise<void> => {
+    const finished = new Promise<void>((resolve) => this.#onEnd.set(work.name, resolve));
     await this.create(work);
-    await over;
+    await finished;
   };
 
   /** How many workflows have not ended. */
   get open(): number {
-    return [...this.#works.keys()].filter((name) => !isOver(this.#statuses.get(name))).length;
+    return [...this.#planned.keys()].filter((name) => !hasEnded(this.#statuses.get(name))).length;
   }
 
   get summary(): string {
-    return `${this.#works.size} workflows made, ${this.open} open, ${this.#live.length} pods`;
+    return `${this.#planned.size} workflows made, ${this.open} open, ${this.#live.length} pods`;
   }
 
   async poll(): Promise<void> {
@@ -85,29 +85,29 @@ export class Watched implements Disturber {
       .map(({ metadata }) => metadata.name);
     for (const { metadata, status = {} } of items) {
       this.#statuses.set(metadata.name, status);
-      if (isOver(status)) this.#over.get(metadata.name)?.();
+      if (hasEnded(status)) this.#onEnd.get(metadata.name)?.();
     }
   }
 
   #recordTermination({ name, deletionTimestamp, deletionGracePeriodSeconds = 0 }: Pod['metadata']): void {
-    if (deletionTimestamp === undefined || this.#asked.has(name)) return;
+    if (deletionTimestamp === undefined || this.#terminated.has(name)) return;
     const atMs = Date.parse(deletionTimestamp) - deletionGracePeriodSeconds * 1_000;
-    this.#asked.set(name, { name, atMs, why: this.#why });
+    this.#terminated.set(name, { name, atMs, why: this.#terminationReason });
   }
 
   /** The lines of the task log, in order. */
   async lines(): Promise<readonly string[]> {
-    return (await redis(this.kubectl, 'LRANGE', `${NAMESPACE}:effects:${RUN}`, '0', '-1')).split('\n');
+    return (await redisCli(this.kubectl, 'LRANGE', `${NAMESPACE}:effects:${TASK_LOG_NAME}`, '0', '-1')).split('\n');
   }
 
-  async seen(): Promise<Seen> {
+  async observations(): Promise<Observations> {
     await this.poll();
-    const workflows = [...this.#works.values()].map(({ name, isHealthy, tasks }): SeenWorkflow => {
+    const workflows = [...this.#planned.values()].map(({ name, isHealthy, tasks }): ObservedWorkflow => {
       const status = this.#statuses.get(name);
       const { message = '' } = status?.conditions?.find(({ type }) => type === 'Succeeded') ?? {};
       const outcome = status?.state === 'Succeeded' ? 'Succeeded' : 'Failed';
-      return { name, isHealthy, tasks, message, ...(isOver(status) ? { outcome } : {}) };
+      return { name, isHealthy, tasks, message, ...(hasEnded(status) ? { outcome } : {}) };
     });
-    return { workflows, marks: readMarks(await this.lines()), endedPods: this.#endedPods };
+    return { workflows, marks: parseTaskLog(await this.lines()), endedPods: this.#endedPods };
   }
 }

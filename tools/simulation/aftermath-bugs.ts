@@ -3,29 +3,29 @@ import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { smallWorld } from './exhaustive.ts';
 import type { FaultKind } from './kernel/faults.ts';
 import type { PlantedBug } from './planted-bug.ts';
-import { looseChain } from './recovery-bugs.ts';
+import { immutableChain } from './recovery-bugs.ts';
 import type { SeedOptions } from './seed-run.ts';
 
 /**
  * Planted bugs that a fault triggers, and that persist after it is over. They prove that the allowances for a fault end
  * in time: an allowance without an end would hide them.
  */
-export const aftermathBugs: Readonly<Record<string, PlantedBug>> = {
+export const afterFaultBugs: Readonly<Record<string, PlantedBug>> = {
   deafAfterReconnect: {
     what: 'after a reconnect, the operator finds results only by its sweep',
     within: 40,
-    options: { ...troubledAtFirst('SubscriberCut'), ports: deafAfterReconnect },
+    options: { ...withEarlyFaults('SubscriberCut'), ports: deafAfterReconnect },
   },
   waryAfterFailure: {
     what: 'once a call to Redis has failed, every change of a run waits for a second',
     within: 40,
-    options: { ...troubledAtFirst('RequestLost'), ports: waryAfterFailure },
+    options: { ...withEarlyFaults('RequestLost'), ports: waryAfterFailure },
   },
 };
 
 /** A world with a chain that keeps running long after the last fault. */
-function troubledAtFirst(kind: FaultKind): SeedOptions {
-  return smallWorld(looseChain(30), { strengths: new Map([[kind, 0.2]]), faultsEndMs: 15_000, taskMs: 2_000 });
+function withEarlyFaults(kind: FaultKind): SeedOptions {
+  return smallWorld(immutableChain(30), { strengths: new Map([[kind, 0.2]]), faultsEndMs: 15_000, taskMs: 2_000 });
 }
 
 function deafAfterReconnect(ports: RunPorts): RunPorts {

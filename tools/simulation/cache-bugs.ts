@@ -7,7 +7,7 @@ import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { sequentialCalls, equalCalls, shiftedBatches, unequalCalls } from './canvas/written-maps.ts';
 import { smallWorld } from './exhaustive.ts';
 import type { PlantedBug } from './planted-bug.ts';
-import { replaced } from './replaced.ts';
+import { patchMethod } from './replaced.ts';
 
 const [sequential, slow] = [smallWorld(sequentialCalls), { taskMs: 1_500, workers: 3 }];
 const lossy = smallWorld(sequentialCalls, { strengths: new Map([['AnswerLost', 0.15]]), faultsEndMs: 60_000 });
@@ -20,19 +20,19 @@ export const cacheBugs: Readonly<Record<string, PlantedBug>> = {
   everFresh: {
     what: 'an entry of the cache is used after its ttl',
     within: 20,
-    options: { ...sequential, spoil: everFresh },
+    options: { ...sequential, spoil: ignoreTtl },
   },
   keepsNothing: {
     what: 'results are not written to the cache',
     within: 20,
-    options: { ...sequential, spoil: () => spoilt('put', (keep) => keep([])) },
+    options: { ...sequential, spoil: () => patchCacheStore('put', (keep) => keep([])) },
   },
   equalCallsRace: {
     what: 'a call is sent although an equal one is in flight',
     within: 20,
     options: {
       ...smallWorld(equalCalls, slow),
-      spoil: () => replaced(SharedCalls.prototype, 'senderOf', () => () => undefined),
+      spoil: () => patchMethod(SharedCalls.prototype, 'senderOf', () => () => undefined),
     },
   },
   anyCallHolds: {
@@ -45,13 +45,13 @@ export const cacheBugs: Readonly<Record<string, PlantedBug>> = {
     within: 20,
     options: {
       ...smallWorld(shiftedBatches),
-      spoil: () => replaced(ItemSorter.prototype, 'groupsOf', () => () => ({})),
+      spoil: () => patchMethod(ItemSorter.prototype, 'groupsOf', () => () => ({})),
     },
   },
   hitsComeFirst: {
     what: 'the results of a map stand in the order of its batches, and not of its items',
     within: 20,
-    options: { ...smallWorld(shiftedBatches), spoil: () => replaced(Grouping.prototype, 'ranges', () => byMember) },
+    options: { ...smallWorld(shiftedBatches), spoil: () => patchMethod(Grouping.prototype, 'ranges', () => byMember) },
   },
   wrongEntry: {
     what: 'after an answer was lost, the cache gives the entry that it gave before',
@@ -60,11 +60,11 @@ export const cacheBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-function spoilt<Name extends 'find' | 'put'>(
+function patchCacheStore<Name extends 'find' | 'put'>(
   name: Name,
   instead: (real: CacheStore[Name], ...args: Parameters<CacheStore[Name]>) => unknown,
 ): () => void {
-  return replaced(MemoryCacheStore.prototype, name, (real) => {
+  return patchMethod(MemoryCacheStore.prototype, name, (real) => {
     return function (this: MemoryCacheStore, ...args: Parameters<CacheStore[Name]>) {
       return instead(real.bind(this) as CacheStore[Name], ...args);
     } as MemoryCacheStore[Name];
@@ -75,12 +75,12 @@ function* byMember(this: Grouping): ReturnType<Grouping['ranges']> {
   for (let nth = 0; nth < this.count; nth += 1) yield { nth, from: 0, count: this.sizeOf(nth) };
 }
 
-function everFresh(): () => void {
+function ignoreTtl(): () => void {
   const undo = [
-    spoilt('put', (keep, entries) => keep(entries.map((entry) => ({ ...entry, ttlMs: Infinity })))),
-    spoilt('find', (find, asked, run) =>
+    patchCacheStore('put', (keep, entries) => keep(entries.map((entry) => ({ ...entry, ttlMs: Infinity })))),
+    patchCacheStore('find', (find, lookups, run) =>
       find(
-        asked.map((each) => ({ ...each, maxAgeMs: Infinity })),
+        lookups.map((each) => ({ ...each, maxAgeMs: Infinity })),
         run,
       ),
     ),
@@ -91,7 +91,7 @@ function everFresh(): () => void {
 /** Makes all calls that are in flight or waiting share one cache key. */
 function anyCallHolds(): () => void {
   const undo = (['senderOf', 'sent', 'ended', 'watch'] as const).map((name) =>
-    replaced(SharedCalls.prototype, name, (real) => {
+    patchMethod(SharedCalls.prototype, name, (real) => {
       return function (this: SharedCalls, key: string, ...rest: unknown[]) {
         if (name !== 'senderOf') Reflect.apply(real, this, [key, ...rest]);
         return Reflect.apply(real, this, ['', ...rest]) as never;
@@ -104,8 +104,8 @@ function anyCallHolds(): () => void {
 function wrongEntry(ports: RunPorts): RunPorts {
   const { store } = ports.cache;
   let [last, hasFailed]: [Awaited<ReturnType<CacheStore['find']>>[number], boolean] = [undefined, false];
-  const find: CacheStore['find'] = async (asked, run) => {
-    const found = await store.find(asked, run).catch((error: unknown) => {
+  const find: CacheStore['find'] = async (lookups, run) => {
+    const found = await store.find(lookups, run).catch((error: unknown) => {
       hasFailed = true;
       throw error;
     });
@@ -113,11 +113,11 @@ function wrongEntry(ports: RunPorts): RunPorts {
     last = found.findLast((each) => each !== undefined) ?? last;
     return found;
   };
-  const spoiltStore = {
+  const faultyStore = {
     find,
     peek: store.peek.bind(store),
     put: store.put.bind(store),
     dropValues: store.dropValues.bind(store),
   };
-  return { ...ports, cache: { ...ports.cache, store: spoiltStore } };
+  return { ...ports, cache: { ...ports.cache, store: faultyStore } };
 }

@@ -4,18 +4,18 @@ import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
 import type { PlantedBug } from './planted-bug.ts';
-import { withDrains, type Swarm } from './swarm.ts';
-import { replaced } from './replaced.ts';
+import { withDrains, type SwarmConfig } from './swarm.ts';
+import { patchMethod } from './replaced.ts';
 
 /**
  * Planted bugs, which the simulation must detect, in deciding which tasks are blamed when a worker dies. Each one
  * patches a method of the in-memory broker.
  */
-export const deathBugs: Readonly<Record<string, PlantedBug>> = {
+export const workerDeathBugs: Readonly<Record<string, PlantedBug>> = {
   neighboursPay: {
     what: 'whoever was there when a worker died is taken to be the reason',
     within: 20,
-    options: { kinds: [], swarm: withGreedy, spoil: neighboursPay },
+    options: { kinds: [], swarm: withGreedy, spoil: blameAllTasks },
   },
   poolForgetsDeaths: {
     what: 'in a pool, no death of a worker is counted',
@@ -29,58 +29,58 @@ export const deathBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-const calm = { isCelery: false, pool: undefined, workers: 1, deletes: 0, cancels: 0, suspends: 0, deadlines: 0 };
+const undisturbed = { isCelery: false, pool: undefined, workers: 1, deletes: 0, cancels: 0, suspends: 0, deadlines: 0 };
 
 /** Tasks run concurrently, and some run their worker out of memory. */
-function withGreedy(drawn: Swarm): Swarm {
+function withGreedy(drawn: SwarmConfig): SwarmConfig {
   drawn.strengths.set('TaskGreedy', 0.2);
-  return { ...drawn, ...calm, slots: 4, size: { ...drawn.size, wide: 8 } };
+  return { ...drawn, ...undisturbed, slots: 4, size: { ...drawn.size, wide: 8 } };
 }
 
 /** The pool keeps its pods, so none is removed before its death is counted. */
-function withGreedyInPool(drawn: Swarm): Swarm {
+function withGreedyInPool(drawn: SwarmConfig): SwarmConfig {
   const steady = {
     minReplicas: 1,
     maxReplicas: 1,
     concurrency: 1,
     edits: 0,
     pause: undefined,
-    releasesAtMs: undefined,
+    rolloutAtMs: undefined,
   };
   return { ...withGreedy(drawn), pool: drawn.pool && { ...drawn.pool, ...steady } };
 }
 
-function drained(drawn: Swarm): Swarm {
+function drained(drawn: SwarmConfig): SwarmConfig {
   drawn.strengths.set('PodDrained', 20);
-  return withDrains({ ...drawn, ...calm });
+  return withDrains({ ...drawn, ...undisturbed });
 }
 
-function neighboursPay(): () => void {
-  return replaced(
+function blameAllTasks(): () => void {
+  return patchMethod(
     MemoryBroker.prototype,
     'requeueFromDeadWorkers',
-    (restoreGone) =>
+    (original) =>
       function (this: MemoryBroker, podUid, end = 'Died') {
-        if (end === 'Stopped') return restoreGone.call(this, podUid, end);
-        const gone = this.heldWithTagPrefix(workerTagPrefix(`${podUid}.`).slice(0, -1));
-        for (const { tag, queue, text } of gone) {
+        if (end === 'Stopped') return original.call(this, podUid, end);
+        const held = this.heldWithTagPrefix(workerTagPrefix(`${podUid}.`).slice(0, -1));
+        for (const { tag, queue, text } of held) {
           this.release(tag);
           const marked = markLost(text, { isDeath: true }) ?? text;
           void this.publish([{ queue, priority: messagePriority(text), text: marked }]);
         }
-        return Promise.resolve(gone.length);
+        return Promise.resolve(held.length);
       },
   );
 }
 
 /** Makes the broker assume that every worker that disappears has ended in this way. */
 function endingAs(end: WorkerEnd): () => void {
-  return replaced(
+  return patchMethod(
     MemoryBroker.prototype,
     'requeueFromDeadWorkers',
-    (restoreGone) =>
+    (original) =>
       function (this: MemoryBroker, podUid) {
-        return restoreGone.call(this, podUid, end);
+        return original.call(this, podUid, end);
       },
   );
 }

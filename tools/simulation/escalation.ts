@@ -1,7 +1,7 @@
 // Configures the simulated worlds in which retries go to a separate queue (`escalateTo`), whose workers may be few,
 // slow or paused.
 import type { CanvasSize } from './canvas/random-canvas.ts';
-import type { Chance } from './kernel/chance.ts';
+import type { SeededRandom } from './kernel/chance.ts';
 
 /** The settings of the queue for retries. Times are in milliseconds. */
 export interface Escalation {
@@ -16,12 +16,12 @@ export interface Escalation {
 }
 
 /** The part of a world's configuration that these functions read. */
-interface Drawn {
+interface BaseConfig {
   readonly size: CanvasSize;
   readonly pool?: object | undefined;
 }
 
-type Escalating<World extends Drawn> = World & { readonly escalation?: Escalation };
+type Escalating<World extends BaseConfig> = World & { readonly escalation?: Escalation };
 
 /** The fraction of the worlds without a pool that have a queue for retries. */
 const escalationFraction = 0.05;
@@ -29,12 +29,12 @@ const escalationFraction = 0.05;
 const wideFraction = 0.1;
 
 /** Gives a few worlds a queue for retries, which is small, slow, created late or paused. */
-export function withEscalation<World extends Drawn>(chance: Chance, drawn: World): Escalating<World> {
-  return drawn.pool === undefined && chance.happens(escalationFraction) ? escalating(chance, drawn) : drawn;
+export function maybeWithEscalation<World extends BaseConfig>(chance: SeededRandom, drawn: World): Escalating<World> {
+  return drawn.pool === undefined && chance.happens(escalationFraction) ? withRetryQueue(chance, drawn) : drawn;
 }
 
 /** Adds a queue for retries to the configuration of a world. */
-export function escalating<World extends Drawn>(chance: Chance, drawn: World): Escalating<World> {
+export function withRetryQueue<World extends BaseConfig>(chance: SeededRandom, drawn: World): Escalating<World> {
   const escalation = {
     workers: chance.between(1, 2),
     slowness: chance.pick([1, 1, 4]),

@@ -6,9 +6,9 @@ import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import type { PlantedBug } from './planted-bug.ts';
-import { looseChain } from './recovery-bugs.ts';
+import { immutableChain } from './recovery-bugs.ts';
 import { namespace } from './surroundings.ts';
-import type { Swarm } from './swarm.ts';
+import type { SwarmConfig } from './swarm.ts';
 
 /**
  * Planted bugs, which the simulation must detect, in leader election, in fencing, and in what a leader writes to the
@@ -18,12 +18,12 @@ export const leaderBugs: Readonly<Record<string, PlantedBug>> = {
   deafLeader: {
     what: 'a renewal that fails counts as one: whoever lost its Lease leads on',
     within: 200,
-    options: { kinds: ['OperatorPause', 'TwoLeaders'], swarm: underLease, lease: deafLease },
+    options: { kinds: ['OperatorPause', 'TwoLeaders'], swarm: withLease, lease: ignoreFailedRenewals },
   },
   unfenced: {
     what: 'whoever has lost its Lease and does not know yet decides with the fence of its successor',
     within: 500,
-    options: { kinds: [], swarm: oftenTwo, canvases: [looseChain(30)], ports: unfenced },
+    options: { kinds: [], swarm: withFrequentLeaseLoss, canvases: [immutableChain(30)], ports: unfenced },
   },
   eventPerTask: {
     what: 'an event tells of each task that has ended',
@@ -32,23 +32,23 @@ export const leaderBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-function underLease(drawn: Swarm): Swarm {
+function withLease(drawn: SwarmConfig): SwarmConfig {
   return { ...drawn, hasLease: true, operators: 2, taskMs: 300 };
 }
 
 /** The Lease is deleted repeatedly while a run changes all the time. */
-function oftenTwo(drawn: Swarm): Swarm {
-  const strengths: Swarm['strengths'] = new Map([['TwoLeaders', 6]]);
-  return { ...underLease(drawn), strengths, taskMs: 100, faultsEndMs: 2_000, pool: undefined };
+function withFrequentLeaseLoss(drawn: SwarmConfig): SwarmConfig {
+  const strengths: SwarmConfig['strengths'] = new Map([['TwoLeaders', 6]]);
+  return { ...withLease(drawn), strengths, taskMs: 100, faultsEndMs: 2_000, pool: undefined };
 }
 
-function deafLease(lease: Lease): Lease {
+function ignoreFailedRenewals(lease: Lease): Lease {
   const renew = (): Promise<boolean> =>
     lease.renew().then(
       () => true,
       () => true,
     );
-  return replaced(lease, { renew });
+  return withMethods(lease, { renew });
 }
 
 function unfenced(ports: RunPorts): RunPorts {
@@ -56,10 +56,10 @@ function unfenced(ports: RunPorts): RunPorts {
   // Higher than any fence that is issued, so the write is never refused.
   const advance = (run: RunKey, request: AdvanceRequest): Promise<AdvanceResponse> =>
     store.advance(run, { ...request, fence: request.fence + 1_000_000 });
-  return { ...ports, store: replaced<RunStore>(store, { advance }) };
+  return { ...ports, store: withMethods<RunStore>(store, { advance }) };
 }
 
-interface Shown extends KubeObject {
+interface WorkflowObject extends KubeObject {
   readonly status?: { readonly done?: number };
 }
 
@@ -67,7 +67,7 @@ function eventPerTask(client: KubeClient): KubeClient {
   const reported = new Map<string, number>();
   const writeEventsFor = async (name: string): Promise<void> => {
     const path = objectPath(resources.workflows, { namespace, name });
-    const { metadata, status } = JSON.parse(await client.call({ method: 'GET', path })) as Shown;
+    const { metadata, status } = JSON.parse(await client.call({ method: 'GET', path })) as WorkflowObject;
     const { uid = '' } = metadata;
     const done = status?.done ?? 0;
     for (let nth = reported.get(uid) ?? 0; nth < done; nth += 1) {
@@ -77,12 +77,12 @@ function eventPerTask(client: KubeClient): KubeClient {
     reported.set(uid, done);
   };
   const call = async (request: KubeRequest): Promise<string> => {
-    const answer = await client.call(request);
+    const response = await client.call(request);
     const [, name] = /\/workflows\/([^/]+)\/status$/.exec(request.path) ?? [];
     if (name !== undefined) void writeEventsFor(name).catch(() => undefined);
-    return answer;
+    return response;
   };
-  return replaced(client, { call });
+  return withMethods(client, { call });
 }
 
 function anEvent(name: string, regarding: object): object {
@@ -94,8 +94,8 @@ function anEvent(name: string, regarding: object): object {
 }
 
 /** Returns a proxy of the object in which some methods are replaced. */
-function replaced<T extends object>(whole: T, methods: Partial<T>): T {
-  return new Proxy(whole, {
+function withMethods<T extends object>(original: T, methods: Partial<T>): T {
+  return new Proxy(original, {
     get: (target, name) => {
       const value: unknown = Reflect.get(methods, name) ?? Reflect.get(target, name);
       return typeof value === 'function' ? (value.bind(target) as unknown) : value;

@@ -5,30 +5,30 @@ import { slotStateAt } from '#core/workflow/state/slots.ts';
 import type { RunStore } from '#io/runs/run-store.ts';
 
 /** Wraps a store, so that its responses have lengths in place of the results that are longer than `maxLength`. */
-export function leavingStore(store: RunStore, maxLength = 0): RunStore {
+export function lengthsOnlyStore(store: RunStore, maxLength = 0): RunStore {
   return new Proxy(store, {
     get: (target, name) => {
       const member: unknown = Reflect.get(target, name);
       if (typeof member !== 'function') return member;
       return (...args: unknown[]): unknown => {
-        const answer: unknown = Reflect.apply(member, target, args);
-        return answer instanceof Promise ? answer.then((value: unknown) => withLengths(value, maxLength)) : answer;
+        const response: unknown = Reflect.apply(member, target, args);
+        return response instanceof Promise ? response.then((value: unknown) => withLengths(value, maxLength)) : response;
       };
     },
   });
 }
 
 /** Replaces long results by their lengths in any response: a run, or an object that has one as `stored`. */
-export function withLengths(answer: unknown, maxLength = 0): unknown {
-  if (typeof answer !== 'object' || answer === null) return answer;
-  if ('stored' in answer) return { ...answer, stored: withLengths(answer.stored, maxLength) };
-  return 'kept' in answer ? leftRun(answer as StoredRun, maxLength) : answer;
+export function withLengths(response: unknown, maxLength = 0): unknown {
+  if (typeof response !== 'object' || response === null) return response;
+  if ('stored' in response) return { ...response, stored: withLengths(response.stored, maxLength) };
+  return 'kept' in response ? runWithLengths(response as StoredRun, maxLength) : response;
 }
 
-function leftRun(run: StoredRun, maxLength: number): StoredRun {
+function runWithLengths(run: StoredRun, maxLength: number): StoredRun {
   const kept = [...run.kept].map(([at, text]) => {
-    const isLeft = typeof text === 'string' && text.length > maxLength;
-    return [at, isLeft && slotStateAt(run.slots, at) === 'Succeeded' ? text.length : text] as const;
+    const isTooLong = typeof text === 'string' && text.length > maxLength;
+    return [at, isTooLong && slotStateAt(run.slots, at) === 'Succeeded' ? text.length : text] as const;
   });
   return { ...run, kept: new Map(kept) };
 }

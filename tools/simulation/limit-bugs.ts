@@ -7,7 +7,7 @@ import type { PlantedBug } from './planted-bug.ts';
  * Planted bugs, which the simulation must detect, in the limits of a run: its timers, `maxParallel`, `suspend` and
  * backpressure.
  */
-export const limitBugs: Readonly<Record<string, PlantedBug>> = {
+export const runLimitBugs: Readonly<Record<string, PlantedBug>> = {
   earlyTimer: {
     what: 'a timer goes off 400 ms early, and whoever set it believes that its time has come',
     within: 300,
@@ -39,7 +39,7 @@ export const limitBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-const aheadMs = 400;
+const timerErrorMs = 400;
 
 function earlyTimer(ports: RunPorts): RunPorts {
   const { clock } = ports;
@@ -48,11 +48,11 @@ function earlyTimer(ports: RunPorts): RunPorts {
     ...ports,
     clock: {
       ...clock,
-      nowMs: () => (clock.nowMs() === believedAtMs ? believedAtMs + aheadMs : clock.nowMs()),
+      nowMs: () => (clock.nowMs() === believedAtMs ? believedAtMs + timerErrorMs : clock.nowMs()),
       // Shorter timers are left unchanged, because they would fire over and over.
       after: (delayMs, call) =>
-        clock.after(delayMs > aheadMs ? delayMs - aheadMs : delayMs, () => {
-          if (delayMs > aheadMs) believedAtMs = clock.nowMs();
+        clock.after(delayMs > timerErrorMs ? delayMs - timerErrorMs : delayMs, () => {
+          if (delayMs > timerErrorMs) believedAtMs = clock.nowMs();
           call();
         }),
     },
@@ -61,7 +61,7 @@ function earlyTimer(ports: RunPorts): RunPorts {
 
 function lateTimer(ports: RunPorts): RunPorts {
   const { clock } = ports;
-  return { ...ports, clock: { ...clock, after: (delayMs, call) => clock.after(delayMs + aheadMs, call) } };
+  return { ...ports, clock: { ...clock, after: (delayMs, call) => clock.after(delayMs + timerErrorMs, call) } };
 }
 
 function oneTooMany(settings: RunSettings): RunSettings {

@@ -3,16 +3,16 @@
 import { ReferenceList } from '#core/workflow/values/reference-list.ts';
 import type { Canvas, Element, MapElement, Task } from './canvas/canvas.ts';
 import type { PlantedBug } from './planted-bug.ts';
-import { replaced } from './replaced.ts';
+import { patchMethod } from './replaced.ts';
 import type { SeedOptions } from './seed-run.ts';
 
-const alone = { link: [], linkError: [] } as const;
+const noHandlers = { link: [], linkError: [] } as const;
 
 /** A task with a large result. In these worlds, five such results do not fit into a message. */
 function task(name: string, more: Partial<Task> = {}): Task {
   const call = { args: [], kwargs: '{}', immutable: false };
   return {
-    ...alone,
+    ...noHandlers,
     ...call,
     kind: 'task',
     task: name,
@@ -22,11 +22,11 @@ function task(name: string, more: Partial<Task> = {}): Task {
   };
 }
 
-const map = (more: Omit<MapElement, 'kind' | keyof typeof alone>): Element => ({ ...alone, kind: 'map', ...more });
+const map = (more: Omit<MapElement, 'kind' | keyof typeof noHandlers>): Element => ({ ...noHandlers, kind: 'map', ...more });
 const inBatches = (over: MapElement['over'], name: string): Element =>
   map({ over, isBare: true, batch: 3, each: task(name, { batched: 'Whole' }) });
 const chainOf = (...members: readonly Element[]): Canvas => ({
-  root: { ...alone, kind: 'chain', members },
+  root: { ...noHandlers, kind: 'chain', members },
   finally: [],
 });
 const flaky = { outcomes: ['fails', 'succeeds'] } as const;
@@ -39,7 +39,7 @@ const canvases: readonly Canvas[] = [
   ),
   chainOf(inBatches(14, 'load'), inBatches('input', 'embed'), task('train')),
   chainOf({
-    ...{ ...alone, kind: 'chord' },
+    ...{ ...noHandlers, kind: 'chord' },
     header: [task('first'), map({ over: 3, each: map({ over: 3, each: task('inner') }) }), task('last')],
     body: task('body', { countdownMs: 2_000 }),
   }),
@@ -58,7 +58,7 @@ export const listBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       ...withLongLists,
       spoil: () =>
-        replaced(ReferenceList.prototype, 'addRetained', (real) => {
+        patchMethod(ReferenceList.prototype, 'addRetained', (real) => {
           return function (this: ReferenceList, slot: number, length: number) {
             for (let times = slot % 7 === 0 ? 2 : 1; times > 0; times -= 1) real.call(this, slot, length);
           };

@@ -3,18 +3,18 @@
 import { parseArgs } from 'node:util';
 import { kindOf } from './kernel/faults.ts';
 import { setTraps } from './kernel/traps.ts';
-import { checkPropertiesAfresh } from '../test-run/fresh-properties.ts';
+import { checkPropertiesWithNewSeed } from '../test-run/fresh-properties.ts';
 import { families } from './families.ts';
 import { plantedBugs } from './planted-bugs.ts';
 import { runSeeds } from './many-seeds.ts';
-import { busyPodsGone, neverMet, SEEDS_THAT_MEET_ALL } from './oracle/coverage.ts';
+import { countStoppedBusyPods, findUncovered, SEEDS_FOR_FULL_COVERAGE } from './oracle/coverage.ts';
 import type { Tally } from './report.ts';
 import { runScheduleYears } from './schedules/many-years.ts';
 import { runSeed } from './seed-run.ts';
 import { optionsOf } from './seed-share.ts';
 import { firstFreshSeed } from './seeds.ts';
-import { shrunkScript } from './shrink.ts';
-import { strictnessText, tooSeldomChecked } from './strictness.ts';
+import { shrinkFaults } from './shrink.ts';
+import { formatStrictness, findUndercheckedInvariants } from './strictness.ts';
 
 const usage = `usage: npm run simulate -- [options]
   --seeds N     how many seeds (default 10000)
@@ -42,7 +42,7 @@ const { bug, forgets, interrupted, canvases, graphs, cached, costs, keys, family
 const pools = values.pools || interrupted;
 if (bug !== undefined && plantedBugs[bug] === undefined) failUsage(`no bug is ${bug}`);
 if (family !== undefined && families[family] === undefined) failUsage(`no family is ${family}`);
-const operators = values.operators === undefined ? undefined : whole('operators', values.operators);
+const operators = values.operators === undefined ? undefined : positiveInteger('operators', values.operators);
 const planted = optionsOf({
   bug,
   forgets,
@@ -72,13 +72,13 @@ const worldFlags = [
 if (values.help) console.log(usage);
 else if (values.properties) await checkProperties();
 else if (values.years !== undefined)
-  process.exitCode = (await runScheduleYears(whole('from', values.from), whole('years', values.years))) ? 0 : 1;
-else if (values.seed !== undefined) await showSeed(whole('seed', values.seed), values.trace, values.only);
-else await runMany(whole('seeds', values.seeds), whole('from', values.from), whole('threads', values.threads));
+  process.exitCode = (await runScheduleYears(positiveInteger('from', values.from), positiveInteger('years', values.years))) ? 0 : 1;
+else if (values.seed !== undefined) await showSeed(positiveInteger('seed', values.seed), values.trace, values.only);
+else await runMany(positiveInteger('seeds', values.seeds), positiveInteger('from', values.from), positiveInteger('threads', values.threads));
 if (process.argv.length === 2) await checkProperties();
 
 async function checkProperties(): Promise<void> {
-  if (!(await checkPropertiesAfresh())) process.exitCode = 1;
+  if (!(await checkPropertiesWithNewSeed())) process.exitCode = 1;
 }
 
 function readOptions() {
@@ -113,13 +113,13 @@ function readOptions() {
   }
 }
 
-function whole(option: string, text: string): number {
+function positiveInteger(option: string, text: string): number {
   return /^[1-9]\d*$/.test(text) ? Number(text) : failUsage(`--${option} is ${text}; give a whole number from 1`);
 }
 
 async function runMany(count: number, from: number, threads: number): Promise<void> {
-  const again = `the same worlds again: npm run simulate -- --from ${from} --seeds ${count}${worldFlags}`;
-  console.log(again);
+  const repeatHint = `the same worlds again: npm run simulate -- --from ${from} --seeds ${count}${worldFlags}`;
+  console.log(repeatHint);
   const begunMs = performance.now();
   let printedAtMs = begunMs;
   let shown = 0;
@@ -147,21 +147,21 @@ async function runMany(count: number, from: number, threads: number): Promise<vo
     },
   });
   showTally(tally);
-  console.log(`\n${strictnessText(tally)}`);
+  console.log(`\n${formatStrictness(tally)}`);
   await showFailures(tally.failures);
   const { seeds, failures } = tally;
   // Only a run with all kinds of worlds can be expected to cover everything.
   const gaps = worldFlags === '' ? gapsOf(tally) : [];
-  console.log(['', ...gaps, again].join('\n'));
+  console.log(['', ...gaps, repeatHint].join('\n'));
   console.log(`${seeds - failures.length} of ${seeds} seeds kept every promise; ${rateOf(seeds, begunMs)} seeds/s`);
   process.exitCode = failures.length === 0 && seeds === count && gaps.length === 0 ? 0 : 1;
 }
 
 /** Lists what a large run should have covered or checked, but did not. In a small run, gaps may be chance. */
 function gapsOf(tally: Tally): readonly string[] {
-  if (tally.seeds < SEEDS_THAT_MEET_ALL) return [];
-  const untried = neverMet(tally.faults, tally.coverage);
-  const unchecked = tooSeldomChecked(tally);
+  if (tally.seeds < SEEDS_FOR_FULL_COVERAGE) return [];
+  const untried = findUncovered(tally.faults, tally.coverage);
+  const unchecked = findUndercheckedInvariants(tally);
   return [...untried.map((each) => `never met: ${each}`), ...unchecked.map((each) => `checked too seldom: ${each}`)];
 }
 
@@ -177,24 +177,24 @@ function rateOf(seeds: number, begunMs: number): string {
   return ((seeds / (performance.now() - begunMs)) * 1_000).toFixed(0);
 }
 
-function showTally({ seeds, happenings, virtualMs, faults, coverage }: Tally): void {
+function showTally({ seeds, eventCount: happenings, virtualMs, faults, coverage }: Tally): void {
   const sorted = (counts: Readonly<Record<string, number>>): [string, number][] =>
     Object.entries(counts).sort(([, a], [, b]) => b - a);
   console.log('\nfaults that struck');
   for (const [kind, times] of sorted(faults)) console.log(`  ${String(times).padStart(9)}  ${kind}`);
   console.log('\nstates and what came of them');
   for (const [pair, times] of sorted(coverage)) console.log(`  ${String(times).padStart(9)}  ${pair}`);
-  const { all, done } = busyPodsGone(coverage);
+  const { all, done } = countStoppedBusyPods(coverage);
   if (all > 0) console.log(`\n${all} busy pods had to go: ${done} finished their tasks, those of the others ran again`);
-  const never = neverMet(faults, coverage);
+  const never = findUncovered(faults, coverage);
   if (never.length > 0) console.log(`\nnever met: ${never.join(', ')}`);
   const perSeed = (happenings / Math.max(1, seeds)).toFixed(0);
   console.log(`\n${perSeed} happenings a seed, ${(virtualMs / 3_600_000).toFixed(1)} hours of virtual time in all`);
 }
 
 async function showFailure(seed: number, violation: string): Promise<void> {
-  const { struck } = await trapped(() => runSeed(seed, planted));
-  const script = await trapped(() => shrunkScript(seed, struck, planted));
+  const { struck } = await withTraps(() => runSeed(seed, planted));
+  const script = await withTraps(() => shrinkFaults(seed, struck, planted));
   console.log(`\nseed ${seed} breaks a promise\n  ${violation}`);
   console.log(`  with ${script.length === 0 ? 'no fault at all' : `${script.length} of its ${struck.length} faults:`}`);
   for (const key of script) console.log(`    ${key}`);
@@ -213,10 +213,10 @@ async function showSeed(seed: number, isTraced: boolean, only: string | undefine
   const script = only === undefined ? undefined : new Set(only.split(',').filter((key) => key !== ''));
   const tell = (atMs: number, who: string, what: string): void =>
     console.log(`${(atMs / 1_000).toFixed(4).padStart(10)} s  ${who.padEnd(11)} ${what}`);
-  const varied = values.variant === undefined ? planted : { ...planted, variant: whole('variant', values.variant) };
-  const result = await trapped(() => runSeed(seed, { ...varied, only: script, tell: isTraced ? tell : undefined }));
+  const varied = values.variant === undefined ? planted : { ...planted, variant: positiveInteger('variant', values.variant) };
+  const result = await withTraps(() => runSeed(seed, { ...varied, only: script, tell: isTraced ? tell : undefined }));
   for (const { key, atMs } of result.struck) console.log(`fault ${key} at ${(atMs / 1_000).toFixed(4)} s`);
-  console.log(`hash ${result.hash.toString(16)}, ${result.happenings} happenings`);
+  console.log(`hash ${result.hash.toString(16)}, ${result.eventCount} happenings`);
   console.log(result.violation ?? 'every promise was kept');
   process.exitCode = result.violation === undefined ? 0 : 1;
 }
@@ -226,7 +226,7 @@ function failUsage(why: string): never {
   process.exit(2);
 }
 
-async function trapped<T>(call: () => Promise<T>): Promise<T> {
+async function withTraps<T>(call: () => Promise<T>): Promise<T> {
   const restore = setTraps();
   try {
     return await call();

@@ -1,9 +1,9 @@
 // Runs a range of simulation seeds in parallel threads, and merges their results into one tally.
-import { emptyTally, merge, type Tally } from './report.ts';
+import { emptyTally, mergeTallies, type Tally } from './report.ts';
 import type { SeedJob } from './seed-share.ts';
-import { inThread, newCounter } from './world-threads.ts';
+import { runInThread, newCounter } from './world-threads.ts';
 
-export interface ManySeeds {
+export interface RunSeedsOptions {
   readonly from: number;
   readonly count: number;
   /** The number of threads. Default 2. */
@@ -35,15 +35,15 @@ export interface ManySeeds {
 }
 
 /** Real time and randomness throw in the threads. */
-export async function runSeeds({ threads = 2, told, ...many }: ManySeeds): Promise<Tally> {
-  const whole = emptyTally();
+export async function runSeeds({ threads = 2, told, ...many }: RunSeedsOptions): Promise<Tally> {
+  const total = emptyTally();
   const taken = newCounter();
-  const usual = { endsAtFailure: false, twice: 0, forgets: false, pools: false, interrupted: false };
-  const job: SeedJob = { ...usual, canvases: false, graphs: false, isHealthy: false, ...many, taken };
+  const defaults = { endsAtFailure: false, twice: 0, forgets: false, pools: false, interrupted: false };
+  const job: SeedJob = { ...defaults, canvases: false, graphs: false, isHealthy: false, ...many, taken };
   const work = async (): Promise<void> => {
-    for await (const tally of inThread(job)) {
-      merge(whole, tally);
-      told?.(whole);
+    for await (const tally of runInThread(job)) {
+      mergeTallies(total, tally);
+      told?.(total);
     }
   };
   try {
@@ -52,5 +52,5 @@ export async function runSeeds({ threads = 2, told, ...many }: ManySeeds): Promi
     // If one thread has failed, this makes the others stop too.
     Atomics.store(taken, 0, many.count);
   }
-  return whole;
+  return total;
 }

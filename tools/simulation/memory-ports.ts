@@ -1,13 +1,13 @@
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
-import { leavingStore } from './leaving-store.ts';
+import { lengthsOnlyStore } from './leaving-store.ts';
 
-const nothing = { run: 0, namespace: 0, all: 0 };
+const zeroBudget = { run: 0, namespace: 0, all: 0 };
 
 /**
  * Gives a simulated operator no memory budget for results. It leaves every result in the run store, and fetches it only
  * when it is needed.
  */
-export function holdingNothing(ports: RunPorts): RunPorts {
-  return { ...ports, store: leavingStore(ports.store), memory: new RunsMemory({ held: nothing }) };
+export function withoutCachedResults(ports: RunPorts): RunPorts {
+  return { ...ports, store: lengthsOnlyStore(ports.store), memory: new RunsMemory({ held: zeroBudget }) };
 }

@@ -8,24 +8,24 @@ import type { ResultListener, ResultStore } from '#io/results/result-store.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 import { decodeOutboxEntry, type OutboxEntry } from '#io/brokers/outbox-entry.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
-import { aftermathBugs } from './aftermath-bugs.ts';
+import { afterFaultBugs } from './aftermath-bugs.ts';
 import { brokerBugs } from './broker-bugs.ts';
 import { cacheBugs } from './cache-bugs.ts';
 import { costBugs } from './cost/cost-bugs.ts';
-import { deathBugs } from './death-bugs.ts';
+import { workerDeathBugs } from './death-bugs.ts';
 import { escalationBugs } from './escalation-bugs.ts';
-import { aheadBugs } from './pools/ahead-bugs.ts';
+import { startAheadBugs } from './pools/ahead-bugs.ts';
 import { pauseBugs } from './pools/pause-bugs.ts';
 import { poolBugs } from './pools/pool-bugs.ts';
-import { queueBugs } from './pools/queue-bugs.ts';
+import { queueLimitBugs } from './pools/queue-bugs.ts';
 import { weightBugs } from './pools/weight-bugs.ts';
 import { keyBugs } from './keys/key-bugs.ts';
 import { leaderBugs } from './leader-bugs.ts';
-import { limitBugs } from './limit-bugs.ts';
+import { runLimitBugs } from './limit-bugs.ts';
 import { listBugs } from './long-lists.ts';
 import type { PlantedBug } from './planted-bug.ts';
-import { looseChain, recoveryBugs } from './recovery-bugs.ts';
-import { reportBugs } from './report-bugs.ts';
+import { immutableChain, recoveryBugs } from './recovery-bugs.ts';
+import { progressBugs } from './report-bugs.ts';
 import { canvasBugs } from './sent/canvas-bugs.ts';
 import { takeoverBugs } from './sent/takeover-bugs.ts';
 import { partitionBugs } from './shares/share-bugs.ts';
@@ -41,7 +41,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   missingDedupe: {
     what: 'what is heard twice is acted upon twice: the messages that followed are sent again',
     within: 300,
-    options: { kinds: ['HintRepeated'], canvases: [looseChain(6)], ports: missingDedupe },
+    options: { kinds: ['HintRepeated'], canvases: [immutableChain(6)], ports: missingDedupe },
   },
   ackBeforeRecord: {
     what: 'the outbox is emptied before its messages are published',
@@ -50,7 +50,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       kinds: ['OperatorCrash'],
       ports: ackBeforeRecord,
-      canvases: [looseChain(20)],
+      canvases: [immutableChain(20)],
       swarm: (drawn) => ({
         ...drawn,
         isElsewhere: true,
@@ -84,19 +84,19 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   talkative: {
     what: 'what a task returned is written to the log',
     within: 100,
-    options: { kinds: [], ports: talkative },
+    options: { kinds: [], ports: loggingResults },
   },
   ...poolBugs,
-  ...aheadBugs,
+  ...startAheadBugs,
   ...pauseBugs,
-  ...queueBugs,
+  ...queueLimitBugs,
   ...keyBugs,
   ...weightBugs,
-  ...limitBugs,
+  ...runLimitBugs,
   ...cacheBugs,
   ...listBugs,
   ...costBugs,
-  ...reportBugs,
+  ...progressBugs,
   ...canvasBugs,
   ...takeoverBugs,
   ...leaderBugs,
@@ -104,9 +104,9 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   ...fairnessBugs,
   ...brokerBugs,
   ...escalationBugs,
-  ...deathBugs,
+  ...workerDeathBugs,
   ...recoveryBugs,
-  ...aftermathBugs,
+  ...afterFaultBugs,
 };
 
 /** Returns a proxy of the store in which some methods are replaced. */
@@ -130,7 +130,7 @@ function resultsWith(ports: RunPorts, changes: Partial<ResultStore>): RunPorts {
 }
 
 /** Wraps a listener, and calls `repeated` for each result that it has received before. */
-function hearing(listener: ResultListener, repeated: (id: string, text: string) => void): ResultListener {
+function withRepeatHook(listener: ResultListener, repeated: (id: string, text: string) => void): ResultListener {
   const received = new Set<string>();
   return {
     missed: () => listener.missed(),
@@ -146,7 +146,7 @@ function counterJoin(ports: RunPorts): RunPorts {
   return resultsWith(ports, {
     subscribe: (listener, options) =>
       ports.results.subscribe(
-        hearing(listener, (id) => {
+        withRepeatHook(listener, (id) => {
           const fields = decodeTaskId(id);
           if (fields === undefined) return;
           const other = encodeTaskId({ ...fields, step: fields.step + 1, attempt: 0 });
@@ -161,14 +161,14 @@ function counterJoin(ports: RunPorts): RunPorts {
 function missingDedupe(ports: RunPorts): RunPorts {
   let last: readonly OutboxEntry[] = [];
   const advance = async (run: RunKey, request: AdvanceRequest): Promise<AdvanceResponse> => {
-    const answer = await ports.store.advance(run, request);
+    const response = await ports.store.advance(run, request);
     if (request.records.length > 0) last = messagesOf(request);
-    return answer;
+    return response;
   };
   const { results, store } = ports;
   const subscribe: ResultStore['subscribe'] = (listener, options) =>
     results.subscribe(
-      hearing(listener, () => void ports.broker.publish(last).catch(() => undefined)),
+      withRepeatHook(listener, () => void ports.broker.publish(last).catch(() => undefined)),
       options,
     );
   return { ...resultsWith(ports, { subscribe: subscribe }), store: storeWith(store, { advance }) };
@@ -182,10 +182,10 @@ function messagesOf({ publishes }: AdvanceRequest): readonly OutboxEntry[] {
 
 function ackBeforeRecord(ports: RunPorts): RunPorts {
   const advance = async (run: RunKey, request: AdvanceRequest): Promise<AdvanceResponse> => {
-    const answer = await ports.store.advance(run, request);
+    const response = await ports.store.advance(run, request);
     const entries = request.publishes.flatMap(({ dispatch }) => (dispatch.by === 'Outbox' ? [dispatch.entry] : []));
-    if (answer.ok && entries.length > 0) await ports.store.clearOutbox(run, entries);
-    return answer;
+    if (response.ok && entries.length > 0) await ports.store.clearOutbox(run, entries);
+    return response;
   };
   return { ...ports, store: storeWith(ports.store, { advance }) };
 }
@@ -216,22 +216,22 @@ function edgeTriggered(ports: RunPorts): RunPorts {
 }
 
 function nonAtomicPublish(ports: RunPorts): RunPorts {
-  return publishingApart(ports, async (record, send) => {
-    const answer = await record();
-    if (answer.ok) await send();
-    return answer;
+  return publishingSeparately(ports, async (record, send) => {
+    const response = await record();
+    if (response.ok) await send();
+    return response;
   });
 }
 
 function recordLater(ports: RunPorts): RunPorts {
-  return publishingApart(ports, async (record, send) => {
+  return publishingSeparately(ports, async (record, send) => {
     await send();
     return record();
   });
 }
 
 /** Records and publishes in two calls, where the real script does both atomically. */
-function publishingApart(
+function publishingSeparately(
   ports: RunPorts,
   both: (record: () => Promise<AdvanceResponse>, send: () => Promise<void>) => Promise<AdvanceResponse>,
 ): RunPorts {
@@ -247,7 +247,7 @@ function publishingApart(
   return { ...ports, store: storeWith(ports.store, { advance }) };
 }
 
-function talkative(ports: RunPorts): RunPorts {
+function loggingResults(ports: RunPorts): RunPorts {
   return resultsWith(ports, {
     subscribe: (listener, options) =>
       ports.results.subscribe(

@@ -4,30 +4,30 @@ import { RunEngine } from '#operator/engine/run-engine.ts';
 import type { Canvas, Task } from './canvas/canvas.ts';
 import { withoutCheckpoints } from './checkpoints.ts';
 import type { PlantedBug } from './planted-bug.ts';
-import type { Swarm } from './swarm.ts';
-import { replaced } from './replaced.ts';
+import type { SwarmConfig } from './swarm.ts';
+import { patchMethod } from './replaced.ts';
 
 /** Planted bugs, which the simulation must detect, in the recovery of a run after Redis has lost its data. */
 export const recoveryBugs: Readonly<Record<string, PlantedBug>> = {
   neverRecovers: {
     what: 'a run that lost data is given up as DataLost, whatever its status and the operator remember',
     within: 300,
-    options: { kinds: ['OperatorCrash'], swarm: wiped, spoil: neverRecovers },
+    options: { kinds: ['OperatorCrash'], swarm: withRedisWipes, spoil: neverRecovers },
   },
   beginsAnew: {
     what: 'an operator that takes up a lost run begins it anew',
     within: 300,
-    options: { kinds: ['OperatorCrash'], swarm: wiped, spoil: beginsAnew, canvases: [looseChain(6)] },
+    options: { kinds: ['OperatorCrash'], swarm: withRedisWipes, spoil: beginsAnew, canvases: [immutableChain(6)] },
   },
   dropsCheckpoint: {
     what: 'a checkpoint that fits is left out of the status',
     within: 300,
-    options: { kinds: ['OperatorCrash'], swarm: wiped, kube: withoutCheckpoints },
+    options: { kinds: ['OperatorCrash'], swarm: withRedisWipes, kube: withoutCheckpoints },
   },
 };
 
 /** A chain in which no task needs the result of another, so a task that has ended never has to run again. */
-export function looseChain(length: number): Canvas {
+export function immutableChain(length: number): Canvas {
   const none = { link: [], linkError: [] };
   const members = Array.from({ length }, (_, nth): Task => ({
     kind: 'task',
@@ -43,35 +43,35 @@ export function looseChain(length: number): Canvas {
 }
 
 /** Redis loses everything and operators crash while runs are live. */
-function wiped(drawn: Swarm): Swarm {
+function withRedisWipes(drawn: SwarmConfig): SwarmConfig {
   drawn.strengths.set('RedisWiped', 4).set('OperatorCrash', 4);
   return { ...drawn, pool: undefined, taskMs: 1_500, faultsEndMs: 60_000, hasNoCheckpoints: false };
 }
 
 function neverRecovers(): () => void {
-  const mendEngine = takingUpWith((shown) => shown && { ...shown, checkpoint: undefined });
-  const mendRun = replaced(
+  const restoreEngine = resumingWith((shown) => shown && { ...shown, checkpoint: undefined });
+  const restoreRun = patchMethod(
     LiveRun.prototype,
     'turn',
     (original) =>
       async function (this: LiveRun, ...args) {
-        const taken = await original.apply(this, args);
-        return taken.did === 'Lost' ? { ...taken, recovered: undefined } : taken;
+        const result = await original.apply(this, args);
+        return result.did === 'Lost' ? { ...result, recovered: undefined } : result;
       },
   );
   return () => {
-    mendRun();
-    mendEngine();
+    restoreRun();
+    restoreEngine();
   };
 }
 
 function beginsAnew(): () => void {
-  return takingUpWith(() => undefined);
+  return resumingWith(() => undefined);
 }
 
 /** Makes engines resume a run without anything that they remember of it, and from a modified status. */
-function takingUpWith(change: (shown: RunInStatus | undefined) => RunInStatus | undefined): () => void {
-  return replaced(
+function resumingWith(change: (shown: RunInStatus | undefined) => RunInStatus | undefined): () => void {
+  return patchMethod(
     RunEngine.prototype,
     'begin',
     (begin) =>

@@ -1,20 +1,20 @@
 import { WriteRateLimiter } from '#operator/controllers/workflow/write-rate-limiter.ts';
 import type { PlantedBug } from './planted-bug.ts';
-import { reporting } from './reports.ts';
-import { replaced } from './replaced.ts';
+import { withProgressReports } from './reports.ts';
+import { patchMethod } from './replaced.ts';
 
 /**
  * A planted bug, which the simulation must detect: the progress that tasks report reaches the Workflow's status too
  * late. The rate limiter of status writes has no port to wrap, so the bug patches its method.
  */
-export const reportBugs: Readonly<Record<string, PlantedBug>> = {
+export const progressBugs: Readonly<Record<string, PlantedBug>> = {
   noTurns: {
     what: 'nobody gets a turn to show what tasks report: it is written as seldom as anything else',
     within: 100,
     options: {
       kinds: [],
-      swarm: reporting,
-      spoil: () => replaced(WriteRateLimiter.prototype, 'waitMs', () => () => 600_000),
+      swarm: withProgressReports,
+      spoil: () => patchMethod(WriteRateLimiter.prototype, 'waitMs', () => () => 600_000),
     },
   },
 };

@@ -5,7 +5,7 @@ import type { SeedResult } from './seed-run.ts';
 
 export interface Tally {
   seeds: number;
-  happenings: number;
+  eventCount: number;
   virtualMs: number;
   /** How often each kind of fault occurred. */
   readonly faults: Record<string, number>;
@@ -22,7 +22,7 @@ export interface Tally {
 export function emptyTally(): Tally {
   return {
     seeds: 0,
-    happenings: 0,
+    eventCount: 0,
     virtualMs: 0,
     faults: {},
     coverage: {},
@@ -33,13 +33,13 @@ export function emptyTally(): Tally {
   };
 }
 
-export function count(tally: Tally, result: SeedResult): void {
+export function addToTally(tally: Tally, result: SeedResult): void {
   tally.seeds += 1;
-  tally.happenings += result.happenings;
+  tally.eventCount += result.eventCount;
   tally.virtualMs += result.endedAtMs;
   for (const { key } of result.struck) add(tally.faults, kindOf(key), 1);
   for (const [pair, times] of result.coverage) add(tally.coverage, pair, times);
-  for (const promise of result.findings.checked) add(tally.checked, promise, 1);
+  for (const invariant of result.findings.checked) add(tally.checked, invariant, 1);
   for (const [name, times] of result.findings.uses) {
     add(tally.uses, name, times);
     add(tally.excused, name, 1);
@@ -50,9 +50,9 @@ export function count(tally: Tally, result: SeedResult): void {
   }
 }
 
-export function merge(into: Tally, other: Tally): void {
+export function mergeTallies(into: Tally, other: Tally): void {
   into.seeds += other.seeds;
-  into.happenings += other.happenings;
+  into.eventCount += other.eventCount;
   into.virtualMs += other.virtualMs;
   for (const counts of ['faults', 'coverage', 'checked', 'uses', 'excused'] as const) {
     for (const [name, times] of Object.entries(other[counts])) add(into[counts], name, times);

@@ -1,6 +1,6 @@
 // Configures the simulated worlds in which tasks run for about a minute and report their progress.
-import type { Chance } from './kernel/chance.ts';
-import type { Swarm } from './swarm.ts';
+import type { SeededRandom } from './kernel/chance.ts';
+import type { SwarmConfig } from './swarm.ts';
 
 /** The fraction of unrestricted worlds that have such tasks. */
 const reportingFraction = 0.02;
@@ -8,20 +8,20 @@ const reportingFraction = 0.02;
 const faultFreeFraction = 0.7;
 
 /** Gives a few worlds such tasks. */
-export function withReports(chance: Chance, drawn: Swarm): Swarm {
+export function maybeWithProgressReports(chance: SeededRandom, drawn: SwarmConfig): SwarmConfig {
   if (!chance.happens(reportingFraction)) return drawn;
   if (chance.happens(faultFreeFraction)) drawn.strengths.clear();
-  return reporting(drawn);
+  return withProgressReports(drawn);
 }
 
 /** Gives a world such tasks: only a few, with a worker for each, so that none waits for minutes. */
-export function reporting(drawn: Swarm): Swarm {
+export function withProgressReports(drawn: SwarmConfig): SwarmConfig {
   const { size } = drawn;
   const few = { tasks: Math.min(size.tasks, 4), width: Math.min(size.width, 3), maps: 0, wide: 0 };
-  const calm = { deletes: 0, cancels: 0, suspends: 0, retries: 0, deadlines: 0, queueComesLate: false };
+  const undisturbed = { deletes: 0, cancels: 0, suspends: 0, retries: 0, deadlines: 0, queueComesLate: false };
   return {
     ...drawn,
-    ...calm,
+    ...undisturbed,
     ...{ reports: true, reportsStarted: true, showResults: true, taskMs: 40_000, prefetch: 1, workers: 4, workflows: 1 },
     ...{ pool: undefined, escalation: undefined, crowd: undefined },
     size: { ...size, ...few, bounds: 0, timers: 0, escalated: 0 },

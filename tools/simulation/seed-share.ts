@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import { families } from './families.ts';
 import { withGraphs } from './graphs.ts';
-import { count, emptyTally, type Tally } from './report.ts';
+import { addToTally, emptyTally, type Tally } from './report.ts';
 import { runSeed, type SeedOptions } from './seed-run.ts';
 import { withInterruptions } from './pools/interruptions.ts';
 import { plantedBugs } from './planted-bugs.ts';
@@ -56,7 +56,7 @@ export async function runSeedJob(job: SeedJob, report: (tally: Tally) => void): 
   for (let nth = take(); nth < job.count; nth = take()) {
     const seed = job.from + nth;
     const result = await runSeed(seed, options);
-    count(tally, result);
+    addToTally(tally, result);
     if (nth < job.twice && (await runSeed(seed, options)).hash !== result.hash) {
       tally.failures.push({ seed, violation: 'two runs of the seed went different ways', faults: [] });
     }

@@ -1,18 +1,18 @@
 // Draws the configuration of a simulated world from its seed: the size of the cluster, the workload, and which faults
 // occur how often. This is swarm testing: each seed enables a random subset of the faults and features, which finds
 // more bugs than enabling all of them.
-import type { Chance } from './kernel/chance.ts';
+import type { SeededRandom } from './kernel/chance.ts';
 import type { FaultKind } from './kernel/faults.ts';
 import type { CanvasSize } from './canvas/random-canvas.ts';
-import { withEscalation, type Escalation } from './escalation.ts';
-import type { KeySwarm } from './keys/drawn-calls.ts';
-import { drawPool, poolOccasions, type PoolSwarm } from './pools/pool-swarm.ts';
-import { withWeights } from './pools/queue-weights.ts';
-import type { SentSwarm } from './sent/sent-swarm.ts';
-import type { Division } from './shares/division.ts';
+import { maybeWithEscalation, type Escalation } from './escalation.ts';
+import type { KeyedCallsConfig } from './keys/drawn-calls.ts';
+import { drawPool, poolFaultProbabilities, type PoolSwarmConfig } from './pools/pool-swarm.ts';
+import { maybeWithWeights } from './pools/queue-weights.ts';
+import type { SentSwarmConfig } from './sent/sent-swarm.ts';
+import type { PartitionConfig } from './shares/division.ts';
 
 /** The configuration of one world. Its limits are deliberately tiny, so that small runs reach them. */
-export interface Swarm {
+export interface SwarmConfig {
   readonly strengths: Map<FaultKind, number>;
   readonly operators: number;
   readonly workers: number;
@@ -48,22 +48,22 @@ export interface Swarm {
   /** Whether operators elect their leader with the product's Lease. Otherwise the simulation appoints it. */
   readonly hasLease: boolean;
   /** If set, operators partition the namespaces and start on their own. Otherwise one leads in all. */
-  readonly division?: Division;
+  readonly division?: PartitionConfig;
   /** If set, wide runs compete for one queue, and this has the priority of each. */
   readonly crowd?: readonly (number | undefined)[] | undefined;
   /** Whether the UIDs of Workflows have the same prefix, so that their short run ids collide. */
   readonly collides: boolean;
   readonly faultsEndMs: number;
   /** The earliest time of a scheduled fault. Default 5. */
-  readonly disastersFromMs?: number;
+  readonly scheduledFaultsFromMs?: number;
   /** If set, retries may go to a queue of their own. */
   readonly escalation?: Escalation | undefined;
   /** If set, workers run in the pods of a pool that the operator scales. Otherwise they exist from the start. */
-  readonly pool?: PoolSwarm | undefined;
+  readonly pool?: PoolSwarmConfig | undefined;
   /** If set, a Celery client sends canvases. Otherwise a user submits Workflows. */
-  readonly sent?: SentSwarm;
+  readonly sent?: SentSwarmConfig;
   /** If set, the pool's queue is keyed, and a client sends plain calls to it. */
-  readonly keys?: KeySwarm;
+  readonly keys?: KeyedCallsConfig;
   /** Whether tasks run for long and report their progress. Default false. */
   readonly reports?: boolean;
   /** Whether canvases have `maxFailures`, and maps have `maxParallel` and `batch`. Default false. */
@@ -89,7 +89,7 @@ export interface SwarmOptions {
 const fractionWithPool = 0.2;
 
 /** The faults that are decided at each occasion, with the maximum probability of each. */
-const occasions: Readonly<Partial<Record<FaultKind, number>>> = {
+const maxProbabilities: Readonly<Partial<Record<FaultKind, number>>> = {
   RequestLost: 0.1,
   AnswerLost: 0.1,
   Slow: 0.1,
@@ -118,7 +118,7 @@ const occasions: Readonly<Partial<Record<FaultKind, number>>> = {
 };
 
 /** The faults that occur at scheduled times, with the maximum count of each. */
-const plans: Readonly<Partial<Record<FaultKind, number>>> = {
+const maxScheduledCounts: Readonly<Partial<Record<FaultKind, number>>> = {
   OperatorCrash: 4,
   OperatorPause: 3,
   TwoLeaders: 2,
@@ -167,7 +167,7 @@ const longOutagesEndMs = 240_000;
  * Draws the configuration of a world. Each kind of fault is first switched on or off, so that a seed may concentrate on
  * one of them.
  */
-export function drawSwarm(chance: Chance, { kinds, forgets = false, pools = false }: SwarmOptions): Swarm {
+export function drawSwarmConfig(chance: SeededRandom, { kinds, forgets = false, pools = false }: SwarmOptions): SwarmConfig {
   const isCelery = chance.happens(0.3) && !pools;
   const strengths = drawStrengths(chance, kinds);
   addLosses(strengths, chance, { kinds, forgets });
@@ -175,14 +175,14 @@ export function drawSwarm(chance: Chance, { kinds, forgets = false, pools = fals
   const ofPool = chance.split('pool');
   const hasPool = pools || (!isCelery && ofPool.happens(fractionWithPool));
   const pool = hasPool ? drawPool(ofPool) : undefined;
-  if (hasPool) addStrengths(strengths, ofPool, kinds);
+  if (hasPool) addPoolFaults(strengths, ofPool, kinds);
   if (kinds === undefined) addRareKinds(strengths, chance, isCelery);
-  const crowded = withCrowd(chance.split('crowd'), {
+  const contended = maybeWithContention(chance.split('crowd'), {
     strengths,
     pool,
-    operators: Number(chance.weighed({ '1': 1, '2': 4, '3': 1 })),
+    operators: Number(chance.pickWeighted({ '1': 1, '2': 4, '3': 1 })),
     workers: chance.between(1, 3),
-    workflows: Number(chance.weighed({ '1': 5, '2': 2, '3': 1 })),
+    workflows: Number(chance.pickWeighted({ '1': 5, '2': 2, '3': 1 })),
     size: {
       depth: chance.between(1, 5),
       width: chance.between(1, 4),
@@ -219,13 +219,13 @@ export function drawSwarm(chance: Chance, { kinds, forgets = false, pools = fals
     collides: false,
     faultsEndMs: chance.pick([2_000, 10_000, 60_000]),
   });
-  const weighted = withWeights(chance.split('weights'), crowded);
-  const drawn = withDrains(withEscalation(chance.split('escalation'), weighted));
-  return kinds === undefined ? perhapsWithoutBroker(chance.split('broker'), drawn) : drawn;
+  const weighted = maybeWithWeights(chance.split('weights'), contended);
+  const drawn = withDrains(maybeWithEscalation(chance.split('escalation'), weighted));
+  return kinds === undefined ? maybeWithBrokerOutage(chance.split('broker'), drawn) : drawn;
 }
 
 /** Each kind has a separate random stream, so that it does not change the worlds that lack it. */
-function addRareKinds(strengths: Map<FaultKind, number>, chance: Chance, isCelery: boolean): void {
+function addRareKinds(strengths: Map<FaultKind, number>, chance: SeededRandom, isCelery: boolean): void {
   const ofDeaths = chance.split('deaths');
   // A Celery worker counts no deaths, so it would retry a greedy task forever.
   if (!isCelery && ofDeaths.happens(fractionWithGreedyTasks)) strengths.set('TaskGreedy', 0.3 * ofDeaths.next());
@@ -237,7 +237,7 @@ function addRareKinds(strengths: Map<FaultKind, number>, chance: Chance, isCeler
 
 function addSome(
   strengths: Map<FaultKind, number>,
-  chance: Chance,
+  chance: SeededRandom,
   { kinds, share }: { readonly kinds: Readonly<Partial<Record<FaultKind, number>>>; readonly share: number },
 ): void {
   if (!chance.happens(share)) return;
@@ -247,26 +247,26 @@ function addSome(
   }
 }
 
-function perhapsWithoutBroker(chance: Chance, drawn: Swarm): Swarm {
+function maybeWithBrokerOutage(chance: SeededRandom, drawn: SwarmConfig): SwarmConfig {
   if (!drawn.isElsewhere || drawn.pool !== undefined || !chance.happens(fractionWithBrokerOutage)) return drawn;
   const overrides = { cancels: chance.pick([0, 0.7]), deadlines: chance.pick([0, 0.7]), bounds: chance.pick([0, 0.3]) };
-  return withoutBroker(drawn, overrides);
+  return withBrokerOutage(drawn, overrides);
 }
 
 /** Makes a long outage of the broker the only fault. Runs must still end in time, by a time limit or a cancel. */
-export function withoutBroker(
-  drawn: Swarm,
-  { bounds, ...wishes }: Pick<Swarm, 'cancels' | 'deadlines'> & Pick<CanvasSize, 'bounds'>,
-): Swarm {
+export function withBrokerOutage(
+  drawn: SwarmConfig,
+  { bounds, ...wishes }: Pick<SwarmConfig, 'cancels' | 'deadlines'> & Pick<CanvasSize, 'bounds'>,
+): SwarmConfig {
   drawn.strengths.clear();
   drawn.strengths.set('BrokerAway', 1);
   const size = { ...drawn.size, bounds: Math.max(drawn.size.bounds, bounds) };
-  const calm = { deletes: 0, suspends: 0, pool: undefined, faultsEndMs: longOutagesEndMs };
-  return { ...drawn, ...calm, ...wishes, size, isElsewhere: true };
+  const undisturbed = { deletes: 0, suspends: 0, pool: undefined, faultsEndMs: longOutagesEndMs };
+  return { ...drawn, ...undisturbed, ...wishes, size, isElsewhere: true };
 }
 
 /** Makes tasks long, so that a pod is drained while it runs one, and so is the next pod that gets it. */
-export function withDrains(drawn: Swarm): Swarm {
+export function withDrains(drawn: SwarmConfig): SwarmConfig {
   const { strengths, taskMs, size, escalation } = drawn;
   // A hundred long tasks in a row would take hours.
   const isSmall = size.wide === 0 && escalation === undefined;
@@ -275,7 +275,7 @@ export function withDrains(drawn: Swarm): Swarm {
 }
 
 /** In a few worlds, several runs together have more tasks for one queue than its backpressure limit allows. */
-function withCrowd(chance: Chance, drawn: Swarm): Swarm {
+function maybeWithContention(chance: SeededRandom, drawn: SwarmConfig): SwarmConfig {
   if (!chance.happens(fractionWithContention)) return drawn;
   if (chance.happens(faultFreeContentionFraction)) drawn.strengths.clear();
   const crowd = Array.from({ length: chance.between(2, 3) }, () =>
@@ -291,13 +291,13 @@ function withCrowd(chance: Chance, drawn: Swarm): Swarm {
   };
 }
 
-function drawStrengths(chance: Chance, kinds: readonly FaultKind[] | undefined): Map<FaultKind, number> {
-  const isCalm = chance.happens(0.1);
+function drawStrengths(chance: SeededRandom, kinds: readonly FaultKind[] | undefined): Map<FaultKind, number> {
+  const isFaultFree = chance.happens(0.1);
   const fraction = chance.next() * 0.5;
   const strengths = new Map<FaultKind, number>();
-  for (const [kind, max] of Object.entries({ ...occasions, ...plans }) as [FaultKind, number][]) {
-    const isDrawn = !isCalm && chance.happens(fraction);
-    const strength = kind in plans ? chance.between(1, max) : max * chance.next();
+  for (const [kind, max] of Object.entries({ ...maxProbabilities, ...maxScheduledCounts }) as [FaultKind, number][]) {
+    const isDrawn = !isFaultFree && chance.happens(fraction);
+    const strength = kind in maxScheduledCounts ? chance.between(1, max) : max * chance.next();
     const isOn = kinds?.includes(kind) ?? isDrawn;
     if (isOn) strengths.set(kind, strength);
   }
@@ -305,7 +305,7 @@ function drawStrengths(chance: Chance, kinds: readonly FaultKind[] | undefined):
 }
 
 /** Adds data loss in Redis to a fraction of the worlds that have faults, or to all worlds with `forgets`. */
-function addLosses(strengths: Map<FaultKind, number>, chance: Chance, { kinds, forgets }: SwarmOptions): void {
+function addLosses(strengths: Map<FaultKind, number>, chance: SeededRandom, { kinds, forgets }: SwarmOptions): void {
   const ofLoss = chance.split('loss');
   const isDrawn = kinds === undefined && strengths.size > 0 && ofLoss.happens(fractionWithDataLoss);
   if (!isDrawn && forgets !== true) return;
@@ -315,31 +315,31 @@ function addLosses(strengths: Map<FaultKind, number>, chance: Chance, { kinds, f
   }
 }
 
-function addStrengths(
+function addPoolFaults(
   strengths: Map<FaultKind, number>,
-  chance: Chance,
+  chance: SeededRandom,
   kinds: readonly FaultKind[] | undefined,
 ): void {
   const fraction = strengths.size === 0 ? 0 : chance.next() * 0.5;
-  for (const [kind, max] of Object.entries(poolOccasions) as [FaultKind, number][]) {
+  for (const [kind, max] of Object.entries(poolFaultProbabilities) as [FaultKind, number][]) {
     const isDrawn = chance.happens(fraction);
     const strength = max * chance.next();
     if (kinds?.includes(kind) ?? isDrawn) strengths.set(kind, strength);
   }
-  const isHomeless = kinds?.includes('PoolHomeless') ?? chance.split('homeless').happens(fractionWithUnschedulablePool);
-  if (isHomeless) strengths.set('PoolHomeless', 1);
+  const isUnschedulable = kinds?.includes('PoolHomeless') ?? chance.split('homeless').happens(fractionWithUnschedulablePool);
+  if (isUnschedulable) strengths.set('PoolHomeless', 1);
 }
 
 /** If a task can kill its worker, workers may have several slots, so that other tasks die with it. */
-function slotsIn(strengths: Swarm['strengths'], chance: Chance): number {
+function slotsIn(strengths: SwarmConfig['strengths'], chance: SeededRandom): number {
   return strengths.has('TaskGreedy') ? chance.pick([1, 2, 4]) : 1;
 }
 
-function ofTasks(taskMs: number, pool: PoolSwarm | undefined): Pick<Swarm, 'taskMs'> {
+function ofTasks(taskMs: number, pool: PoolSwarmConfig | undefined): Pick<SwarmConfig, 'taskMs'> {
   return { taskMs: pool?.taskMs ?? taskMs };
 }
 
 /** Returns 0 in most worlds, and a random probability in the others. */
-function sometimes(chance: Chance, fraction: number): number {
+function sometimes(chance: SeededRandom, fraction: number): number {
   return chance.happens(fraction) ? chance.next() : 0;
 }

@@ -2,8 +2,8 @@ import { RoundRobin } from '#operator/engine/backpressure/round-robin.ts';
 import type { Bid } from '#operator/engine/backpressure/bid.ts';
 import { QueueLimiter } from '#operator/engine/backpressure/queue-limiter.ts';
 import type { PlantedBug } from './planted-bug.ts';
-import { replaced } from './replaced.ts';
-import type { Swarm } from './swarm.ts';
+import { patchMethod } from './replaced.ts';
+import type { SwarmConfig } from './swarm.ts';
 
 /**
  * Planted bugs, which the simulation must detect, in how runs share a queue: round-robin and priorities. Backpressure
@@ -13,24 +13,24 @@ export const fairnessBugs: Readonly<Record<string, PlantedBug>> = {
   oneFirst: {
     what: 'only whoever waits first is looked at, and nobody notes whose turn it was',
     within: 50,
-    options: { kinds: [], swarm: (drawn) => crowded(drawn, [5, 5]), spoil: oneFirst },
+    options: { kinds: [], swarm: (drawn) => withCompetingRuns(drawn, [5, 5]), spoil: oneFirst },
   },
   lessUrgentFirst: {
     what: 'priorities are read the wrong way round',
     within: 50,
-    options: { kinds: [], swarm: (drawn) => crowded(drawn, [9, 5]), spoil: lessUrgentFirst },
+    options: { kinds: [], swarm: (drawn) => withCompetingRuns(drawn, [9, 5]), spoil: lessUrgentFirst },
   },
 };
 
-function crowded(drawn: Swarm, crowd: readonly number[]): Swarm {
+function withCompetingRuns(drawn: SwarmConfig, crowd: readonly number[]): SwarmConfig {
   const size = { ...drawn.size, wide: 120 };
   return { ...drawn, crowd, size, workflows: crowd.length, taskMs: 20, deletes: 0, cancels: 0, suspends: 0 };
 }
 
 function oneFirst(): () => void {
   const undo = [
-    replaced(RoundRobin.prototype, 'serve', () => () => undefined),
-    replaced(
+    patchMethod(RoundRobin.prototype, 'serve', () => () => undefined),
+    patchMethod(
       RoundRobin.prototype,
       'first',
       (first) =>
@@ -45,14 +45,14 @@ function oneFirst(): () => void {
 }
 
 function lessUrgentFirst(): () => void {
-  const turned = new WeakSet<Bid>();
-  return replaced(
+  const inverted = new WeakSet<Bid>();
+  return patchMethod(
     QueueLimiter.prototype,
     'request',
     (request) =>
       function (this: QueueLimiter, bid: Bid, wanted: number): void {
-        if (!turned.has(bid)) Object.assign(bid, { priority: 9 - bid.priority });
-        turned.add(bid);
+        if (!inverted.has(bid)) Object.assign(bid, { priority: 9 - bid.priority });
+        inverted.add(bid);
         request.call(this, bid, wanted);
       },
   );

@@ -3,7 +3,7 @@
 import { on } from 'node:events';
 import { parentPort } from 'node:worker_threads';
 import { setTraps } from './kernel/traps.ts';
-import { tryOrders, type InterleavingJob, type OrdersTried } from './order-share.ts';
+import { tryInterleavings, type InterleavingJob, type InterleavingResults } from './order-share.ts';
 import type { Tally } from './report.ts';
 import { runSeedJob, type SeedJob } from './seed-share.ts';
 
@@ -11,7 +11,7 @@ export type Job = SeedJob | InterleavingJob;
 
 export interface ThreadMessage<J extends Job = Job> {
   /** The results since the thread's previous message. */
-  readonly found: J extends InterleavingJob ? OrdersTried : Tally;
+  readonly found: J extends InterleavingJob ? InterleavingResults : Tally;
   /** Whether the job is finished, and the thread waits for another. */
   readonly isDone: boolean;
 }
@@ -23,6 +23,6 @@ setTraps();
 Error.stackTraceLimit = 4;
 for await (const [job] of on(port, 'message') as AsyncIterable<[Job]>) {
   const found =
-    'canvas' in job ? await tryOrders(job) : await runSeedJob(job, (part) => post({ found: part, isDone: false }));
+    'canvas' in job ? await tryInterleavings(job) : await runSeedJob(job, (part) => post({ found: part, isDone: false }));
   post({ found, isDone: true });
 }

@@ -15,7 +15,7 @@ export function newCounter(): Int32Array {
 }
 
 /** Runs a job in a thread in which real time and randomness throw. Yields its results as they arrive. */
-export async function* inThread<J extends Job>(job: J): AsyncGenerator<ThreadMessage<J>['found']> {
+export async function* runInThread<J extends Job>(job: J): AsyncGenerator<ThreadMessage<J>['found']> {
   const worker = idle.pop() ?? newThread();
   worker.ref();
   worker.postMessage(job);

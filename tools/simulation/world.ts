@@ -5,41 +5,41 @@ import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { Lease } from '#io/kube/lease.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
-import { holdingNothing } from './memory-ports.ts';
+import { withoutCachedResults } from './memory-ports.ts';
 import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import { Actor } from './kernel/actor.ts';
-import { Chance } from './kernel/chance.ts';
+import { SeededRandom } from './kernel/chance.ts';
 import { Faults } from './kernel/faults.ts';
-import type { Agenda } from './kernel/agenda.ts';
+import type { EventQueue } from './kernel/agenda.ts';
 import { epochMs, Timeline } from './kernel/timeline.ts';
 import { Trapped } from './kernel/traps.ts';
 import { FakeApiServer } from './servers/fake-api-server.ts';
 import { FakeRedis, type Publisher } from './servers/fake-redis.ts';
 import { FakeValues, shortLists } from './servers/fake-values.ts';
 import { checkWorkflowChange } from './servers/workflow-admission.ts';
-import { HintChannel } from './actors/hint-channel.ts';
-import { ReportingTasks } from './actors/reporting-tasks.ts';
+import { ResultPubSub } from './actors/hint-channel.ts';
+import { ProgressReporter } from './actors/reporting-tasks.ts';
 import { SimulatedOperator } from './actors/simulated-operator.ts';
 import { SimulatedUser } from './actors/simulated-user.ts';
 import { WorkerFleet } from './actors/worker-fleet.ts';
 import { createSecret, secretName } from './actors/connection-secret.ts';
 import { LeaseLeadership } from './actors/lease-leadership.ts';
-import { Leadership, type Leading } from './actors/leadership.ts';
-import { BoundsJudge } from './oracle/bounds-judge.ts';
-import { EndJudge } from './oracle/end-judge.ts';
-import { judgeWrites } from './oracle/judge-writes.ts';
+import { ScriptedLeadership, type LeaderElection } from './actors/leadership.ts';
+import { BrokerOutageChecker } from './oracle/bounds-judge.ts';
+import { EndChecker } from './oracle/end-judge.ts';
+import { checkWrites } from './oracle/judge-writes.ts';
 import { Oracle } from './oracle/oracle.ts';
 import { Violation } from './oracle/violation.ts';
 import type { WorkflowCase } from './oracle/workflow-case.ts';
 import { withoutCheckpoints } from './checkpoints.ts';
-import { Disasters } from './disasters.ts';
-import { KeyWorld } from './keys/key-world.ts';
-import { PoolWorld, type ReaderPlant } from './pools/pool-world.ts';
-import { lateQueueMs, retryQueue, usualQueue } from './queues.ts';
+import { ScheduledFaults } from './disasters.ts';
+import { KeyedQueueWorld } from './keys/key-world.ts';
+import { PoolWorld, type DepthReaderWrapper } from './pools/pool-world.ts';
+import { lateQueueMs, retryQueue, defaultQueueName } from './queues.ts';
 import { CeleryClient } from './sent/celery-client.ts';
-import { SharedLeadership } from './shares/shared-leadership.ts';
-import { namespace, type Surroundings } from './surroundings.ts';
-import type { Swarm } from './swarm.ts';
+import { PartitionedLeadership } from './shares/shared-leadership.ts';
+import { namespace, type WorldContext } from './surroundings.ts';
+import type { SwarmConfig } from './swarm.ts';
 import type { Canvas } from './canvas/canvas.ts';
 
 const connection = secretName;
@@ -48,9 +48,9 @@ const connection = secretName;
  * The virtual time after the last fault within which every run must end. It is long, because the operator waits 20
  * minutes for a lost handler.
  */
-const calmMs = 4_000_000;
+const completionTimeoutMs = 4_000_000;
 /** The same for sent canvases. It is shorter, because their queue is polled all the time. */
-const sentCalmMs = 900_000;
+const sentCompletionTimeoutMs = 900_000;
 
 /**
  * How long after its delays an idle pool must be at `minReplicas`. Draining pods must exit, and the last dead watch
@@ -62,16 +62,16 @@ const stableForMs = 5_000;
 
 export interface WorldOptions {
   readonly seed: number;
-  readonly swarm: Swarm;
+  readonly swarm: SwarmConfig;
   readonly only?: ReadonlySet<string> | undefined;
   /** Keeps the canvases and scheduled faults, but makes other calls of the operators slow or lost. Default 0. */
   readonly variant?: number | undefined;
-  readonly agenda?: Agenda;
+  readonly agenda?: EventQueue;
   readonly tell?: ((atMs: number, who: string, what: string) => void) | undefined;
   /** Wraps the engine's ports, to plant a bug. */
   readonly ports?: ((ports: RunPorts) => RunPorts) | undefined;
   /** Wraps the reader of queue depths, to plant a bug. */
-  readonly reader?: ReaderPlant | undefined;
+  readonly reader?: DepthReaderWrapper | undefined;
   /** Wraps the operator's Kubernetes client, to plant a bug. */
   readonly kube?: ((client: KubeClient) => KubeClient) | undefined;
   /** Changes the settings that the engine gets from a Workflow, to plant a bug. */
@@ -87,10 +87,10 @@ export interface WorldOptions {
   readonly canvases?: readonly Canvas[];
 }
 
-export class World implements Surroundings {
+export class World implements WorldContext {
   readonly options: WorldOptions;
-  readonly swarm: Swarm;
-  readonly chance: Chance;
+  readonly swarm: SwarmConfig;
+  readonly chance: SeededRandom;
   readonly timeline: Timeline;
   readonly faults: Faults;
   readonly oracle: Oracle;
@@ -98,23 +98,23 @@ export class World implements Surroundings {
   readonly apiServer: { readonly actor: Actor; isUp: boolean; incarnation: number };
   readonly home: FakeRedis;
   readonly broker: FakeRedis;
-  readonly hints: HintChannel;
+  readonly hints: ResultPubSub;
   readonly values = new FakeValues();
   readonly operators: SimulatedOperator[] = [];
   readonly fleet: WorkerFleet;
   readonly user: SimulatedUser;
-  readonly leadership: Leading;
-  readonly disasters: Disasters;
+  readonly leadership: LeaderElection;
+  readonly scheduledFaults: ScheduledFaults;
   readonly pool: PoolWorld | undefined;
   readonly client: CeleryClient | undefined;
-  readonly keys: KeyWorld | undefined;
+  readonly keys: KeyedQueueWorld | undefined;
   #skews = new Map<string, number>();
 
   constructor(options: WorldOptions) {
     this.options = options;
     const { seed, swarm } = options;
     this.swarm = swarm;
-    this.chance = new Chance(seed, 'world');
+    this.chance = new SeededRandom(seed, 'world');
     this.timeline = new Timeline({
       chance: this.chance.split('ties'),
       ...(options.agenda === undefined ? {} : { agenda: options.agenda }),
@@ -122,7 +122,7 @@ export class World implements Surroundings {
       ...(isLong(swarm) ? { maxEvents: 300_000 } : {}),
       afterEach: () => {
         this.keys?.afterEvent();
-        this.client?.judge.afterEvent();
+        this.client?.checker.afterEvent();
         if (this.oracle.violation !== undefined) throw this.oracle.violation;
         options.afterEach?.(this);
       },
@@ -130,7 +130,7 @@ export class World implements Surroundings {
     const nowMs = (): number => this.timeline.nowMs;
     this.faults = new Faults({ seed, strengths: swarm.strengths, only: options.only, variant: options.variant, nowMs });
     const hasResult = (id: string): boolean => this.home.data.results.texts.has(id);
-    this.oracle = new Oracle({ nowMs, spells: this.faults.spells, hasResult, latencyMs: swarm.latencyMs });
+    this.oracle = new Oracle({ nowMs, faultWindows: this.faults.windows, hasResult, latencyMs: swarm.latencyMs });
     this.apiServer = { actor: new Actor('api'), isUp: true, incarnation: 1 };
     const [uids, ofFixtures] = [this.chance.split('uids'), this.chance.split('fixtures')];
     this.api = new FakeApiServer({
@@ -141,7 +141,7 @@ export class World implements Surroundings {
     });
     this.home = new FakeRedis('redis', this.timeline);
     this.broker = swarm.isElsewhere ? new FakeRedis('broker', this.timeline) : this.home;
-    this.hints = new HintChannel(this.home, {
+    this.hints = new ResultPubSub(this.home, {
       timeline: this.timeline,
       faults: this.faults,
       latencyMs: swarm.latencyMs,
@@ -154,10 +154,10 @@ export class World implements Surroundings {
     this.fleet = new WorkerFleet(this);
     this.user = new SimulatedUser(this);
     this.client = swarm.sent && new CeleryClient(this, swarm.sent);
-    this.fleet.sent = this.client?.judge;
-    this.leadership = leadingIn(this);
-    this.disasters = new Disasters(this);
-    this.keys = swarm.keys && new KeyWorld(this, swarm.keys, this.fleet);
+    this.fleet.sent = this.client?.checker;
+    this.leadership = leaderElectionOf(this);
+    this.scheduledFaults = new ScheduledFaults(this);
+    this.keys = swarm.keys && new KeyedQueueWorld(this, swarm.keys, this.fleet);
     this.pool = this.#newPool();
     this.home.onPushed = (message, queue, by) => this.#pushed(message, queue, by, true);
     if (this.broker !== this.home)
@@ -167,7 +167,7 @@ export class World implements Surroundings {
   #newPool(): PoolWorld | undefined {
     const { swarm, fleet, keys, options } = this;
     const plant = options.reader ?? ((read) => read);
-    return swarm.pool && new PoolWorld(this, swarm.pool, { fleet, plant, keys: keys?.judge });
+    return swarm.pool && new PoolWorld(this, swarm.pool, { fleet, plant, keys: keys?.checker });
   }
 
   get cases(): readonly WorkflowCase[] {
@@ -178,14 +178,14 @@ export class World implements Surroundings {
   async run(): Promise<void> {
     this.#begin();
     await this.timeline.run(() => this.user.isDone && this.#isOver(), this.swarm.faultsEndMs);
-    this.#calm();
+    this.#stopFaults();
     const { settlesInMs } = this.leadership;
     if (settlesInMs > 0) await this.timeline.run(() => false, this.timeline.nowMs + settlesInMs);
-    const untilMs = this.timeline.nowMs + (this.client === undefined ? calmMs : sentCalmMs);
+    const untilMs = this.timeline.nowMs + (this.client === undefined ? completionTimeoutMs : sentCompletionTimeoutMs);
     await this.timeline.run(() => this.user.isDone && this.#isOver() && this.#isCleaned(), untilMs);
-    await this.#judge();
+    await this.#checkEnd();
     await this.#settle();
-    await this.keys?.judgeEnd();
+    await this.keys?.checkEnd();
     // P13 says that nothing throws, and an exception would have ended the world before this line.
     this.oracle.findings.checked.add('P13');
   }
@@ -199,9 +199,9 @@ export class World implements Surroundings {
     this.client?.begin();
     this.pool?.begin(connection.name);
     this.keys?.begin();
-    this.disasters.plan();
-    if (this.faults.strengthOf('BrokerAway') > 0) new BoundsJudge(this).begin();
-    if (this.swarm.reports === true) new ReportingTasks(this).begin();
+    this.scheduledFaults.plan();
+    if (this.faults.strengthOf('BrokerAway') > 0) new BrokerOutageChecker(this).begin();
+    if (this.swarm.reports === true) new ProgressReporter(this).begin();
   }
 
   addOperator(name: string): SimulatedOperator {
@@ -217,7 +217,7 @@ export class World implements Surroundings {
       effects: (when, client, what) => this.#effect(when, client, what),
       store: oracle,
       log: this.#log(name),
-      began: () => this.leadership.began(operator),
+      onTermBegan: () => this.leadership.onTermBegan(operator),
       ended: () => this.leadership.ended?.(operator),
       lease: this.options.lease ?? ((lease) => lease),
       onKubeEvent: (event) => oracle.onKubeEvent(event),
@@ -225,25 +225,25 @@ export class World implements Surroundings {
       revoke: (ids) => this.fleet.revoke(ids),
       ask: (ids) => this.fleet.ask(ids),
       ports: (ports) => {
-        const usual = swarm.hasLongLists === true ? { ...ports, payloadLimits: shortLists } : ports;
-        const planted = this.options.ports?.(usual) ?? usual;
-        return swarm.holdsNothing ? holdingNothing(planted) : planted;
+        const base = swarm.hasLongLists === true ? { ...ports, payloadLimits: shortLists } : ports;
+        const planted = this.options.ports?.(base) ?? base;
+        return swarm.holdsNothing ? withoutCachedResults(planted) : planted;
       },
       kube: (client) => {
         const planted = this.options.kube?.(client) ?? client;
         return swarm.hasNoCheckpoints === true ? withoutCheckpoints(planted) : planted;
       },
       pool: this.pool,
-      sentTasks: this.client?.judge.cases.flatMap(({ canvas }) => canvas.tasks.map(({ task }) => task)),
-      asked: (settings) => {
-        oracle.observed(name, { uid: settings.run.uid, suspended: settings.suspended });
+      sentTasks: this.client?.checker.cases.flatMap(({ canvas }) => canvas.tasks.map(({ task }) => task)),
+      interceptSettings: (settings) => {
+        oracle.onSettingsObserved(name, { uid: settings.run.uid, suspended: settings.suspended });
         return this.options.asked?.(settings) ?? settings;
       },
     });
     this.operators.push(operator);
     this.#injectQueues(operator);
     operator.start();
-    this.leadership.joined(operator);
+    this.leadership.onOperatorStarted(operator);
     return operator;
   }
 
@@ -265,7 +265,7 @@ export class World implements Surroundings {
         told.addQueue(name, isCelery, sent?.hasOldWorkers === false),
       );
     };
-    addLater(usualQueue, queueComesLate ? lateQueueMs : 0);
+    addLater(defaultQueueName, queueComesLate ? lateQueueMs : 0);
     if (sent !== undefined) told.addCanvasQueue(sent);
     if (escalation !== undefined) addLater(retryQueue, Math.max(0, escalation.comesAtMs - this.timeline.nowMs));
   }
@@ -274,7 +274,7 @@ export class World implements Surroundings {
   #skewOf(name: string): number {
     const known = this.#skews.get(name);
     if (known !== undefined) return known;
-    const skewed = this.faults.strike('ClockSkew', name);
+    const skewed = this.faults.maybeInject('ClockSkew', name);
     const ms = skewed === undefined ? 0 : this.faults.size(skewed, -600_000, 600_000);
     this.#skews.set(name, ms);
     return ms;
@@ -295,10 +295,10 @@ export class World implements Surroundings {
 
   #pushed(message: string, queue: string, by: Publisher, byScript: boolean): void {
     if (this.client === undefined) this.oracle.sent(message, queue, byScript);
-    else this.oracle.check(() => this.client?.judge.pushed(message, by));
+    else this.oracle.guard(() => this.client?.checker.pushed(message, by));
     const known = this.#knowledgeOf(queue);
     const runs = this.swarm.sent?.canvases ?? this.cases.length;
-    const { plain, parked } = this.keys?.judge.countExemptFromBackpressure(message) ?? { plain: 0, parked: 0 };
+    const { plain, parked } = this.keys?.checker.countExemptFromBackpressure(message) ?? { plain: 0, parked: 0 };
     this.oracle.waiting(queue, this.broker.data.broker.count(queue) - plain, {
       ...{ ...known, runs, parked },
       driven: this.client === undefined ? 0 : this.broker.data.broker.drivenIn(queue),
@@ -312,18 +312,18 @@ export class World implements Surroundings {
   }
 
   /** Injects no more faults, and restores everything that is down. */
-  #calm(): void {
-    this.faults.quieten();
+  #stopFaults(): void {
+    this.faults.stopInjecting();
     this.timeline.trace('world', () => 'no more faults');
-    this.disasters.end();
-    this.leadership.calm();
-    this.fleet.calm();
+    this.scheduledFaults.end();
+    this.leadership.stopFaults();
+    this.fleet.killHungWorkers();
   }
 
   #isOver(): boolean {
     if (this.keys?.isOver === false) return false;
     return (
-      this.client?.judge.isOver ?? this.cases.every(({ isDeleted, finished }) => isDeleted || finished !== undefined)
+      this.client?.checker.isOver ?? this.cases.every(({ isDeleted, finished }) => isDeleted || finished !== undefined)
     );
   }
 
@@ -341,7 +341,7 @@ export class World implements Surroundings {
    */
   #registered(): readonly string[] {
     return [...this.home.data.runs.snapshot().registry.values()].filter(
-      (uid) => this.client?.judge.goesOn(uid) !== true,
+      (uid) => this.client?.checker.goesOn(uid) !== true,
     );
   }
 
@@ -351,44 +351,44 @@ export class World implements Surroundings {
     if (pool === undefined) return;
     const { scaleDownDelayMs = 0, idleTimeoutMs = 0 } = swarm.pool ?? {};
     const untilMs = timeline.nowMs + scaleDownDelayMs + idleTimeoutMs + settlesWithinMs;
-    for (let changes = -1; changes < pool.judge.changes;) {
+    for (let changes = -1; changes < pool.checker.changes;) {
       await timeline.run(() => pool.isSettled, untilMs);
       if (!pool.isSettled) throw pool.unsettled;
-      ({ changes } = pool.judge);
+      ({ changes } = pool.checker);
       // An operator may still receive an old edit. The pool must then settle again.
       await timeline.run(() => false, timeline.nowMs + stableForMs);
     }
   }
 
-  async #judge(): Promise<void> {
+  async #checkEnd(): Promise<void> {
     const { findings } = this.oracle;
     // If the pods of one pool find no node, runs end only if the other pool does the work.
-    if (this.faults.spells.some(({ kind }) => kind === 'PoolHomeless')) findings.checked.add('P25');
+    if (this.faults.windows.some(({ kind }) => kind === 'PoolHomeless')) findings.checked.add('P25');
     for (const workflow of this.cases) {
       if (workflow.isDeleted) continue;
-      const why = (): string => `${workflow.key} has not ended within ${calmMs / 1000} s after the last fault`;
-      findings.hold('P1', workflow.finished !== undefined, why);
-      await new EndJudge(this).judge(workflow);
+      const why = (): string => `${workflow.key} has not ended within ${completionTimeoutMs / 1000} s after the last fault`;
+      findings.assert('P1', workflow.finished !== undefined, why);
+      await new EndChecker(this).check(workflow);
       const writes = this.oracle.writes.of(workflow.uid);
-      if (writes !== undefined) judgeWrites(workflow.key, writes, this);
+      if (writes !== undefined) checkWrites(workflow.key, writes, this);
     }
-    this.client?.judge.judgeEnds();
-    const [left] = this.#registered();
-    findings.hold('P10', this.#isCleaned(), () => `the run of ${left ?? ''} was never taken out of the registry`);
+    this.client?.checker.checkEnds();
+    const [leaked] = this.#registered();
+    findings.assert('P10', this.#isCleaned(), () => `the run of ${leaked ?? ''} was never taken out of the registry`);
   }
 }
 
-function leadingIn(world: Surroundings): Leading {
+function leaderElectionOf(world: WorldContext): LeaderElection {
   const { division, hasLease } = world.swarm;
-  if (division !== undefined) return new SharedLeadership(world, division);
-  return hasLease ? new LeaseLeadership(world) : new Leadership(world);
+  if (division !== undefined) return new PartitionedLeadership(world, division);
+  return hasLease ? new LeaseLeadership(world) : new ScriptedLeadership(world);
 }
 
 /**
  * Whether the world needs more events than usual. Leases, pools and canvas queues are polled all the time, and a slow
  * queue for retries takes long.
  */
-function isLong({ hasLease, pool, escalation, sent }: Swarm): boolean {
+function isLong({ hasLease, pool, escalation, sent }: SwarmConfig): boolean {
   return hasLease || [pool, escalation, sent].some((part) => part !== undefined);
 }
 
@@ -406,7 +406,7 @@ function errorIn(fields: object): string {
 }
 
 /** A random version 4 UUID. With `collides`, all have the same prefix, from which the short id of a run is made. */
-function newUid(chance: Chance, collides: boolean): string {
+function newUid(chance: SeededRandom, collides: boolean): string {
   const hex = (digits: number): string =>
     Array.from({ length: digits }, () => chance.between(0, 15).toString(16)).join('');
   const head = collides ? 'aaaaaaaa-bbbb' : `${hex(8)}-${hex(4)}`;

@@ -25,7 +25,7 @@ export function sitePages(root: string): ReadonlyMap<string, string | Buffer> {
     }
     const page = pageOf(root, path).replaceAll(codeOrLink, (found, _fence, link?: string) => {
       if (link === undefined) return found;
-      const target = linkedBy(root, path, link);
+      const target = resolveLink(root, path, link);
       reached.add(target);
       return `](./${relative(dirname(sitePathOf(path)), sitePathOf(target))}`;
     });
@@ -45,7 +45,7 @@ function isSearched(path: string): boolean {
   return /^(README\.md|(docs\/(?!decisions|contribute|look-up\/released-names)|charts|examples).*\.md)$/.test(path);
 }
 
-function linkedBy(root: string, page: string, link: string): string {
+function resolveLink(root: string, page: string, link: string): string {
   const target = join(dirname(page), link).replace(/\/$/, '');
   if (!existsSync(join(root, target))) throw new Error(`${page} has a link to ${link}, and there is no ${target}`);
   const readme = join(target, 'README.md');

@@ -24,8 +24,8 @@ export function changesIn(clone: string, base: string | undefined): Changes {
   });
   if (found === undefined) {
     const isShallow = git('rev-parse', '--is-shallow-repository')?.[0] === 'true';
-    const way = isShallow ? "run 'git fetch --unshallow'" : 'name another, as in --changed=HEAD';
-    throw new Error(`git finds no commit that ${base ?? 'main'} shares with this branch; ${way}`);
+    const advice = isShallow ? "run 'git fetch --unshallow'" : 'name another, as in --changed=HEAD';
+    throw new Error(`git finds no commit that ${base ?? 'main'} shares with this branch; ${advice}`);
   }
   const untracked = git('ls-files', '-z', '--others', '--exclude-standard') ?? [];
   const paths = [...(git('diff', '-z', '--name-only', '--no-renames', found.commit) ?? []), ...untracked];

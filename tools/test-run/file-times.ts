@@ -15,32 +15,32 @@ export type FileTime = { readonly path: string; readonly seconds: number; readon
  */
 export const TIMES_FILE = 'ARPEGGIO_TEST_TIMES';
 
-const USUAL = join(import.meta.dirname, 'usual-times.json');
+const TYPICAL_TIMES_PATH = join(import.meta.dirname, 'usual-times.json');
 /** Shorter files fill the gaps between the others, in any order. */
-const WORTH_KEEPING_SECONDS = 10;
+const MIN_RECORDED_SECONDS = 10;
 
 /**
  * The typical seconds of the long test files, by path. They are committed, because a fresh clone has no measurements.
  */
-export function usualSeconds(): Readonly<Record<string, number>> {
-  return JSON.parse(readFileSync(USUAL, 'utf8')) as Record<string, number>;
+export function readTypicalSeconds(): Readonly<Record<string, number>> {
+  return JSON.parse(readFileSync(TYPICAL_TIMES_PATH, 'utf8')) as Record<string, number>;
 }
 
 /** Updates the committed durations of these files, and removes those of files that are not in `existing`. */
-export function keepAsUsual(times: readonly FileTime[], existing: readonly string[]): void {
-  const all = { ...usualSeconds(), ...Object.fromEntries(times.map(({ path, seconds }) => [path, seconds])) };
-  const kept = existing.toSorted().filter((path) => (all[path] ?? 0) >= WORTH_KEEPING_SECONDS);
-  const entries = kept.map((path) => [path, Math.round(all[path] ?? 0)]);
-  writeFileSync(USUAL, `${JSON.stringify(Object.fromEntries(entries), undefined, 2)}\n`);
+export function saveTypicalSeconds(times: readonly FileTime[], existing: readonly string[]): void {
+  const all = { ...readTypicalSeconds(), ...Object.fromEntries(times.map(({ path, seconds }) => [path, seconds])) };
+  const recorded = existing.toSorted().filter((path) => (all[path] ?? 0) >= MIN_RECORDED_SECONDS);
+  const entries = recorded.map((path) => [path, Math.round(all[path] ?? 0)]);
+  writeFileSync(TYPICAL_TIMES_PATH, `${JSON.stringify(Object.fromEntries(entries), undefined, 2)}\n`);
 }
 
 /** A table of the files that used the most CPU time. */
-export function dearestFiles(times: readonly FileTime[], maxFiles: number): string[] {
+export function formatCostliestFiles(times: readonly FileTime[], maxFiles: number): string[] {
   const row = (...[processor, whole, path]: readonly [string, string, string]): string =>
     `  ${processor.padStart(9)} ${whole.padStart(9)}   ${path}`;
-  const dearest = times.toSorted((one, other) => other.processorSeconds - one.processorSeconds).slice(0, maxFiles);
+  const costliest = times.toSorted((one, other) => other.processorSeconds - one.processorSeconds).slice(0, maxFiles);
   return [
     row('processor', 'elapsed', 'the dearest files'),
-    ...dearest.map((each) => row(`${each.processorSeconds.toFixed(0)} s`, `${each.seconds.toFixed(0)} s`, each.path)),
+    ...costliest.map((each) => row(`${each.processorSeconds.toFixed(0)} s`, `${each.seconds.toFixed(0)} s`, each.path)),
   ];
 }

@@ -7,7 +7,7 @@ import { ROOT, runWithOutput } from '../../scripts/command.ts';
 import { SEED_VARIABLE } from '../../test/support/property-seeds.ts';
 
 /** Resolves to whether all properties hold. */
-export async function checkPropertiesAfresh(): Promise<boolean> {
+export async function checkPropertiesWithNewSeed(): Promise<boolean> {
   const seed = String(randomInt(2, 2 ** 31));
   const files = globSync('test/**/*.test.ts', { cwd: ROOT }).filter((file) =>
     readFileSync(join(ROOT, file), 'utf8').includes('fc.assert('),

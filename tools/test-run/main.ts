@@ -2,7 +2,7 @@
 // prints a summary.
 import { errorText } from '#core/base/error-text.ts';
 import { durationText, exitOnSignals } from '../../scripts/command.ts';
-import { dearestFiles, keepAsUsual } from './file-times.ts';
+import { formatCostliestFiles, saveTypicalSeconds } from './file-times.ts';
 import { stagesOf, type Batch } from './lanes.ts';
 import { LAST_RUNS, recordLastRuns } from './last-runs.ts';
 import { installPrerequisites } from './prerequisites.ts';
@@ -10,7 +10,7 @@ import { beginProvisions } from './provisions.ts';
 import { requestOf, SUITES, type Request } from './request.mjs';
 import { runBatch, type BatchResult } from './run-batch.ts';
 import { select, type Selection } from './selection.ts';
-import { batchText, leftOutText } from './summary.ts';
+import { formatBatch, formatOmittedSuites } from './summary.ts';
 import { sumOf } from './tally.ts';
 import { testFilesOf } from './test-files.ts';
 
@@ -24,9 +24,9 @@ async function runAll({ suites, files }: Selection): Promise<BatchResult[]> {
     const paths = files.filter(({ suite }) => batch.suites.includes(suite)).map(({ path }) => path);
     const result = await runBatch(batch, paths, isAlone);
     results.push(result);
-    console.log(batchText(result));
+    console.log(formatBatch(result));
     // Record now, so that `--failed` knows these failures even if the run is interrupted later.
-    remember(batch.suites.includes('static') ? ['static'] : paths, result);
+    recordOutcomes(batch.suites.includes('static') ? ['static'] : paths, result);
   }
   for (const lanes of stagesOf(suites)) {
     const runLane = async (lane: readonly Batch[]): Promise<void> => {
@@ -37,19 +37,19 @@ async function runAll({ suites, files }: Selection): Promise<BatchResult[]> {
   return results;
 }
 
-function remember(paths: readonly string[], { failures, times }: BatchResult): void {
+function recordOutcomes(paths: readonly string[], { failures, times }: BatchResult): void {
   const isRed = (path: string): boolean => failures.some(({ file }) => file === path);
   recordLastRuns(paths.map((path) => ({ ...times.find((time) => time.path === path), path, isRed: isRed(path) })));
 }
 
-function conclude(request: Request, results: readonly BatchResult[]): void {
+function printSummary(request: Request, results: readonly BatchResult[]): void {
   const { passed, failed, skipped } = sumOf(results);
   const times = results.flatMap((result) => result.times);
   const existing = testFilesOf(SUITES).map(({ path }) => path);
-  if (request.keepTimes) keepAsUsual(times, existing);
-  if (times.length > 0) console.log(['', ...dearestFiles(times, 20), `  all times are in ${LAST_RUNS}`].join('\n'));
+  if (request.keepTimes) saveTypicalSeconds(times, existing);
+  if (times.length > 0) console.log(['', ...formatCostliestFiles(times, 20), `  all times are in ${LAST_RUNS}`].join('\n'));
   console.log(`\nin ${durationText(performance.now())}${skipped === 0 ? '' : `, ${skipped} skipped`}`);
-  for (const line of [...results.map(batchText), ...leftOutText(request.suites)]) console.log(line);
+  for (const line of [...results.map(formatBatch), ...formatOmittedSuites(request.suites)]) console.log(line);
   if (failed > 0) console.log("'npm test -- --failed' runs what was red again");
   console.log(`${passed} passed, ${failed} failed`);
   process.exitCode = failed === 0 && passed > 0 ? 0 : 1;
@@ -75,5 +75,5 @@ if (request.list) {
   console.log('no test was run');
 } else {
   console.log(`testing ${selection.suites.join(', ')}`);
-  conclude(request, await runAll(selection));
+  printSummary(request, await runAll(selection));
 }

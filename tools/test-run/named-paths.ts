@@ -26,11 +26,11 @@ const PATH_LIKE = /'(#?[\w.-]*[./][\w./-]*)'|`([\w./-]+\/)[\w.-]*\$\{/g;
 export function pathsNamedIn(file: string, source: string): string[] {
   if (file.endsWith('.py')) return modulesImportedIn(file, source);
   const code = source.replaceAll(IMPORT_OF_TYPES, '').replaceAll(COMMENT, '');
-  const joined = [...code.matchAll(JOINED)].map(([, words = '']) => words.replaceAll(/[\s']/g, '').slice(1));
+  const joined = [...code.matchAll(JOINED)].map(([, segments = '']) => segments.replaceAll(/[\s']/g, '').slice(1));
   const texts = [...code.replaceAll(JOINED, '').matchAll(PATH_LIKE)].map(([, text, folder]) => text ?? folder ?? '');
   // A string of only dots and slashes is a separator, or the path to the root.
-  const named = [...joined.map((words) => words.replaceAll(',', '/')), ...texts].filter((text) => /\w/.test(text));
-  return [...new Set(named.flatMap((text) => meaningsOf(text, posix.dirname(file))))];
+  const named = [...joined.map((segments) => segments.replaceAll(',', '/')), ...texts].filter((text) => /\w/.test(text));
+  return [...new Set(named.flatMap((text) => candidatePathsOf(text, posix.dirname(file))))];
 }
 
 /** The test apps import the modules next to them. Packages are covered where their folder is named. */
@@ -39,7 +39,7 @@ function modulesImportedIn(file: string, source: string): string[] {
   return names.map((name) => posix.join(posix.dirname(file), `${name}.py`));
 }
 
-function meaningsOf(text: string, folder: string): string[] {
+function candidatePathsOf(text: string, folder: string): string[] {
   if (text.startsWith('/')) return [];
   if (text.startsWith('#')) return [text.replace(/^#\w+/, (alias) => ALIASES[alias] ?? alias.slice(1))];
   const folders = text.startsWith('.') && text.includes('./') ? [folder] : [folder, '.'];

@@ -11,7 +11,7 @@ const pythonWith = async (requirements: readonly string[]): Promise<string> =>
   (await import('../../test/support/python-venv.ts')).pythonWith(requirements);
 
 /** Each imports only its own modules, because loading all of them takes seconds. */
-const makers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
+const providers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
   Kubernetes: async () => (await import('../cluster/binary.ts')).controlPlaneBinary(),
   asynq: async () => (await import('../bench/asynq-peer.ts')).installAsynq(),
   'the newest Celery': async () => (await celery()).celeryPython({}),
@@ -21,7 +21,7 @@ const makers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
     if (canProvidePython(BASELINE_PYTHON)) await (await celery()).celeryPython({ release: '5.2.7' });
   },
   "Redis's image": async () =>
-    (await (await import('../../test/support/docker-engine.ts')).dockerAnswers()) &&
+    (await (await import('../../test/support/docker-engine.ts')).isDockerAvailable()) &&
     (await import('../../test/support/redis-container.ts')).provideRedisImage(),
   "a server of S3's protocol": async () => (await import('../../test/support/object-store.ts')).provideObjectStore(),
   'the image of the Celery app': async () => (await import('../demo/celery-app.ts')).buildCeleryImage(),
@@ -41,15 +41,15 @@ const makers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
   'Helm 3': async () => (await import('../../test/support/helm-3.ts')).helm3Folder(),
 };
 
-const WORTH_SAYING_MS = 5_000;
+const REPORT_AFTER_MS = 5_000;
 
 exitOnSignals();
 // Run at a low priority, so that tests that are already running come first.
 setPriority(10);
 const name = process.argv[2] as ProvisionName;
 try {
-  await makers[name]();
-  if (performance.now() > WORTH_SAYING_MS) console.log(`ready after ${durationText(performance.now())}: ${name}`);
+  await providers[name]();
+  if (performance.now() > REPORT_AFTER_MS) console.log(`ready after ${durationText(performance.now())}: ${name}`);
 } catch (error) {
   console.error(`cannot make ${name}: ${errorText(error)}`);
 }

@@ -43,7 +43,7 @@ type Provision = { readonly name: ProvisionName; readonly neededBy: readonly Sui
  */
 export function beginProvisions(
   suites: readonly SuiteName[],
-  provide: (name: ProvisionName) => Promise<unknown> = inOwnProcess,
+  provide: (name: ProvisionName) => Promise<unknown> = provideInChildProcess,
 ): (some: readonly SuiteName[]) => Promise<unknown> {
   const isFor = ({ neededBy }: Provision, some: readonly SuiteName[]): boolean =>
     neededBy.some((name) => some.includes(name));
@@ -57,6 +57,6 @@ export function beginProvisions(
 }
 
 /** Installers block their process, which here would delay the output of the tests that run meanwhile. */
-function inOwnProcess(name: ProvisionName): Promise<unknown> {
+function provideInChildProcess(name: ProvisionName): Promise<unknown> {
   return runLineBuffered({ name, argv: ['node', join(import.meta.dirname, 'provide.ts'), name] });
 }

@@ -12,7 +12,7 @@ export interface Sources {
 }
 
 /** Dependencies that a file's source does not name. */
-const UNNAMED: Readonly<Record<string, readonly string[]>> = {
+const IMPLICIT_DEPENDENCIES: Readonly<Record<string, readonly string[]>> = {
   // It requests its cluster through a socket.
   'test/support/shared-clusters/borrow-cluster.ts': ['test/support/shared-clusters/lender.ts'],
   // They run the manual's commands in a copy of the repository.
@@ -30,27 +30,27 @@ const ALWAYS_RUN = 'unit';
 const CONFIGURATION = 'vitest.config.ts';
 const isSource = (path: string): boolean => /\.(?:tsx?|mts|[cm]js)$/.test(path);
 
-export interface Reached {
+export interface AffectedTests {
   readonly tests: readonly TestFile[];
   /** Changed paths whose dependents cannot be determined. Any of them selects every test. */
   readonly unknown: readonly string[];
 }
 
 /** Builds the dependency graph, and returns a function from changed paths to the tests that they can affect. */
-export function reachOf(tests: readonly TestFile[], sources: Sources): (changed: readonly string[]) => Reached {
-  const usersOf = usersByPath(sources);
+export function affectedTestsFinder(tests: readonly TestFile[], sources: Sources): (changed: readonly string[]) => AffectedTests {
+  const dependentsOf = dependentsByPath(sources);
   const isUnknown = (path: string, users: ReadonlySet<string>): boolean => {
     if (path.endsWith('.md')) return false;
-    if (!path.includes('/') || usersOf.get(path)?.includes(CONFIGURATION) === true) return true;
+    if (!path.includes('/') || dependentsOf.get(path)?.includes(CONFIGURATION) === true) return true;
     const isUsed = tests.some((test) => test.suite !== ALWAYS_RUN && users.has(test.path));
     return !isUsed && !isSource(path) && !isOfUnitTests(path);
   };
   return (changed) => {
-    const reaches = changed.map((path) => ({ path, users: allUsers(path, usersOf) }));
+    const reaches = changed.map((path) => ({ path, users: transitiveDependents(path, dependentsOf) }));
     const unknown = reaches.filter(({ path, users }) => isUnknown(path, users)).map(({ path }) => path);
-    const isReached = ({ path, suite }: TestFile): boolean =>
+    const isAffected = ({ path, suite }: TestFile): boolean =>
       unknown.length > 0 || suite === ALWAYS_RUN || reaches.some(({ users }) => users.has(path));
-    return { tests: tests.filter(isReached), unknown };
+    return { tests: tests.filter(isAffected), unknown };
   };
 }
 
@@ -59,7 +59,7 @@ function isOfUnitTests(path: string): boolean {
 }
 
 /** For each file, the source files that name it or a folder above it. */
-function usersByPath(sources: Sources): ReadonlyMap<string, readonly string[]> {
+function dependentsByPath(sources: Sources): ReadonlyMap<string, readonly string[]> {
   const below = Map.groupBy(
     sources.paths.flatMap((path) => [path, ...foldersAbove(path)].map((named) => ({ named, path }))),
     ({ named }) => named,
@@ -67,7 +67,7 @@ function usersByPath(sources: Sources): ReadonlyMap<string, readonly string[]> {
   const uses = sources.paths
     .filter((path) => isSource(path) || path.endsWith('.py'))
     .flatMap((user) => {
-      const named = [...pathsNamedIn(user, sources.read(user)), ...(UNNAMED[user] ?? [])];
+      const named = [...pathsNamedIn(user, sources.read(user)), ...(IMPLICIT_DEPENDENCIES[user] ?? [])];
       return named.flatMap((each) => below.get(each) ?? []).map(({ path }) => ({ path, user }));
     });
   const byPath = Map.groupBy(uses, ({ path }) => path);
@@ -83,10 +83,10 @@ function foldersAbove(path: string): string[] {
  * The path itself and everything that depends on it, transitively. The search stops at test files, because only Vitest
  * runs them, whichever file names them.
  */
-function allUsers(path: string, usersOf: ReadonlyMap<string, readonly string[]>): ReadonlySet<string> {
+function transitiveDependents(path: string, dependentsOf: ReadonlyMap<string, readonly string[]>): ReadonlySet<string> {
   const found = new Set([path]);
   for (const each of found) {
-    if (!each.endsWith('.test.ts')) for (const user of usersOf.get(each) ?? []) found.add(user);
+    if (!each.endsWith('.test.ts')) for (const user of dependentsOf.get(each) ?? []) found.add(user);
   }
   return found;
 }

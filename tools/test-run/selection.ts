@@ -3,7 +3,7 @@
 import { ROOT } from '../../scripts/command.ts';
 import { changesIn } from './changes.ts';
 import { readLastRuns } from './last-runs.ts';
-import { reachOf } from './reach.ts';
+import { affectedTestsFinder } from './reach.ts';
 import { SUITES, type Request, type SuiteName } from './request.mjs';
 import { testFilesOf, type TestFile } from './test-files.ts';
 
@@ -15,31 +15,31 @@ export interface Selection {
   readonly reasons: readonly string[];
 }
 
-type Part = { readonly hasStatic: boolean; readonly files: readonly TestFile[]; readonly reason: string };
+type Filter = { readonly hasStatic: boolean; readonly files: readonly TestFile[]; readonly reason: string };
 
 /** With both `--changed` and `--failed`, the selection is the union of the two. */
 export function select({ suites, changed, failed }: Request): Selection {
   const all = testFilesOf(SUITES);
-  const parts = [...(changed === undefined ? [] : [reached(changed.since, all)]), ...(failed ? [red(all)] : [])];
-  const isIn = (has: (part: Part) => boolean): boolean => parts.length === 0 || parts.some(has);
-  const files = all.filter((file) => suites.includes(file.suite) && isIn((part) => part.files.includes(file)));
+  const filters = [...(changed === undefined ? [] : [changedFilter(changed.since, all)]), ...(failed ? [failedFilter(all)] : [])];
+  const isIn = (has: (filter: Filter) => boolean): boolean => filters.length === 0 || filters.some(has);
+  const files = all.filter((file) => suites.includes(file.suite) && isIn((filter) => filter.files.includes(file)));
   const hasWork = (name: SuiteName): boolean =>
     name === 'static' ? isIn(({ hasStatic }) => hasStatic) : files.some(({ suite }) => suite === name);
-  return { suites: suites.filter(hasWork), files, reasons: parts.map(({ reason }) => reason) };
+  return { suites: suites.filter(hasWork), files, reasons: filters.map(({ reason }) => reason) };
 }
 
-function reached(base: string | undefined, all: readonly TestFile[]): Part {
+function changedFilter(base: string | undefined, all: readonly TestFile[]): Filter {
   const { since, paths, sources } = changesIn(ROOT, base);
   if (paths.length === 0)
     return { hasStatic: false, files: [], reason: `nothing has changed since ${since}; try --changed=HEAD~1` };
-  const { tests, unknown } = reachOf(all, sources)(paths);
+  const { tests, unknown } = affectedTestsFinder(all, sources)(paths);
   const why = unknown.length === 0 ? '' : `, since any test may depend on ${unknown.slice(0, 3).join(', ')}`;
   const changes = paths.length === 1 ? `the change of ${paths.join('')}` : `the ${paths.length} changed files`;
   const reason = `${changes} since ${since} can reach ${tests.length} of ${all.length} test files${why}`;
   return { hasStatic: true, files: tests, reason };
 }
 
-function red(all: readonly TestFile[]): Part {
+function failedFilter(all: readonly TestFile[]): Filter {
   const paths = readLastRuns().flatMap(({ path, isRed }) => (isRed ? [path] : []));
   const [hasStatic, files] = [paths.includes('static'), all.filter(({ path }) => paths.includes(path))];
   const what = [...(hasStatic ? ['the static checks'] : []), ...files.map(({ path }) => path)];

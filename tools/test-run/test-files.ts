@@ -8,8 +8,8 @@ export type TestFile = { readonly path: string; readonly suite: SuiteName };
 
 /** The glob patterns of a suite's files. */
 export function patternsOf(suite: SuiteName): string[] {
-  const beside = suite === 'unit' ? ['test/architecture.test.ts', 'examples/**/*.test.ts'] : [];
-  return [`test/${suite}/**/*.test.ts`, ...beside];
+  const extra = suite === 'unit' ? ['test/architecture.test.ts', 'examples/**/*.test.ts'] : [];
+  return [`test/${suite}/**/*.test.ts`, ...extra];
 }
 
 /** Lists the files of these suites. The suite `static` has none, because its checks are not test files. */

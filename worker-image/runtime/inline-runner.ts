@@ -45,7 +45,7 @@ export class InlineRunner implements CallRunner {
       print: (text) => support.print?.(text),
       signal: () => support.signal(),
       abandon: () => undefined,
-      leave: this.#onBackgroundError,
+      reportBackgroundError: this.#onBackgroundError,
       requestValues: support.requestValues,
       hasValues: (args) => support.hasValues?.(args),
     };

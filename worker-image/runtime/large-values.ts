@@ -146,7 +146,7 @@ export class LargeValues {
   async #readRetained(run: string, fields: readonly string[]): Promise<readonly JsonText[]> {
     try {
       return await this.#withRetries(fetchRetryDelaysMs, async () => {
-        const texts = (await this.#ports.joins?.kept(run, fields))?.filter((text) => text !== undefined);
+        const texts = (await this.#ports.joins?.readRetained(run, fields))?.filter((text) => text !== undefined);
         if (texts?.length !== fields.length) throw new Error(missingResultsMessage);
         return texts;
       });

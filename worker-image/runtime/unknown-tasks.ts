@@ -7,7 +7,7 @@ import type { WorkerClock } from './worker-clock.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
 export interface UnknownTasksPorts extends Pick<WorkerClock, 'nowMs'> {
-  readonly ask: QueryTaskLocation;
+  readonly locateTask: QueryTaskLocation;
   readonly log: WorkerLog;
 }
 
@@ -21,7 +21,7 @@ const MAX_QUERIES = 1_000;
 interface TaskQuery {
   isRequestPending: boolean;
   /** When the oldest unanswered query was sent, by the clock of this worker and by that of the server. */
-  open?: { readonly fromMs: number; readonly askedAtMs: number } | undefined;
+  open?: { readonly fromMs: number; readonly requestedAtMs: number } | undefined;
   /** Valid for messages that this worker saw first at `asOfMs` or earlier. */
   answer?: { readonly availability: TaskAvailability; readonly asOfMs: number };
 }
@@ -64,13 +64,13 @@ export class UnknownTasks {
   }
 
   async #send(subject: { readonly queue: string; readonly task: string }, query: TaskQuery): Promise<void> {
-    const { ask, log, nowMs } = this.#ports;
+    const { locateTask: ask, log, nowMs } = this.#ports;
     const fromMs = nowMs();
     query.isRequestPending = true;
     try {
-      const { askedAtMs, known } = await ask(subject);
-      query.open ??= { fromMs, askedAtMs };
-      if (known === undefined || known.atMs < query.open.askedAtMs) return;
+      const { requestedAtMs, known } = await ask(subject);
+      query.open ??= { fromMs, requestedAtMs };
+      if (known === undefined || known.atMs < query.open.requestedAtMs) return;
       if (known.availability === 'Elsewhere' && query.answer?.availability !== known.availability)
         log.info(subject, 'a task is not registered in this worker; requeuing it, because other workers may have it');
       query.answer = { availability: known.availability, asOfMs: query.open.fromMs };

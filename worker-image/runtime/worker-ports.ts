@@ -98,7 +98,7 @@ export interface WorkerPorts extends WorkerClock {
   /** Called when remote control asks the worker to shut down. */
   readonly onShutDown?: () => void;
   /** Default: no other worker knows a task that this worker does not know. */
-  readonly askWhereKnown?: QueryTaskLocation;
+  readonly locateTask?: QueryTaskLocation;
   /** Default: tracing is disabled. */
   readonly tracing?: Tracing | undefined;
 }

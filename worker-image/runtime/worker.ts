@@ -72,8 +72,8 @@ export class TaskWorker implements ControlledWorker {
       requeue: (deliveries) => void requeue(deliveries, ports),
       isAlone: settings.isAlone === true,
     });
-    const { askWhereKnown: ask, log, nowMs } = ports;
-    this.#unknownTasks = ask === undefined ? undefined : new UnknownTasks({ ask, log, nowMs });
+    const { locateTask: locateTask, log, nowMs } = ports;
+    this.#unknownTasks = locateTask === undefined ? undefined : new UnknownTasks({ locateTask, log, nowMs });
     const { logicalClock, runs } = this;
     const source = { hostname: settings.hostname, pid: process.pid, logicalClock, nowMs, log };
     this.events = new TaskEvents({ ...source, publish: ports.publishEvents });

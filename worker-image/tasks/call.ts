@@ -81,7 +81,7 @@ export interface CallHost {
    */
   abandon(): void;
   /** Reports an uncaught error that came too late to fail the call. */
-  leave(error: BackgroundError): void;
+  reportBackgroundError(error: BackgroundError): void;
   readonly requestValues?: RequestValues | undefined;
   /** Reports that the large values in the arguments have been fetched, and that the task's code starts. */
   hasValues?(args: CallArguments): void;

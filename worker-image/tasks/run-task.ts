@@ -27,7 +27,7 @@ export async function runTask(task: RegisteredTask, call: PreparedCall, host: Ca
   const takeError = (error: unknown): void => {
     if (hasEnded) {
       const { id, task: name, key } = call.request;
-      host.leave({ request: { id, task: name, key }, ...toRaisedError(error, task.module) });
+      host.reportBackgroundError({ request: { id, task: name, key }, ...toRaisedError(error, task.module) });
     } else {
       host.abandon();
       ended.reject(error);

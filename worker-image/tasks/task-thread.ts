@@ -77,7 +77,7 @@ function handleMessage(registry: Registry, message: ToTaskThread): void {
   } else if (current?.n !== message.n) return;
   else if (message.kind === 'Abort') current.link.abort(message.reason);
   else if (message.kind === 'Answer') current.link.onReply(message.question, message.answer);
-  else current.link.stored(message.state);
+  else current.link.onStateStored(message.state);
 }
 
 routeUncaughtErrors();

@@ -14,7 +14,7 @@ export interface ThreadHost {
   hasSentMessage(): boolean;
   abort(reason: StopReason): void;
   /** The main thread has stored this state, or never will. */
-  stored(state: number): void;
+  onStateStored(state: number): void;
   onReply(requestId: number, answer: ValueResponse): void;
   /** The call has ended. The main thread will not reply any more. */
   end(): void;
@@ -51,16 +51,16 @@ export function openThreadHost(n: number, send: (message: FromTaskThread) => voi
         return controller.signal;
       },
       requestValues: (request) =>
-        reading.request((question) => post({ kind: 'Question', n, question, asked: request })),
+        reading.request((question) => post({ kind: 'Question', n, question, request: request })),
       hasValues: () => post({ kind: 'HasValues', n }),
       abandon: () => (isAbandoned = true),
-      leave: (error) => post({ kind: 'Left', error }),
+      reportBackgroundError: (error) => post({ kind: 'Left', error }),
     },
     abort(reason) {
       stopped ??= reason;
       controller?.abort(stopError(stopped));
     },
-    stored: (state) => storing.answer(state, undefined),
+    onStateStored: (state) => storing.answer(state, undefined),
     onReply: (question, answer) => reading.answer(question, answer),
     end() {
       hasEnded = true;

@@ -63,7 +63,7 @@ export type FromTaskThread =
       readonly tookMs: number;
     }
   /** A request for a large value. `question` is its number within the call. */
-  | { readonly kind: 'Question'; readonly n: number; readonly question: number; readonly asked: ValueRequest }
+  | { readonly kind: 'Question'; readonly n: number; readonly question: number; readonly request: ValueRequest }
   | { readonly kind: 'HasValues'; readonly n: number }
   /** An uncaught error of a call that has ended, or of a module. */
   | { readonly kind: 'Left'; readonly error: BackgroundError }

@@ -12,7 +12,7 @@ const notJsonAdvice =
  * Returns the user's frames of a failed task's traceback, plus advice if they do not show the cause. Returns an empty
  * string if nothing is known.
  */
-export function lastWordsOf({ error, traceback }: JobEnd): string {
+export function formatFailureDetails({ error, traceback }: JobEnd): string {
   // If the process exited, its traceback is followed by that of the WorkerLostError, which repeats it. Only the first
   // is kept.
   const [first = ''] = (traceback ?? '').split(/(?<!exception:|occurred:)\n\n(?=Traceback \(most)/);
@@ -43,5 +43,5 @@ export function logLineForJobEnd(end: JobEnd): Pick<LogEntry, 'level' | 'message
   if (error === 'NotRegistered')
     return { level: 'warn', message: 'was sent by another task, but did not run: the app has no task of this name' };
   if (!['Raised', 'Broken', 'Rejected'].includes(state)) return undefined;
-  return { level: 'error', message: `was sent by another task and failed: ${error}\n${lastWordsOf(end)}`.trimEnd() };
+  return { level: 'error', message: `was sent by another task and failed: ${error}\n${formatFailureDetails(end)}`.trimEnd() };
 }

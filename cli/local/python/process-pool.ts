@@ -59,7 +59,7 @@ export class ProcessPool implements JobProcesses {
     return !this.#stopping.has(pid);
   }
 
-  warn(pid: number): void {
+  raiseSoftTimeLimit(pid: number): void {
     signal(pid, 'SIGUSR1');
   }
 

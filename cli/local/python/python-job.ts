@@ -56,7 +56,7 @@ export interface JobProcesses {
   /** Called when a process requests a job. Returns false if that process is being stopped. */
   onJobRequest(pid: number): boolean;
   /** Raises `SoftTimeLimitExceeded` in a process. */
-  warn(pid: number): void;
+  raiseSoftTimeLimit(pid: number): void;
   /** Asks a process to exit, and kills it after `graceMs`. */
   stop(pid: number, graceMs: number): void;
   /** Has Python report the end of a job whose own process has died. */

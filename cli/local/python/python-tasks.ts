@@ -6,7 +6,7 @@ import type { LocalCost } from '../local-cost.ts';
 import type { LocalEngine } from '../local-engine.ts';
 import type { LocalQueues } from '../local-queues.ts';
 import type { RunClock } from '../run-clock.ts';
-import { logLineForJobEnd, lastWordsOf } from './failure-messages.ts';
+import { logLineForJobEnd, formatFailureDetails } from './failure-messages.ts';
 import type { RequestHandlers, PythonRequest } from './link-server.ts';
 import type { PythonTarget } from './select-python.ts';
 import type { JobBegin, JobEnd } from './python-job.ts';
@@ -100,7 +100,7 @@ export class PythonTasks {
    * Returns the user's frames of a failed task's traceback, with advice. Returns undefined for a task that did not run
    * here.
    */
-  lastWordsOf(taskId: string): string | undefined {
+  failureDetailsOf(taskId: string): string | undefined {
     return this.#failureDetails.get(taskId);
   }
 
@@ -148,7 +148,7 @@ export class PythonTasks {
     const { cost, log } = this.#options;
     const { id: taskId, task, state } = end;
     cost.charge(taskId, task, ranMs);
-    if (state === 'Raised' || state === 'Broken') this.#failureDetails.set(taskId, lastWordsOf(end));
+    if (state === 'Raised' || state === 'Broken') this.#failureDetails.set(taskId, formatFailureDetails(end));
     const line = logLineForJobEnd(end);
     if (line !== undefined && line.level !== 'debug') log[line.level]({ task, taskId }, line.message);
   }

@@ -189,7 +189,7 @@ export class PythonWorker {
     inFlight.beganAtMs = clock.nowMs();
     if (processes === undefined) return;
     if (softSeconds !== null && softSeconds > 0)
-      inFlight.timers.push(clock.after(softSeconds * 1_000, () => processes.warn(inFlight.pid)));
+      inFlight.timers.push(clock.after(softSeconds * 1_000, () => processes.raiseSoftTimeLimit(inFlight.pid)));
     if (seconds !== null && seconds > 0)
       inFlight.timers.push(
         clock.after(seconds * 1_000, () => this.#stopJob(inFlight, { how: 'TimedOut', seconds }, hardTimeLimitGraceMs)),

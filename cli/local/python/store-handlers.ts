@@ -81,7 +81,7 @@ function valueHandlers({ values, joins }: LocalEngine): RequestHandlers {
     getValue: async ({ name }: { readonly name: string }) =>
       (await values.get(parseValueName(name)))?.toString('base64'),
     keptTexts: ({ run, fields }: { readonly run: string; readonly fields: readonly string[] }) =>
-      joins.kept(run, fields),
+      joins.readRetained(run, fields),
     countJoined: ({ run, key, member, bytes }: CountJoinedRequest) => joins.count(run, key, member, bytes),
   };
 }

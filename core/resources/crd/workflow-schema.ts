@@ -19,7 +19,7 @@ const elementDescription = `An element: exactly one of ${kinds}. Elements can be
 export function buildWorkflowSpecSchema(): OpenApiSchema {
   const element = withoutImpliedChecks(toOpenApiSchema(elementSchema));
   const run = withPatternMessages(withoutImpliedChecks(toOpenApiSchema(runSchema)));
-  const spec = unroll(element, element, { levels: unrolledLevels, rules: true, words: true });
+  const spec = unroll(element, element, { levels: unrolledLevels, rules: true, patternMessages: true });
   const properties = Object.entries({ ...spec.properties, ...run.properties });
   return {
     ...spec,
@@ -35,7 +35,7 @@ interface UnrollContext {
   /** Whether the enclosing lists are short enough for CEL rules. */
   readonly rules: boolean;
   /** Whether the patterns of the fields here can be replaced with CEL rules that have readable messages. */
-  readonly words: boolean;
+  readonly patternMessages: boolean;
 }
 
 /**
@@ -51,7 +51,7 @@ function unroll(schema: OpenApiSchema, element: OpenApiSchema, context: UnrollCo
   if (isReference(schema)) return unrollReference(schema, element, context);
   const { properties, items } = schema;
   return {
-    ...(context.words ? withPatternMessage(schema) : schema),
+    ...(context.patternMessages ? withPatternMessage(schema) : schema),
     ...(properties === undefined ? {} : { properties: unrollProperties(properties, element, context) }),
     ...(items === undefined ? {} : { items: unroll(items, element, context) }),
   };
@@ -72,9 +72,9 @@ function unrollProperties(
 }
 
 function contextFor(key: string, context: UnrollContext): UnrollContext {
-  if (longLists.includes(key)) return { ...context, rules: false, words: false };
+  if (longLists.includes(key)) return { ...context, rules: false, patternMessages: false };
   // Handlers here can be a list within a list, so their fields are too expensive for CEL rules.
-  return isHandlers(key) && !context.rules ? { ...context, words: false } : context;
+  return isHandlers(key) && !context.rules ? { ...context, patternMessages: false } : context;
 }
 
 /**
@@ -109,7 +109,7 @@ function unrollReference(
   const { levels } = context;
   if (levels === 0) return uncheckedObject(description ?? elementDescription);
   const fields = levels === 1 ? withUncheckedContents(element) : element;
-  const inner = unroll(fields, element, { levels: levels - 1, rules: false, words: context.rules });
+  const inner = unroll(fields, element, { levels: levels - 1, rules: false, patternMessages: context.rules });
   return { ...inner, description: description ?? elementDescription, ...exactlyOneKindCheck(context) };
 }
 

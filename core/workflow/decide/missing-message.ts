@@ -32,7 +32,7 @@ export interface WorkerCensus {
    * Shutdown notices from before this time may have been missed, so their senders may still be running tasks. Undefined
    * when no such worker can remain.
    */
-  readonly unheardUntilMs: number | undefined;
+  readonly noticesMissedUntilMs: number | undefined;
   /** Since when the set of worker processes has been unchanged. */
   readonly sameSinceMs: number;
 }
@@ -54,10 +54,10 @@ export function classifyMissingMessage(
   workers: WorkerCensus,
 ): MissingMessageVerdict {
   if (holder === undefined) return classifyWithoutHolder(unheld, workers);
-  const { startedAtMs, leftAtMs, unheardUntilMs = -Infinity } = workers;
+  const { startedAtMs, leftAtMs, noticesMissedUntilMs = -Infinity } = workers;
   if (leftAtMs.has(holder.nodename)) return 'Unknown';
   const startedMs = startedAtMs.get(holder.nodename);
-  if (startedMs === undefined) return holder.atMs < unheardUntilMs ? 'Unknown' : 'Lost';
+  if (startedMs === undefined) return holder.atMs < noticesMissedUntilMs ? 'Unknown' : 'Lost';
   // The name alone does not identify a worker: one that was killed and started again has the same name.
   return startedMs <= holder.atMs ? 'NoResult' : 'Lost';
 }
@@ -65,10 +65,10 @@ export function classifyMissingMessage(
 /** Without a known holder, a first loss counts as `Lost`, because somebody may have removed the message. */
 function classifyWithoutHolder(
   { notStartedAtMs, wasLost }: Omit<UnheldMessage, 'holder'>,
-  { leftAtMs, unheardUntilMs = -Infinity, sameSinceMs }: Omit<WorkerCensus, 'startedAtMs'>,
+  { leftAtMs, noticesMissedUntilMs = -Infinity, sameSinceMs }: Omit<WorkerCensus, 'startedAtMs'>,
 ): MissingMessageVerdict {
   const mayHaveIt =
-    [...leftAtMs.values()].some((leftMs) => leftMs >= notStartedAtMs) || notStartedAtMs < unheardUntilMs;
+    [...leftAtMs.values()].some((leftMs) => leftMs >= notStartedAtMs) || notStartedAtMs < noticesMissedUntilMs;
   if (mayHaveIt) return 'Unknown';
   return wasLost && sameSinceMs <= notStartedAtMs ? 'NoResult' : 'Lost';
 }

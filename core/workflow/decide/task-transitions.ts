@@ -128,7 +128,7 @@ function succeeded(
   const result = added === undefined ? ownResult : withAdded(ownResult, added);
   if (isLongerThan(result, resultLimitOf(plan, step.index, payloadLimits)))
     return tooLarge(attempt, utf8Length(result), payloadLimits);
-  return step.valueWanted || cleared !== undefined ? { state: 'Succeeded', keep: result } : { state: 'Succeeded' };
+  return step.isValueNeeded || cleared !== undefined ? { state: 'Succeeded', keep: result } : { state: 'Succeeded' };
 }
 
 function tooLarge({ plan, step }: Attempt, bytes: number, payloadLimits: RecordContext['payloadLimits']): Outcome {
@@ -184,8 +184,8 @@ function retried(
   const again = shouldRetry(retry, failure, { attempt: slot.attempt, retries });
   if (!again.ok) return ended(step, 'Failed', retryConditionFailure(step, failure, again.error));
   if (!again.value) return undefined;
-  const chance = retry.jitter ? hashFraction(`${context.run48}/${at}/${slot.attempt}`) : 1;
-  const waitMs = backoffMs({ baseMs: retry.backoffMs, capMs: retry.maxBackoffMs }, retries + 1, chance);
+  const jitterFraction = retry.jitter ? hashFraction(`${context.run48}/${at}/${slot.attempt}`) : 1;
+  const waitMs = backoffMs({ baseMs: retry.backoffMs, capMs: retry.maxBackoffMs }, retries + 1, jitterFraction);
   return { state: 'Scheduled', attempt: slot.attempt + 1, carried: false, atTicks: ticksAfter(context, waitMs) };
 }
 

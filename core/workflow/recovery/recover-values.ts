@@ -40,7 +40,7 @@ export function recoverValues(
 /** Whether any result is missing that should be retained. A quick check, because most runs need no full search. */
 function lacksResults(plan: Plan, { slots, kept, maps }: StoredRun): boolean {
   let lacks = false;
-  forEachTaskSlot(plan, maps, ({ valueWanted }, _member, at) => {
+  forEachTaskSlot(plan, maps, ({ isValueNeeded: valueWanted }, _member, at) => {
     lacks ||= valueWanted && slotStateAt(slots, at) === 'Succeeded' && !kept.has(at);
   });
   return lacks;

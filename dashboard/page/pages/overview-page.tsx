@@ -28,7 +28,7 @@ export function OverviewPage() {
     () => attentionItemsOf({ ...liveLists, ...definitions, workflows }, minute),
     [liveLists, definitions, workflows, minute],
   );
-  const { counts } = useMemo(() => filterWorkflows(workflows ?? [], { words: '' }), [workflows]);
+  const { counts } = useMemo(() => filterWorkflows(workflows ?? [], { searchText: '' }), [workflows]);
   if (workflows === undefined) return <Loading what="the overview" />;
   return (
     <section className="page" aria-labelledby="title">

@@ -37,10 +37,10 @@ const columns: readonly Column<WorkflowRow>[] = [
 /** The filter is stored in the URL, so that it can be shared. */
 export function WorkflowsPage({ route: place }: { readonly route: Route }) {
   const filter = workflowFilterOf(place.query);
-  const { rows: workflows, ...inRedis } = useRunRows(filter.words);
-  const words = useDeferredValue(filter.words);
+  const { rows: workflows, ...inRedis } = useRunRows(filter.searchText);
+  const searchText = useDeferredValue(filter.searchText);
   const { standing } = filter;
-  const found = useMemo(() => filterWorkflows(workflows ?? [], { words, standing }), [workflows, words, standing]);
+  const found = useMemo(() => filterWorkflows(workflows ?? [], { searchText, standing }), [workflows, searchText, standing]);
   const rows = useLiveRows(found.rows);
   const { choice, buttons } = useRowSelection(rows, { kind: 'workflows', noun: 'run', actionsOf: workflowRowActions });
   return (
@@ -50,7 +50,7 @@ export function WorkflowsPage({ route: place }: { readonly route: Route }) {
         <SearchField
           label="Filter workflows"
           hint="Name, state, label, cause…"
-          value={filter.words}
+          value={filter.searchText}
           onChange={(q) => {
             replaceQuery(place, { q });
           }}
@@ -60,7 +60,7 @@ export function WorkflowsPage({ route: place }: { readonly route: Route }) {
       {workflows === undefined ? (
         <Loading what="workflows" />
       ) : found.rows.length === 0 ? (
-        <NoWorkflows isFiltered={workflows.length > 0 || words !== '' || standing !== undefined} route={place} />
+        <NoWorkflows isFiltered={workflows.length > 0 || searchText !== '' || standing !== undefined} route={place} />
       ) : (
         <VirtualTable
           label="Workflows"

@@ -22,13 +22,13 @@ export function runCategoryOf({ state, isHeldUp = false }: Pick<WorkflowRow, 'st
 }
 
 export interface WorkflowFilter {
-  readonly words: string;
+  readonly searchText: string;
   readonly standing?: RunCategory | undefined;
 }
 
 export function workflowFilterOf(query: Readonly<Record<string, string>>): WorkflowFilter {
   const standing = runCategories.find((name) => name === query['show']);
-  return { words: query['q'] ?? '', standing };
+  return { searchText: query['q'] ?? '', standing };
 }
 
 /**
@@ -38,7 +38,7 @@ export function workflowFilterOf(query: Readonly<Record<string, string>>): Workf
  */
 export function filterWorkflows(
   rows: readonly WorkflowRow[],
-  { words, standing }: WorkflowFilter,
+  { searchText: words, standing }: WorkflowFilter,
 ): { readonly rows: readonly WorkflowRow[]; readonly counts: Readonly<Record<RunCategory, number>> } {
   const matches = matcherOf(words);
   const counts = { waiting: 0, running: 0, failed: 0, succeeded: 0, cancelled: 0 };
@@ -51,8 +51,8 @@ export function filterWorkflows(
   return { rows: shown, counts };
 }
 
-function matcherOf(words: string): (row: WorkflowRow) => boolean {
-  const tests = words
+function matcherOf(searchText: string): (row: WorkflowRow) => boolean {
+  const tests = searchText
     .toLowerCase()
     .split(/\s+/)
     .filter((word) => word !== '' && word !== '-')

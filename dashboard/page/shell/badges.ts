@@ -11,7 +11,7 @@ import { runCategoryOf } from '../rows/workflow-filter.ts';
 
 export interface Badge {
   readonly count: number;
-  readonly words: string;
+  readonly label: string;
   readonly tone: 'bad' | 'busy';
 }
 

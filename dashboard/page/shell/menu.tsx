@@ -79,9 +79,9 @@ export function Menu({ page, namespace }: { readonly page: PageName; readonly na
 function CountBadge({ badge }: { readonly badge: Badge | undefined }) {
   if (badge === undefined) return null;
   return (
-    <span className={`badge badge-${badge.tone}`} title={badge.words}>
+    <span className={`badge badge-${badge.tone}`} title={badge.label}>
       {badge.count.toLocaleString('en')}
-      <span className="unseen"> {badge.words}</span>
+      <span className="unseen"> {badge.label}</span>
     </span>
   );
 }

@@ -31,9 +31,9 @@ export interface LoggedAttempt {
 
 type LogRequest = LoggedAttempt & { readonly taskId: string };
 
-interface LoadedLogs extends Omit<LogSearch, 'asked'> {
+interface LoadedLogs extends Omit<LogSearch, 'searchedPods'> {
   /** The message to show if no pod has a log. */
-  readonly words: string;
+  readonly emptyMessage: string;
   readonly kept: readonly TaskLogFields[];
   readonly keptProblem: Problem | undefined;
 }
@@ -59,7 +59,7 @@ export function LogPanel(logRequest: LogRequest) {
   const last = value.kept.findLast((log) => log.taskId === taskId && (pod ?? log.pod) === log.pod);
   return (
     <>
-      <Logs {...value} asked={logRequest} pod={pod} isKept={last !== undefined} />
+      <Logs {...value} request={logRequest} pod={pod} isKept={last !== undefined} />
       <LogStoreLink context={{ namespace, taskId, pod, ...logLinkContextOf(last), ...about }} />
       {pod === undefined ? (
         <p>
@@ -83,14 +83,14 @@ function logLinkContextOf(log: TaskLogFields | undefined): Partial<LogLinkContex
 }
 
 interface LogsProps extends LoadedLogs {
-  readonly asked: LogRequest;
+  readonly request: LogRequest;
   readonly pod: string | undefined;
   /** Whether the log of this particular attempt is stored. */
   readonly isKept: boolean;
 }
 
 function Logs({ found, kept, pod, isKept, ...rest }: LogsProps) {
-  const { taskId } = rest.asked;
+  const { taskId } = rest.request;
   const isInPodLog = (log: TaskLogFields): boolean =>
     log.taskId === taskId && found.some((each) => each.pod === log.pod && each.log.includes(taskId));
   return (
@@ -111,7 +111,7 @@ function Logs({ found, kept, pod, isKept, ...rest }: LogsProps) {
  * Offers a kubectl command only if the page's request failed. The command would not find a deleted pod either, and has
  * no more permissions.
  */
-function NoLog({ problem, keptProblem, words, asked, kept, pod }: Omit<LogsProps, 'found' | 'isKept'>) {
+function NoLog({ problem, keptProblem, emptyMessage: words, request: asked, kept, pod }: Omit<LogsProps, 'found' | 'isKept'>) {
   if (problem?.kind === 'Denied') return <p>{problem.message}</p>;
   const why = keptProblem?.kind === 'Missing' ? 'The data API is not installed, or is too old.' : keptProblem?.message;
   const missingReason = describeMissingLog(kept.length).replace(/^./, (first) => first.toUpperCase());
@@ -149,12 +149,12 @@ async function readPods(
   };
   if (typeof podOrCandidates !== 'string') {
     const search = await searchLogs(podOrCandidates, taskId, readPod);
-    return { ...search, words: describeEmptySearch(search.asked, podOrCandidates.length) };
+    return { ...search, emptyMessage: describeEmptySearch(search.searchedPods, podOrCandidates.length) };
   }
   const log = await readPod(podOrCandidates).catch(asProblem);
-  const words = `The pod ${podOrCandidates} no longer exists.`;
-  if (typeof log === 'string') return { found: [{ pod: podOrCandidates, log }], problem: undefined, words };
-  return { found: [], problem: log.kind === 'Missing' ? undefined : log, words };
+  const emptyMessage = `The pod ${podOrCandidates} no longer exists.`;
+  if (typeof log === 'string') return { found: [{ pod: podOrCandidates, log }], problem: undefined, emptyMessage };
+  return { found: [], problem: log.kind === 'Missing' ? undefined : log, emptyMessage };
 }
 
 function LogLines({ pod, log, taskId }: PodLog & { readonly taskId: string }) {

@@ -25,7 +25,7 @@ export interface LogSearch {
   /** Has several entries if the task was retried in another pod, because Celery keeps the id. */
   readonly found: readonly PodLog[];
   /** How many pods were searched. */
-  readonly asked: number;
+  readonly searchedPods: number;
   /** Why the log of an existing pod could not be read. */
   readonly problem: Problem | undefined;
 }
@@ -41,7 +41,7 @@ export async function searchLogs(
   read: (pod: string) => Promise<string>,
 ): Promise<LogSearch> {
   const pending = pods.slice(0, MAX_PODS);
-  const asked = pending.length;
+  const searchedPods = pending.length;
   const found: PodLog[] = [];
   const problems: Problem[] = [];
   const search = async (): Promise<void> => {
@@ -55,7 +55,7 @@ export async function searchLogs(
   };
   await Promise.all(Array.from({ length: CONCURRENCY }, search));
   found.sort((a, b) => a.pod.localeCompare(b.pod));
-  return { found, asked, problem: problems.find(({ kind }) => kind !== 'Missing') };
+  return { found, searchedPods, problem: problems.find(({ kind }) => kind !== 'Missing') };
 }
 
 /** Explains why a search found nothing. */

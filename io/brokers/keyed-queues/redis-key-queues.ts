@@ -9,7 +9,7 @@ import { withBrokerErrors } from '../redis/broker-errors.ts';
 import type { QueueLists } from '../redis/queue-lists.ts';
 import type { KeyQueuesReading, RunningPrimaries, PrimaryEnd, PrimaryPoll } from './key-queues.ts';
 
-const [tend, byId, endUnique] = [
+const [maintainScript, byId, endUnique] = [
   redisScript(maintainKeyQueuesLua),
   redisScript(parkedByIdLua),
   redisScript(endUniqueLua),
@@ -38,7 +38,7 @@ export class RedisKeyQueues implements RunningPrimaries {
     const { client, prefix, lists } = this.#options;
     await lists.learn([queue]);
     const request = JSON.stringify({ prefix, queue, withinMs, endings: queueKeySuffixes(lists.separators([queue])) });
-    return JSON.parse(String(await withBrokerErrors(tend.run(client, [], [request])))) as KeyQueuesReading;
+    return JSON.parse(String(await withBrokerErrors(maintainScript.run(client, [], [request])))) as KeyQueuesReading;
   }
 
   /** Returns the ids that have a parked message. */

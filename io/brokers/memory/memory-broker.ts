@@ -88,7 +88,7 @@ export class MemoryBroker implements Broker {
     return Promise.resolve();
   }
 
-  ask(ids: ReadonlySet<string>): Promise<TaskHolders> {
+  queryWorkers(ids: ReadonlySet<string>): Promise<TaskHolders> {
     return findTaskHolders(ids, (methods, about) => {
       const workers = [...this.#controlSubscribers];
       const replies = methods.map((method) => {
@@ -149,7 +149,7 @@ export class MemoryBroker implements Broker {
     return Promise.resolve();
   }
 
-  resume(podUids: readonly string[]): Promise<void> {
+  uncordon(podUids: readonly string[]): Promise<void> {
     for (const uid of podUids) this.#cordonedUntilMs.delete(uid);
     this.#wakeWorkers();
     return Promise.resolve();

@@ -43,7 +43,7 @@ export class MemoryConsumer implements Consumer {
     this.isCordoned = broker.cordonMsOf(podUid) > 0;
     if (this.isCordoned) return Promise.resolve([]);
     const rotated = [...queues.slice(this.#firstQueueIndex), ...queues.slice(0, this.#firstQueueIndex)];
-    const inOrder = broker.traffic.inOrder(rotated, () => processTimers.chance());
+    const inOrder = broker.traffic.inOrder(rotated, () => processTimers.random());
     const { incarnation } = this;
     const deliveries = claimMessages(broker, { incarnation, queues: inOrder, maxMessages, atWork, firstTag: this.#claimed });
     this.#claimed += deliveries.length;

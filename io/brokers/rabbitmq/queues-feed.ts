@@ -161,7 +161,7 @@ export class QueuesFeed implements AmqpFeed {
       return weightedShuffle(
         this.#readers,
         ({ queue }) => weights.get(queue) ?? 1,
-        () => processTimers.chance(),
+        () => processTimers.random(),
       );
     return [...this.#readers.slice(this.#nextIndex), ...this.#readers.slice(0, this.#nextIndex)];
   }

@@ -52,7 +52,7 @@ export class RabbitInspector implements WorkerInspector {
     });
   }
 
-  async ask(questions: readonly WorkerCommand[]): Promise<WorkerReplies> {
+  async inspect(questions: readonly WorkerCommand[]): Promise<WorkerReplies> {
     const tickets = questions.map(() => randomUUID());
     await this.#workers.ready();
     for (const ticket of tickets) this.#replies.set(ticket, []);

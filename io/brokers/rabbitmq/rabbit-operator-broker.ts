@@ -87,7 +87,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
       await workers.revoke(ids);
       await books.revoke(ids);
     },
-    ask: (ids) => workers.ask(ids),
+    queryWorkers: (ids) => workers.queryWorkers(ids),
     subscribeToShutdowns: (listener) => workers.subscribeToShutdowns(listener),
     retire: (podUid, end, upTo) => thenSend(books.retire(podUid, end, upTo)),
     requeueFromUnresponsive: (podUid) => thenSend(books.requeueFromUnresponsive(podUid)),

@@ -32,7 +32,7 @@ export interface RabbitWorkersOptions {
 }
 
 /** Remote control and events for the workers on one RabbitMQ. */
-export interface RabbitWorkers extends Pick<Broker, 'ask'>, Pick<OperatorBroker, 'subscribeToShutdowns'> {
+export interface RabbitWorkers extends Pick<Broker, 'queryWorkers'>, Pick<OperatorBroker, 'subscribeToShutdowns'> {
   readonly questions: WorkerInspector;
   /** Like `queryWorkers`, but without the grace period for workers that may still be reconnecting. */
   queryConnectedWorkers(ids: ReadonlySet<string>): Promise<TaskHolders>;
@@ -67,8 +67,8 @@ export function openRabbitWorkers({ transport, client, prefix, settleMs }: Rabbi
   });
   return {
     questions,
-    ask: (ids) => holderQuery.ask(ids),
-    queryConnectedWorkers: (ids) => connectedQuery.ask(ids),
+    queryWorkers: (ids) => holderQuery.queryWorkers(ids),
+    queryConnectedWorkers: (ids) => connectedQuery.queryWorkers(ids),
     revoke: async (ids, terminate = true) => {
       for (const part of chunksOf([...ids], REVOKE_BATCH_SIZE)) {
         const request = revokeRequest(part);

@@ -71,7 +71,7 @@ export class ReconnectingConnection {
         this.#fail(error);
       }
       failures += 1;
-      const waitMs = backoffMs(BACKOFF, failures, processTimers.chance());
+      const waitMs = backoffMs(BACKOFF, failures, processTimers.random());
       await abortableSleep(processTimers, waitMs, this.#end.signal).catch(() => undefined);
     }
     this.#attempt.reject(this.#end.signal.reason);

@@ -75,7 +75,7 @@ export class ReopeningChannel {
       } catch {
         // The connection reports why it is broken, and `setup` may report what it could not do.
       }
-      await abortableSleep(processTimers, backoffMs(BACKOFF, failures, processTimers.chance()), end).catch(
+      await abortableSleep(processTimers, backoffMs(BACKOFF, failures, processTimers.random()), end).catch(
         () => undefined,
       );
     }

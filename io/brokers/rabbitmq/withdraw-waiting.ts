@@ -32,7 +32,7 @@ export async function withdrawWaiting(
   await withBrokerErrors(markAll.run(client, [keys.marked], [MARKED_SECONDS, ...remaining]));
   await workers.revoke(remaining, false);
   const { holders, workers: uptimes } = await workers.queryConnectedWorkers(remaining);
-  const isKnown = uptimes.ok || (await workers.questions.ask([{ method: 'ping', arguments: {} }])).recipients === 0;
+  const isKnown = uptimes.ok || (await workers.questions.inspect([{ method: 'ping', arguments: {} }])).recipients === 0;
   if (!isKnown) return withdrawn;
   const held = await books.find(queue, remaining);
   return new Set([...ids].filter((id) => !started.has(id) && !holders.has(id) && !held.has(id)));

@@ -153,8 +153,8 @@ export class RedisBroker implements Broker {
     // A worker of a pool may terminate a task that is marked, so those that have started get no mark.
     const started = new Set<string>();
     await this.#findInUnackedSets(ids, started);
-    const left = [...ids].filter((id) => !withdrawn.has(id) && !started.has(id));
-    for (const part of revokeBatchesOf(left)) {
+    const notFound = [...ids].filter((id) => !withdrawn.has(id) && !started.has(id));
+    for (const part of revokeBatchesOf(notFound)) {
       await this.#mark(part);
       await this.#broadcast(revokeRequest(part, false));
     }
@@ -168,8 +168,8 @@ export class RedisBroker implements Broker {
     await this.#schedule.revoke([...ids]);
   }
 
-  ask(ids: ReadonlySet<string>): Promise<TaskHolders> {
-    return this.#holderQuery.ask(ids);
+  queryWorkers(ids: ReadonlySet<string>): Promise<TaskHolders> {
+    return this.#holderQuery.queryWorkers(ids);
   }
 
   requeueFromDeadWorkers(podUid: string, end: WorkerEnd = 'Died'): Promise<number> {
@@ -200,7 +200,7 @@ export class RedisBroker implements Broker {
     if (writes.length > 0) await withBrokerErrors(writeBounded(this.#client, writes));
   }
 
-  async resume(podUids: readonly string[]): Promise<void> {
+  async uncordon(podUids: readonly string[]): Promise<void> {
     if (podUids.length > 0) await withBrokerErrors(this.#client.del(...podUids.map((uid) => this.#keys.cordon(uid))));
   }
 

@@ -44,7 +44,7 @@ export class RedisInspector implements WorkerInspector {
    * Sends the commands, and waits until each worker that received them has replied to all, or for two seconds. Throws
    * `BrokerUnavailable`.
    */
-  async ask(questions: readonly WorkerCommand[]): Promise<WorkerReplies> {
+  async inspect(questions: readonly WorkerCommand[]): Promise<WorkerReplies> {
     const tickets = questions.map(() => randomUUID());
     const queue = `${this.#routingKey}.${replyExchange}`;
     const list = this.#keys.list(queue);

@@ -70,7 +70,7 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
     find: (queue, ids) => broker.find(queue, ids),
     withdraw: (queue, ids) => broker.withdraw(queue, ids),
     revoke: (ids) => broker.revoke(ids),
-    ask: (ids) => broker.ask(ids),
+    queryWorkers: (ids) => broker.queryWorkers(ids),
     retire: (podUid, end, upTo) => broker.retire(podUid, end, upTo),
     requeueFromUnresponsive: (podUid) => broker.requeueFromUnresponsive(podUid),
     publish: (entries) => broker.push(entries.map((entry) => pushedMessage(entry, addressOf))),
@@ -95,7 +95,7 @@ function recordsOnRedis({ client, prefix }: RedisOperatorBrokerOptions, broker: 
   const keys = new BrokerKeys(prefix);
   return {
     cordon: (podUids, forMs) => broker.cordon(podUids, forMs),
-    resume: (podUids) => broker.resume(podUids),
+    uncordon: (podUids) => broker.uncordon(podUids),
     setRules: (rules) => broker.setRules(rules),
     hasLease: async (incarnation) => (await withBrokerErrors(client.exists(keys.lease(incarnation)))) === 1,
     recordContainerEnds: (podUid, ends) => new DeathCauses(client, keys).recordEnds(podUid, ends),

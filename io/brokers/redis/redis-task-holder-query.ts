@@ -28,7 +28,7 @@ export class RedisTaskHolderQuery {
     client.on('ready', () => this.#query.markConnected());
   }
 
-  ask(ids: ReadonlySet<string>): Promise<TaskHolders> {
-    return this.#query.ask(ids);
+  queryWorkers(ids: ReadonlySet<string>): Promise<TaskHolders> {
+    return this.#query.queryWorkers(ids);
   }
 }

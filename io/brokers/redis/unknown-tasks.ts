@@ -48,12 +48,12 @@ export async function queryTaskLocation(
       [JSON.stringify([queue, task, podUid]), fieldOf(report), REPORT_TTL_MS, MAX_REPORTS],
     ),
   );
-  const [askedAtMs, hasOperator, text] = reply as [number, number, string?];
-  if (hasOperator === 0) return { askedAtMs, known: { availability: 'Nowhere', atMs: askedAtMs } };
+  const [requestedAtMs, hasOperator, text] = reply as [number, number, string?];
+  if (hasOperator === 0) return { requestedAtMs, known: { availability: 'Nowhere', atMs: requestedAtMs } };
   const [, atMs, availability] = /^(\d+) (Elsewhere|Nowhere)$/.exec(text ?? '') ?? [];
   return availability === undefined
-    ? { askedAtMs }
-    : { askedAtMs, known: { availability: availability as TaskAvailability, atMs: Number(atMs) } };
+    ? { requestedAtMs }
+    : { requestedAtMs, known: { availability: availability as TaskAvailability, atMs: Number(atMs) } };
 }
 
 /** Stores the operator's replies to workers' reports. */

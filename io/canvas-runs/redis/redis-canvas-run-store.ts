@@ -150,11 +150,11 @@ export class RedisCanvasRunStore implements CanvasRunStore {
     return record && parseRecord(record);
   }
 
-  async apart(uid: string): Promise<string | undefined> {
+  async readOffloadedCanvas(uid: string): Promise<string | undefined> {
     return (await withBrokerErrors(this.#client.hget(this.#key('apart'), uid))) ?? undefined;
   }
 
-  async ask(name: string, request: CanvasRunRequest): Promise<boolean> {
+  async requestChange(name: string, request: CanvasRunRequest): Promise<boolean> {
     return (await this.#run(scripts.ask, [name, request])) === 1;
   }
 
@@ -188,12 +188,12 @@ export class RedisCanvasRunStore implements CanvasRunStore {
     const promised = withBrokerErrors(this.#client.zrange(this.#key('owed'), 0, String(promisedBatchSize - 1)));
     const exists = async (key: string): Promise<boolean> => (await withBrokerErrors(this.#client.exists(key))) > 0;
     const others = [this.#revision(), exists(this.#key('records')), exists(this.#key('small'))] as const;
-    const [texts, owed, revision, hasRecords, hasReleased] = await Promise.all([pendingRequests, promised, ...others]);
-    const asked = texts.flatMap((text) => {
+    const [texts, promisedNames, revision, hasRecords, hasReleased] = await Promise.all([pendingRequests, promised, ...others]);
+    const requests = texts.flatMap((text) => {
       const request = canvasRunRequests.find((each) => text.startsWith(`${each} `));
       return request === undefined ? [] : [{ request, name: text.slice(request.length + 1) }];
     });
-    return { revision, hasRecords, hasReleased, asked, owed };
+    return { revision, hasRecords, hasReleased, requests, promised: promisedNames };
   }
 
   async trim({ nowMs, succeeded, failed, bytes }: CanvasRunRetention): Promise<number> {

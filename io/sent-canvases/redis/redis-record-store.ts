@@ -98,7 +98,7 @@ export class RedisRecordStore implements RecordStore {
   async poll(request: PollRequest): Promise<RecordPoll> {
     const sizes = { attentionBatchSize: ATTENTION_BATCH_SIZE, headsBatchSize: HEADS_BATCH_SIZE };
     const reply = (await this.#run(scripts.poll, [JSON.stringify({ ...request, ...sizes })])) as PollReply;
-    const [nowMs, hasMore, live, total, done, texts, backlog, owed] = reply;
+    const [nowMs, hasMore, live, total, done, texts, backlog, promised] = reply;
     const records: RunRecord[] = [];
     for (const text of texts) {
       const record = parseRecord(text);
@@ -112,7 +112,7 @@ export class RedisRecordStore implements RecordStore {
       hasMore: hasMore === 1,
       counts: { live, total: Number(total), done: Number(done) },
       backlog: backlog.map(parseBacklogMember),
-      owed: new Map(request.taskQueues.map((name, at) => [name, owed[at] ?? []])),
+      promised: new Map(request.taskQueues.map((name, at) => [name, promised[at] ?? []])),
     };
   }
 

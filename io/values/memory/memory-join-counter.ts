@@ -20,7 +20,7 @@ export class MemoryJoinCounter implements JoinCounter {
     return Promise.resolve(before);
   }
 
-  async kept(uid: string, fields: readonly string[]): Promise<readonly (JsonText | undefined)[]> {
+  async readRetained(uid: string, fields: readonly string[]): Promise<readonly (JsonText | undefined)[]> {
     const run = await this.#runs.read({ uid, run48: '' });
     return fields.map((field) => {
       const text = run?.kept.get(slotOfField(run.maps, field));

@@ -28,7 +28,7 @@ export class RedisJoinCounter implements JoinCounter {
     );
   }
 
-  async kept(run: string, fields: readonly string[]): Promise<readonly (JsonText | undefined)[]> {
+  async readRetained(run: string, fields: readonly string[]): Promise<readonly (JsonText | undefined)[]> {
     const texts = await this.#redis.hmget(new RunKeys(this.#prefix).kept(run), ...fields);
     return texts.map((text) => (text ?? undefined) as JsonText | undefined);
   }

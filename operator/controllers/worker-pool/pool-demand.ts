@@ -28,7 +28,7 @@ export interface ServingPool {
 
 interface StuckPods {
   readonly running: number;
-  readonly asked: number;
+  readonly requested: number;
 }
 
 export interface DemandSources {
@@ -73,7 +73,7 @@ export function findDemand(
   pools: readonly ServingPool[],
   sources: DemandSources,
 ): Demand | undefined {
-  const [key, { demands, loads }] = [keyOf(own.pool), divide(own, pools, sources)];
+  const [key, { demands, loads }] = [keyOf(own.pool), divideAmongPools(own, pools, sources)];
   const demand = demands.get(key);
   const unsupportedLoads = own.queues.queueNames.flatMap(
     (queue) => (isTooOldForQueue(own, queue, sources) && loads.get(queue)) || [],
@@ -94,7 +94,7 @@ export function findQueueCapacities(
   pools: readonly ServingPool[],
   sources: DemandSources,
 ): ReadonlyMap<string, QueueCapacity> {
-  const { shares, loads, demands } = divide(own, pools, sources);
+  const { shares, loads, demands } = divideAmongPools(own, pools, sources);
   const earlier = shares.slice(
     0,
     Math.max(
@@ -126,7 +126,7 @@ export function isTooOldForQueue(
 }
 
 /** The pools that share work with this one, in order of preference, and the demand of each. */
-function divide(own: ServingPool, pools: readonly ServingPool[], sources: DemandSources) {
+function divideAmongPools(own: ServingPool, pools: readonly ServingPool[], sources: DemandSources) {
   const { reading, poolKeyOf, stuckOf, taskMsOf, dueFractions = new Map<string, number>() } = sources;
   const connection = connectionKeyOf(own.queues.ref);
   const onConnection = pools.filter(({ queues }) => connectionKeyOf(queues.ref) === connection);
@@ -179,7 +179,7 @@ function stuckCapacityOf(
   pods: StuckPods | undefined,
   tasksPerPod: number,
 ): StuckCapacity | undefined {
-  if (pool.spec.paused === true) return { running: 0, asked: 0 };
+  if (pool.spec.paused === true) return { running: 0, requested: 0 };
   if (pods === undefined) return undefined;
-  return { running: pods.running * tasksPerPod, asked: Math.max(1, pods.asked) * tasksPerPod };
+  return { running: pods.running * tasksPerPod, requested: Math.max(1, pods.requested) * tasksPerPod };
 }

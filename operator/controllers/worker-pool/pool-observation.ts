@@ -124,10 +124,10 @@ function observeWork(
   });
   const sources = sourcesOf(reading, deps);
   const demand = findDemand({ pool, queues }, sharingPools, sources);
-  const asked = { ref: queues.ref, asked: reading.unknown ?? [] };
+  const unknownTasks = { ref: queues.ref, asked: reading.unknown ?? [] };
   const needsOnePod =
     deps.probedPools.has(keyOf(pool)) ||
-    (asked.asked.length > 0 && mayKnowUnknownTask(pool, asked, { reflectors, defaultImage: config.workerImage }));
+    (unknownTasks.asked.length > 0 && mayKnowUnknownTask(pool, unknownTasks, { reflectors, defaultImage: config.workerImage }));
   const slots = slotsOf(pods, reading);
   const reporting = reportingPods(pods, reading.leases);
   const seen = {
@@ -159,7 +159,7 @@ function sourcesOf(reading: DepthReading, { reflectors, dueFractions, taskTimes,
       const running = stuckPools.get(key)?.running;
       return running === undefined
         ? undefined
-        : { running, asked: reflectors.deployments.get(key)?.spec?.replicas ?? 0 };
+        : { running, requested: reflectors.deployments.get(key)?.spec?.replicas ?? 0 };
     },
   };
 }

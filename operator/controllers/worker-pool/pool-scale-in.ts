@@ -75,7 +75,7 @@ export class PoolScaleIn {
           cordonTtlMs,
         );
       }
-      if (toUncordon.length > 0) await broker.records.resume(toUncordon.map(({ uid }) => uid));
+      if (toUncordon.length > 0) await broker.records.uncordon(toUncordon.map(({ uid }) => uid));
     } catch (error) {
       this.#deps.log.debug({ ...ref, err: error }, 'could not tell workers to stop or resume consuming tasks for a scale-in');
     }

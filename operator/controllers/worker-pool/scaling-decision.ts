@@ -29,10 +29,10 @@ function buildDecision(
   if (known !== undefined && waitsFor === 'Rest') return known;
   const reason = waitsFor === undefined || waitsFor === 'Rest' ? verdict.reason : waitsFor;
   const specInputs = specInputsOf(spec);
-  const guessed = guessedFor(reason, ahead);
+  const predictionMessage = predictionMessageFor(reason, ahead);
   if (
     known !== undefined &&
-    isSameDecision(known, { replicas, reason, guessed }) &&
+    isSameDecision(known, { replicas, reason, predictionMessage }) &&
     hasSameTarget(known.inputs, specInputs)
   )
     return known;
@@ -40,7 +40,7 @@ function buildDecision(
     replicas,
     reason,
     at: formatConditionTime(nowMs),
-    ...defined({ message: guessed ?? explainTarget(spec) }),
+    ...defined({ message: predictionMessage ?? explainTarget(spec) }),
     inputs: { ...seen.demand, currentReplicas: seen.currentReplicas, ...specInputs },
   };
 }
@@ -60,14 +60,14 @@ export function buildDecisions(
   return { lastDecision, earlierDecisions: all.slice(0, limits.earlierDecisions) };
 }
 
-function guessedFor(reason: string, ahead: PoolReconcileResult['ahead']): string | undefined {
+function predictionMessageFor(reason: string, ahead: PoolReconcileResult['ahead']): string | undefined {
   return reason === 'StartAhead' ? describePredictions(ahead?.guesses ?? []) : undefined;
 }
 
 /** Pods for different predicted work count as a different decision. */
 function isSameDecision(
   known: ScalingDecision,
-  { replicas, reason, guessed }: Pick<ScalingDecision, 'replicas' | 'reason'> & { guessed: string | undefined },
+  { replicas, reason, predictionMessage: guessed }: Pick<ScalingDecision, 'replicas' | 'reason'> & { predictionMessage: string | undefined },
 ): boolean {
   return known.replicas === replicas && known.reason === reason && (guessed ?? known.message) === known.message;
 }

@@ -133,7 +133,7 @@ function routeTo(
     carriesErrbacks,
     // Whether messages are missing can be checked only in the home's own broker.
     isWatched: !carriesErrbacks && connection === home,
-    isAsked: carriesErrbacks && connection === home,
+    queriesWorkers: carriesErrbacks && connection === home,
     broker: connection.ref.name,
     sentBy: connection.brokerRunId === home.resultsRunId ? 'Store' : 'Outbox',
     ...(hasOwnResults && connection === home ? { hasOwnResults } : {}),

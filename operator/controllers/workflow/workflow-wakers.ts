@@ -42,6 +42,6 @@ export function workflowWakers(deps: ControllerDeps, enqueue: (key: string) => v
 }
 
 function liveIn(group: string, { reflectors, canvasRuns: objectless }: ControllerDeps): readonly Workflow[] {
-  const canvasRuns = objectless.list().filter((each) => workflowGroups(each).includes(group));
-  return [...reflectors.workflows.group(group), ...canvasRuns].filter(isLive);
+  const runsInGroup = objectless.list().filter((each) => workflowGroups(each).includes(group));
+  return [...reflectors.workflows.group(group), ...runsInGroup].filter(isLive);
 }

@@ -78,13 +78,13 @@ export class CombinedCanvasRunReader implements CanvasRunReader {
     return released?.uid === uid ? parseLegacyRunState(released)?.stored : undefined;
   }
 
-  apart(uid: string): Promise<string | undefined> {
-    return this.#sources.store.apart(uid);
+  readOffloadedCanvas(uid: string): Promise<string | undefined> {
+    return this.#sources.store.readOffloadedCanvas(uid);
   }
 
-  async ask(name: string, request: CanvasRunRequest): Promise<boolean> {
+  async requestChange(name: string, request: CanvasRunRequest): Promise<boolean> {
     const { store } = this.#sources;
-    return (await store.records.request(name, request)) || store.ask(name, request);
+    return (await store.records.request(name, request)) || store.requestChange(name, request);
   }
 
   async #show(record: RunRecord): Promise<{ readonly run: StoredCanvasRun; readonly stored: StoredRun } | undefined> {

@@ -40,7 +40,7 @@ interface RunListSource {
   readonly key: string;
   readonly listName: CanvasRunListName;
   readonly location: CanvasRunLocation;
-  readonly asked: Omit<RunListQuery, 'after'>;
+  readonly query: Omit<RunListQuery, 'after'>;
 }
 
 /** Where a page ended. */
@@ -99,7 +99,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     if ((uidOfPatch(change) ?? uid) !== uid) throw new ApiFailure('Conflict', `${name} now refers to a different run: the UID in the patch does not match`);
     const action = actionOfPatch(change, shown);
     if (!action.ok) throw new ApiFailure('Invalid', action.error);
-    const isThere = isDryRun || action.value === undefined || (await store.ask(name, action.value));
+    const isThere = isDryRun || action.value === undefined || (await store.requestChange(name, action.value));
     return isThere ? shown : undefined;
   }
 
@@ -137,12 +137,12 @@ function sourcesOf(
   limit: number,
 ): readonly RunListSource[] {
   // One more than the limit shows that there is a next page.
-  const asked = { most: Math.max(MIN_BATCH_SIZE, Math.min(MAX_BATCH_SIZE, limit + 1)), skipsSmall, smallWith };
+  const query = { most: Math.max(MIN_BATCH_SIZE, Math.min(MAX_BATCH_SIZE, limit + 1)), skipsSmall, smallWith };
   const sources = shelves.flatMap((listName) =>
     locations.map((location) => ({
       shelf: listName,
       place: location,
-      asked,
+      asked: query,
       key: `${canvasRunListNames.indexOf(listName)}/${location.namespace}/${location.connection}`,
     })),
   );
@@ -169,7 +169,7 @@ function unreadableWarning({ connection }: CanvasRunLocation, error: unknown): s
 }
 
 async function* runsOf(
-  { key, listName: shelf, location: place, asked }: RunListSource,
+  { key, listName: shelf, location: place, query: asked }: RunListSource,
   from: PageCursor | undefined,
 ): AsyncGenerator<{ readonly run: CanvasRun; readonly mark: PageCursor }> {
   for (let after = from; ;) {

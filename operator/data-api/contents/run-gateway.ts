@@ -149,7 +149,7 @@ export class RunGateway {
   async #readOffloaded(workflow: Workflow): Promise<string | undefined> {
     if (!hasOffloadedCanvas(workflow)) return undefined;
     const locations = await this.#canvasRuns.locations(workflow.metadata.namespace, []);
-    const found = await Promise.all(locations.map(({ store }) => store.apart(runUidOf(workflow))));
+    const found = await Promise.all(locations.map(({ store }) => store.readOffloadedCanvas(runUidOf(workflow))));
     return found.find((text) => text !== undefined);
   }
 

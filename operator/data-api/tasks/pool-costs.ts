@@ -32,10 +32,10 @@ export class PoolCosts implements ServedResource<PoolCost> {
   }
 
   async list(selection: Selection): Promise<Page<PoolCost>> {
-    const asked = parseTaskSelection(selection, ['pool', 'since', 'until'], Date.now());
-    const { items, warnings } = await this.#all(selection.namespace, asked);
+    const requested = parseTaskSelection(selection, ['pool', 'since', 'until'], Date.now());
+    const { items, warnings } = await this.#all(selection.namespace, requested);
     return {
-      items: items.filter(({ metadata, pool }) => asked.isWanted({ ...metadataFieldsOf(metadata), pool })),
+      items: items.filter(({ metadata, pool }) => requested.isWanted({ ...metadataFieldsOf(metadata), pool })),
       warnings,
     };
   }
@@ -48,8 +48,8 @@ export class PoolCosts implements ServedResource<PoolCost> {
 
   async #all(namespace: string | undefined, period: Period): Promise<VisitOutcome & Page<PoolCost>> {
     const nowMs = Date.now();
-    const [asked, oldest] = [dayOf(period.sinceMs ?? nowMs - defaultPeriodMs), dayOf(nowMs) - costLimits.days + 1];
-    const [first, last] = [Math.max(asked, oldest), dayOf(Math.min(nowMs, (period.untilMs ?? Infinity) - 1))];
+    const [requested, oldest] = [dayOf(period.sinceMs ?? nowMs - defaultPeriodMs), dayOf(nowMs) - costLimits.days + 1];
+    const [first, last] = [Math.max(requested, oldest), dayOf(Math.min(nowMs, (period.untilMs ?? Infinity) - 1))];
     const days = Array.from({ length: Math.max(0, last - first + 1) }, (_, at) => first + at);
     const sums = new Map<string, { readonly namespace: string; readonly pool: string; readonly use: PoolUsage }>();
     // Gaps in the attempt record need no warning here, because they show in the category `unknown`.
@@ -68,7 +68,7 @@ export class PoolCosts implements ServedResource<PoolCost> {
     const ordered = [...sums].sort(([one], [other]) => (one < other ? -1 : 1));
     return {
       ...visited,
-      warnings: [...visited.warnings, ...(asked < oldest ? [`costs are kept for ${costLimits.days} days`] : [])],
+      warnings: [...visited.warnings, ...(requested < oldest ? [`costs are kept for ${costLimits.days} days`] : [])],
       items: ordered.map(([, { use, ...of }]) => showPoolCost({ ...of, sinceMs: first * dayMs }, use)),
     };
   }

@@ -16,7 +16,7 @@ import { searchTaskSamples, searchRing, type AttemptRing, type AttemptSearch } f
 import { metadataFieldsOf, type RecordLocation } from './attempt-gateway.ts';
 
 export interface AttemptPageQuery {
-  readonly asked: TaskSelection;
+  readonly selection: TaskSelection;
   /** The sort key (`attemptSortKeyOf`) of the last attempt of the previous page. Empty for the first page. */
   readonly after: string;
   readonly maxMatches: number;
@@ -40,7 +40,7 @@ export async function searchAttempts(
   { kept, namespace }: RecordLocation,
   query: AttemptPageQuery,
 ): Promise<{ readonly items: readonly TaskAttempt[]; readonly warnings: readonly string[] }> {
-  const { asked, nowMs } = query;
+  const { selection: asked, nowMs } = query;
   const workers = asked.allows('state', 'Running') ? [...(await kept.read('workers')).values()] : [];
   const running = workers.flatMap(({ at, running: own }) =>
     own
@@ -81,7 +81,7 @@ function ringsFor({ allows }: TaskSelection): readonly AttemptRing[] {
   ];
 }
 
-function searchFor({ asked, after, maxMatches: most }: AttemptPageQuery, namespace: string): AttemptSearch {
+function searchFor({ selection: asked, after, maxMatches: most }: AttemptPageQuery, namespace: string): AttemptSearch {
   const lastMs = endTimeOfSortKey(after) ?? Infinity;
   const exact = ['taskId', 'task', 'pod', 'queue'].map(asked.valuesOf).find((values) => values !== undefined);
   const hasName = asked.keys.includes('metadata.name');

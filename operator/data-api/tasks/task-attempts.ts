@@ -55,17 +55,17 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
   async list(selection: Selection): Promise<Page<TaskAttempt>> {
     const { namespace, limit = defaultPageSize } = selection;
     const [nowMs, size, after] = [Date.now(), Math.min(limit, maxPageSize), decodeCursor(selection.after)];
-    const asked = parseTaskSelection(selection, selectors, nowMs);
+    const taskSelection = parseTaskSelection(selection, selectors, nowMs);
     let found: readonly TaskAttempt[] = [];
-    const { warnings } = await this.#records.visit({ namespace, sinceMs: asked.sinceMs }, async (location) => {
-      const own = await searchAttempts(location, { asked, after, maxMatches: size + 1, nowMs });
+    const { warnings } = await this.#records.visit({ namespace, sinceMs: taskSelection.sinceMs }, async (location) => {
+      const own = await searchAttempts(location, { selection: taskSelection, after, maxMatches: size + 1, nowMs });
       found = found.concat(own.items);
       return own.warnings;
     });
-    if (asked.valuesOf('state')?.includes('Scheduled') === true) {
+    if (taskSelection.valuesOf('state')?.includes('Scheduled') === true) {
       const scheduled = await this.#scheduled(namespace, warnings, {
-        hasQueue: (queue) => asked.allows('queue', queue),
-        isWanted: (each) => isAttemptWanted(asked, each) && attemptSortKeyOf(each) > after,
+        hasQueue: (queue) => taskSelection.allows('queue', queue),
+        isWanted: (each) => isAttemptWanted(taskSelection, each) && attemptSortKeyOf(each) > after,
         maxMatches: size + 1,
       });
       found = found.concat(scheduled);

@@ -95,10 +95,10 @@ export class TaskLogs implements ServedResource<TaskLog> {
 }
 
 /** Returns the requested ranges of task ids, or undefined if all logs are requested. */
-function rangesIn(asked: TaskSelection): readonly IdRange[] | undefined {
-  const [key, ...others] = asked.keys;
+function rangesIn(selection: TaskSelection): readonly IdRange[] | undefined {
+  const [key, ...others] = selection.keys;
   if (key === undefined) return undefined;
-  const [rangesOf, values] = [rangesBy[key], asked.valuesOf(key)];
+  const [rangesOf, values] = [rangesBy[key], selection.valuesOf(key)];
   if (rangesOf !== undefined && values !== undefined && values.length <= maxLogs && others.length === 0)
     return values.flatMap(rangesOf);
   throw new ApiFailure('BadRequest', `select logs by one of taskId=, step= and run=, with up to ${maxLogs} values`);

@@ -130,10 +130,10 @@ function translatingBroker(broker: RunBroker, ids: ClientIdRegistry): RunBroker 
         : among(encodedIds, broker.withdraw(queue, withBoth(encodedIds))),
     setAside: async (queue, encodedIds, forMs) => broker.setAside?.(queue, new Set([...encodedIds].map(onWire)), forMs),
     revoke: (encodedIds) => broker.revoke(ids.isEmpty ? encodedIds : withBoth(encodedIds)),
-    ask: (encodedIds) => {
-      if (ids.isEmpty) return broker.ask(encodedIds);
+    queryWorkers: (encodedIds) => {
+      if (ids.isEmpty) return broker.queryWorkers(encodedIds);
       const byWireId = new Map([...encodedIds].map((id) => [onWire(id), id]));
-      return broker.ask(new Set(byWireId.keys())).then((census) => ({
+      return broker.queryWorkers(new Set(byWireId.keys())).then((census) => ({
         ...census,
         holders: new Map([...census.holders].map(([id, nodename]) => [byWireId.get(id) ?? id, nodename])),
       }));

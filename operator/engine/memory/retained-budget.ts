@@ -16,7 +16,7 @@ export interface ResultHolder {
    * Evicts texts that the store has, until at most `maxLength` characters are in memory. More remains if the run cannot
    * do without it.
    */
-  leave(maxLength: number): void;
+  evict(maxLength: number): void;
 }
 
 interface NamespaceHolders {
@@ -95,7 +95,7 @@ export class RetainedBudget {
     if (holders.all.size === 0) this.#namespaces.delete(holder.namespace);
     if (by < 0) return;
     if (by === 0 ? holder.length > this.#limits.run : ceiling.isExceeded(holder.length)) {
-      holder.leave(this.#limits.run * evictionTarget);
+      holder.evict(this.#limits.run * evictionTarget);
       ceiling.tried(holder.length);
     }
     this.#enforceSharedLimits(holders);
@@ -141,6 +141,6 @@ function evictFromLargest(holders: NamespaceHolders, maxLength: number): void {
   for (const holder of [...holders.all.keys()].sort((one, other) => other.length - one.length)) {
     if (holders.length <= maxLength) return;
     const others = holders.length - holder.length;
-    holder.leave(Math.max(holder.length / 2, maxLength - others));
+    holder.evict(Math.max(holder.length / 2, maxLength - others));
   }
 }

@@ -116,7 +116,7 @@ export class RetainedTexts implements ResultHolder, RetainedTextLookup {
   }
 
   /** Evicts long texts first, then short ones; within each class, oldest first. */
-  leave(maxLength: number): void {
+  evict(maxLength: number): void {
     if (this.#isInUse) return;
     const before = this.#length;
     for (const minLength of [longLength, 1]) {

@@ -110,7 +110,7 @@ export class CeleryMissingMessages {
     const notFound = await this.#notInBroker(due, nowMs);
     if (notFound.length === 0) return [];
     const ids = new Set(notFound.map(({ messageId }) => messageId));
-    const census = await this.#queries.run("Celery's workers", () => this.#ports.broker.ask(ids));
+    const census = await this.#queries.run("Celery's workers", () => this.#ports.broker.queryWorkers(ids));
     if (census === undefined) return [];
     const unheld = notFound.filter((each) => !this.#isHeld(each, census, nowMs));
     this.#logUnansweredCensus(unheld, census);
@@ -156,20 +156,20 @@ export class CeleryMissingMessages {
     return nowMs - missingSinceMs >= missingForMs;
   }
 
-  #workersOf(uptimesMs: ReadonlyMap<string, number>, askedAtMs: number): WorkerCensus {
+  #workersOf(uptimesMs: ReadonlyMap<string, number>, requestedAtMs: number): WorkerCensus {
     const nowMs = this.#ports.clock.nowMs();
     const startedAtMs = new Map([...uptimesMs].map(([nodename, uptimeMs]) => [nodename, nowMs - uptimeMs]));
-    for (const nodename of startedAtMs.keys()) this.#shutdownNotices.onReply(nodename, askedAtMs);
+    for (const nodename of startedAtMs.keys()) this.#shutdownNotices.onReply(nodename, requestedAtMs);
     const before = this.#workers;
-    const tookMs = nowMs - askedAtMs;
+    const tookMs = nowMs - requestedAtMs;
     const isSame =
       before !== undefined && areSame(before.startedAtMs, startedAtMs, startTimeToleranceMs + this.#censusMs + tookMs);
     this.#censusMs = tookMs;
     this.#workers = {
       startedAtMs,
       leftAtMs: this.#shutdownNotices.leftAtMs(),
-      unheardUntilMs: this.#shutdownNotices.unheardUntilMs(),
-      sameSinceMs: isSame ? before.sameSinceMs : askedAtMs,
+      noticesMissedUntilMs: this.#shutdownNotices.noticesMissedUntilMs(),
+      sameSinceMs: isSame ? before.sameSinceMs : requestedAtMs,
     };
     return this.#workers;
   }
@@ -202,7 +202,7 @@ export class CeleryMissingMessages {
     const sinceMs = this.#sightings.get(id)?.missingSinceMs ?? nowMs;
     return nowMs - sinceMs <= shutdownGraceMs
       ? workers
-      : { ...workers, leftAtMs: new Map(), unheardUntilMs: undefined };
+      : { ...workers, leftAtMs: new Map(), noticesMissedUntilMs: undefined };
   }
 
   /**
@@ -245,7 +245,7 @@ function areSame(one: ReadonlyMap<string, number>, other: ReadonlyMap<string, nu
 }
 
 function needsWorkerQuery({ driver, slot }: Outstanding): boolean {
-  return driver.run.routeOf(slot)?.isAsked === true;
+  return driver.run.routeOf(slot)?.queriesWorkers === true;
 }
 
 /** The time since the message was published or, for a running task, since its start was received. */

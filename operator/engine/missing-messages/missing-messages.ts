@@ -111,5 +111,5 @@ function byWatchedQueue(unreported: readonly Outstanding[]): ReadonlyMap<string,
  */
 function isUncheckable({ driver, slot }: Outstanding): boolean {
   const route = driver.run.routeOf(slot);
-  return route?.isWatched !== true && route?.isAsked !== true;
+  return route?.isWatched !== true && route?.queriesWorkers !== true;
 }

@@ -61,7 +61,7 @@ export class ShutdownNotices {
    * Workers may have shut down unnoticed before this time, and may still be finishing their tasks. Undefined once their
    * grace period is over, or when notices cannot be received.
    */
-  unheardUntilMs(): number | undefined {
+  noticesMissedUntilMs(): number | undefined {
     const since = this.#subscribedSinceMs;
     return since === undefined || this.#ports.clock.nowMs() - since > shutdownGraceMs ? undefined : since;
   }

@@ -13,7 +13,7 @@ import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
 import type { InboxBudget } from '../memory/inbox-budget.ts';
 import { batchByBytes } from '../memory/batch-by-bytes.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
-import { withAskedRouteListener, type Router } from '../ports/route.ts';
+import { withQueryingRouteListener, type Router } from '../ports/route.ts';
 import type { RunDriver } from '../driver/run-driver.ts';
 import { reportMissingMessage } from './missing-message.ts';
 
@@ -69,7 +69,7 @@ export class Sweep {
 
   /** Wraps a router, so that its first route with `isAsked` starts the subscription to workers' shutdown notices. */
   withShutdownSubscription(router: Router): Router {
-    return withAskedRouteListener(router, () => this.#missingMessages.listen());
+    return withQueryingRouteListener(router, () => this.#missingMessages.listen());
   }
 
   close(): void {

@@ -28,7 +28,7 @@ export interface Route {
    * Set when workers must be queried to find out whether a message is missing: some may be unmodified Celery workers,
    * and the broker belongs to the run's own connection.
    */
-  readonly isAsked: boolean;
+  readonly queriesWorkers: boolean;
   /** The connection whose broker has the queue. */
   readonly broker: string;
   /**
@@ -67,10 +67,10 @@ export function isRoute(found: Route | NoRoute): found is Route {
 }
 
 /** Wraps a router, so that `onAskedRoute` is called for each route with `isAsked`. */
-export function withAskedRouteListener(router: Router, onAskedRoute: () => void): Router {
+export function withQueryingRouteListener(router: Router, onQueryingRoute: () => void): Router {
   return (task, queue) => {
     const found = router(task, queue);
-    if (isRoute(found) && found.isAsked) onAskedRoute();
+    if (isRoute(found) && found.queriesWorkers) onQueryingRoute();
     return found;
   };
 }

@@ -54,7 +54,7 @@ export class CanvasRunRegistry {
         this.#connections.get(connectionKeyOf(ref))?.wake();
       }),
       options.reflectors.workflows.subscribe(({ key }) =>
-        this.#connectionByRun.get(key)?.handOvers.onRunChanged(nameOf(key).name),
+        this.#connectionByRun.get(key)?.promotions.onRunChanged(nameOf(key).name),
       ),
     ];
   }
@@ -66,7 +66,7 @@ export class CanvasRunRegistry {
   workflowAt(key: string): Workflow | undefined {
     const connectionRuns = this.#connectionByRun.get(key);
     const run = connectionRuns?.liveRuns.runs.get(nameOf(key).name);
-    if (run !== undefined && connectionRuns?.handOvers.isPromoted(run) === false) return run;
+    if (run !== undefined && connectionRuns?.promotions.isPromoted(run) === false) return run;
     const object = this.#options.reflectors.workflows.get(key);
     return object !== undefined && this.#mayAwaitRun(object) ? undefined : object;
   }
@@ -194,7 +194,7 @@ export class CanvasRunRegistry {
     if (name === undefined || connectionTagIn(runUidOf(workflow)) === undefined) return undefined;
     const { store } = this.#connect({ namespace, name }).liveRuns;
     if (store === undefined) throw new Error(`connection ${name}, which stores the canvas, is not open`);
-    return store.apart(runUidOf(workflow));
+    return store.readOffloadedCanvas(runUidOf(workflow));
   }
 
   /**
@@ -250,7 +250,7 @@ export class CanvasRunRegistry {
     const connectionRuns = this.#connectionByRun.get(keyOf(read));
     const isMade = await connectionRuns?.liveRuns.change(read.metadata.name, (run) => {
       const next =
-        run?.metadata.uid !== read.metadata.uid || connectionRuns.handOvers.isFrozen(run) ? undefined : change(run);
+        run?.metadata.uid !== read.metadata.uid || connectionRuns.promotions.isFrozen(run) ? undefined : change(run);
       return next && { is: 'Change', run: next };
     });
     if (isMade !== true) throw new KubeError('Conflict', `the run ${keyOf(read)} was modified concurrently`);

@@ -13,9 +13,9 @@ export function connectionTagOf(ref: ConnectionRef): string {
 }
 
 /** Generates the UID of a new CanvasRun. `chance` returns a random number in [0, 1). */
-export function newCanvasRunUid(tag: string, chance: () => number): string {
+export function newCanvasRunUid(tag: string, random: () => number): string {
   const digits = (count: number): string =>
-    Math.floor(chance() * 16 ** count)
+    Math.floor(random() * 16 ** count)
       .toString(16)
       .padStart(count, '0');
   return `${digits(8)}-${digits(4)}-${mark}-8${digits(3)}-${digits(4)}${tag}`;

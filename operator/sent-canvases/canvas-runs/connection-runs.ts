@@ -41,7 +41,7 @@ export class ConnectionRuns {
   readonly ref: ConnectionRef;
   readonly tag: string;
   readonly liveRuns: LiveCanvasRuns;
-  readonly handOvers: Promotions;
+  readonly promotions: Promotions;
   readonly search: PromotedRunSearch;
   readonly #options: CanvasRunOptions;
   readonly #listener: ConnectionListener;
@@ -70,11 +70,11 @@ export class ConnectionRuns {
     this.#options = options;
     this.#listener = listener;
     const onChange = (change: Change<StoredCanvasRun>): void => {
-      this.handOvers.onRunChanged(change.key.slice(ref.namespace.length + 1));
+      this.promotions.onRunChanged(change.key.slice(ref.namespace.length + 1));
       listener.onChange(change);
     };
     this.liveRuns = new LiveCanvasRuns({ ...options, newRevision: () => this.newUid(), onChange });
-    this.handOvers = new Promotions(this.liveRuns, options, () => this.#hasReleased || (this.audit?.counts.live ?? 0) > 0);
+    this.promotions = new Promotions(this.liveRuns, options, () => this.#hasReleased || (this.audit?.counts.live ?? 0) > 0);
     this.search = new PromotedRunSearch(this.liveRuns, options.timers, listener.onLoaded);
     this.#grants = new PromotionPolicy(ref, options, this);
   }
@@ -98,7 +98,7 @@ export class ConnectionRuns {
   }
 
   newUid(): string {
-    return newCanvasRunUid(this.tag, () => this.#options.timers.chance());
+    return newCanvasRunUid(this.tag, () => this.#options.timers.random());
   }
 
   /** Call it when the state of the connection has changed. */
@@ -121,7 +121,7 @@ export class ConnectionRuns {
     const { nowMs, timers } = this.#options;
     await this.liveRuns.change(name, (run) => {
       if (run === undefined || isLive(run) || run.objectless.isWanted === true) return undefined;
-      if (hasFailed(run) && !this.handOvers.areRefused && this.#failedRunLimiter.take(timers.nowMs()))
+      if (hasFailed(run) && !this.promotions.areRefused && this.#failedRunLimiter.take(timers.nowMs()))
         return { is: 'Change', run: withPromotionRequested(run, true) };
       return { is: 'End', run, expiresAtMs: nowMs() + (ttlMsOf(run) ?? 0) };
     });
@@ -130,7 +130,7 @@ export class ConnectionRuns {
   close(): void {
     this.#isClosed = true;
     this.#stop();
-    this.handOvers.close();
+    this.promotions.close();
     this.#closeAudit();
     this.liveRuns.store = undefined;
   }
@@ -142,7 +142,7 @@ export class ConnectionRuns {
     this.#stop();
     try {
       this.#grants.promoteDue(this.audit);
-      this.handOvers.startDue();
+      this.promotions.startDue();
       const store = this.liveRuns.store ?? (await this.#open());
       if (store !== undefined) await this.#reconcile(store);
       this.#isFailing = false;
@@ -202,7 +202,7 @@ export class ConnectionRuns {
     }
     await shelf.removeAbandoned();
     if (!this.#isUsed()) return;
-    const { revision, hasRecords, hasReleased, asked, owed } = await store.poll();
+    const { revision, hasRecords, hasReleased, requests: asked, promised: owed } = await store.poll();
     if (revision !== shelf.revision) await shelf.sync();
     if (shelf.revision !== '') await this.#cleanUp(store);
     [this.#hasRecords, this.#hasReleased, this.#hasPolled] = [hasRecords, hasReleased, true];

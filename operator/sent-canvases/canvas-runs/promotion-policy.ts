@@ -40,9 +40,9 @@ export class PromotionPolicy {
   constructor(
     ref: ConnectionRef,
     options: CanvasRunOptions,
-    { liveRuns: shelf, handOvers }: { liveRuns: LiveCanvasRuns; handOvers: Promotions },
+    { liveRuns: shelf, promotions }: { liveRuns: LiveCanvasRuns; promotions: Promotions },
   ) {
-    [this.#ref, this.#options, this.#liveRuns, this.#promotions] = [ref, options, shelf, handOvers];
+    [this.#ref, this.#options, this.#liveRuns, this.#promotions] = [ref, options, shelf, promotions];
   }
 
   /**
@@ -101,7 +101,7 @@ export class PromotionPolicy {
   }
 
   #promotePromised(audit: RunAudit, reserveQuota: ReserveQuota): void {
-    for (const [queue, names] of audit.owed)
+    for (const [queue, names] of audit.promised)
       for (const name of names)
         if (!this.#promoting.has(name) && reserveQuota(queue, 1)) this.#promote(name, queue, audit);
   }

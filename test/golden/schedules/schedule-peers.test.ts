@@ -5,7 +5,7 @@ import { translateBeat } from '#core/from-celery/beat/translate-beat.ts';
 import type { Timing } from '#core/resources/schedules/timing.ts';
 import { parseCronExpression } from '#core/schedules/cron-expression.ts';
 import { readTimetable, timesIn } from '#core/schedules/timetable.ts';
-import { Chance } from '../../../tools/simulation/kernel/chance.ts';
+import { SeededRandom } from '../../../tools/simulation/kernel/chance.ts';
 import { celeryPython, cronLibraries } from '../../support/celery.ts';
 import { skipWithoutPythonFor } from '../../support/older-python.ts';
 import { pythonWith } from '../../support/python-venv.ts';
@@ -23,7 +23,7 @@ function ourTimes(timing: Timing, after: number, most: number): readonly number[
 }
 
 describe('the times of a cron line', () => {
-  const chance = new Chance(1, 'lines');
+  const chance = new SeededRandom(1, 'lines');
   const field = (least: number, most: number): string => {
     const from = chance.between(least, most - 1);
     const [to, step] = [chance.between(from + 1, most), chance.between(2, 7)];

@@ -6,7 +6,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { pageNames, parseRoute } from '../../../dashboard/page/address/routes.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
-import { tourDashboard, type Sights } from '../../support/dashboard-tour.ts';
+import { tourDashboard, type TourObjects } from '../../support/dashboard-tour.ts';
 import { redisClient } from '../../support/run-stores.ts';
 import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
 import { layoutFaultsIn } from './layout-faults.ts';
@@ -162,7 +162,7 @@ async function crowdThePool(): Promise<string> {
 }
 
 /** Something with long values for every page. */
-async function fill(page: Page): Promise<Sights> {
+async function fill(page: Page): Promise<TourObjects> {
   const [main, hanging, workflow] = [page.getByRole('main'), await crowdThePool(), `${name}-of-last-night`];
   const first = { name: 'load_all_the_pictures_of_the_autumn_catalogue_at_once', task: 'load' };
   const { failures } = await lab.space.run(workflow, { chain: [first, { task }] });

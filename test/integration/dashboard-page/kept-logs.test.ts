@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { TaskLog } from '#core/logs/task-log-object.ts';
 import { TaskLogStore } from '#io/logs/log-store.ts';
-import { call, chain, siteIn } from '../../support/canvas-site.ts';
+import { call, chain, canvasClientIn } from '../../support/canvas-site.ts';
 import { kubectlOf } from '../../support/kubectl.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../../support/plugin.ts';
 import { redisClient } from '../../support/run-stores.ts';
@@ -48,7 +48,7 @@ beforeAll(async () => {
   };
   taskId = (await lab.space.run('boom', step)).failures?.[0]?.taskId ?? '';
   const client = redisClient(lab.redis.url);
-  const site = await siteIn(lab, 'shop', client);
+  const site = await canvasClientIn(lab, 'shop', client);
   const first = { ...call('talk', '', { queue: 'talk' }), args: ['small', 'fail'] };
   smallRun = await site.send(chain(first, call('talk', '', { queue: 'talk' })));
   await vi.waitFor(async () => expect(await kept()).toHaveLength(3), patiently);

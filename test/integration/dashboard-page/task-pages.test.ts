@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { TrendStore } from '#io/trends/trend-store.ts';
-import { fillTasks, slowerTask } from '../../../tools/bench/fill-tasks.ts';
+import { seedAttempts, slowerTask } from '../../../tools/bench/fill-tasks.ts';
 import { whatGotSlower, whatRunsNow, whyDidItFail } from '../../support/flower-questions.ts';
 import { redisClient } from '../../support/run-stores.ts';
 import { startPageLab, type PageLab } from './page-lab.ts';
@@ -16,7 +16,7 @@ beforeAll(async () => {
   // The operator would fold the made-up notes without their releases. It learns of this database only afterwards.
   const [client, url] = [redisClient(lab.redis.url, 1), lab.redis.url.replace(/\d+$/, '1')];
   const namespaceUid = await lab.admin(['get', 'namespace', 'shop', '-o', 'jsonpath={.metadata.uid}']);
-  await fillTasks({ client, prefix: '', namespace: 'shop', namespaceUid, count: 2_000 });
+  await seedAttempts({ client, prefix: '', namespace: 'shop', namespaceUid, count: 2_000 });
   const secret = ['secret', 'generic', 'filled', '--type=arpeggio.dev/connection', `--from-literal=broker=${url}`];
   await lab.admin(['-n', 'shop', 'create', ...secret, `--from-literal=results=${url}`]);
   await lab.space.create('TaskQueue', 'mail', { connection: 'filled' });

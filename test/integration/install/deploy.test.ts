@@ -9,7 +9,7 @@ import { controlPlaneBinary } from '../../../tools/cluster/binary.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { applyChart } from '../../../tools/deploy/deploy.ts';
 import { preflight } from '../../../tools/deploy/preflight.ts';
-import { readRequest } from '../../../tools/deploy/request.ts';
+import { parseDeployRequest } from '../../../tools/deploy/request.ts';
 import { helm3Folder } from '../../support/helm-3.ts';
 import { startRegistry, type Registry } from '../../support/registry.ts';
 import { documentedInstalls } from './documented-installs.ts';
@@ -51,7 +51,7 @@ function deployWith(helm: 3 | 4, digit: number, ...words: readonly string[]): Pr
 
 async function deployAs(helm: 3 | 4, digit: number, words: readonly string[]): Promise<void> {
   vi.stubEnv('PATH', [helm === 3 ? helm3 : inFolder('programs'), process.env['PATH']].join(delimiter));
-  const request = readRequest(words);
+  const request = parseDeployRequest(words);
   const plan = await preflight(request, () => undefined);
   try {
     expect(plan.helm.version).toMatch(new RegExp(`^${helm}\\.`));
@@ -102,7 +102,7 @@ test('without Helm, a cluster and the repositories, it names them all', async ({
   await once(ecr.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => ecr[Symbol.asyncDispose]());
   vi.stubEnv('PATH', inFolder('nothing'));
-  const request = readRequest([`127.0.0.1:${(ecr.address() as AddressInfo).port}/ours`, '--context', 'absent']);
+  const request = parseDeployRequest([`127.0.0.1:${(ecr.address() as AddressInfo).port}/ours`, '--context', 'absent']);
   const said = await preflight(request, () => undefined).then(() => 'it went on', String);
   expect(said).toMatch(/- .*absent.*\n.*- the program helm is not on the PATH/);
   for (const name of ['operator', 'worker']) expect(said).toContain(`Create the repository ours/${name}`);

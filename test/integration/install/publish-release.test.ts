@@ -11,7 +11,7 @@ import { chartFileOf, type Release } from '../../../scripts/release/release.ts';
 import { writeTar } from '../../../scripts/tar.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { emptyBase } from '../../support/base-image.ts';
-import { openPublisher, type Publisher } from '../../support/publisher.ts';
+import { openPublishSandbox, type PublishSandbox } from '../../support/publisher.ts';
 import { REGISTRY_LOGIN, startRegistry, type Registry } from '../../support/registry.ts';
 import { typed, version } from './users-shell.ts';
 
@@ -20,10 +20,10 @@ import { typed, version } from './users-shell.ts';
 const top = mkdtempSync(join(tmpdir(), 'arpeggio-publish-release-'));
 const scratch = (): string => mkdtempSync(join(top, 'scratch-'));
 let registry: Registry;
-let publisher: Publisher;
+let publisher: PublishSandbox;
 
 beforeAll(async () => {
-  [registry, publisher] = await Promise.all([startRegistry({ hasLogin: true }), openPublisher()]);
+  [registry, publisher] = await Promise.all([startRegistry({ hasLogin: true }), openPublishSandbox()]);
   for (const [name, value] of Object.entries(publisher.env)) vi.stubEnv(name, value);
   vi.stubEnv('PATH', `${publisher.bin}:${process.env['PATH'] ?? ''}`);
   // What docker login writes. Helm and cosign read it too.

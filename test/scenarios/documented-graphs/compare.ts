@@ -8,7 +8,7 @@ import {
 } from '#cli/testing/testing-api.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { current } from '#worker/tasks/context.ts';
-import { Chance } from '../../../tools/simulation/kernel/chance.ts';
+import { SeededRandom } from '../../../tools/simulation/kernel/chance.ts';
 import type { Entries } from './cache-model.ts';
 import { callText, differences, factsOfCall, type Call, type Fact } from './facts.ts';
 import type { Element, Graph } from './graph.ts';
@@ -105,7 +105,7 @@ const keyOf = ({ atMs, kind, path, items }: Step): string => `${atMs} ${kind} ${
  * It changes the order at or before the first difference, and keeps each change that makes nothing worse.
  */
 async function closestModel(graph: Graph, entries: Entries, seen: Seen) {
-  const chance = new Chance(1, 'orders');
+  const chance = new SeededRandom(1, 'orders');
   let best = await runModel(graph, entries, seen, new Map());
   for (let tries = 0; tries < mostOrders && best.wrong.length > 0; tries += 1) {
     const { firstMs } = best;

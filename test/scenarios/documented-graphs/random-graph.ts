@@ -1,4 +1,4 @@
-import { Chance } from '../../../tools/simulation/kernel/chance.ts';
+import { SeededRandom } from '../../../tools/simulation/kernel/chance.ts';
 import { conditions, type Bound, type Element, type Graph, type MapFields, type TaskFields } from './graph.ts';
 
 interface Spot {
@@ -13,10 +13,10 @@ interface Spot {
 
 /** One graph, or two for the same cache: the second has its last step mended, and sometimes other versions. */
 export function randomSubmissions(seed: number): Graph[] {
-  const chance = new Chance(seed, 'graph');
+  const chance = new SeededRandom(seed, 'graph');
   const drawer = new Drawer(chance);
   const spot: Spot = { depth: chance.between(2, 4), maps: 0, input: 'none', ended: [] };
-  const root = drawer[chance.weighed({ composite: 70, doomed: 28.5, wideMap: 1.5 })](spot);
+  const root = drawer[chance.pickWeighted({ composite: 70, doomed: 28.5, wideMap: 1.5 })](spot);
   const ending = { ...drawer.handlers(), ...(chance.happens(0.4) && { finally: [{ task: 'cleanUp' }] }) };
   if (!JSON.stringify(root).includes('"cache"') || chance.happens(0.6)) return [{ ...root, ...ending }];
   const first: Element = chance.happens(0.5) ? { ...root, onFailure: 'Continue' } : root;
@@ -35,16 +35,16 @@ function namesIn({ name, chain = [], group = [], chord }: Element): string[] {
 }
 
 class Drawer {
-  readonly #chance: Chance;
+  readonly #chance: SeededRandom;
   #count = 0;
 
-  constructor(chance: Chance) {
+  constructor(chance: SeededRandom) {
     this.#chance = chance;
   }
 
   composite(around: Spot): Element {
     const spot = { ...around, depth: around.depth - 1 };
-    const kind = this.#chance.weighed({ chain: 3, group: 3, chord: 1.5, map: spot.maps < 3 ? 5 : 0 });
+    const kind = this.#chance.pickWeighted({ chain: 3, group: 3, chord: 1.5, map: spot.maps < 3 ? 5 : 0 });
     if (kind === 'chain') return { chain: this.#chain(spot) };
     if (kind === 'group') return { group: this.#members(spot), ...this.#bound() };
     if (kind === 'map') return this.#mapWithItems(spot);
@@ -98,7 +98,7 @@ class Drawer {
   }
 
   #task(spot: Spot): Element {
-    const task = this.#chance.weighed({ work: 8, shaky: 4, flaky: 3, broken: 0.5, list: 1, sloppy: 0.5 });
+    const task = this.#chance.pickWeighted({ work: 8, shaky: 4, flaky: 3, broken: 0.5, list: 1, sloppy: 0.5 });
     const fields = this.#taskFields(task, spot);
     return { ...fields, ...this.#maybe(fields.cache === undefined ? 0.05 : 0.3, () => ({ immutable: true })) };
   }
@@ -154,7 +154,7 @@ class Drawer {
   #mapWithItems(spot: Spot): Element {
     const chance = this.#chance;
     const input = { none: 0, any: 0.5, list: 12 }[spot.input];
-    const source = chance.weighed({ input, task: 3, range: 2, over: 2, lists: 2 });
+    const source = chance.pickWeighted({ input, task: 3, range: 2, over: 2, lists: 2 });
     const length = chance.happens(0.05) ? 0 : chance.between(2, spot.maps === 0 ? 6 : 3);
     const numbers = (count: number): number[] => Array.from({ length: count }, () => chance.between(0, 7));
     const map = this.#map(spot, source === 'lists' ? 'list' : 'any');
@@ -168,7 +168,7 @@ class Drawer {
   #map(spot: Spot, input: Spot['input']): MapFields {
     const chance = this.#chance;
     const bounds = { ...this.#bound(), ...this.#maybe(0.45, () => ({ maxParallel: chance.between(1, 3) })) };
-    const kind = chance.weighed({ task: 2, batch: 2, each: spot.depth > 0 ? 4 : 1, inner: [5, 1][spot.maps] ?? 0 });
+    const kind = chance.pickWeighted({ task: 2, batch: 2, each: spot.depth > 0 ? 4 : 1, inner: [5, 1][spot.maps] ?? 0 });
     const within = { ...spot, maps: spot.maps + 1, input };
     if (kind === 'each') return { ...bounds, each: this.#element(within) };
     if (kind === 'inner')

@@ -59,7 +59,7 @@ export function tasksOf(canvas: Canvas): readonly CanvasTask[] {
 /**
  * Copies a canvas, or any spec, with each `at` prefixed by `run`, so that its tasks record their calls under that run.
  */
-export function addressed<Spec extends object>(spec: Spec, run: string): Spec {
+export function withRunName<Spec extends object>(spec: Spec, run: string): Spec {
   return JSON.parse(JSON.stringify(spec), (key: string, value: Json) =>
     key === 'at' ? `${run}/${value as string}` : value,
   ) as Spec;

@@ -6,18 +6,18 @@ import type { Canvas } from './canvas.ts';
 import { differences, type Difference } from './difference.ts';
 import { defectsIn } from './native-defects.ts';
 import { applyNatively, nativeOutcome } from './native.ts';
-import { shown } from './notation.ts';
+import { formatCanvas } from './notation.ts';
 import { referenceOutcome } from './reference.ts';
 import { workflowOutcome } from './workflow-outcome.ts';
 
 /** How the native run and the Workflow of one canvas each differ from the user guide. Both use the same worker. */
-export interface Compared {
+export interface CanvasComparison {
   readonly canvas: Canvas;
   readonly native: ReadonlySet<Difference>;
   readonly workflow: ReadonlySet<Difference>;
 }
 
-export interface WaysToCompare {
+export interface CompareOptions {
   readonly workflows: CeleryWorkflows;
   /** The Python client that applies the canvases natively. */
   readonly client: CeleryOptions;
@@ -31,8 +31,8 @@ export interface WaysToCompare {
 /** Runs each canvas as a Workflow and natively, over the same worker. */
 export async function compareCanvases(
   canvases: readonly Canvas[],
-  { workflows, client, untilQuiet }: WaysToCompare,
-): Promise<readonly Compared[]> {
+  { workflows, client, untilQuiet }: CompareOptions,
+): Promise<readonly CanvasComparison[]> {
   const natively = new Map(canvases.map((canvas, i) => [`native-${i}`, canvas]));
   const [asWorkflows] = await Promise.all([
     Promise.all(canvases.map((canvas, i) => workflowOutcome(workflows, `workflow-${i}`, canvas))),
@@ -53,15 +53,15 @@ export async function compareCanvases(
 }
 
 /** Differences between native Celery and its user guide that no known defect explains. */
-export function unexplained({ canvas, native }: Compared): readonly Difference[] {
+export function unexplainedDifferences({ canvas, native }: CanvasComparison): readonly Difference[] {
   const possible = new Set(defectsIn(canvas).flatMap((defect) => defect.differences));
   return [...native].filter((each) => !possible.has(each));
 }
 
 /** One line for each canvas that differs, the shortest first. */
-export function formatDifferences(compared: readonly Compared[], of: (each: Compared) => Iterable<Difference>): readonly string[] {
+export function formatDifferences(compared: readonly CanvasComparison[], of: (each: CanvasComparison) => Iterable<Difference>): readonly string[] {
   return compared
-    .map((each) => ({ line: shown(each.canvas), found: [...of(each)] }))
+    .map((each) => ({ line: formatCanvas(each.canvas), found: [...of(each)] }))
     .filter(({ found }) => found.length > 0)
     .map(({ line, found }) => `${line}: ${found.join(', ')}`)
     .sort((one, other) => one.length - other.length);

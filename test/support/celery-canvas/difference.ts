@@ -42,13 +42,13 @@ export function differences(outcome: CanvasOutcome, expected: CanvasOutcome): Re
 function callDifferences(calls: readonly CanvasCall[], expected: readonly CanvasCall[]): readonly Difference[] {
   const found: Difference[] = [];
   for (const at of new Set([...calls, ...expected].map((each) => each.at))) {
-    const own = calls.filter((each) => each.at === at);
-    const theirs = expected.filter((each) => each.at === at);
-    if (own.length > theirs.length) found.push('ExtraCall');
-    if (own.length < theirs.length) found.push('MissingCall');
-    if (own.length === 0 || theirs.length === 0) continue;
-    if (!isWithin(own.map(argumentsOf), theirs.map(argumentsOf))) found.push('OtherArguments');
-    if (!isWithin(own.map(failedTaskOf), theirs.map(failedTaskOf))) found.push('OtherFailureTold');
+    const actual = calls.filter((each) => each.at === at);
+    const wanted = expected.filter((each) => each.at === at);
+    if (actual.length > wanted.length) found.push('ExtraCall');
+    if (actual.length < wanted.length) found.push('MissingCall');
+    if (actual.length === 0 || wanted.length === 0) continue;
+    if (!isSubMultiset(actual.map(argumentsOf), wanted.map(argumentsOf))) found.push('OtherArguments');
+    if (!isSubMultiset(actual.map(failedTaskOf), wanted.map(failedTaskOf))) found.push('OtherFailureTold');
   }
   return found;
 }
@@ -62,7 +62,7 @@ function failedTaskOf({ failed }: CanvasCall): string {
 }
 
 /** Whether the longer list contains all entries of the shorter one. */
-function isWithin(one: readonly string[], other: readonly string[]): boolean {
+function isSubMultiset(one: readonly string[], other: readonly string[]): boolean {
   const [few, many] = one.length <= other.length ? [one, [...other]] : [other, [...one]];
   return few.every((each) => {
     const at = many.indexOf(each);

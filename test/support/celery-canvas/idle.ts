@@ -8,17 +8,17 @@ import type { Redis } from 'ioredis';
  * Celery worker must also be blocked in BRPOP, since it may otherwise hold a message that it has not yet added to
  * `unacked`. The TypeScript worker records its claim immediately.
  */
-export async function nothingGoesOn(client: Redis, worker: 'Celery' | 'TypeScript' = 'Celery'): Promise<void> {
+export async function untilBrokerIdle(client: Redis, worker: 'Celery' | 'TypeScript' = 'Celery'): Promise<void> {
   const lists = [3, 6, 9].map((step) => `celery\x06\x16${step}`);
-  for (let still = 0; still < 10;) {
+  for (let idlePolls = 0; idlePolls < 10;) {
     const counts = client.multi().client('LIST').llen('celery').hlen('unacked').zcard('arp:eta:queues');
     for (const list of lists) counts.llen(list);
     const [[, clients] = [], ...found] = (await counts.exec()) ?? [];
     const isWaiting = String(clients)
       .split('\n')
       .some((line) => / flags=b .* cmd=brpop /.test(line));
-    if (found.some(([, each]) => each !== 0)) still = 0;
-    else if (isWaiting || worker === 'TypeScript') still += 1;
+    if (found.some(([, each]) => each !== 0)) idlePolls = 0;
+    else if (isWaiting || worker === 'TypeScript') idlePolls += 1;
     await after(100);
   }
 }

@@ -38,7 +38,7 @@ export interface NativeDefect {
   readonly isAnywhere?: true;
 }
 
-const inResults: readonly NativeDefect[] = [
+const resultDefects: readonly NativeDefect[] = [
   {
     name: 'a group that ends a member of a group or a header is flattened, and reversed in a header',
     example: 'chord([group(t0, t1), t2], t3)',
@@ -80,7 +80,7 @@ const inResults: readonly NativeDefect[] = [
   },
 ];
 
-const thatNeverEnd: readonly NativeDefect[] = [
+const hangingDefects: readonly NativeDefect[] = [
   {
     name: 'a failed header within a header leaves the outer chord pending',
     example: 'chord([chord([t0✗], t1), t2], t3)',
@@ -118,7 +118,7 @@ const thatNeverEnd: readonly NativeDefect[] = [
   },
 ];
 
-const inCallbacks: readonly NativeDefect[] = [
+const callbackDefects: readonly NativeDefect[] = [
   {
     name: 'a callback of a group is called for its first member, without a result',
     example: 'group(t0, t1)>t2',
@@ -139,7 +139,7 @@ const inCallbacks: readonly NativeDefect[] = [
     example: 'group()>t0',
     differences: ['Refused', 'MissingCall'],
     isAnywhere: true,
-    isIn: (element) => hasLink(element) && isEmptyAtFirst(endOf(element)),
+    isIn: (element) => hasLink(element) && startsWithEmptyGroup(endOf(element)),
   },
   {
     name: 'a chain that is all of a chain loses its callbacks and errbacks',
@@ -168,7 +168,7 @@ const inCallbacks: readonly NativeDefect[] = [
   },
 ];
 
-const inErrbacks: readonly NativeDefect[] = [
+const errbackDefects: readonly NativeDefect[] = [
   {
     name: 'an errback of a group is called for each member that failed',
     example: 'group(t0✗, t1✗)~t2',
@@ -201,11 +201,11 @@ const inErrbacks: readonly NativeDefect[] = [
     name: 'the errbacks of a body that never ran are called',
     example: 'chord([t0✗, t1], t2~t3)',
     differences: ['ExtraCall'],
-    isIn: (element) => joinsOf(element).some(({ header, body }) => header.some(fails) && errbacksFrom(element, body)),
+    isIn: (element) => joinsOf(element).some(({ header, body }) => header.some(fails) && hasErrbacksAround(element, body)),
   },
 ];
 
-export const nativeDefects: readonly NativeDefect[] = [...inResults, ...thatNeverEnd, ...inCallbacks, ...inErrbacks];
+export const nativeDefects: readonly NativeDefect[] = [...resultDefects, ...hangingDefects, ...callbackDefects, ...errbackDefects];
 
 /** The defects that running this canvas can show. */
 export function defectsIn(canvas: Canvas): readonly NativeDefect[] {
@@ -224,11 +224,11 @@ function isGroupOfOne(element: Canvas): boolean {
 }
 
 /** Whether there are errbacks in a part of an element, or on an element between the two that contains the part. */
-function errbacksFrom(element: Canvas, part: Canvas): boolean {
+function hasErrbacksAround(element: Canvas, part: Canvas): boolean {
   const around = elementsOf(element).filter((each) => each !== element && elementsOf(each).includes(part));
   return [...around, ...elementsOf(part)].some(hasErrback);
 }
 
-function isEmptyAtFirst(element: Canvas | undefined): boolean {
-  return isEmptyGroup(element) || (isGroup(element) && isEmptyAtFirst(element.group[0]));
+function startsWithEmptyGroup(element: Canvas | undefined): boolean {
+  return isEmptyGroup(element) || (isGroup(element) && startsWithEmptyGroup(element.group[0]));
 }

@@ -2,7 +2,7 @@
 // that the tasks of `recording.py` recorded.
 import type { Redis } from 'ioredis';
 import { runPython, type CeleryOptions } from '../celery.ts';
-import { addressed, tasksOf, type Canvas, type Json } from './canvas.ts';
+import { withRunName, tasksOf, type Canvas, type Json } from './canvas.ts';
 import type { CanvasCall, CanvasOutcome, CanvasState } from './reference.ts';
 
 /** A call as the task recorded it. */
@@ -26,7 +26,7 @@ export interface NativeOutcome extends CanvasOutcome {
 
 /** Starts a Python client that builds and applies every canvas, each under the name of its run. */
 export async function applyNatively(options: CeleryOptions, canvases: ReadonlyMap<string, Canvas>): Promise<void> {
-  const trees = Object.fromEntries([...canvases].map(([run, canvas]) => [run, addressed(canvas, run)]));
+  const trees = Object.fromEntries([...canvases].map(([run, canvas]) => [run, withRunName(canvas, run)]));
   const source = 'import json, sys, recording\nrecording.apply_all(json.load(sys.stdin))';
   await runPython({ ...options, input: JSON.stringify(trees) }, source);
 }

@@ -6,80 +6,80 @@ import type { Canvas, CanvasTask } from './canvas.ts';
  * Formats a canvas as one line: `chain(t0, group(t1✗, t2), t3!>t4~t5)`. ✗ marks a task that fails, and ! one that is
  * immutable. > precedes a callback, and ~ an errback. Arguments and return values are omitted.
  */
-export function shown(canvas: Canvas): string {
+export function formatCanvas(canvas: Canvas): string {
   const handlers = [
-    ...(canvas.link ?? []).map((each) => `>${shown(each)}`),
-    ...(canvas.linkError ?? []).map((each) => `~${shown(each)}`),
+    ...(canvas.link ?? []).map((each) => `>${formatCanvas(each)}`),
+    ...(canvas.linkError ?? []).map((each) => `~${formatCanvas(each)}`),
   ].join('');
-  const list = (each: readonly Canvas[]): string => each.map(shown).join(', ');
+  const list = (each: readonly Canvas[]): string => each.map(formatCanvas).join(', ');
   if ('chain' in canvas) return `chain(${list(canvas.chain)})${handlers}`;
   if ('group' in canvas) return `group(${list(canvas.group)})${handlers}`;
-  if ('chord' in canvas) return `chord([${list(canvas.chord.header)}], ${shown(canvas.chord.body)})${handlers}`;
+  if ('chord' in canvas) return `chord([${list(canvas.chord.header)}], ${formatCanvas(canvas.chord.body)})${handlers}`;
   const { task, kwargs, immutable } = canvas;
   return `${kwargs.at}${task === 'fail' ? '✗' : ''}${immutable === true ? '!' : ''}${handlers}`;
 }
 
 /** Inverse of `shown`. Throws an Error that says where parsing stopped. */
-export function canvasOf(text: string): Canvas {
-  const reading: Reading = { text: text.replaceAll(/[\s,]/g, ' '), at: 0 };
-  const canvas = readElement(reading);
-  if (reading.at < reading.text.length) throw misread(reading);
+export function parseCanvas(text: string): Canvas {
+  const parser: ParserState = { text: text.replaceAll(/[\s,]/g, ' '), at: 0 };
+  const canvas = readElement(parser);
+  if (parser.at < parser.text.length) throw syntaxError(parser);
   return canvas;
 }
 
-interface Reading {
+interface ParserState {
   readonly text: string;
   at: number;
 }
 
-function readElement(reading: Reading): Canvas {
-  return { ...readBare(reading), ...readHandlers(reading) };
+function readElement(parser: ParserState): Canvas {
+  return { ...readBare(parser), ...readHandlers(parser) };
 }
 
-function readBare(reading: Reading): Canvas {
-  if (take(reading, /chain\(/y) !== undefined) return { chain: readList(reading, ')') };
-  if (take(reading, /group\(/y) !== undefined) return { group: readList(reading, ')') };
-  if (take(reading, /chord\(\[/y) === undefined) return readTask(reading, false);
-  const header = readList(reading, ']');
-  const [body, ...others] = readList(reading, ')');
-  if (body === undefined || others.length > 0) throw misread(reading);
+function readBare(parser: ParserState): Canvas {
+  if (take(parser, /chain\(/y) !== undefined) return { chain: readList(parser, ')') };
+  if (take(parser, /group\(/y) !== undefined) return { group: readList(parser, ')') };
+  if (take(parser, /chord\(\[/y) === undefined) return readTask(parser, false);
+  const header = readList(parser, ']');
+  const [body, ...others] = readList(parser, ')');
+  if (body === undefined || others.length > 0) throw syntaxError(parser);
   return { chord: { header, body } };
 }
 
-function readList(reading: Reading, end: string): readonly Canvas[] {
+function readList(parser: ParserState, end: string): readonly Canvas[] {
   const members: Canvas[] = [];
-  while (take(reading, end === ')' ? /\)/y : /\]/y) === undefined) members.push(readElement(reading));
+  while (take(parser, end === ')' ? /\)/y : /\]/y) === undefined) members.push(readElement(parser));
   return members;
 }
 
-function readTask(reading: Reading, isErrback: boolean): CanvasTask {
-  const found = take(reading, /(t\d+)(✗?)(!?)/y);
-  if (found === undefined) throw misread(reading);
+function readTask(parser: ParserState, isErrback: boolean): CanvasTask {
+  const found = take(parser, /(t\d+)(✗?)(!?)/y);
+  if (found === undefined) throw syntaxError(parser);
   const [, at = '', fails, immutable] = found;
   const task = isErrback ? 'told' : fails === '✗' ? 'fail' : 'succeed';
   return { task, kwargs: { at }, ...(immutable === '!' ? { immutable: true } : {}) };
 }
 
-function readHandlers(reading: Reading): Pick<CanvasTask, 'link' | 'linkError'> {
+function readHandlers(parser: ParserState): Pick<CanvasTask, 'link' | 'linkError'> {
   const link: CanvasTask[] = [];
   const linkError: CanvasTask[] = [];
-  for (let sign = take(reading, /[>~]/y); sign !== undefined; sign = take(reading, /[>~]/y)) {
+  for (let sign = take(parser, /[>~]/y); sign !== undefined; sign = take(parser, /[>~]/y)) {
     const isErrback = sign[0] === '~';
-    (isErrback ? linkError : link).push(readTask(reading, isErrback));
+    (isErrback ? linkError : link).push(readTask(parser, isErrback));
   }
   return { ...(link.length === 0 ? {} : { link }), ...(linkError.length === 0 ? {} : { linkError }) };
 }
 
 /** Skips blanks and consumes the text that matches the pattern; undefined if there is no match. */
-function take(reading: Reading, pattern: RegExp): RegExpExecArray | undefined {
-  while (reading.text[reading.at] === ' ') reading.at += 1;
-  pattern.lastIndex = reading.at;
-  const found = pattern.exec(reading.text);
+function take(parser: ParserState, pattern: RegExp): RegExpExecArray | undefined {
+  while (parser.text[parser.at] === ' ') parser.at += 1;
+  pattern.lastIndex = parser.at;
+  const found = pattern.exec(parser.text);
   if (found === null) return undefined;
-  reading.at = pattern.lastIndex;
+  parser.at = pattern.lastIndex;
   return found;
 }
 
-function misread({ text, at }: Reading): Error {
+function syntaxError({ text, at }: ParserState): Error {
   return new Error(`no canvas: ${text.slice(0, at)} ⟨here⟩ ${text.slice(at)}`);
 }

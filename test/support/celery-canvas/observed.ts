@@ -42,7 +42,7 @@ interface Fact {
 type Difference = (fact: Fact) => boolean;
 
 /** The differences that docs/celery/arpeggio-celery.md lists for every run. */
-const ofAllRuns: readonly Difference[] = [
+const documentedForAllRuns: readonly Difference[] = [
   // Which member of a header ends last is nondeterministic, in Celery too.
   ({ word, task, native, installed }) =>
     word === 'parent_id' && [native, installed].every((run) => first(run, parentOf(run, task), 'group') === true),
@@ -51,27 +51,27 @@ const ofAllRuns: readonly Difference[] = [
   ({ word, task, canvas, native, installed }) =>
     word === 'priority' &&
     first(native, task, word) === 0 &&
-    first(installed, task, word) === ownPriorityOf(native.traits[task] as readonly string[]) &&
+    first(installed, task, word) === declaredPriorityOf(native.traits[task] as readonly string[]) &&
     isInBody(canvas, task),
 ];
 
 /** The differences that the same page lists for engine-driven runs. */
-const ofEngine: readonly Difference[] = [
-  ...ofAllRuns,
+const documentedForEngine: readonly Difference[] = [
+  ...documentedForAllRuns,
   // Celery also sets a group for a chord's body, and for the callbacks of a task that has several.
   ({ word, task, canvas, installed }) =>
     ['group', 'group_index'].includes(word) && first(installed, task, 'group') === false && !isMember(canvas, task),
 ];
 
 /** Returns one line for each fact that differs in a way that the manual does not list. */
-export function unnamedDifferences(canvas: Canvas, native: Observed, installed: Observed): readonly string[] {
-  const named = installed.isWorkerDriven ? ofAllRuns : ofEngine;
+export function undocumentedDifferences(canvas: Canvas, native: Observed, installed: Observed): readonly string[] {
+  const documented = installed.isWorkerDriven ? documentedForAllRuns : documentedForEngine;
   return Object.keys({ ...native.facts, ...installed.facts }).flatMap((key) => {
     const [task = '', word = ''] = key.split(' ');
     const isOfCalls = task !== 'canvas' && word !== 'stored';
     const both = [native.facts[key], installed.facts[key]].map((each) => (isOfCalls ? inAnyOrder(each) : each));
     if (isDeepStrictEqual(both[0], both[1])) return [];
-    if (named.some((holds) => holds({ canvas, task, word, native, installed }))) return [];
+    if (documented.some((holds) => holds({ canvas, task, word, native, installed }))) return [];
     const [theirs, ours] = both.map((each) => JSON.stringify(each));
     const traits = JSON.stringify([native.traits[task], native.traits['call']]);
     return [`${key} is ${ours}, and natively ${theirs}; drawn: ${traits}`];
@@ -98,7 +98,7 @@ function followsMember(run: Observed, task: unknown): boolean {
 }
 
 /** The priority that `OF_SIGNATURE` and `CLASSES` of `observed.py` give a task with these traits. */
-function ownPriorityOf(traits: readonly string[]): number {
+function declaredPriorityOf(traits: readonly string[]): number {
   if (traits.includes('priority')) return 6;
   return traits.includes('declared') ? 3 : 0;
 }

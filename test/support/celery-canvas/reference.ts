@@ -60,9 +60,9 @@ export function referenceOutcome(canvas: Canvas): CanvasOutcome {
 
   function inner(element: Canvas, input: Input): Ended {
     if ('chain' in element) return runInSequence(element.chain, input);
-    if ('group' in element) return together(element.group, input);
+    if ('group' in element) return runInParallel(element.group, input);
     if ('chord' in element) {
-      const header = together(element.chord.header, input);
+      const header = runInParallel(element.chord.header, input);
       return 'failed' in header ? header : run(element.chord.body, [header.value]);
     }
     return call(element, input);
@@ -79,13 +79,13 @@ export function referenceOutcome(canvas: Canvas): CanvasOutcome {
     return last;
   }
 
-  function together(members: readonly Canvas[], input: Input): Ended {
+  function runInParallel(members: readonly Canvas[], input: Input): Ended {
     const ended = members.map((member) => run(member, input));
     const failed = ended.find((each) => 'failed' in each);
     return failed ?? { value: ended.map((each) => ('value' in each ? each.value : null)) };
   }
 
   const ended = run(canvas, []);
-  const isWhole = 'value' in ended;
-  return { state: isWhole ? 'Succeeded' : 'Failed', value: isWhole ? ended.value : null, calls, states };
+  const hasSucceeded = 'value' in ended;
+  return { state: hasSucceeded ? 'Succeeded' : 'Failed', value: hasSucceeded ? ended.value : null, calls, states };
 }

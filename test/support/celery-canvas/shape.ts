@@ -58,15 +58,15 @@ export function joinsOf(element: Canvas): readonly Join[] {
 
 /** Whether the element fails because of a header. */
 export function failsInHeader(element: Canvas): boolean {
-  const isOwn = joinsOf(element).some(({ header }) => header.some(fails));
-  return isOwn || membersOf(element).filter(fails).some(failsInHeader);
+  const failsDirectly = joinsOf(element).some(({ header }) => header.some(fails));
+  return failsDirectly || membersOf(element).filter(fails).some(failsInHeader);
 }
 
 /** The number of failed members of groups and headers within the element. */
 export function failedMembers(element: Canvas): number {
-  const own = (each: Canvas): readonly Canvas[] =>
+  const directMembers = (each: Canvas): readonly Canvas[] =>
     isGroup(each) ? each.group : 'chord' in each ? each.chord.header : [];
-  return elementsOf(element).flatMap(own).filter(fails).length;
+  return elementsOf(element).flatMap(directMembers).filter(fails).length;
 }
 
 export function hasLink({ link = [] }: Canvas): boolean {

@@ -1,16 +1,16 @@
 // Arpeggio's side of the differential tests: runs a test canvas as a Workflow, and returns its outcome in the form that
 // can be compared with native Celery's.
 import type { CeleryWorkflows, EndedWorkflow } from '../celery-workflows.ts';
-import { addressed, tasksOf, type Canvas, type Json } from './canvas.ts';
+import { withRunName, tasksOf, type Canvas, type Json } from './canvas.ts';
 import { callsOf } from './native.ts';
 import type { CanvasOutcome, CanvasState } from './reference.ts';
 
 export async function workflowOutcome(workflows: CeleryWorkflows, run: string, canvas: Canvas): Promise<CanvasOutcome> {
-  const ended = await workflows.run(addressed(canvas, run));
-  const isWhole = ended.state === 'Succeeded';
+  const ended = await workflows.run(withRunName(canvas, run));
+  const hasSucceeded = ended.state === 'Succeeded';
   return {
-    state: isWhole ? 'Succeeded' : 'Failed',
-    value: isWhole ? (JSON.parse(ended.result) as Json) : null,
+    state: hasSucceeded ? 'Succeeded' : 'Failed',
+    value: hasSucceeded ? (JSON.parse(ended.result) as Json) : null,
     calls: (await callsOf(workflows.redis, run)).map(({ id: _id, ...call }) => call),
     states: statesOf(ended, canvas),
   };

@@ -79,11 +79,11 @@ function executionsOf(cell: Cell, start: Start): readonly number[] {
 function outcomesOf({ cell, way, ending }: Cell, call: number, primary: number): Record<string, unknown> {
   const [id, value] = [`${cell}:${call}`, `${cell}:${primary}`];
   const failure = ['FAILURE', expect.stringContaining(value)];
-  const own = primary === 0 ? ['REVOKED', expect.anything()] : ending === 'failure' ? failure : ['SUCCESS', value];
-  const hasSucceeded = own[0] === 'SUCCESS';
-  if (way === 'chain') return { [id]: own, [`${id}:next`]: primary === 0 ? ['PENDING', null] : own };
-  if (way !== 'chord') return { [id]: own };
-  return { [id]: own, [`${id}:next`]: hasSucceeded ? ['SUCCESS', [value, 'beside']] : ['FAILURE', expect.anything()] };
+  const outcome = primary === 0 ? ['REVOKED', expect.anything()] : ending === 'failure' ? failure : ['SUCCESS', value];
+  const hasSucceeded = outcome[0] === 'SUCCESS';
+  if (way === 'chain') return { [id]: outcome, [`${id}:next`]: primary === 0 ? ['PENDING', null] : outcome };
+  if (way !== 'chord') return { [id]: outcome };
+  return { [id]: outcome, [`${id}:next`]: hasSucceeded ? ['SUCCESS', [value, 'beside']] : ['FAILURE', expect.anything()] };
 }
 
 async function startClient({ urls, keyPrefix, queue }: TablePool) {
@@ -95,13 +95,13 @@ async function startClient({ urls, keyPrefix, queue }: TablePool) {
     QUEUE: queue,
   };
   const child = spawn(program, args, { env: { ...process.env, ...env }, stdio: ['pipe', 'pipe', 'inherit'] });
-  const [answers, exited] = [createInterface(child.stdout)[Symbol.asyncIterator](), once(child, 'exit')];
+  const [replies, exited] = [createInterface(child.stdout)[Symbol.asyncIterator](), once(child, 'exit')];
   return {
     async ask(name: 'send' | 'revoke' | 'outcome', items: readonly unknown[]): Promise<unknown[]> {
       child.stdin.write(`${JSON.stringify([name, items])}\n`);
-      const answer = await answers.next();
-      if (answer.done === true) throw new Error(`the client has ended during ${name}`);
-      return JSON.parse(answer.value) as unknown[];
+      const reply = await replies.next();
+      if (reply.done === true) throw new Error(`the client has ended during ${name}`);
+      return JSON.parse(reply.value) as unknown[];
     },
     [Symbol.asyncDispose]: async (): Promise<void> => {
       child.kill('SIGKILL');
@@ -118,9 +118,9 @@ async function runCells(pool: TablePool, client: Client, start: Start): Promise<
   const { redis, queue, keyPrefix } = pool;
   const [run, keys] = [`${queue}:${start}`, new BrokerKeys(pool.brokerPrefix)];
   // TypeScript tasks cannot replace themselves.
-  const own = endings.filter((ending) => ending !== 'replace' || pool.runtime === 'Celery');
+  const supportedEndings = endings.filter((ending) => ending !== 'replace' || pool.runtime === 'Celery');
   const cells = (['keep_first', 'keep_last'] as const).flatMap((task) =>
-    ways.flatMap((way) => own.map((ending): Cell => ({ task, way, ending, cell: `${run}:${task}:${way}:${ending}` }))),
+    ways.flatMap((way) => supportedEndings.map((ending): Cell => ({ task, way, ending, cell: `${run}:${task}:${way}:${ending}` }))),
   );
   const executed = (): Promise<string[]> => redis.lrange(`${keyPrefix}effects:${run}`, 0, -1);
   const open = (gate: string) => redis.rpush(`${keyPrefix}effects:${gate}:open`, 'now');

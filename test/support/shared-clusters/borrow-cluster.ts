@@ -12,26 +12,26 @@ import { startClusterWithChart, type ClusterWithChart } from '../chart.ts';
 import { endWithFile } from '../leftovers.ts';
 
 /** The environment variable with the path of the lender's socket. */
-export const LENDER = 'ARPEGGIO_TEST_CLUSTER_LENDER';
+export const LENDER_SOCKET_VARIABLE = 'ARPEGGIO_TEST_CLUSTER_LENDER';
 
 /** `stop` returns it to the lender. */
 export type BorrowedCluster = ClusterWithChart;
 
 /** The lender's reply, sent as one line of JSON. */
-export type Loan = Omit<BorrowedCluster, 'api' | 'asServiceAccount' | 'stop'> | { readonly error: string };
+export type LenderReply = Omit<BorrowedCluster, 'api' | 'asServiceAccount' | 'stop'> | { readonly error: string };
 
 /**
  * Returns a cluster that has only its nodes and the chart, for the caller's exclusive use until `stop`. A test that
  * needs a cluster without the chart calls `startApiCluster` instead.
  */
 export async function borrowCluster(): Promise<BorrowedCluster> {
-  const path = process.env[LENDER];
+  const path = process.env[LENDER_SOCKET_VARIABLE];
   // Scripts that use the test fixtures without Vitest, such as test/released/record.ts, have no lender.
   if (path === undefined) return startClusterWithChart();
   const socket = connect(path);
   const [line] = (await once(createInterface(socket), 'line')) as [string];
   socket.unref();
-  const loan = JSON.parse(line) as Loan;
+  const loan = JSON.parse(line) as LenderReply;
   if ('error' in loan) throw new Error(`no cluster could be started: ${loan.error}`);
   // Each borrower gets its own folder, so that the next one does not see its files.
   const folder = mkdtempSync(join(loan.folder, 'borrower-'));
@@ -40,12 +40,12 @@ export async function borrowCluster(): Promise<BorrowedCluster> {
   const api = openKubeApi(loan.kubeconfigPath);
   const controlPlane = { ...loan, folder, pki, api, server: api.server, adminKubeconfig: loan.kubeconfigPath };
   const stop = async (): Promise<void> => {
-    forget();
+    unregister();
     api.close();
     await rm(folder, { recursive: true, force: true });
     socket.destroy();
   };
-  const forget = endWithFile({ end: stop, fault: 'a cluster' });
+  const unregister = endWithFile({ end: stop, fault: 'a cluster' });
   return {
     ...{ ...loan, folder, api, stop },
     asServiceAccount: (namespace, name) => serviceAccountKubeconfig(controlPlane, namespace, name),

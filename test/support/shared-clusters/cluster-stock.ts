@@ -2,72 +2,72 @@
 // cluster is reset to its initial objects, and stopped if it stays idle.
 import { errorText } from '#core/base/error-text.ts';
 import { startClusterWithChart, type ClusterWithChart } from '../chart.ts';
-import { snapshotWhenSettled, restoreObjects, type StoredObjects } from './stored-objects.ts';
+import { snapshotWhenSettled, restoreSnapshot, type EtcdSnapshot } from './stored-objects.ts';
 
 /** After this time, an idle cluster has used about as much CPU time as starting a new one would. */
-const KEPT_MS = 400_000;
+const IDLE_TIMEOUT_MS = 400_000;
 
-export interface StockedCluster {
+export interface ReusableCluster {
   readonly cluster: ClusterWithChart;
-  readonly whenNew: StoredObjects;
+  readonly initialObjects: EtcdSnapshot;
 }
 
-interface Returned {
+interface IdleCluster {
   /** Resolves when the cluster has been reset, or to undefined if that failed and it was stopped. */
-  readonly asNew: Promise<StockedCluster | undefined>;
+  readonly afterReset: Promise<ReusableCluster | undefined>;
   readonly expiry: NodeJS.Timeout;
 }
 
 /** Starts clusters on demand. Each has one user at a time. */
-export class ClusterStock {
-  readonly #returned: Returned[] = [];
+export class ReusableClusters {
+  readonly #idle: IdleCluster[] = [];
   readonly #running = new Set<ClusterWithChart>();
 
-  async take(): Promise<StockedCluster> {
+  async take(): Promise<ReusableCluster> {
     // Take the most recently returned, so that surplus clusters expire.
-    for (let next = this.#returned.pop(); next !== undefined; next = this.#returned.pop()) {
+    for (let next = this.#idle.pop(); next !== undefined; next = this.#idle.pop()) {
       clearTimeout(next.expiry);
-      const stocked = await next.asNew;
-      if (stocked !== undefined) return stocked;
+      const reusable = await next.afterReset;
+      if (reusable !== undefined) return reusable;
     }
     return this.#start();
   }
 
-  giveBack(stocked: StockedCluster): void {
+  release(reusable: ReusableCluster): void {
     const expire = (): void => {
-      this.#returned.splice(this.#returned.indexOf(returned), 1);
-      void this.#stop(stocked.cluster);
+      this.#idle.splice(this.#idle.indexOf(idle), 1);
+      void this.#stop(reusable.cluster);
     };
-    const returned: Returned = { asNew: this.#renew(stocked), expiry: setTimeout(expire, KEPT_MS).unref() };
-    this.#returned.push(returned);
+    const idle: IdleCluster = { afterReset: this.#reset(reusable), expiry: setTimeout(expire, IDLE_TIMEOUT_MS).unref() };
+    this.#idle.push(idle);
   }
 
   async close(): Promise<void> {
-    const returned = this.#returned.splice(0);
-    for (const { expiry } of returned) clearTimeout(expiry);
-    await Promise.all(returned.map(({ asNew }) => asNew));
+    const idle = this.#idle.splice(0);
+    for (const { expiry } of idle) clearTimeout(expiry);
+    await Promise.all(idle.map(({ afterReset: asNew }) => asNew));
     await Promise.all([...this.#running].map((cluster) => this.#stop(cluster)));
   }
 
-  async #start(): Promise<StockedCluster> {
+  async #start(): Promise<ReusableCluster> {
     const cluster = await startClusterWithChart();
     this.#running.add(cluster);
     try {
-      return { cluster, whenNew: await snapshotWhenSettled(cluster.storeUrl) };
+      return { cluster, initialObjects: await snapshotWhenSettled(cluster.storeUrl) };
     } catch (error) {
       await this.#stop(cluster);
       throw error;
     }
   }
 
-  async #renew(stocked: StockedCluster): Promise<StockedCluster | undefined> {
+  async #reset(reusable: ReusableCluster): Promise<ReusableCluster | undefined> {
     try {
-      await restoreObjects(stocked.cluster.storeUrl, stocked.whenNew);
-      await stocked.cluster.api.expect('GET', '/readyz');
-      return stocked;
+      await restoreSnapshot(reusable.cluster.storeUrl, reusable.initialObjects);
+      await reusable.cluster.api.expect('GET', '/readyz');
+      return reusable;
     } catch (error) {
       console.warn(`a cluster is not used again: ${errorText(error)}`);
-      await this.#stop(stocked.cluster);
+      await this.#stop(reusable.cluster);
       return undefined;
     }
   }

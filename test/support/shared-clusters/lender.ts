@@ -6,35 +6,35 @@ import { createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorText } from '#core/base/error-text.ts';
-import { LENDER, type Loan } from './borrow-cluster.ts';
-import { ClusterStock } from './cluster-stock.ts';
+import { LENDER_SOCKET_VARIABLE, type LenderReply } from './borrow-cluster.ts';
+import { ReusableClusters } from './cluster-stock.ts';
 
 /** Starts to listen, and returns the teardown that stops all clusters. */
 export async function setup(): Promise<() => Promise<void>> {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-lender-'));
   const path = join(folder, 'socket');
-  const stock = new ClusterStock();
-  const server = createServer((socket) => void lend(stock, socket)).listen(path);
+  const clusters = new ReusableClusters();
+  const server = createServer((socket) => void lend(clusters, socket)).listen(path);
   await once(server, 'listening');
-  process.env[LENDER] = path;
+  process.env[LENDER_SOCKET_VARIABLE] = path;
   return async () => {
     server.close();
-    await stock.close();
+    await clusters.close();
     rmSync(folder, { recursive: true, force: true });
   };
 }
 
-async function lend(stock: ClusterStock, socket: Socket): Promise<void> {
+async function lend(clusters: ReusableClusters, socket: Socket): Promise<void> {
   const closed = new Promise((resolve) => socket.once('close', resolve));
-  const answer = (loan: Loan): boolean => socket.write(`${JSON.stringify(loan)}\n`);
+  const reply = (loan: LenderReply): boolean => socket.write(`${JSON.stringify(loan)}\n`);
   socket.on('error', () => undefined).resume();
   try {
-    const stocked = await stock.take();
-    const { folder, kubeconfigPath, kubectl, helm, storeUrl, chart } = stocked.cluster;
-    answer({ folder, kubeconfigPath, kubectl, helm, storeUrl, chart });
+    const reusable = await clusters.take();
+    const { folder, kubeconfigPath, kubectl, helm, storeUrl, chart } = reusable.cluster;
+    reply({ folder, kubeconfigPath, kubectl, helm, storeUrl, chart });
     await closed;
-    stock.giveBack(stocked);
+    clusters.release(reusable);
   } catch (error) {
-    answer({ error: errorText(error) });
+    reply({ error: errorText(error) });
   }
 }

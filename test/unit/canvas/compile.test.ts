@@ -167,7 +167,7 @@ describe('a value is kept', () => {
       want: ['z'],
     },
   ])('$why', ({ spec, want }) => {
-    const kept = plan(spec).steps.flatMap((step) => (step.kind === 'Task' && step.valueWanted ? [step.task] : []));
+    const kept = plan(spec).steps.flatMap((step) => (step.kind === 'Task' && step.isValueNeeded ? [step.task] : []));
     expect(kept).toEqual(want);
   });
 });

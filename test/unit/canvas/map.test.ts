@@ -44,7 +44,7 @@ describe('a map in the plan', () => {
     { why: 'of the step before asks for its value', map: { task: 'm' }, want: true },
     { why: 'of a list does not', map: { task: 'm', over: [1] }, want: false },
   ])('one over the items $why', ({ map, want }) => {
-    expect(planOfSpec({ chain: [{ task: 'a' }, { map }] }).steps[1]?.valueWanted).toBe(want);
+    expect(planOfSpec({ chain: [{ task: 'a' }, { map }] }).steps[1]?.isValueNeeded).toBe(want);
   });
 });
 
@@ -57,7 +57,7 @@ describe('names', () => {
       ],
     };
     const { steps } = planOfSpec(spec);
-    expect(steps.map(({ valueWanted }) => valueWanted)).toEqual([true, true, true, true, true]);
+    expect(steps.map(({ isValueNeeded: valueWanted }) => valueWanted)).toEqual([true, true, true, true, true]);
     expect(steps[4]).toMatchObject({ args: [[{ step: 1 }]] });
   });
 

@@ -29,7 +29,7 @@ async function check(objects: readonly string[], { tasks = { a: {}, b: {} }, mis
     );
     return Promise.resolve({ tasks, misfits });
   };
-  const findings = sortFindings(await checkApp(checked, { ask, others: new Set(others) }));
+  const findings = sortFindings(await checkApp(checked, { inspect: ask, others: new Set(others) }));
   return { asked, said: findings.map((finding) => formatFinding(finding).replace(/^f:\d+:\d+: /, '')) };
 }
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { attempted } from '../../../tools/cluster/attempts.ts';
+import { withRetries } from '../../../tools/cluster/attempts.ts';
 
 describe('what rests on the network', () => {
   let told: string[];
@@ -22,13 +22,13 @@ describe('what rests on the network', () => {
       count += 1;
       return count <= failures ? Promise.reject(new Error('no route')) : Promise.resolve(count);
     };
-    expect(await attempted('apt-get', work, [0, 0])).toBe(attempts);
+    expect(await withRetries('apt-get', work, [0, 0])).toBe(attempts);
     expect(told).toHaveLength(failures);
   });
 
   test('is given up after the last pause, with the last failure, and each earlier one told', async () => {
     const work = vi.fn().mockRejectedValueOnce(new Error('first')).mockRejectedValue(new Error('last'));
-    await expect(attempted('npm', work, [0])).rejects.toThrow('last');
+    await expect(withRetries('npm', work, [0])).rejects.toThrow('last');
     expect(work).toHaveBeenCalledTimes(2);
     expect(told).toEqual(['arpeggio: npm failed (attempt 1 of 2); trying again in 0 s: first\n']);
   });

@@ -3,13 +3,13 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, unlinkSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { addTree } from '../../../tools/cluster/image-archive.ts';
+import { hashTree } from '../../../tools/cluster/image-archive.ts';
 
 test('the inputs of an image may hold links to folders and to nothing, and tell when these change', () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-inputs-'));
   const digest = (): string => {
     const hash = createHash('sha256');
-    addTree(hash, folder);
+    hashTree(hash, folder);
     return hash.digest('hex');
   };
   mkdirSync(join(folder, 'models'));

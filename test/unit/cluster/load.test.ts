@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { loadableOf } from '../../../tools/cluster/load.ts';
+import { parseImageSource } from '../../../tools/cluster/load.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'arpeggio-load-'));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
@@ -20,7 +20,7 @@ describe('what is to be loaded into a cluster', () => {
       want: { kind: 'Folder', folder: join(home, 'tasks'), name: 'registry.example:5000/mine:1' },
     },
   ])('$why', ({ args, want }) => {
-    expect(loadableOf(args, home)).toEqual(want);
+    expect(parseImageSource(args, home)).toEqual(want);
   });
 
   test.each([
@@ -33,6 +33,6 @@ describe('what is to be loaded into a cluster', () => {
     { why: 'no tag', args: ['tasks', 'registry.example:5000/mine'], says: 'such as registry.example:5000/mine:1' },
     { why: 'a tag that nodes always pull', args: ['tasks', 'mine:latest'], says: 'such as mine:1' },
   ])('not $why, with the way out', ({ args, says }) => {
-    expect(() => loadableOf(args, home)).toThrow(says);
+    expect(() => parseImageSource(args, home)).toThrow(says);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pipSettings } from '../../../tools/cluster/pip-settings.ts';
+import { parsePipSettings } from '../../../tools/cluster/pip-settings.ts';
 
 test.each([
   { why: 'nothing is set', listing: '', settings: {} },
@@ -11,5 +11,5 @@ test.each([
   { why: 'a variable wins over a file', listing: ":env:.cert='/b'\nglobal.cert='/a'\n", settings: { cert: '/b' } },
   { why: 'settings of other commands do not count', listing: "list.format='columns'", settings: {} },
 ])('the settings of pip: $why', ({ listing, settings }) => {
-  expect(Object.fromEntries(pipSettings(listing))).toEqual(settings);
+  expect(Object.fromEntries(parsePipSettings(listing))).toEqual(settings);
 });

@@ -26,7 +26,7 @@ test.each<[ProblemKind, ProblemKind | undefined]>([
 
 test('a search that finds nothing says how far it went', async () => {
   const pods = Array.from({ length: 70 }, (_, index) => `cpu-${index}`);
-  const { asked } = await searchLogs(pods, 'task-1', () => Promise.resolve(''));
+  const { searchedPods: asked } = await searchLogs(pods, 'task-1', () => Promise.resolve(''));
   expect(describeEmptySearch(asked, 70)).toContain('50 of the 70 pods');
   expect(describeEmptySearch(0, 0)).toContain('sees none');
 });

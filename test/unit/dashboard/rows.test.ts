@@ -51,12 +51,12 @@ test('a filter looks for every word in what a row says, and not for those with a
     row('train-old', { state: 'Failed', why: 'ValueError: no <data>' }),
     row('mail', { state: 'NoQueue' }),
   ];
-  const names = (words: string): readonly string[] => filterWorkflows(rows, { words }).rows.map(({ name }) => name);
+  const names = (words: string): readonly string[] => filterWorkflows(rows, { searchText: words }).rows.map(({ name }) => name);
   expect(names('TRAIN')).toEqual(['train', 'train-old']);
   expect(names('train -valueerror')).toEqual(['train']);
   expect(names('team=vision train')).toEqual(['train']);
   expect(names('nothing')).toEqual([]);
-  const failed = filterWorkflows(rows, { words: 'train', standing: 'failed' });
+  const failed = filterWorkflows(rows, { searchText: 'train', standing: 'failed' });
   expect(failed.rows.map(({ name }) => name)).toEqual(['train-old']);
   expect(failed.counts).toEqual({ waiting: 0, running: 0, failed: 1, succeeded: 1, cancelled: 0 });
 });

@@ -6,7 +6,7 @@ import { containerEndsOf } from '#operator/observed/container-terminations.ts';
 import { TerminationHistory } from '#operator/observed/termination-history.ts';
 import type { Reflectors } from '#operator/observed/reflectors.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
-import { benchOf } from '../../support/job-bench.ts';
+import { jobHarnessOf } from '../../support/job-bench.ts';
 
 const time = (second: number): string => new Date(second * 1_000).toISOString();
 const running = { running: { startedAt: time(10) } };
@@ -96,7 +96,7 @@ test('the last version of a pod does not change why its container was killed', (
 test('a cause is written once the broker is back, although the pod has gone by then', async () => {
   let hear: (change: Change<Pod>) => void = () => undefined;
   const pods = { list: () => [], subscribe: (listener: typeof hear) => ((hear = listener), () => undefined) };
-  const bench = benchOf({ keepDeathCauses: recordDeathCauses }, { reflectors: { pods } });
+  const bench = jobHarnessOf({ keepDeathCauses: recordDeathCauses }, { reflectors: { pods } });
   hear({ key: 'ml/p', object: podOf({ state: ended(137, 'OOMKilled') }) });
   hear({ key: 'ml/p', previous: podOf({ state: madeUp }, {}, later) });
   const tried: (readonly ContainerEnd[])[] = [];

@@ -7,7 +7,7 @@ import { toCommanderSyntax } from '../../../cli/kubectl/cluster-options.ts';
 import { buildProgram } from '../../../cli/kubectl/program.ts';
 import type { Subcommand } from '../../../cli/kubectl/subcommand.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
-import { readRequest } from '../../../tools/deploy/request.ts';
+import { parseDeployRequest } from '../../../tools/deploy/request.ts';
 import { requestOf } from '../../../tools/test-run/request.mjs';
 import type { PageCommand } from './page-code.ts';
 import { setFaults } from './set-faults.ts';
@@ -90,7 +90,7 @@ function scriptFaults([name, ...rest]: readonly string[]): Faults {
 function deployFaults(words: readonly string[]): Faults {
   const silent = { writeOut: () => undefined, writeErr: () => undefined };
   try {
-    readRequest(isPlaceholder(words[0] ?? '') ? words.with(0, 'registry.example') : words, silent);
+    parseDeployRequest(isPlaceholder(words[0] ?? '') ? words.with(0, 'registry.example') : words, silent);
     return [];
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { apiRecoveryMs, recoveryMs } from '../../../tools/simulation/oracle/aftermath.ts';
 import { allowanceNames } from '../../../tools/simulation/oracle/allowances.ts';
-import { promiseNames } from '../../../tools/simulation/oracle/promises.ts';
+import { invariantNames } from '../../../tools/simulation/oracle/promises.ts';
 import { silenceNoticedMs } from '../../../tools/simulation/servers/watch-stream.ts';
 
 const root = new URL('../../../', import.meta.url);
@@ -22,7 +22,7 @@ test('each allowance is granted by some judge', () => {
 
 test('the page of the simulation lists the promises that have a recorded share, and no others', () => {
   const told = [...read('docs/contribute/simulation.md').matchAll(/^\| (P\d+) \|/gm)].map(([, name]) => name);
-  expect(told).toEqual(promiseNames);
+  expect(told).toEqual(invariantNames);
 });
 
 test('the page of guarantees says for how long the judges let a failure count', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { busyPodsGone, endedTwice, tableOf } from '../../../tools/endurance/busy-pods.ts';
+import { drainOutcomesOf, endedTwice, formatDrainTable } from '../../../tools/endurance/busy-pods.ts';
 
 const lines = [
   'began w/1 a 1000',
@@ -19,16 +19,16 @@ const asked = (name: string, why = 'drained'): { name: string; atMs: number; why
 });
 
 test('counts the pods that ran tasks when they had to go, and those that finished them', () => {
-  const gone = busyPodsGone(lines, [asked('a'), asked('b'), asked('a', 'preempted')]);
+  const gone = drainOutcomesOf(lines, [asked('a'), asked('b'), asked('a', 'preempted')]);
   expect(Object.fromEntries(gone)).toEqual({
     drained: { finished: 1, handedBack: 1 },
     preempted: { finished: 1, handedBack: 0 },
   });
-  expect(tableOf(gone).at(-1)).toMatch(/^all +3 +2 +1$/);
+  expect(formatDrainTable(gone).at(-1)).toMatch(/^all +3 +2 +1$/);
 });
 
 test('does not count a pod whose last task may have ended before', () => {
-  expect(busyPodsGone(lines, [asked('d'), asked('unknown')]).size).toBe(0);
+  expect(drainOutcomesOf(lines, [asked('d'), asked('unknown')]).size).toBe(0);
 });
 
 test('names the tasks that ended twice', () => {

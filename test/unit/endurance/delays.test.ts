@@ -3,10 +3,10 @@ import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { canvasesOf, resultOf, specOf, type Canvas, type Step } from '../../../tools/endurance/celery/canvases.ts';
 import { wavesOf, withDelays } from '../../../tools/endurance/celery/delays.ts';
 import { readCalls } from '../../../tools/endurance/celery/journal.ts';
-import { judgeCalls, type SeenCalls } from '../../../tools/endurance/celery/judge-calls.ts';
-import { partsOf } from '../../../tools/endurance/celery/parts.ts';
+import { checkCalls, type ObservedCalls } from '../../../tools/endurance/celery/judge-calls.ts';
+import { expectedCallsOf } from '../../../tools/endurance/celery/parts.ts';
 import { returnsFromZero } from '../../../tools/endurance/celery/returns-from-zero.ts';
-import { Chance } from '../../../tools/simulation/kernel/chance.ts';
+import { SeededRandom } from '../../../tools/simulation/kernel/chance.ts';
 
 const stepOf = (key: string, more: Partial<Step> = {}): Step => ({
   task: 'work',
@@ -19,9 +19,9 @@ const ran = (key: string, atMs: number, start = 'p.1') =>
   `began ${key} ${start} ${atMs}\nended ${key} ${start} ${atMs + 10}`;
 
 describe.each(['Client', 'Workflow'] as const)('in a chain of a %s', (sender) => {
-  function faultsOf(first: Partial<Step>, lines: readonly string[], seen: Partial<SeenCalls> = {}) {
+  function faultsOf(first: Partial<Step>, lines: readonly string[], seen: Partial<ObservedCalls> = {}) {
     const canvas: Canvas = { name: 'c', sender, kind: 'chain', steps: [stepOf('a', first), stepOf('b')], afterMs: 0 };
-    const { faults } = judgeCalls({
+    const { faults } = checkCalls({
       ...{ canvases: [canvas], calls: readCalls(lines.join('\n')), sent: new Map([['c', { fromMs: 100, toMs: 110 }]]) },
       ...{ deaths: new Map(), outages: [], operatorDeaths: [], ...seen },
     });
@@ -80,10 +80,10 @@ test.each([
 });
 
 test('both senders have every kind of delay, in valid Workflows and with keys of their own', () => {
-  const plain = canvasesOf({ tasks: 2_000, lengthMs: 1_000, queues: ['python', 'node'] }, new Chance(1, 'load'));
-  const loads = [withDelays(plain, new Chance(1, 'delays')), wavesOf(100_000)];
+  const plain = canvasesOf({ tasks: 2_000, lengthMs: 1_000, queues: ['python', 'node'] }, new SeededRandom(1, 'load'));
+  const loads = [withDelays(plain, new SeededRandom(1, 'delays')), wavesOf(100_000)];
   for (const canvases of loads) {
-    const parts = canvases.flatMap(partsOf);
+    const parts = canvases.flatMap(expectedCallsOf);
     const waiting = parts.filter(({ countdownMs }) => countdownMs > 0);
     expect(new Set(waiting.map(({ canvas, origin }) => `${canvas.sender} ${origin}`)).size).toBe(6);
     expect(new Set(parts.map(({ key }) => key)).size).toBe(parts.length);

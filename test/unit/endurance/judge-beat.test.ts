@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeEntry } from '../../../tools/endurance/beat/judge-beat.ts';
+import { checkEntry } from '../../../tools/endurance/beat/judge-beat.ts';
 
 const [crontab, interval] = [{ seconds: 60, phase: 0 }, { seconds: 20 }];
 
@@ -12,5 +12,5 @@ test.each([
   { rule: interval, times: [70, 90, 95, 115], missed: 0, faults: ['a run came 5.0 s after another'] },
   { rule: interval, times: [70], missed: 0, faults: ['nothing was sent for 105 s'] },
 ])('tasks at $times with $missed missed have the faults $faults', ({ rule, times, missed, faults }) => {
-  expect(judgeEntry(rule, { times, from: 50, until: 175, shown: { sent: times.length, missed } })).toEqual(faults);
+  expect(checkEntry(rule, { times, from: 50, until: 175, shown: { sent: times.length, missed } })).toEqual(faults);
 });

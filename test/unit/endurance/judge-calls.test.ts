@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import { canvasesOf, neededBy, specOf, type Canvas, type Step } from '../../../tools/endurance/celery/canvases.ts';
+import { canvasesOf, prerequisitesOf, specOf, type Canvas, type Step } from '../../../tools/endurance/celery/canvases.ts';
 import { readCalls } from '../../../tools/endurance/celery/journal.ts';
-import { judgeCalls, type SeenCalls } from '../../../tools/endurance/celery/judge-calls.ts';
+import { checkCalls, type ObservedCalls } from '../../../tools/endurance/celery/judge-calls.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import { Chance } from '../../../tools/simulation/kernel/chance.ts';
+import { SeededRandom } from '../../../tools/simulation/kernel/chance.ts';
 
 const stepOf = (key: string, queue = 'python'): Step => ({ task: 'work', key, queue, hold: 0 });
 const chain: Canvas = { name: 'c', sender: 'Client', kind: 'chain', steps: [stepOf('a'), stepOf('b')], afterMs: 0 };
 const workflow: Canvas = { ...chain, sender: 'Workflow' };
 
-function judged(canvas: Canvas, lines: readonly string[], seen: Partial<SeenCalls> = {}) {
+function judged(canvas: Canvas, lines: readonly string[], seen: Partial<ObservedCalls> = {}) {
   const nothing = {
     deaths: new Map(),
     outages: [],
     sent: new Map(),
     operatorDeaths: [],
   };
-  return judgeCalls({ ...nothing, canvases: [canvas], calls: readCalls(lines.join('\n')), ...seen });
+  return checkCalls({ ...nothing, canvases: [canvas], calls: readCalls(lines.join('\n')), ...seen });
 }
 
 const whole = ['began a p.1 0', 'ended a p.1 10', 'began b p.1 20', 'ended b p.1 30'];
@@ -70,11 +70,11 @@ describe('tasks among deaths', () => {
 });
 
 test('a load has as many tasks as it should, half of them in valid Workflows', () => {
-  const canvases = canvasesOf({ tasks: 500, lengthMs: 1_000, queues: ['python', 'node'] }, new Chance(1, 'load'));
+  const canvases = canvasesOf({ tasks: 500, lengthMs: 1_000, queues: ['python', 'node'] }, new SeededRandom(1, 'load'));
   expect(canvases.flatMap(({ steps }) => steps)).toHaveLength(500);
   const workflows = canvases.filter(({ sender }) => sender === 'Workflow');
   expect(workflows.flatMap(({ steps }) => steps).length).toBeGreaterThan(230);
   expect(workflows.filter((each) => !parseWorkflowSpec(specOf(each)).ok)).toEqual([]);
   const chord = canvases.find(({ kind }) => kind === 'chord')!;
-  expect(neededBy(chord, chord.steps.at(-1)!)).toEqual(chord.steps.slice(0, -1));
+  expect(prerequisitesOf(chord, chord.steps.at(-1)!)).toEqual(chord.steps.slice(0, -1));
 });

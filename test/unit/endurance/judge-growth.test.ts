@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeGrowth } from '../../../tools/endurance/memory/judge-growth.ts';
+import { detectGrowth } from '../../../tools/endurance/memory/judge-growth.ts';
 
 test.each([
   ['memory that rises only during the warm-up', (minute: number) => Math.min(minute, 11) * 50_000, false],
@@ -7,5 +7,5 @@ test.each([
   ['a leak of 100 bytes a second', (minute: number) => 500_000 + minute * 6_000, true],
 ])('%s', (_, bytesAt, isGrowing) => {
   const samples = Array.from({ length: 60 }, (_, minute) => ({ minute, bytes: new Map([['a', bytesAt(minute)]]) }));
-  expect(judgeGrowth(samples).isGrowing).toBe(isGrowing);
+  expect(detectGrowth(samples).isGrowing).toBe(isGrowing);
 });

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { judge, type SeenWorkflow } from '../../../tools/endurance/judge.ts';
-import { readMarks } from '../../../tools/endurance/ledger.ts';
+import { checkOutcomes, type ObservedWorkflow } from '../../../tools/endurance/judge.ts';
+import { parseTaskLog } from '../../../tools/endurance/ledger.ts';
 
-const healthy: SeenWorkflow = { name: 'w', isHealthy: true, outcome: 'Succeeded', tasks: ['w/1'] };
+const healthy: ObservedWorkflow = { name: 'w', isHealthy: true, outcome: 'Succeeded', tasks: ['w/1'] };
 
 describe('a mixed load', () => {
-  test.each<{ why: string; workflow?: Partial<SeenWorkflow>; lines?: string[]; ended?: string[]; fault?: RegExp }>([
+  test.each<{ why: string; workflow?: Partial<ObservedWorkflow>; lines?: string[]; ended?: string[]; fault?: RegExp }>([
     { why: 'is well when all ended at once' },
     {
       why: 'may run a task again whose pod ended',
@@ -27,15 +27,15 @@ describe('a mixed load', () => {
       fault: /kills its workers and succeeded/,
     },
   ])('$why', ({ workflow, lines = ['began w/1 a', 'ended w/1 a'], ended = [], fault }) => {
-    const seen = { workflows: [{ ...healthy, ...workflow }], marks: readMarks(lines), endedPods: new Set(ended) };
-    const { faults, tasks } = judge(seen);
+    const seen = { workflows: [{ ...healthy, ...workflow }], marks: parseTaskLog(lines), endedPods: new Set(ended) };
+    const { faults, tasks } = checkOutcomes(seen);
     expect(tasks).toBe(1);
     if (fault === undefined) expect(faults).toEqual([]);
     else expect(faults).toEqual([expect.stringMatching(fault)]);
   });
 
   test('counts the runs that an end explains', () => {
-    const marks = readMarks(['began w/1 a', 'began w/1 a', 'began w/1 b', 'ended w/1 b', 'odd']);
-    expect(judge({ workflows: [healthy], marks, endedPods: new Set(['a']) }).explainedRuns).toBe(2);
+    const marks = parseTaskLog(['began w/1 a', 'began w/1 a', 'began w/1 b', 'ended w/1 b', 'odd']);
+    expect(checkOutcomes({ workflows: [healthy], marks, endedPods: new Set(['a']) }).explainedRuns).toBe(2);
   });
 });

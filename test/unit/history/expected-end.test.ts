@@ -11,11 +11,11 @@ import {
 import { milestonesOf, shapeOf } from '#core/history/run-shape.ts';
 import { stepDurations } from '#core/history/step-durations.ts';
 import { TaskTimes } from '#core/workflow/status/task-times.ts';
-import { aRunView, type Became } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/run-view.ts';
 
-const at = (seconds: number, member = 0): Became => ({ state: 'Succeeded', kept: '1', atTicks: seconds * 100, member });
+const at = (seconds: number, member = 0): MemberState => ({ state: 'Succeeded', kept: '1', atTicks: seconds * 100, member });
 
-function aRun(spec: object, became: Readonly<Record<string, readonly Became[]>>) {
+function aRun(spec: object, became: Readonly<Record<string, readonly MemberState[]>>) {
   const view = aRunView(spec, became);
   return { view, times: new TaskTimes(view.plan, view.state, []) };
 }

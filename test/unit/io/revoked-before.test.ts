@@ -9,7 +9,7 @@ const busy: ControlReply = { nodename: 'celery@busy', ticket: 't', answer: ['com
 function asking(nth: number, signal = new AbortController().signal) {
   const told: (readonly string[])[] = [];
   const ask = () => Promise.resolve({ heard: 2, replies: [told.length + 1 < nth ? [quick] : [quick, busy]] });
-  return { told, done: queryEarlierRevokes({ ask }, (ids) => told.push(ids), signal) };
+  return { told, done: queryEarlierRevokes({ inspect: ask }, (ids) => told.push(ids), signal) };
 }
 
 test('a worker that is too busy to say what was revoked is asked again, and holds up no other answer', async () => {

@@ -7,11 +7,11 @@ import { judgeTakesCanvases } from '#operator/conditions/takes-canvases.ts';
 import { emptyRunCounts, capacityOf, type RunCounts } from '#operator/sent-canvases/intake/canvas-queue-capacity.ts';
 import { ChildCanvasSearch } from '#operator/sent-canvases/intake/child-canvas-search.ts';
 import { PermitLoans } from '#operator/sent-canvases/intake/permit-loans.ts';
-import { canvasFacts } from '../../support/sent-canvas.ts';
+import { canvasParseContext } from '../../support/sent-canvas.ts';
 
 const queueWith = (canvases: object): TaskQueue => ({
-  ...canvasFacts.queue,
-  spec: { ...canvasFacts.queue.spec, canvases },
+  ...canvasParseContext.queue,
+  spec: { ...canvasParseContext.queue.spec, canvases },
 });
 
 test.each<{
@@ -69,9 +69,9 @@ test('the searches of all queues stay within their share of memory, and their qu
         return Promise.resolve({ isAnew: false, messages: fetchesMore ? [message] : [] });
       },
     } as unknown as CanvasBroker;
-    const search = new ChildCanvasSearch(canvasFacts.queue, endless, deps as never, all);
+    const search = new ChildCanvasSearch(canvasParseContext.queue, endless, deps as never, all);
     all.set(name, search);
-    for (let pass = 0; pass < 100; pass += 1) await search.next(canvasFacts.queue, 1);
+    for (let pass = 0; pass < 100; pass += 1) await search.next(canvasParseContext.queue, 1);
   }
   expect([...all.values()].map(({ handedOut }) => handedOut.bytes)).toEqual([500, 250, 130]);
   const hold = {

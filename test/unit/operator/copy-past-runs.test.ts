@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest';
 import { copyTo } from '#operator/maintenance/copy-past-runs.ts';
-import { benchOf } from '../../support/job-bench.ts';
+import { jobHarnessOf } from '../../support/job-bench.ts';
 
 const done = (): Promise<void> => Promise.resolve();
 
 /** Copies for ten minutes. Returns how often old runs were to be dropped. */
 async function dropsWith(dropBefore: () => Promise<number>): Promise<number> {
   const postgres = { prepare: done, add: done, close: done, dropBefore: vi.fn(dropBefore) };
-  const bench = benchOf({ copy: (deps) => copyTo(postgres, deps) }, { config: { history: { maxAgeMs: 1_000 } } });
+  const bench = jobHarnessOf({ copy: (deps) => copyTo(postgres, deps) }, { config: { history: { maxAgeMs: 1_000 } } });
   for (const ms of [0, 600_000]) await bench.clock.advance(ms);
   bench.end();
   return postgres.dropBefore.mock.calls.length;

@@ -81,10 +81,10 @@ test('a task that one pool does not know asks for a pod of another, until that o
   const atZero = { name: 'b', image: 'others:1', spec: { autoscaling: { maxReplicas: 3 } } };
   const asked = [{ queue: 'default', task: 'x', podUid: 'p1', atMs: 0 }];
   const { pools, deps } = world({ pods: one }, atZero);
-  expect(pools.map((pool) => mayKnowUnknownTask(pool, { ref, asked }, deps))).toEqual([false, true]);
+  expect(pools.map((pool) => mayKnowUnknownTask(pool, { ref, reports: asked }, deps))).toEqual([false, true]);
   const grown = world({ pods: one }, { ...atZero, pods: { p9: ['t9', 'others:1'] } });
   const refused = [...asked, { queue: 'default', task: 'x', podUid: 'p9', atMs: 1 }];
-  expect(grown.pools.map((pool) => mayKnowUnknownTask(pool, { ref, asked: refused }, grown.deps))).toEqual([
+  expect(grown.pools.map((pool) => mayKnowUnknownTask(pool, { ref, reports: refused }, grown.deps))).toEqual([
     false,
     false,
   ]);
@@ -98,7 +98,7 @@ test('however many tasks are not known, the pools of a queue are looked at once'
   let looks = 0;
   const workerPools = { group: () => (looks += 1) > 0 && pools };
   const reflectors = { ...deps.reflectors, workerPools } as unknown as Reflectors;
-  expect(pools.map((pool) => mayKnowUnknownTask(pool, { ref, asked }, { ...deps, reflectors }))).toEqual([
+  expect(pools.map((pool) => mayKnowUnknownTask(pool, { ref, reports: asked }, { ...deps, reflectors }))).toEqual([
     false,
     false,
   ]);

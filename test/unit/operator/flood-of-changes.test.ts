@@ -12,7 +12,7 @@ import { createWorkflowController } from '#operator/controllers/workflow/workflo
 import { DeletedNamespaces } from '#operator/observed/deleted-namespaces.ts';
 import { workflowGroups } from '#operator/observed/object-groups.ts';
 import { hasWorker } from '#operator/observed/serving-workers.ts';
-import { copiesOf, CountingCopy } from '../../support/object-copies.ts';
+import { fakeReflectorsOf, CountingReflector } from '../../support/object-copies.ts';
 import { emptyCanvasRunRegistry } from '../../support/no-objectless-runs.ts';
 
 const objectOf = (name: string, spec: object, generation: number): unknown => {
@@ -29,11 +29,11 @@ const names = (count: number) => Array.from({ length: count }, (_, at) => `flood
 async function aCluster(waiting = 0) {
   const workflows = names(waiting).map((name) => objectOf(name, { task: 'nap' }, 1) as Workflow);
   const reflectors = {
-    ...copiesOf([queue('default')]),
-    workflows: new CountingCopy(workflowGroups, workflows),
-    workflowTemplates: new CountingCopy(() => []),
-    cronWorkflows: new CountingCopy(() => []),
-    ...{ pods: new CountingCopy(() => []), deployments: new CountingCopy(() => []) },
+    ...fakeReflectorsOf([queue('default')]),
+    workflows: new CountingReflector(workflowGroups, workflows),
+    workflowTemplates: new CountingReflector(() => []),
+    cronWorkflows: new CountingReflector(() => []),
+    ...{ pods: new CountingReflector(() => []), deployments: new CountingReflector(() => []) },
   };
   const silent = { subscribe: () => () => undefined, get: () => undefined, in: () => [], isStalled: () => false };
   const onConnection: ((ref: object) => void)[] = [];
@@ -159,13 +159,13 @@ test.each([
   ['shares the wire name of its queue', queue('q', { queueName: 'default' }), true],
   ['routes other tasks', queue('q', { routes: ['other', 'o*'] }), false],
 ])('whether runs are concerned by a TaskQueue that %s', (_what, changed, concerns) => {
-  const routes = new UsedRoutes('loud', copiesOf([queue('default')]) as never);
+  const routes = new UsedRoutes('loud', fakeReflectorsOf([queue('default')]) as never);
   for (const asked of [{ task: 'nap' }, { task: 'x', queue: 'named' }]) routes.find(asked);
   expect(routes.onQueueChange([changed])).toBe(concerns);
 });
 
 test('a change that concerned no run counts at once for the first run that needs it', () => {
-  const copies = copiesOf([queue('default'), queue('routed', { routes: ['nap'] })]);
+  const copies = fakeReflectorsOf([queue('default'), queue('routed', { routes: ['nap'] })]);
   const routes = new UsedRoutes('loud', copies as never);
   routes.find({ task: 'nap', queue: 'default' });
   copies.workerPools.put(pool('p', ['routed']));
@@ -178,11 +178,11 @@ test('a change that concerned no run counts at once for the first run that needs
 
 test('the workers of a queue are found without a look at the pools of other queues', () => {
   const all = names(500);
-  const copies = copiesOf(
+  const copies = fakeReflectorsOf(
     all.map((name) => queue(name)),
     all.map((name) => pool(name, [name])),
   );
-  const pods = new CountingCopy(
+  const pods = new CountingReflector(
     ({ metadata }) => [`loud/${metadata.name}`],
     all.map((name) => objectOf(name, {}, 1) as KubeObject),
   );

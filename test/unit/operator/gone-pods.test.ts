@@ -5,7 +5,7 @@ import type { Change } from '#io/kube/object-store.ts';
 import { requeueLostMessages } from '#operator/maintenance/requeue-lost-messages.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 import { settle } from '../../support/hand-clock.ts';
-import { benchOf, refusal } from '../../support/job-bench.ts';
+import { jobHarnessOf, refusal } from '../../support/job-bench.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
 const metadata = (uid: string) => ({ name: uid, namespace: 'ml', uid });
@@ -21,7 +21,7 @@ function watch() {
   let hear: (change: Change<Pod>) => void = () => undefined;
   const pods = { subscribe: (listener: typeof hear) => ((hear = listener), () => undefined), group: () => world.pods };
   const reflectors = { pods, taskQueues: { group: () => world.queues } };
-  const [bench, connection] = [benchOf({ returnLostMessages: requeueLostMessages }, { reflectors }), { ref, broker }];
+  const [bench, connection] = [jobHarnessOf({ returnLostMessages: requeueLostMessages }, { reflectors }), { ref, broker }];
   bench.open(connection);
   const readFor = async (ms: number, taken: readonly ReturnType<typeof heldBy>[]): Promise<void> => {
     for (let passedMs = 0; passedMs < ms; passedMs += 250) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readDepths } from '#operator/maintenance/read-depths.ts';
-import { benchOf } from '../../support/job-bench.ts';
+import { jobHarnessOf } from '../../support/job-bench.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
 const POLL_MS = 250;
@@ -14,7 +14,7 @@ async function idleOperator() {
     return Promise.resolve({ waiting: countsOf(world.waiting), held: countsOf(world.held), taken: [], leases: [] });
   };
   const taskQueues = { group: () => world.queues.map((name) => ({ metadata: { name }, spec: {} })) };
-  const bench = benchOf(
+  const bench = jobHarnessOf(
     { readDepths },
     {
       reflectors: { taskQueues, pods: { group: () => [] } },

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { maxParkedMessages, type KeyedQueueLoad } from '#core/workflow/decide/backpressure.ts';
 import { defaultPriority, Backpressure } from '#operator/engine/backpressure/backpressure.ts';
-import { HandClock } from '../../support/hand-clock.ts';
+import { ManualClock } from '../../support/hand-clock.ts';
 
 /** Ten slots, so the usual window has 46 messages. */
 function openWindow(lines: Partial<KeyedQueueLoad>) {
-  const window = new Backpressure({ clock: new HandClock(), capacityOf: () => 10, onCapacity: () => undefined });
+  const window = new Backpressure({ clock: new ManualClock(), capacityOf: () => 10, onCapacity: () => undefined });
   window.setKeyedQueues(new Map([['q', { isRoundRobin: true, isFull: false, unsorted: 0, keyless: 0, ...lines }]]));
   const take = (run: string, count: number): number => {
     window.request(run, new Map([['q', new Map([[defaultPriority, count]])]]));

@@ -4,7 +4,7 @@ import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { Lease } from '#io/kube/lease.ts';
 import { leaseTimes, runLeaderElection } from '#operator/control/leader-election.ts';
-import { HandClock, settle } from '../../support/hand-clock.ts';
+import { ManualClock, settle } from '../../support/hand-clock.ts';
 
 const silent: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const name = { namespace: 'team', name: 'leader' };
@@ -17,10 +17,10 @@ class SlowServer {
   /** Until a question is answered, with what holds by then. */
   tellsAfterMs = 0;
   hangs = false;
-  readonly #clock: HandClock;
+  readonly #clock: ManualClock;
   #version = 0;
 
-  constructor(clock: HandClock) {
+  constructor(clock: ManualClock) {
     this.#clock = clock;
   }
 
@@ -44,7 +44,7 @@ class SlowServer {
 }
 
 function contend() {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const timers = { nowMs: () => clock.nowMs(), after: clock.after.bind(clock), chance: () => 0.5 };
   const server = new SlowServer(clock);
   const client = server as unknown as KubeClient;
@@ -120,8 +120,8 @@ describe('the leader gate', () => {
 });
 
 /** Somebody else holds the Lease, and this one looks whether it is free, as often as asked. */
-async function standBy() {
-  const clock = new HandClock();
+async function startStandby() {
+  const clock = new ManualClock();
   const timers = { nowMs: () => clock.nowMs(), after: clock.after.bind(clock), chance: () => 0.5 };
   const server = new SlowServer(clock);
   const { durationSeconds } = leaseTimes;
@@ -146,17 +146,17 @@ async function standBy() {
 
 describe('a standby', () => {
   test('takes the place of a holder that was killed in less than five seconds', async () => {
-    const { heldMs } = await standBy();
+    const { heldMs } = await startStandby();
     expect(await heldMs(leaseTimes.retryIntervalMs * 1.2, 60_000)).toBeLessThan(5_000);
   });
 
   test('leaves a holder its place for longer when it looks late itself: that one is as short of time', async () => {
-    const { heldMs } = await standBy();
+    const { heldMs } = await startStandby();
     expect(await heldMs(3_000, 20_000)).toBeGreaterThanOrEqual(20_000);
   });
 
   test('does so, too, when the API server is slow to answer', async () => {
-    const { server, heldMs } = await standBy();
+    const { server, heldMs } = await startStandby();
     server.tellsAfterMs = 2_000;
     expect(await heldMs(2_250, 15_000)).toBeGreaterThanOrEqual(15_000);
   });

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import type { DueAttempt } from '#operator/engine/backpressure/due-attempts.ts';
 import { RunPermits } from '#operator/engine/backpressure/run-permits.ts';
 import { defaultPriority, Backpressure } from '#operator/engine/backpressure/backpressure.ts';
-import { HandClock, settle } from '../../support/hand-clock.ts';
+import { ManualClock, settle } from '../../support/hand-clock.ts';
 
 const queue = 'gpu';
 const TASK_SECONDS = 6;
 
 /** Workers that take from the front of a queue. The operator is always quicker than they are. */
 function openWorld(slots: number, secondsOf = (_run: string): number => TASK_SECONDS) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const window = new Backpressure({ clock, capacityOf: () => slots, onCapacity: (told) => told.forEach(take) });
   const waiting: { run: string; since: number; isAhead: boolean }[] = [];
   let running: { run: string; until: number; isAhead: boolean }[] = [];
@@ -76,7 +76,7 @@ test('the step of a chain goes ahead also where wide runs of long tasks overtake
 });
 
 test('a task that went ahead keeps its place until it ends itself, not until another one of its run does', () => {
-  const window = new Backpressure({ clock: new HandClock(), capacityOf: () => 2, onCapacity: () => undefined });
+  const window = new Backpressure({ clock: new ManualClock(), capacityOf: () => 2, onCapacity: () => undefined });
   window.setInFlight('wide', new Map([[queue, 15]]));
   const run = new RunPermits('small', window);
   const goesFirst = (at: number): boolean => {

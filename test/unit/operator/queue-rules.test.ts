@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { changedRules, storeRules } from '#operator/controllers/task-queue/queue-rules.ts';
-import { copiesOf } from '../../support/object-copies.ts';
+import { fakeReflectorsOf } from '../../support/object-copies.ts';
 
 const queue = (name: string, spec: object = {}): TaskQueue =>
   ({ metadata: { name, namespace: 'n' }, spec: { connection: 'arpeggio', ...spec } }) as unknown as TaskQueue;
@@ -48,7 +48,7 @@ test('namespaces that share a broker do not remove the rules of each other', asy
   const deps = {
     connections: { get: () => ({ state: 'Ready', connection }) },
     depths: { get: () => stored({ mail: '0 2 0' }) },
-    reflectors: copiesOf(all),
+    reflectors: fakeReflectorsOf(all),
   } as unknown as Parameters<typeof storeRules>[1];
   for (const each of all) expect(await storeRules(each, deps)).toBeUndefined();
   expect(written).toEqual([]);

@@ -8,7 +8,7 @@ import { ConnectionFindings } from '#operator/connections/connection-findings.ts
 import { watchRedisMemory } from '#operator/maintenance/watch-redis-memory.ts';
 import { attentionItemsOf } from '../../../dashboard/page/rows/attention.ts';
 import { queueRow } from '../../../dashboard/server/rows/queue-row.ts';
-import { benchOf } from '../../support/job-bench.ts';
+import { jobHarnessOf } from '../../support/job-bench.ts';
 import { condition, queue, ready } from '../../support/why-objects.ts';
 
 const MIB = 1024 ** 2;
@@ -93,7 +93,7 @@ test('metrics get every reading of both servers, and the condition changes once 
   const client = (usedMiB: number) => ({ usedMiB, memory: () => Promise.resolve(null) });
   const [brokerClient, results] = [client(81), client(10)];
   const ports = { readMemory: ({ usedMiB }: typeof results) => Promise.resolve(readingOf(usedMiB)) };
-  const bench = benchOf({ watchRedisMemory }, { ports, redisMemory, redisMemoryVerdicts });
+  const bench = jobHarnessOf({ watchRedisMemory }, { ports, redisMemory, redisMemoryVerdicts });
   const [operatorBroker, operatorResults] = ['broker', 'results'].map((host) => ({ host, port: 1 }));
   const settings = { operatorBroker, operatorResults };
   const connection = { ref, settings, brokerClient, results, brokerRunId: 'a', resultsRunId: 'b' };

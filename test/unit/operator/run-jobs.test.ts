@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { ConnectionFindings } from '#operator/connections/connection-findings.ts';
 import type { ConnectionWork, Job, JobScope } from '#operator/maintenance/job.ts';
 import { settle } from '../../support/hand-clock.ts';
-import { benchOf } from '../../support/job-bench.ts';
+import { jobHarnessOf } from '../../support/job-bench.ts';
 
 const [ref, other] = [
   { namespace: 'ml', name: 'arpeggio' },
@@ -19,7 +19,7 @@ test('a job has one instance for each open connection, which ends with it or wit
     const name = `${connection.ref.name} ${(made += 1)}`;
     return { everyMs: 1_000, run: () => void passes.push(name), close: () => closed.push(name) };
   });
-  const [bench, first] = [benchOf({ job }), { ref }];
+  const [bench, first] = [jobHarnessOf({ job }), { ref }];
   for (const connection of [first, first, { ref: other }]) bench.open(connection);
   await bench.clock.advance(1_000);
   bench.open({ ref });
@@ -34,7 +34,7 @@ test('a job has one instance for each open connection, which ends with it or wit
 
 test('a connection that is opened anew all the time still gets its passes', async () => {
   let passes = 0;
-  const bench = benchOf({ job: onEach(() => ({ everyMs: 30_000, run: () => void (passes += 1) })) });
+  const bench = jobHarnessOf({ job: onEach(() => ({ everyMs: 30_000, run: () => void (passes += 1) })) });
   for (let seconds = 0; seconds < 91; seconds += 7) {
     bench.open({ ref });
     await bench.clock.advance(7_000);
@@ -49,7 +49,7 @@ test('a pass that hangs is not begun again, holds up no other connection, and is
     run: () => (told.push(own.name), own === ref ? hanging.promise : undefined),
     close: () => told.push(`${own.name} closed`),
   }));
-  const bench = benchOf({ job });
+  const bench = jobHarnessOf({ job });
   for (const each of [ref, other]) bench.open({ ref: each });
   await bench.clock.advance(2_000);
   bench.end();
@@ -64,7 +64,7 @@ test('a job that falls over is named in the log and tried again, and the others 
     throw new Error('a bug');
   };
   let seen = 0;
-  const bench = benchOf({
+  const bench = jobHarnessOf({
     unborn: onEach(fall),
     broken: onEach(() => ({ everyMs: 1_000, run: fall, see: fall })),
     sound: onEach(() => ({ see: () => (seen += 1) })),
@@ -79,7 +79,7 @@ test('a job that falls over is named in the log and tried again, and the others 
 
 test('what a job has found goes with its connection, and a late answer does not bring it back', () => {
   const [board, scopes] = [new ConnectionFindings<string>(), [] as JobScope[]];
-  const bench = benchOf({ job: onEach((scope) => (scopes.push(scope), {})) });
+  const bench = jobHarnessOf({ job: onEach((scope) => (scopes.push(scope), {})) });
   bench.open({ ref });
   scopes[0]?.report(board, 'old');
   expect(board.get(ref)).toBe('old');
@@ -96,7 +96,7 @@ test('of attempts with one key only one is under way, and its failure is logged'
   let begun = 0;
   const failure = { key: 'mail', message: 'it failed', about: { queue: 'mail' } };
   const job = onEach(({ attempt }) => ({ see: () => void attempt(failure, () => ((begun += 1), answer.promise)) }));
-  const bench = benchOf({ job });
+  const bench = jobHarnessOf({ job });
   bench.open({ ref });
   for (const reading of [{}, {}]) bench.read(ref, reading);
   answer.reject('no');

@@ -4,8 +4,8 @@ import type { Pod } from '#operator/observed/observed-objects.ts';
 import { ConnectionFindings } from '#operator/connections/connection-findings.ts';
 import { findUnresponsiveWorkers } from '#operator/maintenance/find-unresponsive-workers.ts';
 import type { UnresponsiveWorker } from '#operator/observed/unresponsive-worker.ts';
-import { HandClock } from '../../support/hand-clock.ts';
-import { benchOf, refusal } from '../../support/job-bench.ts';
+import { ManualClock } from '../../support/hand-clock.ts';
+import { jobHarnessOf, refusal } from '../../support/job-bench.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
 const pod = { metadata: { name: 'w-1', namespace: 'ml', uid: 'u' }, spec: { nodeName: 'n' }, status: {} } as Pod;
@@ -39,7 +39,7 @@ describe('a lost node', () => {
 
 /** A worker that holds a message; time passes while it speaks or not, and its node as well. */
 function watch(namespace = 'ml') {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const world = {
     ...{ speaks: true, isRedisAway: false, isRedisFull: false, isNodeLost: false },
     retiredAfterS: [] as number[],
@@ -56,7 +56,7 @@ function watch(namespace = 'ml') {
     { ...pod, metadata: { ...pod.metadata, namespace }, status: world.isNodeLost ? { phase: 'Unknown' } : {} },
   ];
   const [board, connection] = [new ConnectionFindings<readonly UnresponsiveWorker[]>(), { ref, broker }];
-  const bench = benchOf(
+  const bench = jobHarnessOf(
     { findSilentWorkers: findUnresponsiveWorkers },
     { reflectors: { pods: { group } }, silent: board },
     clock,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { deleteStaleValues } from '#operator/maintenance/delete-stale-values.ts';
-import { benchOf } from '../../support/job-bench.ts';
+import { jobHarnessOf } from '../../support/job-bench.ts';
 
 const settings = { resultKeyPrefix: '', values: { url: 's3://results', tls: false, host: 'store', port: 9000 } };
 
@@ -19,7 +19,7 @@ test('large values are looked for although Workflows are deleted all the time', 
     },
   };
   const objectless = { selectUnknownUids: (uids: string[]) => uids };
-  const bench = benchOf({ deleteStaleValues }, { reflectors: { workflows }, objectless, config: {} });
+  const bench = jobHarnessOf({ deleteStaleValues }, { reflectors: { workflows }, objectless, config: {} });
   bench.open(connection);
   for (let seconds = 0; seconds < 60; seconds += 0.5) {
     onDeleted();
@@ -41,7 +41,7 @@ test('a run whose state stays hastens the scans for a minute only', async () => 
   };
   const reflectors = { workflows: { list: () => [], subscribe: () => () => undefined } };
   const objectless = { selectUnknownUids: (uids: string[]) => uids };
-  const bench = benchOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
+  const bench = jobHarnessOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
   const connection = { ref: { namespace: 'ml', name: 'arpeggio' }, settings, results };
   bench.open(connection);
   for (let seconds = 0; seconds < 400; seconds += 1) await bench.clock.advance(1_000);

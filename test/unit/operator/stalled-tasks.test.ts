@@ -6,7 +6,7 @@ import type { StuckPool } from '#operator/conditions/pool-stuck.ts';
 import { stallCauseOf } from '#operator/controllers/workflow/stalled-tasks.ts';
 import { StalledQueues } from '#operator/maintenance/depths/stalled-queues.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
-import { copiesOf } from '../../support/object-copies.ts';
+import { fakeReflectorsOf } from '../../support/object-copies.ts';
 
 const namespace = 'ml';
 
@@ -57,7 +57,7 @@ function search({ queues, served = [], waitedMs, route = ours, before, stuck = {
   }));
   const pools = served.map((name) => ({ metadata: { name, namespace }, spec: { queues: [name], replicas } }));
   const deps = {
-    reflectors: copiesOf(taskQueues as never, pools as never),
+    reflectors: fakeReflectorsOf(taskQueues as never, pools as never),
     stalled: stalledAfter(waitedMs, before === undefined),
     stuckPools: { get: (key: string) => stuck[key.slice(namespace.length + 1)] },
   } as unknown as ControllerDeps;

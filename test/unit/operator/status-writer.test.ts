@@ -25,7 +25,7 @@ function openWriter(): StatusWriter<KubeObject & { status?: object }> {
     resource: resources.taskQueues,
     reflector: { adopt: () => undefined, get: () => undefined } as unknown as Reflector<typeof queue>,
     quietMs: 2_000,
-    timers: { nowMs: () => nowMs, after: () => () => undefined, chance: () => 0 },
+    timers: { nowMs: () => nowMs, after: () => () => undefined, random: () => 0 },
   });
 }
 

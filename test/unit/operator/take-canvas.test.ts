@@ -8,10 +8,10 @@ import { largeBytesOf } from '#operator/sent-canvases/intake/canvas-workflow.ts'
 import { readCanvas, type ParsedCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
 import { takeCanvases, type IntakeContext } from '#operator/sent-canvases/intake/take-canvas.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
-import { canvasFacts, group, runMessage, sig, workflowOf } from '../../support/sent-canvas.ts';
+import { canvasParseContext, group, runMessage, sig, workflowOf } from '../../support/sent-canvas.ts';
 import { emptyCanvasRunRegistry } from '../../support/no-objectless-runs.ts';
 
-const { queue } = canvasFacts;
+const { queue } = canvasParseContext;
 const mib = 2 ** 20;
 
 /** Takes messages that read as given, and returns what became of them. */
@@ -47,13 +47,13 @@ async function taking(readings: readonly ParsedCanvas[]) {
 }
 
 function sized(bytes: number): Workflow {
-  const workflow = workflowOf(readCanvas(runMessage(sig('a')), canvasFacts));
+  const workflow = workflowOf(readCanvas(runMessage(sig('a')), canvasParseContext));
   const annotations = { ...workflow.metadata.annotations, 'arpeggio.dev/celery-canvas-bytes': String(bytes) };
   return { ...workflow, metadata: { ...workflow.metadata, annotations } };
 }
 
 test('a refused canvas is logged each time, and shown once as an Event', async () => {
-  const refused = readCanvas(runMessage(sig('a', [], { options: { countdown: 'soon' } })), canvasFacts);
+  const refused = readCanvas(runMessage(sig('a', [], { options: { countdown: 'soon' } })), canvasParseContext);
   const { taken, events, logged } = await taking([refused, refused]);
   expect(taken).toEqual(['Rejected', 'Rejected']);
   expect(logged).toMatchObject([{ taskId: 'sent' }, { taskId: 'sent' }]);
@@ -73,7 +73,7 @@ test('a canvas whose Workflow may have been created does not start without it wh
     },
     reflectors: { workflows: { get: () => undefined, expected: { list: () => [] } } },
   };
-  const reading = readCanvas(runMessage(sig('a')), canvasFacts);
+  const reading = readCanvas(runMessage(sig('a')), canvasParseContext);
   const intake = {
     ...{ deps, storedNames: new Set(), createAttempts: new Set(), recordedWarnings: new Set(), reader: { forget: () => undefined } },
     taskOptions: { readWith: () => Promise.resolve({ reading: { reading, undeclared: [] } }) },
@@ -92,8 +92,8 @@ test('a canvas whose Workflow may have been created does not start without it wh
 test('a short message counts as large if its canvas is', () => {
   const members = Array.from({ length: 15 }, () => sig('a'));
   const text = runMessage({ ...group(members), args: ['x'.repeat(100_000)] });
-  expect(largeBytesOf(workflowOf(readCanvas(text, canvasFacts)))).toBeGreaterThan(1_500_000);
-  expect(largeBytesOf(workflowOf(readCanvas(runMessage(group(members)), canvasFacts)))).toBe(0);
+  expect(largeBytesOf(workflowOf(readCanvas(text, canvasParseContext)))).toBeGreaterThan(1_500_000);
+  expect(largeBytesOf(workflowOf(readCanvas(runMessage(group(members)), canvasParseContext)))).toBe(0);
 });
 
 test('only a few large canvases are taken at once', async () => {

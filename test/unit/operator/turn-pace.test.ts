@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { NarrowRunActivity, PassPacer } from '#operator/engine/driver/pass-pacer.ts';
 import { fullPass, shortPass } from '#operator/engine/run/pass.ts';
-import { HandClock, settle } from '../../support/hand-clock.ts';
+import { ManualClock, settle } from '../../support/hand-clock.ts';
 
 test.each([
   [100, 0],
@@ -10,7 +10,7 @@ test.each([
   [100_000, 20],
   [250_000, 20],
 ])('a run of %i slots rests for %i ms between turns', async (slots, cordonMs) => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
   const turnsMs: number[] = [];
   const beganMs = clock.nowMs();
@@ -24,7 +24,7 @@ test.each([
 });
 
 test('a narrow run that always has more to do pauses once a second, so that its status is written', async () => {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
   pace.begin(() => undefined);
   await settle(2);
@@ -38,7 +38,7 @@ test('a narrow run that always has more to do pauses once a second, so that its 
 });
 
 test('a wide run takes short turns with short pauses while a narrow run is active, and only then', async () => {
-  const shared = { clock: new HandClock(), narrowRunActivity: new NarrowRunActivity() };
+  const shared = { clock: new ManualClock(), narrowRunActivity: new NarrowRunActivity() };
   const { clock } = shared;
   const [wide, narrow] = [new PassPacer(shared), new PassPacer(shared)];
   wide.endPass(100_000);

@@ -4,7 +4,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { stopTasksOfDeletedNamespaces } from '#operator/maintenance/stop-tasks-of-deleted-namespaces.ts';
 import { DeletedNamespaces } from '#operator/observed/deleted-namespaces.ts';
 import { settle } from '../../support/hand-clock.ts';
-import { benchOf } from '../../support/job-bench.ts';
+import { jobHarnessOf } from '../../support/job-bench.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
 const deletedAt = '2026-01-01T00:00:30Z';
@@ -33,7 +33,7 @@ async function watch(
   const workflows = { list: () => [workflowOf('other', deletedAt, '00000000000b')] };
   const drivenOutside = () => Promise.resolve(new Set(['00000000000c']));
   const namespace = JSON.stringify({ metadata: { deletionTimestamp: namespaceDeletedAt } });
-  const bench = benchOf(
+  const bench = jobHarnessOf(
     { stopUnwantedTasks: stopTasksOfDeletedNamespaces },
     {
       ...{ deletedNamespaces: unwanted, reflectors: { pods: { group: () => [pod] }, workflows } },

@@ -2,19 +2,19 @@ import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { maxExpeditedMessages, allowedUnclaimed } from '#core/workflow/decide/backpressure.ts';
 import { defaultPriority, Backpressure } from '#operator/engine/backpressure/backpressure.ts';
-import { HandClock, settle } from '../../support/hand-clock.ts';
+import { ManualClock, settle } from '../../support/hand-clock.ts';
 
 const queue = 'gpu';
 
 interface World {
-  readonly clock: HandClock;
+  readonly clock: ManualClock;
   readonly window: Backpressure;
   slots: number | undefined;
   readonly told: (readonly string[])[];
 }
 
 function openWorld(slots: number | undefined): World {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const told: (readonly string[])[] = [];
   const world: World = {
     clock,

@@ -3,8 +3,8 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { asChildCanvas, buildWorkflow } from '#operator/sent-canvases/intake/canvas-workflow.ts';
 import { WorkflowAdmission } from '#operator/controllers/workflow/workflow-admission.ts';
 import { planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
-import { CountingCopy } from '../../support/object-copies.ts';
-import { canvasFacts } from '../../support/sent-canvas.ts';
+import { CountingReflector } from '../../support/object-copies.ts';
+import { canvasParseContext } from '../../support/sent-canvas.ts';
 import { emptyCanvasRunRegistry } from '../../support/no-objectless-runs.ts';
 
 const workflow = (name: string, status: object = {}, resourceVersion = '1') =>
@@ -20,7 +20,7 @@ const small = outlineOf({ task: 'a' });
 
 /** The run `first` takes all the room, and `next` asks for some. */
 function fullOperator(isInRedis = false) {
-  const workflows = new CountingCopy<Workflow>(() => []);
+  const workflows = new CountingReflector<Workflow>(() => []);
   const woken: string[] = [];
   const deps = { config: { memoryBytes: 30_000 }, reflectors: { workflows }, objectless: emptyCanvasRunRegistry(workflows) };
   const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
@@ -50,7 +50,7 @@ test('a run that an earlier leader stored and did not show is taken over at once
 });
 
 test('a map that waits counts with its members, so that one free place begins one', () => {
-  const workflows = new CountingCopy<Workflow>(() => []);
+  const workflows = new CountingReflector<Workflow>(() => []);
   const woken: string[] = [];
   const deps = { config: { memoryBytes: 2 ** 25 }, reflectors: { workflows }, objectless: emptyCanvasRunRegistry(workflows) };
   const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
@@ -80,7 +80,7 @@ test('a canvas that a task has sent begins although other canvases have all the 
     const built = buildWorkflow(
       { id, headers: new Map(), ignoreResult: false },
       { spec: {}, bytes: 0 },
-      canvasFacts.queue,
+      canvasParseContext.queue,
     );
     const { metadata } = isInner ? asChildCanvas(built) : built;
     const canvas = { ...built, metadata: { ...metadata, uid: id, resourceVersion: '1' } } as Workflow;

@@ -4,12 +4,12 @@ import { stepTimesOf, type RunStepTimes } from '#core/history/step-times.ts';
 import { forecastRun, type ForecastRun } from '#core/scaling/ahead/forecast-run.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { TaskTimes } from '#core/workflow/status/task-times.ts';
-import { aRunView, type Became } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/run-view.ts';
 
-type Slots = Readonly<Record<string, readonly Became[]>>;
+type Slots = Readonly<Record<string, readonly MemberState[]>>;
 
-const ended = (seconds: number, member = 0): Became => ({ state: 'Succeeded', atTicks: seconds * 100, member });
-const runs = (member = 0): Became => ({ state: 'Running', member });
+const ended = (seconds: number, member = 0): MemberState => ({ state: 'Succeeded', atTicks: seconds * 100, member });
+const runs = (member = 0): MemberState => ({ state: 'Running', member });
 const [load, prepare, train] = [{ task: 'load' }, { task: 'prepare' }, { task: 'train' }];
 
 function timesOf(spec: object, became: Slots): RunStepTimes {
@@ -84,7 +84,7 @@ describe('a step after others', () => {
 
   test('is not expected by the time of a task or a map that the cache answered alone', () => {
     const steps = { chain: [{ map: { ...prepare, range: 2 } }, load, train] };
-    const hit = (member: number): Became => ({ ...ended(1, member), cached: true });
+    const hit = (member: number): MemberState => ({ ...ended(1, member), cached: true });
     const timed = (became: Slots) => Object.keys(timesOf(steps, { ...became, train: [ended(500)] }));
     expect(timed({ load: [hit(0)], prepare: [hit(0), hit(1)] })).toEqual(['4']);
     expect(timed({ load: [hit(0)], prepare: [hit(0), ended(90, 1)] })).toEqual(['1', '2', '4']);
@@ -109,7 +109,7 @@ describe('with the times of one earlier run', () => {
   const all = { load: [ended(30)], prepare: [ended(90)], train: [ended(500)] };
   const when = 'true';
   const batches = { range: 40, batch: 8 };
-  const failed: Became = { state: 'Failed', kept: '{}' };
+  const failed: MemberState = { state: 'Failed', kept: '{}' };
 
   test.each<[string, object, Slots, readonly string[]]>([
     ['a step with a condition is not expected', { chain: [load, { ...train, when }] }, {}, []],
@@ -207,7 +207,7 @@ describe('with the times of one earlier run', () => {
 });
 
 describe('a timer needs no earlier run', () => {
-  const due = (seconds: number, member = 0): Became => ({ state: 'Scheduled', atTicks: seconds * 100, member });
+  const due = (seconds: number, member = 0): MemberState => ({ state: 'Scheduled', atTicks: seconds * 100, member });
 
   test('of a countdown or a retry', () => {
     expect(expected({ ...train, countdown: '1m' }, { train: [due(60)] }, 5)).toEqual(['1 at 60 Timer']);

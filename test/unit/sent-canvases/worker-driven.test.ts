@@ -19,7 +19,7 @@ import { readSlot, slotStateAt, ticksSince } from '#core/workflow/state/slots.ts
 import { drivenQueuesOf } from '#operator/sent-canvases/driven-queues.ts';
 import { readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
 import { ENDING, EngineCapacity } from '#operator/sent-canvases/engine-capacity.ts';
-import { canvasFacts, chain, chord, group, runMessage, sig } from '../../support/sent-canvas.ts';
+import { canvasParseContext, chain, chord, group, runMessage, sig } from '../../support/sent-canvas.ts';
 
 const uid = '11111111-2222-8a7e-8333-444455555555';
 const [a, b, c] = ['a', 'b', 'c'].map((task) => sig(task)) as [object, object, object];
@@ -28,7 +28,7 @@ const context = { nowMs: 0, newId: () => 'new', origin: 'test', arityOf: () => u
 
 function driverOf(canvas: object, options: { kwargs?: object; route?: DrivenRoute | null }) {
   const { kwargs = {}, route = { queue: 'q', app: 'shop' } } = options;
-  const reading = readCanvas(runMessage(canvas, { kwargsText: stringifyJson(kwargs) }), canvasFacts);
+  const reading = readCanvas(runMessage(canvas, { kwargsText: stringifyJson(kwargs) }), canvasParseContext);
   if (reading.is !== 'Workflow') throw new Error(JSON.stringify(reading));
   const { small, wanted } = reading;
   const facts = { bytes: small?.bytes ?? 0, settings: (wanted as { spec?: object }).spec ?? {}, nowMs: 0 };

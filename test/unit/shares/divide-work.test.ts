@@ -9,7 +9,7 @@ import { runPartitioned } from '#operator/partitions/run-partitioned.ts';
 import { partitionTimes } from '#operator/partitions/hold-partition.ts';
 import { LocalPartition, type WatchCache } from '#operator/partitions/local-partition.ts';
 import { FakeApiServer } from '../../../tools/simulation/servers/fake-api-server.ts';
-import { HandClock, settle } from '../../support/hand-clock.ts';
+import { ManualClock, settle } from '../../support/hand-clock.ts';
 
 const silent: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const name = { namespace: 'system', name: 'operator' };
@@ -20,7 +20,7 @@ afterEach(() => {
 
 /** Operators whose terms do nothing, on a clock that the test turns. Each namespace has one object. */
 function openCluster(namespaces: readonly string[], busyNamespaces: readonly string[] = []) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const timers = { nowMs: () => clock.nowMs(), after: clock.after.bind(clock), chance: () => 0.5 };
   const api = new FakeApiServer({ nowText: () => '2026-01-01T00:00:00Z', newUid: () => 'uid' });
   const listeners: Parameters<WatchCache['subscribeToAll']>[0][] = [];

@@ -10,7 +10,7 @@ import { parseOptions } from '../../../tools/bench/options.ts';
 import { installPeers } from '../../../tools/bench/peers.ts';
 import type { Figure, PeerName, Row } from '../../../tools/bench/row.ts';
 import { fanOutRow } from '../../../tools/bench/rows/fan-out.ts';
-import { figureJson, tableText } from '../../../tools/bench/table.ts';
+import { figureJson, formatTable } from '../../../tools/bench/table.ts';
 import { runInterleaved, type Side } from '../../../tools/bench/turns.ts';
 
 const ratioTarget = { times: 1.5, of: ['asynq', 'BullMQ'] } as const;
@@ -82,7 +82,7 @@ describe('a row', () => {
     const row: Row = { ...fine, ours: (bench) => Promise.resolve({ rate: bench === other ? 8 : 10 }) };
     const withBaseline = { ...stage, baseline: () => Promise.resolve(other) };
     const { measured } = await measureRow({ row, isWhole: true, peers: [] }, withBaseline, parseOptions([]).options);
-    const table = tableText(measured, 'v1').replaceAll(/ +/g, ' ');
+    const table = formatTable(measured, 'v1').replaceAll(/ +/g, ' ');
     expect(table).toContain('| what | Arpeggio | v1 | ratio to v1 | ratio |');
     expect(table).toContain('| tasks | 10 /s | 8 /s | 1.25× | – |');
     expect(measured.map(figureJson)).toMatchObject([{ ours: 10, baseline: 8, ratioToBaseline: 1.25 }]);
@@ -115,7 +115,7 @@ describe('a target that is a ratio', () => {
     [seconds, 3, { asynq: 10, BullMQ: 6 }, '| 3 s | 10 s | 6 s | 2× | ≥ 1.5× | met |'],
     [rate, 12, { BullMQ: 6 }, '| 12 /s | 6 /s | 2× | ≥ 1.5× | not judged |'],
   ])('is judged against the fastest peer, and only if all have run: %#', (figure, ours, peers, line) => {
-    expect(tableText([{ row: 'r', figure, ours, peers }]).replaceAll(/ +/g, ' ')).toContain(`| tasks ${line}`);
+    expect(formatTable([{ row: 'r', figure, ours, peers }]).replaceAll(/ +/g, ' ')).toContain(`| tasks ${line}`);
   });
 
   it("leaves Celery's value and ratio under their keys in the JSON", () => {

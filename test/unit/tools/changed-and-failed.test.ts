@@ -6,7 +6,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../../scripts/command.ts';
 import { changesIn } from '../../../tools/test-run/changes.ts';
 import { recordLastRuns, readLastRuns } from '../../../tools/test-run/last-runs.ts';
-import { reachOf } from '../../../tools/test-run/reach.ts';
+import { affectedTestsFinder } from '../../../tools/test-run/reach.ts';
 import { SUITES } from '../../../tools/test-run/request.mjs';
 import { testFilesOf } from '../../../tools/test-run/test-files.ts';
 
@@ -40,7 +40,7 @@ describe('a change reaches a test', () => {
       'vitest.config.ts': "setupFiles: ['test/support/setup.ts']",
     };
     const sources = { paths: [...Object.keys(texts), changed], read: (path: string) => texts[path] ?? '' };
-    const { tests } = reachOf([{ path: 'test/integration/it.test.ts', suite }], sources)([changed]);
+    const { tests } = affectedTestsFinder([{ path: 'test/integration/it.test.ts', suite }], sources)([changed]);
     expect(tests.length === 1).toBe(isReached);
   });
 });
@@ -48,7 +48,7 @@ describe('a change reaches a test', () => {
 describe('in this repository', () => {
   const all = globSync('**/*', { cwd: ROOT, exclude: ['**/node_modules', 'dist'] });
   const paths = all.filter((path) => statSync(join(ROOT, path)).isFile());
-  const reach = reachOf(testFilesOf(SUITES), { paths, read: (path) => readFileSync(join(ROOT, path), 'utf8') });
+  const reach = affectedTestsFinder(testFilesOf(SUITES), { paths, read: (path) => readFileSync(join(ROOT, path), 'utf8') });
 
   test.each([
     ['python/arpeggio_launcher/celery_replacements.py', 'integration/celery-launcher', 'conformance/run-store'],

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ImageLoader } from '../../../tools/cluster/image-loader.ts';
-import { findAppImage, loadAppImage, type Engine } from '../../../tools/deploy/local-images.ts';
+import { findAppImage, loadAppImage, type ContainerEngine } from '../../../tools/deploy/local-images.ts';
 
 let bin: string;
 
@@ -18,7 +18,7 @@ afterEach(() => {
 });
 
 /** Loads `shop:1` into amd64 nodes. `platform` is the only value that the engine accepts for `save --platform`. */
-async function load(engine: Engine, { tags = ['shop:1'], architecture = 'amd64', platform = 'none' }) {
+async function load(engine: ContainerEngine, { tags = ['shop:1'], architecture = 'amd64', platform = 'none' }) {
   const script = `#!/bin/sh
 case "$*" in
   "image inspect shop:1") echo '${JSON.stringify([{ Architecture: architecture, RepoTags: tags }])}' ;;

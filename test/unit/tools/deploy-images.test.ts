@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import type { KubeClient } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { imageValues, planChart } from '../../../tools/deploy/chart-plan.ts';
-import { registryLacks } from '../../../tools/deploy/cluster-needs.ts';
+import { registryProblems } from '../../../tools/deploy/cluster-needs.ts';
 import { baseOptionsOf } from '../../../tools/deploy/deploy.ts';
 import type { Helm } from '../../../tools/deploy/helm.ts';
-import { readRequest } from '../../../tools/deploy/request.ts';
+import { parseDeployRequest } from '../../../tools/deploy/request.ts';
 
-const requestOf = (line: string) => readRequest(line.split(' '), { writeErr: () => undefined });
+const requestOf = (line: string) => parseDeployRequest(line.split(' '), { writeErr: () => undefined });
 
 test.each([
   { worker: 'old.example/a/worker@sha256:1', stays: false },
@@ -22,7 +22,7 @@ test.each([
   const objects = [{ metadata: {} }, { metadata: {}, spec: { template: { spec: { containers } } } }];
   const helm = { render: () => Promise.resolve(objects) } as unknown as Helm;
   const plan = await planChart(helm, requestOf('new.example/b'), { isUpgrade: true, values: '{}' });
-  expect(plan.ownWorkerImage).toBe(stays ? worker : undefined);
+  expect(plan.customWorkerImage).toBe(stays ? worker : undefined);
 });
 
 test.each([
@@ -34,7 +34,7 @@ test.each([
 });
 
 test('on a local cluster, the names of the images change exactly when their content does', () => {
-  const plan = { isUpgrade: true, values: [], objects: [], ownWorkerImage: undefined };
+  const plan = { isUpgrade: true, values: [], objects: [], customWorkerImage: undefined };
   const valuesFor = (operator: string, worker: string) =>
     imageValues(requestOf('--plugin'), { operator: `sha256:${operator}`, worker: `sha256:${worker}` }, plan);
   const changedBy = (operator: string, worker: string) =>
@@ -67,6 +67,6 @@ test.each([
     installed === undefined
       ? Promise.reject(new KubeError('NotFound', 'arpeggio'))
       : Promise.resolve(JSON.stringify(operator(installed)));
-  const lacks = await registryLacks({ call } as unknown as KubeClient, [operator('planned.example/operator:1')]);
+  const lacks = await registryProblems({ call } as unknown as KubeClient, [operator('planned.example/operator:1')]);
   expect(lacks).toEqual(isRefused ? [expect.stringMatching(`${installed}.*REGISTRY.*--switch-to-local`)] : []);
 });

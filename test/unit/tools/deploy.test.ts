@@ -4,10 +4,10 @@ import { dirname, join } from 'node:path';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import type { KubeClient } from '#io/kube/client.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
-import { architecturesOfNodes, OLDEST_KUBERNETES, versionLacks } from '../../../tools/deploy/cluster-needs.ts';
+import { architecturesOfNodes, OLDEST_KUBERNETES, versionProblems } from '../../../tools/deploy/cluster-needs.ts';
 import { pluginFolderOf } from '../../../tools/deploy/plugin.ts';
-import { troubleOf } from '../../../tools/deploy/pod-trouble.ts';
-import { readRequest } from '../../../tools/deploy/request.ts';
+import { podFailureOf } from '../../../tools/deploy/pod-trouble.ts';
+import { parseDeployRequest } from '../../../tools/deploy/request.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'arpeggio-home-'));
 afterAll(() => rmSync(home, { recursive: true }));
@@ -30,16 +30,16 @@ test.each([
   ['r.example --timeout soon', 'such as 90s'],
   ['r.example --set replicas=1,image.tag=1', "names the operator's image itself"],
 ])('npm run deploy -- %s is refused', (line, says) => {
-  expect(() => readRequest(line.split(' ').filter(Boolean), silent)).toThrow(says);
+  expect(() => parseDeployRequest(line.split(' ').filter(Boolean), silent)).toThrow(says);
 });
 
 test('an option that npm has kept for itself stops the command', () => {
   vi.stubEnv('npm_config_context', 'staging');
-  expect(() => readRequest(['r.example'], silent)).toThrow('npm has taken --context');
+  expect(() => parseDeployRequest(['r.example'], silent)).toThrow('npm has taken --context');
 });
 
 test('values reach Helm in the order in which they were typed', () => {
-  expect(readRequest('localhost:5000/ --set a=1 -f v.yaml --set a=2 --redis x --redis y,z'.split(' '))).toMatchObject({
+  expect(parseDeployRequest('localhost:5000/ --set a=1 -f v.yaml --set a=2 --redis x --redis y,z'.split(' '))).toMatchObject({
     registry: 'localhost:5000',
     helmValues: ['--set=a=1', '--values=v.yaml', '--set=a=2'],
     redis: ['x', 'y', 'z'],
@@ -50,7 +50,7 @@ test('it takes the versions of Kubernetes that the chart takes', () => {
   const chart = readFileSync(join(REPOSITORY, 'charts/arpeggio/Chart.yaml'), 'utf8');
   expect(chart).toContain(`kubeVersion: ">=${OLDEST_KUBERNETES}.0-0"`);
   const versions = ['v1.9.0', 'v1.30.14-eks-1', 'v1.31.0-gke.1', 'v1.100.0'];
-  expect(versions.map((version) => versionLacks(version).length)).toEqual([1, 1, 0, 0]);
+  expect(versions.map((version) => versionProblems(version).length)).toEqual([1, 1, 0, 0]);
 });
 
 function withNodes(platforms: readonly string[]): KubeClient {
@@ -103,5 +103,5 @@ test.each([
   [{ state: ended, restartCount: 2 }, 'pod p ends again and again (OOMKilled, exit code 137)'],
 ])('a container with %j ends the waiting with: %s', (container, sentence) => {
   const containerStatuses = [{ name: 'c', image: 'i', restartCount: 0, ...container }];
-  expect(troubleOf({ metadata: { name: 'p' }, status: { containerStatuses } })?.sentence).toBe(sentence);
+  expect(podFailureOf({ metadata: { name: 'p' }, status: { containerStatuses } })?.sentence).toBe(sentence);
 });

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { isOver, nothingSeen, type Observation, type SeenPod } from '../../../tools/demo/observation.ts';
-import { judge, promisesOfExamples } from '../../../tools/demo/promise.ts';
+import { hasEnded, emptyObservation, type Observation, type SeenPod } from '../../../tools/demo/observation.ts';
+import { checkExpectations, exampleExpectations } from '../../../tools/demo/promise.ts';
 
 function seeing(workflow: string, status: WorkflowStatus, pods: Record<string, SeenPod> = {}): Observation {
-  return { ...nothingSeen, workflows: new Map([[workflow, status]]), pods: new Map(Object.entries(pods)) };
+  return { ...emptyObservation, workflows: new Map([[workflow, status]]), pods: new Map(Object.entries(pods)) };
 }
 const handled = (kind: 'Link' | 'LinkError' | 'Finally', task: string, state: string) => [
   { kind, path: 'spec', task, state },
@@ -13,7 +13,7 @@ const trained = { state: 'Succeeded', result: { r2: 0.98, trainedBy: 'gpu-1' } }
 
 describe('what the demo demands of the examples', () => {
   test.each<{ why: string; seen: Observation; kept: string[] }>([
-    { why: 'nothing seen keeps no promise', seen: nothingSeen, kept: [] },
+    { why: 'nothing seen keeps no promise', seen: emptyObservation, kept: [] },
     {
       why: 'a trained model is half of it when nobody knows where it was trained',
       seen: seeing('ml-pipeline', trained),
@@ -70,7 +70,7 @@ describe('what the demo demands of the examples', () => {
       kept: [],
     },
   ])('$why', ({ seen, kept }) => {
-    const verdicts = judge(promisesOfExamples(['gpu']), seen);
+    const verdicts = checkExpectations(exampleExpectations(['gpu']), seen);
     expect(verdicts.filter((verdict) => verdict.kept).map(({ says }) => says)).toEqual(kept);
   });
 
@@ -80,7 +80,7 @@ describe('what the demo demands of the examples', () => {
     { status: withSucceeded('Unknown'), over: false },
     { status: withSucceeded('True'), over: true },
     { status: withSucceeded('False'), over: true },
-  ])('over only when the condition has turned: $over', ({ status, over }) => expect(isOver(status)).toBe(over));
+  ])('over only when the condition has turned: $over', ({ status, over }) => expect(hasEnded(status)).toBe(over));
 });
 
 function withSucceeded(status: 'True' | 'False' | 'Unknown'): WorkflowStatus {

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Kubectl } from '../../../tools/demo/kubectl.ts';
-import { nothingSeen, type Observation } from '../../../tools/demo/observation.ts';
+import { emptyObservation, type Observation } from '../../../tools/demo/observation.ts';
 import { Steering } from '../../../tools/demo/steering.ts';
 
 function seeing(state: string): Observation {
-  return { ...nothingSeen, workflows: new Map([['steered', { state }]]) };
+  return { ...emptyObservation, workflows: new Map([['steered', { state }]]) };
 }
 
 test('the example is cancelled, asked for again and let go, each once and when its state allows it', async () => {
@@ -20,8 +20,8 @@ test('the example is cancelled, asked for again and let go, each once and when i
   const steering = new Steering(kubectl, 'examples');
   const states = ['Pending', 'Suspended', 'Suspended', 'Finalizing', 'Cancelled', 'Cancelled', 'Suspended', 'Running'];
   const said: (string | undefined)[] = [];
-  for (const state of states) said.push(await steering.attend(seeing(state)));
-  expect(await steering.attend(nothingSeen)).toBeUndefined();
+  for (const state of states) said.push(await steering.applyNextPatch(seeing(state)));
+  expect(await steering.applyNextPatch(emptyObservation)).toBeUndefined();
   const steps = ['cancel', 'retry', 'resume'].map((name) => `patched with examples/steered/${name}.json`);
   expect(said.filter((each) => each !== undefined)).toEqual(steps);
   expect(said.indexOf(steps[1])).toBe(4);

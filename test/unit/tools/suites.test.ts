@@ -2,12 +2,12 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../../scripts/command.ts';
-import { usualSeconds } from '../../../tools/test-run/file-times.ts';
+import { readTypicalSeconds } from '../../../tools/test-run/file-times.ts';
 import { stagesOf } from '../../../tools/test-run/lanes.ts';
 import { beginProvisions } from '../../../tools/test-run/provisions.ts';
 import { OTHER_SUITES, QUICK_SUITES, requestOf, SUITES, type SuiteName } from '../../../tools/test-run/request.mjs';
 import { select } from '../../../tools/test-run/selection.ts';
-import { leftOutText } from '../../../tools/test-run/summary.ts';
+import { formatOmittedSuites } from '../../../tools/test-run/summary.ts';
 import configuration from '../../../vitest.config.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
@@ -58,9 +58,9 @@ test('a word that means nothing is not passed over', () => {
 });
 
 test('a run says which suites it left out, and how to run them', () => {
-  expect(leftOutText(QUICK_SUITES).join()).toContain("left out: servers, integration, cluster. 'npm test -- --rest'");
-  expect(leftOutText(SUITES.slice(2)).join()).toContain("'npm test -- static unit' runs them, and");
-  expect(leftOutText(SUITES)).toEqual([]);
+  expect(formatOmittedSuites(QUICK_SUITES).join()).toContain("left out: servers, integration, cluster. 'npm test -- --rest'");
+  expect(formatOmittedSuites(SUITES.slice(2)).join()).toContain("'npm test -- static unit' runs them, and");
+  expect(formatOmittedSuites(SUITES)).toEqual([]);
 });
 
 test('a batch waits only for what it needs itself', async () => {
@@ -76,6 +76,6 @@ test('a batch waits only for what it needs itself', async () => {
 });
 
 test('the usual times name files that exist', () => {
-  expect(usualSeconds()).not.toEqual({});
-  expect(Object.keys(usualSeconds()).filter((path) => !everyTestFile.includes(path))).toEqual([]);
+  expect(readTypicalSeconds()).not.toEqual({});
+  expect(Object.keys(readTypicalSeconds()).filter((path) => !everyTestFile.includes(path))).toEqual([]);
 });

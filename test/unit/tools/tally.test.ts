@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { batchText } from '../../../tools/test-run/summary.ts';
+import { formatBatch } from '../../../tools/test-run/summary.ts';
 import { failuresOf, skippedTestsOf, sumOf, tallyOf, type VitestReport } from '../../../tools/test-run/tally.ts';
 
 function report(statuses: string[], files: VitestReport['testResults'] = []): VitestReport {
@@ -64,6 +64,6 @@ test('the summary names a test that the machine could not run, and none that doe
   ];
   const seen = report(['pending', 'pending'], [{ name: 'a.test.ts', status: 'passed', assertionResults }]);
   const batch = { name: 'golden', durationMs: 1, busyFraction: 1, failures: [], times: [] };
-  const [, ...lines] = batchText({ ...batch, ...tallyOf(seen, 0, []), skippedTests: skippedTestsOf(seen) }).split('\n');
+  const [, ...lines] = formatBatch({ ...batch, ...tallyOf(seen, 0, []), skippedTests: skippedTestsOf(seen) }).split('\n');
   expect(lines.map((line) => line.trim())).toEqual(['left out: a.test.ts: with Celery 5.2 (needs Python 3.11)']);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
-import { WorkflowFeed } from '../../../tools/bench/workflow-feed.ts';
+import { WorkflowClient } from '../../../tools/bench/workflow-feed.ts';
 
 const ended = (name: string, resourceVersion: string) => ({
   metadata: { name, resourceVersion },
@@ -26,7 +26,7 @@ test("the benchmark's watch continues where the server ended it, and lists when 
       yield JSON.stringify(event);
     },
   };
-  const feed = new WorkflowFeed(client as unknown as KubeClient, 'bench');
+  const feed = new WorkflowClient(client as unknown as KubeClient, 'bench');
   await Promise.all(['first', 'missed', 'last'].map((name) => feed.ended(name, 30_000)));
   feed.close();
   expect(from).toEqual(['1', '5', '8']);

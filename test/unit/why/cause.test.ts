@@ -8,7 +8,7 @@ import type { CauseName } from '#core/why/why.ts';
 import { poolHealth, queueHealth } from '../../../dashboard/page/rows/queue-pool-health.ts';
 import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';
 import { queueRow } from '../../../dashboard/server/rows/queue-row.ts';
-import { atItsLimit, condition, pool, queue, ready, workflow } from '../../support/why-objects.ts';
+import { atMaxReplicas, condition, pool, queue, ready, workflow } from '../../support/why-objects.ts';
 
 const pods = (count: number, busy: number, free: number) => ({
   replicas: count,
@@ -20,7 +20,7 @@ const noImage = condition('Ready', 'False', 'ImagePullFailed', 'no such image');
 const noNode = condition('PodsSchedulable', 'False', 'Unschedulable', 'no GPU');
 const progressing = condition('Ready', 'False', 'Progressing');
 const roomy = pool('big', pods(1, 1, 3));
-const full = pool('big', { ...pods(2, 8, 0), conditions: [ready, atItsLimit] });
+const full = pool('big', { ...pods(2, 8, 0), conditions: [ready, atMaxReplicas] });
 const broken = pool('spot', { replicas: 1, conditions: [noImage] });
 const told = (status: 'True' | 'False', reason: string, message = '') => ({
   conditions: [condition('Ready', status, reason, message)],
@@ -66,9 +66,9 @@ const situations: readonly Situation[] = [
   { is: 'its pool is at zero', pools: [pool('big', {})], cause: 'PodsStarting', says: 'big has no pod yet', shown: ['Ready', 'Ready'] },
   { is: 'its pool is at maxReplicas', pools: [full], cause: 'PoolTooSmall', says: 'big is too small: it may have 2 pods', command: '{"maxReplicas":4}', shown: ['Ready', 'TooSmall'] },
   { is: 'its fixed pool is busy', pools: [pool('big', pods(3, 3, 0), fixed(3))], cause: 'PoolTooSmall', says: 'it may have 3 pods', command: '--replicas=6', shown: ['Ready', 'TooSmall'] },
-  { is: 'its pool is busy and has a warning', pools: [pool('big', { ...full.status, conditions: [ready, atItsLimit, condition('SettingsSafe', 'False', 'AcknowledgedEarly', 'other')] })], cause: 'PoolTooSmall', says: 'too small', command: 'maxReplicas', shown: ['Ready', 'TooSmall'] },
+  { is: 'its pool is busy and has a warning', pools: [pool('big', { ...full.status, conditions: [ready, atMaxReplicas, condition('SettingsSafe', 'False', 'AcknowledgedEarly', 'other')] })], cause: 'PoolTooSmall', says: 'too small', command: 'maxReplicas', shown: ['Ready', 'TooSmall'] },
   { is: 'its pool is busy and its routes conflict', status: told('False', 'RouteConflict', 'other'), pools: [full], cause: 'PoolTooSmall', says: 'too small', command: 'maxReplicas', shown: ['NotReady', 'TooSmall'] },
-  { is: 'the next pod of its busy pool finds no node', pools: [pool('big', { ...pods(1, 4, 0), replicas: 2, conditions: [ready, atItsLimit, noNode] })], cause: 'PoolCannotGrow', says: 'cannot run all its pods: no GPU', command: 'describe pods', shown: ['Ready', 'PartlyStuck'] },
+  { is: 'the next pod of its busy pool finds no node', pools: [pool('big', { ...pods(1, 4, 0), replicas: 2, conditions: [ready, atMaxReplicas, noNode] })], cause: 'PoolCannotGrow', says: 'cannot run all its pods: no GPU', command: 'describe pods', shown: ['Ready', 'PartlyStuck'] },
   { is: 'its pool lets tasks wait', pools: [pool('big', pods(1, 4, 0), { autoscaling: { maxReplicas: 2, tasksPerSlot: 9 } })], cause: 'SlotsBusy', says: 'tasksPerSlot allows 9', command: '{"tasksPerSlot":1}', shown: ['Ready', 'Ready'] },
   { is: 'maxInFlight is reached', spec: { maxInFlight: 2 }, status: { inFlight: 2 }, pools: [full], cause: 'MaxInFlight', says: 'lets 2 tasks run at once', command: '{"maxInFlight":4}', shown: ['Ready', 'Ready'] },
   { is: 'maxInFlight is far away', spec: { maxInFlight: 20 }, status: { inFlight: 8 }, pools: [full], cause: 'PoolTooSmall', says: 'too small', command: 'maxReplicas', shown: ['Ready', 'TooSmall'] },

@@ -10,7 +10,7 @@ import { whyPool } from '#core/why/why-pool.ts';
 import { whySchedule } from '#core/why/why-schedule.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
 import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';
-import { everyReason, said } from '../../support/every-reason.ts';
+import { everyReason, conditionMessage } from '../../support/every-reason.ts';
 import { at, condition, pool, queue, workflow } from '../../support/why-objects.ts';
 
 /** With these reasons nobody has to do anything. Every other reason, also a new one, must be found as a trouble. */
@@ -43,7 +43,7 @@ describe('everything that can be broken is judged', () => {
 
   test.each(all.filter((each) => !isHarmless(each)))('$kind $type $reason', ({ kind, reason, seen, why }) => {
     expect(why.command ?? why.others?.[0]?.command).toMatch(/ -n ml\b| -A\b/);
-    if (!reworded.has(reason)) expect(formatWhyOnOneLine(why)).toContain(said);
+    if (!reworded.has(reason)) expect(formatWhyOnOneLine(why)).toContain(conditionMessage);
     // A run that has ended needs nobody to go on. The dashboard adds those of the last day.
     const hasEnded =
       kind === 'Workflow' && /^(Failed|Cancelled|DeadlineExceeded|Invalid|SpecChanged|DataLost|Restored)$/.test(reason);

@@ -10,10 +10,10 @@ import { DelayBuffer, delayedLimits } from '#worker/runtime/delay-buffer.ts';
 import { InlineRunner } from '#worker/runtime/inline-runner.ts';
 import { TaskWorker } from '#worker/runtime/worker.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
-import { HandClock } from '../../support/hand-clock.ts';
+import { ManualClock } from '../../support/hand-clock.ts';
 
 function held(bounds: { most: number; maxTextLength: number }) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const startMs = clock.nowMs();
   const delayed = new DelayBuffer(bounds, {
     nowMs: () => clock.nowMs(),

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { DeferredStartReports } from '#worker/runtime/deferred-start-reports.ts';
-import { HandClock } from '../../support/hand-clock.ts';
+import { ManualClock } from '../../support/hand-clock.ts';
 
 function watched() {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const timers: number[] = [];
   const starts = new DeferredStartReports({
     nowMs: () => clock.nowMs(),

@@ -16,14 +16,14 @@ import { LargeValues } from '../../../worker-image/runtime/large-values.ts';
 import { triageMessage } from '../../../worker-image/runtime/triage-message.ts';
 import { reportPrimaryEnd } from '../../../worker-image/runtime/report-primary.ts';
 import type { WorkerPorts } from '../../../worker-image/runtime/worker-ports.ts';
-import { HandClock } from '../../support/hand-clock.ts';
+import { ManualClock } from '../../support/hand-clock.ts';
 
 const json = (value: unknown): JsonText => JSON.stringify(value) as JsonText;
 const context = { nowMs: 0, newId: () => 'new', arityOf: () => undefined, origin: 'here' };
 const boom = { exception: { type: 'Boom', messageText: json([1]), module: 'app' }, traceback: 'there' };
 
 function portsOf(endPrimary: Consumer['endPrimary']) {
-  const [clock, warn] = [new HandClock(), vi.fn<() => void>()];
+  const [clock, warn] = [new ManualClock(), vi.fn<() => void>()];
   const ports = { consumer: { endPrimary }, log: { warn }, after: clock.after.bind(clock) };
   return { clock, warn, ports: ports as unknown as WorkerPorts };
 }
@@ -145,7 +145,7 @@ describe('a merged call', () => {
 });
 
 test('keys take turns while they wait for the rate limit of their task', () => {
-  const delayed = new DelayBuffer(delayedLimits, new HandClock());
+  const delayed = new DelayBuffer(delayedLimits, new ManualClock());
   const hold = (ids: string): void => {
     for (const id of ids.split(' ')) {
       const delivery = { tag: id, queue: 'q', text: '', line: id.slice(0, 1) };

@@ -14,13 +14,13 @@ import { InlineRunner } from '#worker/runtime/inline-runner.ts';
 import { TaskWorker } from '#worker/runtime/worker.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
 import { task } from '#worker/tasks/task.ts';
-import { HandClock, settle } from '../../support/hand-clock.ts';
+import { ManualClock, settle } from '../../support/hand-clock.ts';
 
 const nothing = (): void => undefined;
 
 /** Workers of one queue, under a clock that the test turns. */
 class Pool {
-  readonly clock = new HandClock();
+  readonly clock = new ManualClock();
   readonly broker = new MemoryBroker();
   /** `<worker> <task> <seconds>`, in the order in which they began. */
   readonly began: string[] = [];

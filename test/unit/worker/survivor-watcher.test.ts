@@ -5,7 +5,7 @@ import { uniqueHeader } from '#core/celery/merged-call.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { stateCopiesOf } from '#core/execution/state-copies.ts';
 import { PrimaryWatcher, type PrimaryWatcherPorts } from '../../../worker-image/runtime/primary-watcher.ts';
-import { HandClock } from '../../support/hand-clock.ts';
+import { ManualClock } from '../../support/hand-clock.ts';
 
 const message = { id: 'one', headers: new Map([[uniqueHeader, '"abc q"' as JsonText]]) } as unknown as TaskMessage;
 
@@ -13,7 +13,7 @@ test.each([
   ['ends within a second', { mayRunAgain: false }, 0],
   ['waits for its retry', { mayRunAgain: true }, 1],
 ])('a task that %s (%j) is polled %i times in the next second', async (_name, end, polls) => {
-  const [clock, pollPrimary] = [new HandClock(), vi.fn<() => unknown>(() => Promise.resolve({ status: 'Away' }))];
+  const [clock, pollPrimary] = [new ManualClock(), vi.fn<() => unknown>(() => Promise.resolve({ status: 'Away' }))];
   let nowMs = 0;
   const ports = { survivors: { pollPrimary }, nowMs: () => nowMs, after: clock.after.bind(clock) };
   const watcher = new PrimaryWatcher(ports as unknown as PrimaryWatcherPorts);

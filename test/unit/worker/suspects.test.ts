@@ -110,7 +110,7 @@ test('a suspect does not wait for a busy neighbour while another worker has noth
   await pods.send('good', 'a');
   await pods.send('good', 'b');
   await dying.claim(2);
-  await pods.broker.resume(['busy']);
+  await pods.broker.uncordon(['busy']);
   await pods.broker.retire('dying');
   pods.start('idle');
   expect(await pods.ends(['a', 'b'])).toEqual(['SUCCESS', 'SUCCESS']);

@@ -11,16 +11,16 @@ const delivery = (tag: string) => ({ tag, queue: 'q', text: '' });
 /** The server's clock is an hour ahead. */
 const aheadMs = 3_600_000;
 
-function openTasks(answer: (askedAtMs: number) => TaskLocationStatus['known']) {
+function openTasks(answer: (requestedAtMs: number) => TaskLocationStatus['known']) {
   const clock = { nowMs: 0, asked: 0 };
   const ask = (): Promise<TaskLocationStatus> => {
     clock.asked += 1;
-    const askedAtMs = clock.nowMs + aheadMs;
-    return Promise.resolve(askedAtMs)
+    const requestedAtMs = clock.nowMs + aheadMs;
+    return Promise.resolve(requestedAtMs)
       .then(answer)
-      .then((known) => ({ askedAtMs, ...defined({ known }) }));
+      .then((known) => ({ requestedAtMs, ...defined({ known }) }));
   };
-  return { clock, tasks: new UnknownTasks({ ask, log, nowMs: () => clock.nowMs }) };
+  return { clock, tasks: new UnknownTasks({ locateTask: ask, log, nowMs: () => clock.nowMs }) };
 }
 
 test('an answer counts only for messages that were there when the question was heard', async () => {

@@ -2,16 +2,16 @@ import { describe, expect, test } from 'vitest';
 import { newRoundSlots, nextRoundAt } from '#core/workflow/recovery/new-round.ts';
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
-import { aRunView, type Became, type RunViewOptions } from '../../support/run-view.ts';
+import { aRunView, type MemberState, type RunViewOptions } from '../../support/run-view.ts';
 
-const ok: Became = { state: 'Succeeded', kept: '1' };
-const bad: Became = { state: 'Failed' };
+const ok: MemberState = { state: 'Succeeded', kept: '1' };
+const bad: MemberState = { state: 'Failed' };
 const t = (task: string, given: object = {}) => ({ task, ...given });
 
 /** Names of the tasks that wait again, each with its member where it is one of a map. */
 function renewed(
   spec: object,
-  became: Readonly<Record<string, readonly Became[]>>,
+  became: Readonly<Record<string, readonly MemberState[]>>,
   options: RunViewOptions = {},
 ): readonly string[] {
   const view = aRunView(spec, became, options);
@@ -64,7 +64,7 @@ describe('in a further round waits again', () => {
       want: ['a 1'],
     },
   ])('$why', ({ spec, became, want }) => {
-    expect(renewed(spec, became as Readonly<Record<string, readonly Became[]>>)).toEqual(want);
+    expect(renewed(spec, became as Readonly<Record<string, readonly MemberState[]>>)).toEqual(want);
   });
 });
 

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { overdueAttempts } from '#core/workflow/status/overdue.ts';
-import { aRunView, type Became } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/run-view.ts';
 
-const published: Became = { state: 'Published', atTicks: 1_000 };
-const running: Became = { state: 'Running', atTicks: 1_000 };
+const published: MemberState = { state: 'Published', atTicks: 1_000 };
+const running: MemberState = { state: 'Running', atTicks: 1_000 };
 const seconds = (count: number): number => 1_000 + count * 100;
 
 interface Row {
   readonly why: string;
   readonly task: object;
-  readonly slot: Became;
+  readonly slot: MemberState;
   readonly at: number;
   /** What is overdue; absent: nothing, and when to look again, undefined for never. */
   readonly overdue?: object;
@@ -104,7 +104,7 @@ describe('an attempt', () => {
   });
 
   test('that was not sent before a cancel is never given up: it is never sent', () => {
-    const due: Became = { state: 'Scheduled', atTicks: 1_000 };
+    const due: MemberState = { state: 'Scheduled', atTicks: 1_000 };
     const spec = { group: [{ task: 'a', waitLimit: '1s' }], link: [{ task: 'l', waitLimit: '1s' }] };
     const view = aRunView(spec, { a: [due], l: [due] }, { cancelled: 'Cancelled' });
     const { overdue } = overdueAttempts(view, seconds(9));

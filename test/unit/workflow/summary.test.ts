@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { engineFailure, encodeFailure } from '#core/workflow/state/failure.ts';
 import { summarise } from '#core/workflow/status/summary.ts';
-import { aRunView, type Became } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };
-const ok: Became = { state: 'Succeeded', kept: '1' };
+const ok: MemberState = { state: 'Succeeded', kept: '1' };
 const failure = encodeFailure(engineFailure('WorkerLost', 'gone'));
 
 describe('what a run shows', () => {
@@ -30,7 +30,7 @@ describe('what a run shows', () => {
       { task: 'b', when: 'false' },
       { task: 'c', name: 'last' },
     ];
-    const states: Record<string, readonly Became[]> = {
+    const states: Record<string, readonly MemberState[]> = {
       a: [{ state: 'Continued', kept: failure }],
       b: [{ state: 'PassedOver', kept: 'null' }],
     };

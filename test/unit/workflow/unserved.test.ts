@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { statusOf } from '#core/workflow/status/status.ts';
-import { aRunView, type Became } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };
 const context = { generation: 1, nowMs: 60_000, timeText: String, showResult: true };
-const ok: Became = { state: 'Succeeded', kept: '1' };
-const queued: Became = { state: 'Published' };
+const ok: MemberState = { state: 'Succeeded', kept: '1' };
+const queued: MemberState = { state: 'Published' };
 
 interface Case {
   readonly why: string;
   readonly spec: object;
-  readonly became: Readonly<Record<string, readonly Became[]>>;
+  readonly became: Readonly<Record<string, readonly MemberState[]>>;
   readonly suspended?: boolean;
   /** Slots whose queue nobody serves. Default: all. */
   readonly unserved?: readonly number[];

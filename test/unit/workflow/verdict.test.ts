@@ -3,17 +3,17 @@ import { encodeFailure, engineFailure } from '#core/workflow/state/failure.ts';
 import { summarise } from '#core/workflow/status/summary.ts';
 import { verdictOf } from '#core/workflow/status/verdict.ts';
 import type { Cancelled } from '#core/workflow/state/advance.ts';
-import { aRunView, type Became } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };
-const ok: Became = { state: 'Succeeded', kept: '1' };
-const gone: Became = { state: 'Cancelled', kept: encodeFailure(engineFailure('Cancelled', 'asked to stop')) };
+const ok: MemberState = { state: 'Succeeded', kept: '1' };
+const gone: MemberState = { state: 'Cancelled', kept: encodeFailure(engineFailure('Cancelled', 'asked to stop')) };
 
-const stopped: Became = { state: 'Cancelled', kept: encodeFailure(engineFailure('Unstoppable', 'it went on')) };
+const stopped: MemberState = { state: 'Cancelled', kept: encodeFailure(engineFailure('Unstoppable', 'it went on')) };
 
 interface Case {
   readonly why: string;
-  readonly became: Readonly<Record<string, readonly Became[]>>;
+  readonly became: Readonly<Record<string, readonly MemberState[]>>;
   readonly cancelled?: Cancelled;
   readonly deadlineMs?: number;
   readonly round?: number;

@@ -6,14 +6,14 @@ import { decodeFailure, encodeFailure, engineFailure } from '#core/workflow/stat
 import { observeResult } from '#core/workflow/decide/observe-result.ts';
 import { summarise } from '#core/workflow/status/summary.ts';
 import { workerFieldsOf, withTaskLocations, type WorkersBySlot } from '#core/workflow/status/task-locations.ts';
-import { aRunView, type Became } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };
 const failure = { ...engineFailure('NoResult', 'none'), worker: 'gpu@gpu-5d8f-x2x8k' };
 
 function shown(
   spec: object,
-  became: Record<string, readonly Became[]>,
+  became: Record<string, readonly MemberState[]>,
   workers: WorkersBySlot = new Map(),
   before = {},
 ) {
@@ -49,7 +49,7 @@ describe('where a task is', () => {
   test('of a map its queue, and the last of its members as soon as it is alone', () => {
     const spec = { map: { each: { chain: [{ task: 'a' }, { task: 'b' }] }, range: 3 } };
     const done = { state: 'Succeeded', kept: '1' } as const;
-    const of = (member: number, [a, b]: readonly Became[]) => ({ a: { ...a, member }, b: { ...b, member } });
+    const of = (member: number, [a, b]: readonly MemberState[]) => ({ a: { ...a, member }, b: { ...b, member } });
     const rowAfter = (...members: readonly ReturnType<typeof of>[]) => {
       const became = { a: members.map(({ a }) => a), b: members.map(({ b }) => b) };
       const { base = 0, width = 0 } = aRunView(spec).state.maps.get(0) ?? {};

@@ -10,7 +10,7 @@ import type { BenchOptions } from '../bench-options.ts';
 import { withNamespace } from '../many-pools.ts';
 import { startWorkerProcess, type WorkerTarget } from '../programs.ts';
 import type { Row } from '../row.ts';
-import { patienceMs, repeats, waitMs } from '../size.ts';
+import { rowTimeoutMs, repeats, waitMs } from '../size.ts';
 
 const startMsOf = (options: BenchOptions): number => waitMs(options, 60_000);
 const stepsMsOf = (options: BenchOptions): number => waitMs(options, 90_000);
@@ -61,11 +61,11 @@ async function createPools(namespace: TestNamespace): Promise<void> {
  */
 async function runOnce(namespace: TestNamespace, name: string, pods: SlowPods, options: BenchOptions) {
   const step = { task: 'pause', args: [stepsMsOf(options) / 2], immutable: true };
-  const status = await namespace.run(name, { chain: [step, step, { task: 'begun' }] }, patienceMs(options));
+  const status = await namespace.run(name, { chain: [step, step, { task: 'begun' }] }, rowTimeoutMs(options));
   if (status.state !== 'Succeeded') throw new Error(`Workflow ${name} ended as ${JSON.stringify(status)}`);
   const [dueMs, beganMs] = status.result as [number, number];
   const idle = Math.max(0, dueMs - pods.readyAtMs) / 1_000;
-  await until('the pool has no pod', patienceMs(options), () => Promise.resolve(pods.count === 0));
+  await until('the pool has no pod', rowTimeoutMs(options), () => Promise.resolve(pods.count === 0));
   return { wait: (beganMs - dueMs) / 1_000, idle };
 }
 
@@ -91,14 +91,14 @@ class SlowPods {
 
   async stop(): Promise<void> {
     this.#ended.abort();
-    await this.#running.finally(() => this.#keepOnly([]));
+    await this.#running.finally(() => this.#stopAllExcept([]));
   }
 
   async #run(target: WorkerTarget, options: BenchOptions): Promise<void> {
     const path = `${collectionPath(resources.pods, target.namespace)}?labelSelector=${poolLabel}%3D${target.pool}`;
     while (!this.#ended.signal.aborted) {
       const { items } = (await target.api.expect('GET', path)) as PodList;
-      await this.#keepOnly(items.map(({ metadata }) => metadata.uid));
+      await this.#stopAllExcept(items.map(({ metadata }) => metadata.uid));
       for (const { metadata } of items) {
         const pod = this.#pods.get(metadata.uid) ?? { seenAtMs: Date.now() };
         this.#pods.set(metadata.uid, pod);
@@ -110,7 +110,7 @@ class SlowPods {
     }
   }
 
-  async #keepOnly(uids: readonly string[]): Promise<void> {
+  async #stopAllExcept(uids: readonly string[]): Promise<void> {
     for (const [uid, { worker }] of this.#pods) {
       if (uids.includes(uid)) continue;
       await worker?.stop();

@@ -4,15 +4,15 @@ import { collectionPath, resources } from '#io/kube/resource.ts';
 import type { Bench } from '../bench.ts';
 import { deleteCanvasWorkflows, withCanvasQueue } from '../canvas-queue.ts';
 import { driveClient } from '../celery-peer.ts';
-import { poolQueueInRedis, withCeleryPool, withPeerAsInPool } from '../celery-pool.ts';
+import { poolQueueInRedis, withCeleryPool, withPeerLikePool } from '../celery-pool.ts';
 import type { Figure, Row, Values } from '../row.ts';
-import { counted, sized, waitMs } from '../size.ts';
-import { steady } from '../steady.ts';
+import { formatCount, sized, waitMs } from '../size.ts';
+import { untilSteady } from '../steady.ts';
 
 /** More than the default of `maxRunning`, with or without `workflowAfter`. */
-const usual = 1200;
+const waitingChains = 1200;
 /** The same name as in bench_app.py. */
-const withoutWorkers = 'bench-no-workers';
+const unservedQueue = 'bench-no-workers';
 
 const STEADY_MS = 500;
 
@@ -24,7 +24,7 @@ export const behindRow: Row = {
   figures: (options) => {
     const figure = (key: string, settings: string): Figure => ({
       key,
-      what: `Celery pool: chain of 3 behind ${counted(sized(options, usual))} that wait for another queue, ${settings}, sent → result read`,
+      what: `Celery pool: chain of 3 behind ${formatCount(sized(options, waitingChains))} that wait for another queue, ${settings}, sent → result read`,
       unit: 'ms',
       better: 'Lower',
       ratioTarget: { times: 0.8, of: ['Celery'] },
@@ -37,23 +37,23 @@ export const behindRow: Row = {
   },
   ours: async (bench) => {
     const { api, namespace } = bench;
-    await namespace.create('TaskQueue', withoutWorkers, {});
-    await namespace.create('WorkerPool', withoutWorkers, { queues: [withoutWorkers], replicas: 0 });
+    await namespace.create('TaskQueue', unservedQueue, {});
+    await namespace.create('WorkerPool', unservedQueue, { queues: [unservedQueue], replicas: 0 });
     const values = await withCeleryPool(bench, async () => {
       const objectless = await behindMs(bench, 'behind-objectless', { workflowAfter: '1h' });
       const defaults = await behindMs(bench, 'behind-defaults', {});
-      await api.expect('DELETE', `${collectionPath(resources.workerPools, namespace.name)}/${withoutWorkers}`);
-      await steady(bench, waitMs(bench.options, STEADY_MS));
+      await api.expect('DELETE', `${collectionPath(resources.workerPools, namespace.name)}/${unservedQueue}`);
+      await untilSteady(bench, waitMs(bench.options, STEADY_MS));
       return { objectless, defaults, withoutPool: await behindMs(bench, 'behind-engine', { workflowAfter: '1h' }) };
     });
     await deleteCanvasWorkflows(bench);
-    await api.expect('DELETE', `${collectionPath(resources.taskQueues, namespace.name)}/${withoutWorkers}`);
+    await api.expect('DELETE', `${collectionPath(resources.taskQueues, namespace.name)}/${unservedQueue}`);
     return values;
   },
   peers: {
     Celery: (peer) =>
-      withPeerAsInPool(peer, async (asInPool): Promise<Values> => {
-        const { ms } = await asInPool.drive<Took>('behind', sized(peer.options, usual));
+      withPeerLikePool(peer, async (native): Promise<Values> => {
+        const { ms } = await native.drive<Took>('behind', sized(peer.options, waitingChains));
         return { objectless: ms, defaults: ms, withoutPool: ms };
       }),
   },
@@ -62,6 +62,6 @@ export const behindRow: Row = {
 function behindMs(bench: Bench, canvasQueue: string, canvases: object): Promise<number> {
   const client = { options: bench.options, redisUrl: bench.redisUrl, queue: poolQueueInRedis, canvasQueue };
   const drive = async (): Promise<number> =>
-    (await driveClient<Took>(client, 'behind', [sized(bench.options, usual)])).ms;
+    (await driveClient<Took>(client, 'behind', [sized(bench.options, waitingChains)])).ms;
   return withCanvasQueue(bench, canvasQueue, drive, canvases);
 }

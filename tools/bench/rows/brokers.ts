@@ -2,11 +2,11 @@
 // with native Celery.
 import type { BenchOptions } from '../bench-options.ts';
 import { chainLength, chordOf, sharedMembers } from '../canvases.ts';
-import { drained } from '../drained.ts';
+import { drainRate } from '../drained.ts';
 import { withArpeggioOn, withCeleryOn, type BrokerName, type CeleryOnBroker, type ArpeggioOnBroker } from '../on-broker.ts';
 import { median } from '../percentile.ts';
 import type { Row, MeasureOptions, Values } from '../row.ts';
-import { counted, repeats } from '../size.ts';
+import { formatCount, repeats } from '../size.ts';
 import { nativeRabbitPoolValues, ourRabbitPoolValues, rabbitPoolFigures } from './rabbitmq-pool.ts';
 
 const chains = 30;
@@ -28,7 +28,7 @@ export function brokerRow(broker: BrokerName): Row {
       },
       {
         key: 'chord',
-        what: `${broker}: chord of ${counted(sharedMembers(options))} no-ops, submitted → seen as finished`,
+        what: `${broker}: chord of ${formatCount(sharedMembers(options))} no-ops, submitted → seen as finished`,
         unit: 's',
         better: 'Lower',
       },
@@ -64,7 +64,7 @@ async function ourValues({ feed, queue }: ArpeggioOnBroker, options: BenchOption
       spans.push((await feed.runNext('broker-chain', spec)).status.result as Span);
     const chain = median(spans.map(([began, ended]) => ended - began));
     const { sentToEndMs } = await feed.runNext('broker-chord', chordOf(members));
-    return { chain, chord: sentToEndMs / 1000, plain: await drained(queue, 'noop', members * 10) };
+    return { chain, chord: sentToEndMs / 1000, plain: await drainRate(queue, 'noop', members * 10) };
   };
   await round();
   return measureRounds(round);
@@ -80,6 +80,6 @@ async function peerValues({ peer, queue }: CeleryOnBroker, { measureRounds }: Me
   return measureRounds(async () => {
     const chain = await chainMs();
     const { ms } = await peer.drive<{ ms: number }>('chords', members);
-    return { chain, chord: ms / 1000, plain: await drained(queue, 'noop', members * 3) };
+    return { chain, chord: ms / 1000, plain: await drainRate(queue, 'noop', members * 3) };
   });
 }

@@ -3,12 +3,12 @@
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { chainLength, sharedMembers } from '../canvases.ts';
-import { poolQueue, poolQueueInRedis, withCeleryPool, withPeerAsInPool } from '../celery-pool.ts';
+import { poolQueue, poolQueueInRedis, withCeleryPool, withPeerLikePool } from '../celery-pool.ts';
 import type { CeleryPeer } from '../celery-peer.ts';
-import { drained, drainedWithCpu } from '../drained.ts';
+import { drainRate, drainRateWithCpu } from '../drained.ts';
 import { observedMs } from '../redis-observer.ts';
 import type { Row, MeasureOptions, Values } from '../row.ts';
-import { counted, repeats } from '../size.ts';
+import { formatCount, repeats } from '../size.ts';
 
 const times = 20;
 const warmUps = 10;
@@ -26,7 +26,7 @@ export const celeryPoolRow: Row = {
     },
     {
       key: 'chord',
-      what: `Celery pool: chord of ${counted(sharedMembers(options))} no-ops, submitted → seen as finished`,
+      what: `Celery pool: chord of ${formatCount(sharedMembers(options))} no-ops, submitted → seen as finished`,
       unit: 's',
       better: 'Lower',
     },
@@ -45,8 +45,8 @@ export const celeryPoolRow: Row = {
       note: 'in these rows both sides are the same Celery worker with the same settings, those of a pool',
     },
   ],
-  ours: (bench, measureOptions) => withCeleryPool(bench, (workerPid) => measure(inPool(bench, workerPid), measureOptions)),
-  peers: { Celery: (peer, measureOptions) => withPeerAsInPool(peer, (asInPool) => measure(native(asInPool), measureOptions)) },
+  ours: (bench, measureOptions) => withCeleryPool(bench, (workerPid) => measure(poolSender(bench, workerPid), measureOptions)),
+  peers: { Celery: (peer, measureOptions) => withPeerLikePool(peer, (nativePeer) => measure(nativeSender(nativePeer), measureOptions)) },
 };
 
 /** How one side starts its canvases. */
@@ -59,7 +59,7 @@ interface Sender {
   readonly chordMs: (members: number) => Promise<number>;
 }
 
-function inPool({ feed, options, redisUrl }: Bench, workerPid: number): Sender {
+function poolSender({ feed, options, redisUrl }: Bench, workerPid: number): Sender {
   const noops = (length: number): object[] => Array.from({ length }, () => noop);
   return {
     options,
@@ -78,7 +78,7 @@ function inPool({ feed, options, redisUrl }: Bench, workerPid: number): Sender {
   };
 }
 
-function native(peer: CeleryPeer): Sender {
+function nativeSender(peer: CeleryPeer): Sender {
   return {
     options: peer.options,
     redisUrl: peer.redisUrl,
@@ -92,10 +92,10 @@ async function measure(sender: Sender, { measureRounds, isWhole }: MeasureOption
   const { options, redisUrl, workerPid, chains, chordMs } = sender;
   const [queue, members, length] = [{ redisUrl, name: poolQueueInRedis }, sharedMembers(options), chainLength(options)];
   const plain = async (): Promise<Values> => {
-    const { perSecond, cpuMicros } = await drainedWithCpu(queue, { task: 'noop', tasks: 3 * members }, workerPid);
+    const { perSecond, cpuMicros } = await drainRateWithCpu(queue, { task: 'noop', tasks: 3 * members }, workerPid);
     return { plain: perSecond, plainCpu: cpuMicros };
   };
-  await drained(queue, 'noop', Math.ceil(members / 2));
+  await drainRate(queue, 'noop', Math.ceil(members / 2));
   if (!isWhole) return measureRounds(plain);
   await chains(repeats(options, warmUps), length);
   return measureRounds(async () => ({

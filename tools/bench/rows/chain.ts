@@ -6,7 +6,7 @@ import { celeryQueue } from '../celery-peer.ts';
 import { median } from '../percentile.ts';
 import { observedMs } from '../redis-observer.ts';
 import type { Row, Values } from '../row.ts';
-import { counted, repeats, sized } from '../size.ts';
+import { formatCount, repeats, sized } from '../size.ts';
 
 const times = 20;
 const members = 100;
@@ -32,7 +32,7 @@ export const chainRow: Row = {
     },
     {
       key: 'reduce',
-      what: `group of ${counted(sized(options, members))}, then a reduce, POST accepted → Succeeded`,
+      what: `group of ${formatCount(sized(options, members))}, then a reduce, POST accepted → Succeeded`,
       unit: 's',
       better: 'Lower',
       target: 0.1,

@@ -10,15 +10,15 @@ import { borrowCluster } from '../../../test/support/shared-clusters/borrow-clus
 import type { Change } from '../../../dashboard/messages.ts';
 import { changesIn } from '../../../test/support/dashboard.ts';
 import type { BenchOptions } from '../bench-options.ts';
-import { each } from '../each.ts';
+import { forEachConcurrently } from '../each.ts';
 import { cpuSeconds, residentMb } from '../process-usage.ts';
 import { type DashboardProcess, startDashboardProcess } from '../programs.ts';
 import type { Row, Values } from '../row.ts';
-import { counted, patienceMs, sized, waitMs } from '../size.ts';
+import { formatCount, rowTimeoutMs, sized, waitMs } from '../size.ts';
 
-const usual = 10_000;
+const workflowCount = 10_000;
 const pages = 10;
-const FOR_MS = 10_000;
+const OBSERVE_MS = 10_000;
 const changesPerSecond = 100;
 const namespaceName = 'shop';
 
@@ -29,14 +29,14 @@ export const dashboardRow: Row = {
   figures: (options) => [
     {
       key: 'open',
-      what: `dashboard, ${counted(sized(options, usual))} workflows: page opened → all rows`,
+      what: `dashboard, ${formatCount(sized(options, workflowCount))} workflows: page opened → all rows`,
       unit: 'ms',
       better: 'Lower',
       target: 1000,
     },
     {
       key: 'rss',
-      what: `dashboard, ${counted(sized(options, usual))} workflows and 10 pages: memory`,
+      what: `dashboard, ${formatCount(sized(options, workflowCount))} workflows and 10 pages: memory`,
       unit: 'MB',
       better: 'Lower',
       target: 250,
@@ -55,8 +55,8 @@ export const dashboardRow: Row = {
     const cluster = await borrowCluster();
     try {
       await createSampleNamespace(cluster.api, namespaceName);
-      const numbers = Array.from({ length: sized(options, usual) }, (_, n) => n);
-      await each(numbers, (n) => createSampleWorkflow(cluster.api, namespaceName, n));
+      const numbers = Array.from({ length: sized(options, workflowCount) }, (_, n) => n);
+      await forEachConcurrently(numbers, (n) => createSampleWorkflow(cluster.api, namespaceName, n));
       const account = await cluster.asServiceAccount(operatorNamespace, 'arpeggio-dashboard');
       const dashboard = await startDashboardProcess(account, options);
       try {
@@ -71,7 +71,7 @@ export const dashboardRow: Row = {
 };
 
 async function measure(cluster: ApiCluster, { pid, url }: DashboardProcess, options: BenchOptions): Promise<Values> {
-  const [workflows, forMs] = [sized(options, usual), waitMs(options, FOR_MS)];
+  const [workflows, forMs] = [sized(options, workflowCount), waitMs(options, OBSERVE_MS)];
   const headers = { authorization: `Bearer ${await viewerToken(cluster)}` };
   const openPage = async (): Promise<AsyncGenerator<Change>> => {
     const changes = changesIn(await fetch(`${url}/api/changes?topics=workflows`, { headers }));
@@ -97,7 +97,7 @@ async function measure(cluster: ApiCluster, { pid, url }: DashboardProcess, opti
   const busy = await cpuPercentDuring(async () => {
     const changes = Math.min(workflows, Math.ceil((forMs / 1000) * changesPerSecond));
     await changeWorkflows(cluster.api, changes);
-    await until('every page has heard of every change', patienceMs(options), () =>
+    await until('every page has heard of every change', rowTimeoutMs(options), () =>
       Promise.resolve(receivedRows >= changes * pages),
     );
   });

@@ -3,10 +3,10 @@
 import { bucketsSince } from '#core/attempts/show/show-summary.ts';
 import { attemptRings, searchRing } from '#io/attempts/find-attempts.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
-import { fillTasks } from '../fill-tasks.ts';
+import { seedAttempts } from '../fill-tasks.ts';
 import { isBaseline } from '../baseline.ts';
 import type { Row } from '../row.ts';
-import { counted, sized } from '../size.ts';
+import { formatCount, sized } from '../size.ts';
 
 const COUNT = 1_000_000;
 /** No connection has this prefix, so the benchmark's operator ignores these keys. */
@@ -18,25 +18,25 @@ export const everyTaskRow: Row = {
   figures: (options) => [
     {
       key: 'fold',
-      what: `${counted(sized(options, COUNT))} recorded tasks: processor time to write and fold one`,
+      what: `${formatCount(sized(options, COUNT))} recorded tasks: processor time to write and fold one`,
       unit: 'µs',
       better: 'Lower',
     },
     {
       key: 'memory',
-      what: `${counted(sized(options, COUNT))} recorded tasks: memory in Redis`,
+      what: `${formatCount(sized(options, COUNT))} recorded tasks: memory in Redis`,
       unit: 'MB',
       better: 'Lower',
     },
     {
       key: 'search',
-      what: `${counted(sized(options, COUNT))} recorded tasks: a search that finds nothing`,
+      what: `${formatCount(sized(options, COUNT))} recorded tasks: a search that finds nothing`,
       unit: 'ms',
       better: 'Lower',
     },
     {
       key: 'counts',
-      what: `${counted(sized(options, COUNT))} recorded tasks: reading the counts of two days`,
+      what: `${formatCount(sized(options, COUNT))} recorded tasks: reading the counts of two days`,
       unit: 'ms',
       better: 'Lower',
     },
@@ -46,12 +46,12 @@ export const everyTaskRow: Row = {
     const count = sized(options, COUNT);
     const location = { client, prefix: PREFIX, namespaceUid: 'bench' };
     const before = process.cpuUsage();
-    await fillTasks({ ...location, namespace: 'bench', count });
+    await seedAttempts({ ...location, namespace: 'bench', count });
     const { user, system } = process.cpuUsage(before);
-    const kept = new AttemptStatsStore(location);
+    const stats = new AttemptStatsStore(location);
     const all = { sinceMs: 0, untilMs: Infinity, most: 1, isWanted: () => false };
-    const search = await msOf(attemptRings.map((ring) => searchRing(kept, ring, all)));
-    const counts = await msOf(bucketsSince(Date.now() - 48 * 3_600_000, Date.now()).map((step) => kept.tallies(step)));
+    const search = await elapsedMs(attemptRings.map((ring) => searchRing(stats, ring, all)));
+    const counts = await elapsedMs(bucketsSince(Date.now() - 48 * 3_600_000, Date.now()).map((step) => stats.tallies(step)));
     const keys = await client.keys(`${PREFIX}*`);
     const sizes = await Promise.all(keys.map((key) => client.memory('USAGE', key, 'SAMPLES', 0)));
     await client.del(keys);
@@ -61,7 +61,7 @@ export const everyTaskRow: Row = {
 };
 
 /** The time from now until all these promises have resolved. */
-async function msOf(work: readonly Promise<unknown>[]): Promise<number> {
+async function elapsedMs(work: readonly Promise<unknown>[]): Promise<number> {
   const begunAtMs = performance.now();
   await Promise.all(work);
   return performance.now() - begunAtMs;

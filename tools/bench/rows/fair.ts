@@ -3,9 +3,9 @@
 import { chainOf, mapCap, mapOf } from '../canvases.ts';
 import { percentile } from '../percentile.ts';
 import type { Row } from '../row.ts';
-import { capped, counted, noteWithCap, patienceMs, repeats } from '../size.ts';
+import { capped, formatCount, noteWithCap, rowTimeoutMs, repeats } from '../size.ts';
 
-const wide = 50_000;
+const mapMembers = 50_000;
 const times = 10;
 
 export const fairRow: Row = {
@@ -13,24 +13,24 @@ export const fairRow: Row = {
   figures: (options) => [
     {
       key: 'chain',
-      what: `chain of 10 beside a map of ${counted(capped(options, wide, mapCap))}, POST accepted → Succeeded`,
+      what: `chain of 10 beside a map of ${formatCount(capped(options, mapMembers, mapCap))}, POST accepted → Succeeded`,
       unit: 'ms',
       better: 'Lower',
       target: 300,
-      ...noteWithCap(options, wide, mapCap, 'one after the other while the map keeps the only worker busy; median'),
+      ...noteWithCap(options, mapMembers, mapCap, 'one after the other while the map keeps the only worker busy; median'),
     },
   ],
   ours: async ({ feed, options }) => {
     const tookMs: number[] = [];
-    const wanted = repeats(options, times);
+    const sampleCount = repeats(options, times);
     const chains = async (): Promise<void> => {
-      while (tookMs.length < wanted) tookMs.push((await feed.runNext('fair', chainOf(10))).acceptedToEndMs);
+      while (tookMs.length < sampleCount) tookMs.push((await feed.runNext('fair', chainOf(10))).acceptedToEndMs);
     };
-    const spec = mapOf(capped(options, wide, mapCap));
+    const spec = mapOf(capped(options, mapMembers, mapCap));
     // If the map ends before the last chain, another one follows.
     const maps = async (): Promise<void> => {
-      await feed.ended('fair-wide', patienceMs(options));
-      while (tookMs.length < wanted) await feed.runNext('fair-wide', spec);
+      await feed.ended('fair-wide', rowTimeoutMs(options));
+      while (tookMs.length < sampleCount) await feed.runNext('fair-wide', spec);
     };
     await feed.create('fair-wide', spec);
     await Promise.all([chains(), maps()]);

@@ -3,20 +3,20 @@
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import type { BullMqPeer } from '../bullmq-peer.ts';
-import { chordOf, groupOf, mapCap, mapThenReduce, writtenOutCap } from '../canvases.ts';
+import { chordOf, groupOf, mapCap, mapThenReduce, listedMembersCap } from '../canvases.ts';
 import { deleteCanvasWorkflows, withClient } from '../canvas-queue.ts';
 import type { CeleryPeer } from '../celery-peer.ts';
 import type { Figure, Row, Values } from '../row.ts';
-import { capped, counted, noteWithCap, patienceMs } from '../size.ts';
+import { capped, formatCount, noteWithCap, rowTimeoutMs } from '../size.ts';
 
 /**
  * The ways to submit a fan-out. `map` is a chord whose header is written once. `sent` is a chord that `arpeggio/client`
  * sends, which has no Workflow.
  */
 const kinds = {
-  group: { spec: groupOf, cap: writtenOutCap, after: '' },
-  chord: { spec: chordOf, cap: writtenOutCap, after: '' },
-  sent: { cap: writtenOutCap, after: ', sent by a client' },
+  group: { spec: groupOf, cap: listedMembersCap, after: '' },
+  chord: { spec: chordOf, cap: listedMembersCap, after: '' },
+  sent: { cap: listedMembersCap, after: ', sent by a client' },
   map: { spec: mapThenReduce, cap: mapCap, after: ', then a reduce' },
 } as const;
 
@@ -43,7 +43,7 @@ export const fanOutRow: Row = {
           Array.from({ length: members }, () => noop.si()),
           count.s(),
         ).delay();
-        const found = await result.get({ timeout: patienceMs(bench.options) / 1000 });
+        const found = await result.get({ timeout: rowTimeoutMs(bench.options) / 1000 });
         if (found !== members) throw new Error(`the body of a chord of ${members} got ${found} results`);
       };
       await ourTimes(bench, sendChord, isWhole);
@@ -75,10 +75,10 @@ function fanOutsOf(options: BenchOptions, isWhole: boolean): FanOut[] {
 }
 
 function figureOf({ kind, usual, members, ofCelery, ...keyAndTargets }: FanOut, options: BenchOptions): Figure {
-  const scaled = `Celery ran ${counted(ofCelery)} members and its time is multiplied in proportion, which is in its favour; --full runs all`;
+  const scaled = `Celery ran ${formatCount(ofCelery)} members and its time is multiplied in proportion, which is in its favour; --full runs all`;
   return {
     ...keyAndTargets,
-    what: `${kind === 'sent' ? 'chord' : kind} of ${counted(members)} no-ops${kinds[kind].after}, submitted → seen as finished`,
+    what: `${kind === 'sent' ? 'chord' : kind} of ${formatCount(members)} no-ops${kinds[kind].after}, submitted → seen as finished`,
     unit: 's',
     better: 'Lower',
     ...noteWithCap(options, usual, kinds[kind].cap, ...(ofCelery === members ? [] : [scaled])),

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { apiVersionOf, collectionPath, objectPath, resources, type Resource } from '#io/kube/resource.ts';
 import type { Bench } from '../bench.ts';
 import { chainOf } from '../canvases.ts';
-import { each } from '../each.ts';
+import { forEachConcurrently } from '../each.ts';
 import { withNamespace } from '../many-pools.ts';
 import { cpuSeconds } from '../process-usage.ts';
 import { progress } from '../progress.ts';
@@ -12,7 +12,7 @@ import type { Row } from '../row.ts';
 import { waitMs } from '../size.ts';
 
 const namespace = 'flood';
-const BETWEEN_MS = 250;
+const CHAIN_INTERVAL_MS = 250;
 /** Enough to keep an API server on two cores busy. More would only measure the API server's own queueing. */
 const REQUEST_CONCURRENCY = 4;
 /**
@@ -111,7 +111,7 @@ async function send(bench: Bench, flood: Flood, method: 'POST' | 'PATCH' | 'DELE
     };
     await bench.client.call({ method, ...requests[method] });
   };
-  await each(names, sendOne, REQUEST_CONCURRENCY);
+  await forEachConcurrently(names, sendOne, REQUEST_CONCURRENCY);
   await sleep(waitMs(bench.options, AFTERWARDS_MS));
 }
 
@@ -122,6 +122,6 @@ async function slowestChain({ feed }: Bench, name: string, flood: Promise<void>)
   isOver.catch(() => undefined);
   const tookMs: number[] = [];
   do tookMs.push((await feed.run(`beside-${name}-${tookMs.length}`, chainOf(3))).acceptedToEndMs);
-  while (!(await Promise.race([isOver, sleep(BETWEEN_MS, false)])));
+  while (!(await Promise.race([isOver, sleep(CHAIN_INTERVAL_MS, false)])));
   return Math.max(...tookMs) / 1_000;
 }

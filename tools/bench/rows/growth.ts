@@ -6,9 +6,9 @@ import { mapCap } from '../canvases.ts';
 import { mapCost } from '../map-cost.ts';
 import { residentMb } from '../process-usage.ts';
 import type { Figure, Row, Values } from '../row.ts';
-import { capped, counted, noteWithCap } from '../size.ts';
+import { capped, formatCount, noteWithCap } from '../size.ts';
 
-const usual = 100_000;
+const largeMembers = 100_000;
 
 /** The costs per task that are compared. A value below `least` is noise, and is raised to `least` before dividing. */
 const costs = [
@@ -23,15 +23,15 @@ export const growthRow: Row = {
   figures: (options) => {
     const { small, large } = sizesOf(options);
     return costs.flatMap(({ key, what, unit }, at): Figure[] => [
-      { key: `${key}Small`, what: `${what} a task, map of ${counted(small)}`, unit, better: 'Lower' },
-      { key: `${key}Large`, what: `${what} a task, map of ${counted(large)}`, unit, better: 'Lower' },
+      { key: `${key}Small`, what: `${what} a task, map of ${formatCount(small)}`, unit, better: 'Lower' },
+      { key: `${key}Large`, what: `${what} a task, map of ${formatCount(large)}`, unit, better: 'Lower' },
       {
         key,
         what: `growth: ${what} a task at ten times the size`,
         unit: '×',
         better: 'Lower',
         target: 1.1,
-        ...(at === 0 ? noteWithCap(options, usual, mapCap, 'at 1× a cost grows as fast as the work') : {}),
+        ...(at === 0 ? noteWithCap(options, largeMembers, mapCap, 'at 1× a cost grows as fast as the work') : {}),
       },
     ]);
   },
@@ -47,15 +47,15 @@ export const growthRow: Row = {
 };
 
 function sizesOf(options: BenchOptions): { readonly small: number; readonly large: number } {
-  const small = Math.ceil(capped(options, usual, mapCap) / 10);
+  const small = Math.ceil(capped(options, largeMembers, mapCap) / 10);
   return { small, large: small * 10 };
 }
 
 async function measure(bench: Bench, name: string): Promise<Values> {
   const { small, large } = sizesOf(bench.options);
   // A process keeps memory that it once needed, so only a fresh operator shows what a map needs.
-  await bench.operators.end('SIGTERM');
-  await bench.operators.begin();
+  await bench.operators.stopLeader('SIGTERM');
+  await bench.operators.startLeader();
   await bench.feed.run(`${name}-leads`, { task: 'noop' });
   const emptyMb = residentMb(bench.operatorPid);
   // The first map also pays for compiling the operator's code, so only its memory counts.

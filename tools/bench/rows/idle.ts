@@ -11,7 +11,7 @@ import { progress } from '../progress.ts';
 import type { Figure, Row } from '../row.ts';
 import { sized, waitMs } from '../size.ts';
 
-const FOR_MS = 10_000;
+const OBSERVE_MS = 10_000;
 /**
  * The wait before measuring. By then the operator, and then V8's memory reducer, have collected the garbage from
  * startup.
@@ -49,21 +49,21 @@ export const idleRow: Row = {
   ],
   ours: async (bench) => {
     const { operatorPid, workerPid, options, redis } = bench;
-    const forMs = waitMs(options, FOR_MS);
+    const observeMs = waitMs(options, OBSERVE_MS);
     await sleep(waitMs(options, START_MS));
     const before = {
       operator: cpuSeconds(operatorPid),
       worker: cpuSeconds(workerPid),
-      commands: await commands(redis),
+      commands: await totalCommands(redis),
     };
-    await sleep(forMs);
-    const cpuPercent = (pid: number, from: number): number => ((cpuSeconds(pid) - from) / (forMs / 1000)) * 100;
+    await sleep(observeMs);
+    const cpuPercent = (pid: number, from: number): number => ((cpuSeconds(pid) - from) / (observeMs / 1000)) * 100;
     const values = {
       operatorCpu: cpuPercent(operatorPid, before.operator),
       operatorRss: residentMb(operatorPid),
       workerCpu: cpuPercent(workerPid, before.worker),
       workerRss: residentMb(workerPid),
-      commands: ((await commands(redis)) - before.commands - 1) / (forMs / 1000),
+      commands: ((await totalCommands(redis)) - before.commands - 1) / (observeMs / 1000),
     };
     return {
       ...values,
@@ -76,26 +76,26 @@ export const idleRow: Row = {
 /** Counts with `MONITOR`, which names the database of each command. Also prints the most frequent commands. */
 function commandsOfPools(bench: Bench, runtime: Runtime): Promise<number> {
   return withIdlePools(bench, runtime, async (database) => {
-    const forMs = waitMs(bench.options, FOR_MS);
+    const observeMs = waitMs(bench.options, OBSERVE_MS);
     await sleep(waitMs(bench.options, POOLS_START_MS));
-    const lines = (await monitor(bench.redisUrl, forMs)).matchAll(/^\+\S+ \[(\d+) \S+\] "([^"]+)"/gm);
+    const lines = (await monitor(bench.redisUrl, observeMs)).matchAll(/^\+\S+ \[(\d+) \S+\] "([^"]+)"/gm);
     const names = [...lines].flatMap(([, db, name = '']) => (Number(db) === database ? name.toUpperCase() : []));
     const frequent = [...Map.groupBy(names, (name) => name)].toSorted(([, a], [, b]) => b.length - a.length);
-    const rates = frequent.map(([name, calls]) => `${name} ${(calls.length / (forMs / 1000)).toFixed(1)}`);
+    const rates = frequent.map(([name, calls]) => `${name} ${(calls.length / (observeMs / 1000)).toFixed(1)}`);
     progress(`  commands a second with ${runtime} pods: ${rates.join(', ')}`);
-    return names.length / (forMs / 1000);
+    return names.length / (observeMs / 1000);
   });
 }
 
 /** Uses a plain socket, because the `monitor()` of ioredis throws if a command arrives together with the first reply. */
-async function monitor(redisUrl: string, forMs: number): Promise<string> {
+async function monitor(redisUrl: string, observeMs: number): Promise<string> {
   const { hostname, port } = new URL(redisUrl);
   const socket = connect(Number(port), hostname);
   socket.write('MONITOR\r\n');
-  const [output] = await Promise.all([text(socket), sleep(forMs).then(() => socket.end())]);
+  const [output] = await Promise.all([text(socket), sleep(observeMs).then(() => socket.end())]);
   return output;
 }
 
-async function commands(redis: Redis): Promise<number> {
+async function totalCommands(redis: Redis): Promise<number> {
   return Number(/total_commands_processed:(\d+)/.exec(await redis.info('stats'))?.[1]);
 }

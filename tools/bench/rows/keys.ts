@@ -4,10 +4,10 @@ import type { BenchOptions } from '../bench-options.ts';
 import { benchQueue, type Bench } from '../bench.ts';
 import type { TenantCalls } from '../bullmq-peer.ts';
 import { timedDrain } from '../drained.ts';
-import { besideLoudTenant, LOUD_TASK_MS } from '../loud-tenant.ts';
+import { measureNoisyTenant, NOISY_TASK_MS } from '../loud-tenant.ts';
 import type { Figure, Row, Values } from '../row.ts';
 import { bytesOfIdleKeyQueues, setRules, type Rules } from '../ruled-queue.ts';
-import { counted, repeats, sized } from '../size.ts';
+import { formatCount, repeats, sized } from '../size.ts';
 
 const [tasks, keys, fewKeys, backlog, warmUps] = [20_000, 10_000, 100, 100_000, 5_000];
 const key = 'kwargs.tenant';
@@ -25,8 +25,8 @@ function casesOf(options: BenchOptions) {
   } satisfies Record<string, TenantCalls>;
 }
 
-const ran = (calls: TenantCalls, { ranMs }: Times): number => (calls.tasks / ranMs) * 1000;
-const sentAndRan = (calls: TenantCalls, { sentMs, ranMs }: Times): number => (calls.tasks / (sentMs + ranMs)) * 1000;
+const runRate = (calls: TenantCalls, { ranMs }: Times): number => (calls.tasks / ranMs) * 1000;
+const sendAndRunRate = (calls: TenantCalls, { sentMs, ranMs }: Times): number => (calls.tasks / (sentMs + ranMs)) * 1000;
 
 export const keysRow: Row = {
   id: 'keys',
@@ -37,9 +37,9 @@ export const keysRow: Row = {
     await timedWith(bench, {}, warmUp);
     await timedWith(bench, {}, warmUp, 'noop_in_thread');
     const speeds = await measureRounds(() => ourSpeeds(bench));
-    const behind = await measureRounds(() => besideLoudTenant(bench, sized(bench.options, backlog)), 1);
+    const noisyTenant = await measureRounds(() => measureNoisyTenant(bench, sized(bench.options, backlog)), 1);
     await setRules(bench, {});
-    return { ...speeds, ...behind };
+    return { ...speeds, ...noisyTenant };
   },
   peers: {
     BullMQ: async (peer, { measureRounds }) => {
@@ -48,10 +48,10 @@ export const keysRow: Row = {
       return measureRounds(async () => {
         const ofPlain = await peer.timedDrain(plain);
         return {
-          plain: ran(plain, ofPlain),
-          sentPlain: sentAndRan(plain, ofPlain),
-          sentDistinct: sentAndRan(distinct, await peer.timedDrain(distinct)),
-          sentRepeated: sentAndRan(repeated, await peer.timedDrain(repeated)),
+          plain: runRate(plain, ofPlain),
+          sentPlain: sendAndRunRate(plain, ofPlain),
+          sentDistinct: sendAndRunRate(distinct, await peer.timedDrain(distinct)),
+          sentRepeated: sendAndRunRate(repeated, await peer.timedDrain(repeated)),
         };
       });
     },
@@ -65,11 +65,11 @@ function speedFigures(options: BenchOptions): readonly Figure[] {
   const ratio = { unit: '×', better: 'Higher', target: 0.35 } as const;
   return [
     { key: 'plain', what: 'tasks with one argument, in a queue without rules', ...rate },
-    { key: 'turns', what: `share of that with perKey over ${counted(plain.tenants)} keys`, ...ratio },
+    { key: 'turns', what: `share of that with perKey over ${formatCount(plain.tenants)} keys`, ...ratio },
     { key: 'mutex', what: 'the same with maxInFlight: 1 for each key', ...ratio },
     {
       key: 'unique',
-      what: `share of that with unique, ${counted(distinct.tasks)} different calls`,
+      what: `share of that with unique, ${formatCount(distinct.tasks)} different calls`,
       ...ratio,
       target: 0.25,
     },
@@ -80,10 +80,10 @@ function speedFigures(options: BenchOptions): readonly Figure[] {
       ...rate,
       note: "the time to send counts, because BullMQ's deduplication works then",
     },
-    { key: 'sentDistinct', what: `the same: unique, ${counted(distinct.tasks)} different calls`, ...rate },
+    { key: 'sentDistinct', what: `the same: unique, ${formatCount(distinct.tasks)} different calls`, ...rate },
     {
       key: 'sentRepeated',
-      what: `the same: unique, ${counted(repeated.tasks)} calls of which ${counted(repeated.tenants)} differ`,
+      what: `the same: unique, ${formatCount(repeated.tasks)} calls of which ${formatCount(repeated.tenants)} differ`,
       ...rate,
       note: 'Arpeggio stores a result for each call, and BullMQ drops the duplicates',
     },
@@ -95,7 +95,7 @@ function speedFigures(options: BenchOptions): readonly Figure[] {
 }
 
 function backlogFigures(options: BenchOptions): readonly Figure[] {
-  const many = counted(sized(options, backlog));
+  const many = formatCount(sized(options, backlog));
   return [
     { key: 'sorting', what: `sorting ${many} messages of one tenant`, unit: 's', better: 'Lower' },
     {
@@ -104,7 +104,7 @@ function backlogFigures(options: BenchOptions): readonly Figure[] {
       unit: 'ms',
       better: 'Lower',
       target: 2_000,
-      note: `the loud tenant fills all slots with tasks of ${LOUD_TASK_MS} ms; the longest of five`,
+      note: `the loud tenant fills all slots with tasks of ${NOISY_TASK_MS} ms; the longest of five`,
     },
     { key: 'listedBytes', what: "Redis' memory for a message: in a list", unit: 'B', better: 'Lower' },
     { key: 'parkedBytes', what: "Redis' memory for a message: parked", unit: 'B', better: 'Lower' },
@@ -122,16 +122,16 @@ async function ourSpeeds(bench: Bench): Promise<Values> {
   // Last, because threads that are still starting would slow the next case down.
   const ofThreads = await timedWith(bench, {}, plain, 'noop_in_thread');
   const ofPerKeyInThreads = await timedWith(bench, { perKey: { key } }, plain, 'noop_in_thread');
-  const usual = ran(plain, ofPlain);
+  const plainRate = runRate(plain, ofPlain);
   return {
-    plain: usual,
-    turns: ran(plain, ofPerKey) / usual,
-    mutex: ran(plain, ofMutex) / usual,
-    unique: ran(distinct, ofDistinct) / usual,
+    plain: plainRate,
+    turns: runRate(plain, ofPerKey) / plainRate,
+    mutex: runRate(plain, ofMutex) / plainRate,
+    unique: runRate(distinct, ofDistinct) / plainRate,
     threads: ofThreads.ranMs / ofPerKeyInThreads.ranMs,
-    sentPlain: sentAndRan(plain, ofPlain),
-    sentDistinct: sentAndRan(distinct, ofDistinct),
-    sentRepeated: sentAndRan(repeated, ofRepeated),
+    sentPlain: sendAndRunRate(plain, ofPlain),
+    sentDistinct: sendAndRunRate(distinct, ofDistinct),
+    sentRepeated: sendAndRunRate(repeated, ofRepeated),
     redisPlain: ofPlain.redisUs,
     redisTurns: ofPerKey.redisUs,
     redisUnique: ofDistinct.redisUs,

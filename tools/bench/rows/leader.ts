@@ -1,9 +1,9 @@
 // Benchmark row `leader`: the failover time of the operator. The leader is killed or stopped between two steps of a
 // run, and the row measures how long it takes until the standby publishes the next step.
 import type { Bench } from '../bench.ts';
-import { Claimer } from '../claimer.ts';
+import { ManualWorker } from '../claimer.ts';
 import type { Row } from '../row.ts';
-import { patienceMs, repeats } from '../size.ts';
+import { rowTimeoutMs, repeats } from '../size.ts';
 
 const times = 3;
 
@@ -30,34 +30,34 @@ export const leaderRow: Row = {
   ours: async (bench) => {
     const tookMs = { SIGKILL: [] as number[], SIGTERM: [] as number[] };
     for (let index = 0; index < repeats(bench.options, times); index += 1) {
-      for (const signal of ['SIGKILL', 'SIGTERM'] as const) tookMs[signal].push(await takeOverMs(bench, signal, index));
+      for (const signal of ['SIGKILL', 'SIGTERM'] as const) tookMs[signal].push(await failoverMs(bench, signal, index));
     }
     return { killed: Math.max(...tookMs.SIGKILL) / 1000, stopped: Math.max(...tookMs.SIGTERM) / 1000 };
   },
 };
 
-async function takeOverMs(bench: Bench, signal: 'SIGKILL' | 'SIGTERM', index: number): Promise<number> {
+async function failoverMs(bench: Bench, signal: 'SIGKILL' | 'SIGTERM', index: number): Promise<number> {
   const { feed, operators, options, redisUrl } = bench;
   const name = `leader-${signal.toLowerCase()}-${index}`;
-  const claimer = new Claimer(redisUrl);
+  const worker = new ManualWorker(redisUrl);
   try {
-    await operators.standBy();
+    await operators.startStandby();
     await feed.create(name, {
       chain: [
         { task: 'noop', queue: 'probe' },
         { task: 'noop', queue: 'probe' },
       ],
     });
-    const first = await claimer.claim(1, patienceMs(options));
+    const first = await worker.claim(1, rowTimeoutMs(options));
     const startedMs = performance.now();
-    await operators.end(signal);
-    await claimer.answer(first);
-    const second = await claimer.claim(1, patienceMs(options));
+    await operators.stopLeader(signal);
+    await worker.complete(first);
+    const second = await worker.claim(1, rowTimeoutMs(options));
     const tookMs = performance.now() - startedMs;
-    await claimer.answer(second);
-    await feed.ended(name, patienceMs(options));
+    await worker.complete(second);
+    await feed.ended(name, rowTimeoutMs(options));
     return tookMs;
   } finally {
-    claimer.close();
+    worker.close();
   }
 }

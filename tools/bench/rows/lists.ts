@@ -4,9 +4,9 @@
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { peakWhile } from '../peak.ts';
-import { familyMb, residentMb } from '../process-usage.ts';
+import { treeResidentMb, residentMb } from '../process-usage.ts';
 import type { Figure, Row, Values } from '../row.ts';
-import { counted, patienceMs, sized } from '../size.ts';
+import { formatCount, rowTimeoutMs, sized } from '../size.ts';
 import { runtimes, withValueStore, type ValueStoreSetup } from '../with-value-store.ts';
 
 /** The memory target for a worker: 512 MiB, in MB. */
@@ -24,7 +24,7 @@ export const listsRow: Row = {
   isHeavy: true,
   figures: (options) =>
     Object.entries(sizes).flatMap(([size, bytes]): Figure[] => {
-      const amount = `${counted(sized(options, bytes / 1e6))} MB of parts`;
+      const amount = `${formatCount(sized(options, bytes / 1e6))} MB of parts`;
       const lower = { unit: 'MB', better: 'Lower' } as const;
       const workers = runtimes.flatMap((runtime) =>
         kinds.map(({ kind }) => ({
@@ -41,8 +41,8 @@ export const listsRow: Row = {
 /** A process keeps memory that it once needed, so this restarts the operator and runs the small lists first. */
 async function measure(bench: Bench, { feed, workerPids }: ValueStoreSetup): Promise<Values> {
   const { options, operators } = bench;
-  await operators.end('SIGTERM');
-  await operators.begin();
+  await operators.stopLeader('SIGTERM');
+  await operators.startLeader();
   await feed.run('leads', { task: 'noop', queue: 'typescript' });
   const beforeMb = residentMb(bench.operatorPid);
   const values: Record<string, number> = {};
@@ -52,10 +52,10 @@ async function measure(bench: Bench, { feed, workerPids }: ValueStoreSetup): Pro
       const key = `${size}${runtime}${each.kind}`;
       const sample = (): number => {
         operatorMb = Math.max(operatorMb, residentMb(bench.operatorPid));
-        return familyMb(workerPids[runtime]);
+        return treeResidentMb(workerPids[runtime]);
       };
       const spec = { ...reduction(options, bytes, each), defaultQueue: runtime.toLowerCase() };
-      values[key] = (await peakWhile(sample, () => feed.run(key.toLowerCase(), spec, patienceMs(options) * 3))).peak;
+      values[key] = (await peakWhile(sample, () => feed.run(key.toLowerCase(), spec, rowTimeoutMs(options) * 3))).peak;
     }
     values[`${size}Operator`] = operatorMb - beforeMb;
   }

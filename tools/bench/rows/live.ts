@@ -1,14 +1,14 @@
 // Benchmark row `live`: the operator's memory and restart time with 10,000 live Workflows, which all wait for a queue
 // without workers.
 import { until } from '../../cluster/kube-api.ts';
-import { dueIn } from '../due-in.ts';
-import { each } from '../each.ts';
+import { backlogOf } from '../due-in.ts';
+import { forEachConcurrently } from '../each.ts';
 import { residentMb } from '../process-usage.ts';
 import type { Row } from '../row.ts';
-import { capped, counted, noteWithCap, patienceMs } from '../size.ts';
-import { steady } from '../steady.ts';
+import { capped, formatCount, noteWithCap, rowTimeoutMs } from '../size.ts';
+import { untilSteady } from '../steady.ts';
 
-const usual = 10_000;
+const workflowCount = 10_000;
 const cap = { most: 20_000, why: 'with the 1 GiB of the chart, the operator begins few more runs' };
 const STEADY_WINDOW_MS = 1000;
 
@@ -19,15 +19,15 @@ export const liveRow: Row = {
   figures: (options) => [
     {
       key: 'rss',
-      what: `${counted(capped(options, usual, cap))} live workflows: operator, resident memory`,
+      what: `${formatCount(capped(options, workflowCount, cap))} live workflows: operator, resident memory`,
       unit: 'MB',
       better: 'Lower',
       target: 500,
-      ...noteWithCap(options, usual, cap),
+      ...noteWithCap(options, workflowCount, cap),
     },
     {
       key: 'restart',
-      what: `${counted(capped(options, usual, cap))} live workflows: operator restarted → steady`,
+      what: `${formatCount(capped(options, workflowCount, cap))} live workflows: operator restarted → steady`,
       unit: 's',
       better: 'Lower',
       target: 30,
@@ -36,22 +36,22 @@ export const liveRow: Row = {
   ],
   ours: async (bench) => {
     const { feed, namespace, operators, options } = bench;
-    const workflows = capped(options, usual, cap);
+    const workflows = capped(options, workflowCount, cap);
     await namespace.create('TaskQueue', 'nobody', {});
     const names = Array.from({ length: workflows }, (_, index) => `live-${index}`);
-    await each(names, (name) => feed.create(name, { chain: [{ task: 'noop', queue: 'nobody' }, { task: 'noop' }] }));
+    await forEachConcurrently(names, (name) => feed.create(name, { chain: [{ task: 'noop', queue: 'nobody' }, { task: 'noop' }] }));
     await until(
       `${workflows} tasks are due`,
-      patienceMs(options),
-      async () => (await dueIn(bench, 'nobody')) === workflows,
+      rowTimeoutMs(options),
+      async () => (await backlogOf(bench, 'nobody')) === workflows,
     );
-    await steady(bench, STEADY_WINDOW_MS);
+    await untilSteady(bench, STEADY_WINDOW_MS);
     const rss = residentMb(bench.operatorPid);
-    await operators.end('SIGTERM');
+    await operators.stopLeader('SIGTERM');
     const startedMs = performance.now();
-    await operators.begin();
-    await feed.run('live-after', { task: 'noop' }, patienceMs(options));
-    await steady(bench, STEADY_WINDOW_MS);
+    await operators.startLeader();
+    await feed.run('live-after', { task: 'noop' }, rowTimeoutMs(options));
+    await untilSteady(bench, STEADY_WINDOW_MS);
     // Subtract the last second, in which the operator was already steady.
     return { rss, restart: (performance.now() - startedMs - STEADY_WINDOW_MS) / 1000 };
   },

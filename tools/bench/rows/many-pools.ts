@@ -5,12 +5,12 @@ import { collectionPath, resources } from '#io/kube/resource.ts';
 import { until } from '../../cluster/kube-api.ts';
 import { apiWrites } from '../api-writes.ts';
 import type { Bench } from '../bench.ts';
-import { each } from '../each.ts';
+import { forEachConcurrently } from '../each.ts';
 import { withNamespace, withoutPods } from '../many-pools.ts';
 import type { Row, Values } from '../row.ts';
-import { counted, patienceMs, sized } from '../size.ts';
+import { formatCount, rowTimeoutMs, sized } from '../size.ts';
 
-const usual = 200;
+const poolCount = 200;
 const replicas = 50;
 
 export const manyPoolsRow: Row = {
@@ -18,7 +18,7 @@ export const manyPoolsRow: Row = {
   figures: (options) => [
     {
       key: 'all',
-      what: `burst in ${counted(sized(options, usual))} queues → replicas written for all pools, 0 → ${replicas}`,
+      what: `burst in ${formatCount(sized(options, poolCount))} queues → replicas written for all pools, 0 → ${replicas}`,
       unit: 's',
       better: 'Lower',
       target: 3,
@@ -28,26 +28,26 @@ export const manyPoolsRow: Row = {
       what: `API writes for it, Deployments and pools together`,
       unit: '',
       better: 'Lower',
-      target: 2 * usual + 1,
+      target: 2 * poolCount + 1,
     },
   ],
   ours: (bench) =>
     withNamespace(bench, { name: 'many-pools', db: 12 }, async ({ namespace, redis }) => {
-      const [pools, withinMs] = [sized(bench.options, usual), patienceMs(bench.options)];
+      const [pools, withinMs] = [sized(bench.options, poolCount), rowTimeoutMs(bench.options)];
       const autoscaling = { maxReplicas: replicas, scaleDownDelay: '1s' };
       const names = Array.from({ length: pools }, (_, index) => `burst-${index}`);
-      await each(names, async (name) => {
+      await forEachConcurrently(names, async (name) => {
         await namespace.create('TaskQueue', name, {});
         await namespace.create('WorkerPool', name, { queues: [name], autoscaling });
       });
-      await until('all pools rest', withinMs, async () => (await countDecided(bench, 0)) === pools);
+      await until('all pools rest', withinMs, async () => (await countPoolsAt(bench, 0)) === pools);
       return withoutPods(bench, () => measure(bench, redis, names));
     }),
 };
 
 async function measure(bench: Bench, redis: Redis, names: readonly string[]): Promise<Values> {
-  const [pools, withinMs] = [names.length, patienceMs(bench.options)];
-  const before = await ownWrites(bench);
+  const [pools, withinMs] = [names.length, rowTimeoutMs(bench.options)];
+  const before = await operatorWrites(bench);
   const stop = new AbortController();
   const scaled = whenScaled(bench, stop.signal);
   const messages = Array.from({ length: replicas * 4 }, () => '{}');
@@ -56,32 +56,32 @@ async function measure(bench: Bench, redis: Redis, names: readonly string[]): Pr
   const started = performance.now();
   await push.exec();
   const atMs = await scaled.finally(() => stop.abort());
-  await until('all pools say so', withinMs, async () => (await countDecided(bench, replicas)) === pools);
-  const writes = (await ownWrites(bench)) - before;
+  await until('all pools say so', withinMs, async () => (await countPoolsAt(bench, replicas)) === pools);
+  const writes = (await operatorWrites(bench)) - before;
   await redis.del(...names);
-  await until('all pools rest again', withinMs, async () => (await countDecided(bench, 0)) === pools);
+  await until('all pools rest again', withinMs, async () => (await countPoolsAt(bench, 0)) === pools);
   return { all: (atMs - started) / 1_000, writes };
 }
 
 /** The operator's writes to pools and Deployments. Kubernetes itself writes only the status of Deployments. */
-function ownWrites({ api }: Bench): Promise<number> {
+function operatorWrites({ api }: Bench): Promise<number> {
   return apiWrites(api, /resource="workerpools"/, /resource="deployments",.*subresource=""/);
 }
 
-async function countDecided({ api }: Bench, wanted: number): Promise<number> {
+async function countPoolsAt({ api }: Bench, replicaCount: number): Promise<number> {
   const list = await api.expect('GET', collectionPath(resources.workerPools, 'many-pools'));
   const { items } = list as { items: { status?: { lastDecision?: { replicas: number } } }[] };
-  return items.filter(({ status }) => status?.lastDecision?.replicas === wanted).length;
+  return items.filter(({ status }) => status?.lastDecision?.replicas === replicaCount).length;
 }
 
 /** Resolves to the time at which the last Deployment was scaled. */
 async function whenScaled({ client, options }: Bench, signal: AbortSignal): Promise<number> {
-  const [pools, withinMs] = [sized(options, usual), patienceMs(options)];
+  const [pools, withinMs] = [sized(options, poolCount), rowTimeoutMs(options)];
   const query = { watch: true, timeoutSeconds: 600 };
   const path = collectionPath(resources.deployments, 'many-pools');
   const done = new Set<string>();
-  const late = AbortSignal.any([signal, AbortSignal.timeout(withinMs)]);
-  for await (const line of client.watch({ path, query, signal: late })) {
+  const deadline = AbortSignal.any([signal, AbortSignal.timeout(withinMs)]);
+  for await (const line of client.watch({ path, query, signal: deadline })) {
     if (line === '') continue;
     const { object } = JSON.parse(line) as { object: { metadata: { name: string }; spec: { replicas?: number } } };
     if (object.spec.replicas === replicas) done.add(object.metadata.name);

@@ -1,10 +1,10 @@
 // Benchmark row `many`: the time to create and finish 1,000 and 5,000 one-task Workflows, compared with as many Celery
 // tasks, and the operator's memory afterwards.
 import type { Bench } from '../bench.ts';
-import { each } from '../each.ts';
+import { forEachConcurrently } from '../each.ts';
 import { residentMb } from '../process-usage.ts';
 import type { Row, Values } from '../row.ts';
-import { counted, patienceMs, sized } from '../size.ts';
+import { formatCount, rowTimeoutMs, sized } from '../size.ts';
 
 const few = 1000;
 const many = 5000;
@@ -12,8 +12,8 @@ const many = 5000;
 export const manyRow: Row = {
   id: 'many',
   figures: (options) => {
-    const what = (usual: number, span: string): string =>
-      `${counted(sized(options, usual))} one-task workflows, ${span}`;
+    const what = (baseCount: number, span: string): string =>
+      `${formatCount(sized(options, baseCount))} one-task workflows, ${span}`;
     const [posted, seen] = ['first POST → last POST', 'last POST → all Succeeded seen by a watch'];
     return [
       { key: 'post1000', what: what(few, posted), unit: 's', better: 'Lower' },
@@ -38,10 +38,10 @@ export const manyRow: Row = {
     ];
   },
   ours: async (bench, { measureRounds, isWhole }) => {
-    const first = await ended(bench, 'few', sized(bench.options, isWhole ? few : few / 5));
+    const first = await runWorkflows(bench, 'few', sized(bench.options, isWhole ? few : few / 5));
     // Only one round. A second would find the API server full of the first one's objects, and deleting them takes as
     // long again.
-    const second = await measureRounds(async () => valuesOf(await ended(bench, 'many', sized(bench.options, many))), 1);
+    const second = await measureRounds(async () => valuesOf(await runWorkflows(bench, 'many', sized(bench.options, many))), 1);
     const rss = residentMb(bench.operatorPid);
     return { post1000: first.postMs / 1000, ended1000: first.endedMs / 1000, ...second, rss };
   },
@@ -57,12 +57,12 @@ function valuesOf({ postMs, endedMs }: Took): Values {
   return { post5000: postMs / 1000, ended5000: endedMs / 1000, all5000: (postMs + endedMs) / 1000 };
 }
 
-async function ended({ feed, options }: Bench, kind: string, workflows: number): Promise<Took> {
+async function runWorkflows({ feed, options }: Bench, kind: string, workflows: number): Promise<Took> {
   const names = Array.from({ length: workflows }, (_, index) => `${kind}-${index}`);
   const started = performance.now();
-  await each(names, (name) => feed.create(name, { task: 'noop' }));
+  await forEachConcurrently(names, (name) => feed.create(name, { task: 'noop' }));
   const posted = performance.now();
-  const all = await Promise.all(names.map((name) => feed.ended(name, patienceMs(options))));
+  const all = await Promise.all(names.map((name) => feed.ended(name, rowTimeoutMs(options))));
   const failed = all.filter(({ status }) => status.state !== 'Succeeded').length;
   if (failed > 0) throw new Error(`${failed} of ${workflows} workflows did not succeed`);
   const last = all.reduce((latest, { atMs }) => Math.max(latest, atMs), posted);

@@ -4,23 +4,23 @@ import { collectionPath, resources } from '#io/kube/resource.ts';
 import { mapCap, mapOf } from '../canvases.ts';
 import { mapCost } from '../map-cost.ts';
 import type { Row } from '../row.ts';
-import { capped, counted, noteWithCap, repeats } from '../size.ts';
+import { capped, formatCount, noteWithCap, repeats } from '../size.ts';
 
-const usual = 100_000;
+const mapMembers = 100_000;
 
 export const mapRow: Row = {
   id: 'map',
   figures: (options) => [
     {
       key: 'ended',
-      what: `map of ${counted(capped(options, usual, mapCap))} no-ops, POST → Succeeded seen by a watch`,
+      what: `map of ${formatCount(capped(options, mapMembers, mapCap))} no-ops, POST → Succeeded seen by a watch`,
       unit: 's',
       better: 'Lower',
       ...noteWithCap(
         options,
-        usual,
+        mapMembers,
         mapCap,
-        `beside it Celery's group of ${counted(options.celeryMembers)}, its time multiplied in proportion, which is in its favour`,
+        `beside it Celery's group of ${formatCount(options.celeryMembers)}, its time multiplied in proportion, which is in its favour`,
       ),
     },
     { key: 'rss', what: 'its operator, resident memory at most', unit: 'MB', better: 'Lower', target: 400 },
@@ -30,7 +30,7 @@ export const mapRow: Row = {
   ],
   ours: async (bench, { measureRounds }) => {
     const { api, feed, namespace, options } = bench;
-    const members = capped(options, usual, mapCap);
+    const members = capped(options, mapMembers, mapCap);
     await feed.run('map-warm', mapOf(repeats(options, 1000)));
     return measureRounds(async () => {
       const { seconds, operatorMb, operatorSeconds, redisMb } = await mapCost(bench, 'map', members);
@@ -49,7 +49,7 @@ export const mapRow: Row = {
       measureRounds(async () => {
         const { options } = peer;
         const { ms } = await peer.drive<{ ms: number }>('groups', options.celeryMembers);
-        return { ended: ((ms / 1000) * capped(options, usual, mapCap)) / options.celeryMembers };
+        return { ended: ((ms / 1000) * capped(options, mapMembers, mapCap)) / options.celeryMembers };
       }),
   },
 };

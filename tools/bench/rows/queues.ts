@@ -2,15 +2,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { until } from '../../cluster/kube-api.ts';
-import { each } from '../each.ts';
+import { forEachConcurrently } from '../each.ts';
 import { withNamespace } from '../many-pools.ts';
 import { cpuSeconds } from '../process-usage.ts';
 import type { Row } from '../row.ts';
-import { counted, patienceMs, sized, waitMs } from '../size.ts';
+import { formatCount, rowTimeoutMs, sized, waitMs } from '../size.ts';
 
-const usual = 1_000;
-const queuesOfPool = 50;
-const FOR_MS = 20_000;
+const queueCount = 1_000;
+const queuesPerPool = 50;
+const OBSERVE_MS = 20_000;
 /**
  * The wait before measuring. In its first minute the operator measures each queue's task rates, and writes them to its
  * status.
@@ -22,7 +22,7 @@ export const queuesRow: Row = {
   figures: (options) => [
     {
       key: 'cpu',
-      what: `${counted(sized(options, usual))} queues and ${Math.ceil(sized(options, usual) / queuesOfPool)} pools, idle: operator, share of one core`,
+      what: `${formatCount(sized(options, queueCount))} queues and ${Math.ceil(sized(options, queueCount) / queuesPerPool)} pools, idle: operator, share of one core`,
       unit: '%',
       better: 'Lower',
       target: 5,
@@ -31,15 +31,15 @@ export const queuesRow: Row = {
   ours: (bench) =>
     withNamespace(bench, { name: 'many-queues', db: 11 }, async ({ namespace }) => {
       const { options } = bench;
-      const [queues, forMs] = [sized(options, usual), waitMs(options, FOR_MS)];
+      const [queues, observeMs] = [sized(options, queueCount), waitMs(options, OBSERVE_MS)];
       const names = Array.from({ length: queues }, (_, index) => `queue-${index}`);
-      await each(names, (name) => namespace.create('TaskQueue', name, {}));
-      for (let from = 0; from < queues; from += queuesOfPool) {
-        const spec = { queues: names.slice(from, from + queuesOfPool), autoscaling: { maxReplicas: 1 } };
-        await namespace.create('WorkerPool', `pool-${from / queuesOfPool}`, spec);
+      await forEachConcurrently(names, (name) => namespace.create('TaskQueue', name, {}));
+      for (let from = 0; from < queues; from += queuesPerPool) {
+        const spec = { queues: names.slice(from, from + queuesPerPool), autoscaling: { maxReplicas: 1 } };
+        await namespace.create('WorkerPool', `pool-${from / queuesPerPool}`, spec);
       }
       for (const resource of [resources.taskQueues, resources.workerPools]) {
-        await until(`all ${resource.plural} have a status`, patienceMs(options), async () => {
+        await until(`all ${resource.plural} have a status`, rowTimeoutMs(options), async () => {
           const list = await bench.api.expect('GET', collectionPath(resource, namespace.name));
           return (list as { items: { status?: { conditions?: unknown[] } }[] }).items.every(
             ({ status }) => status?.conditions !== undefined,
@@ -48,7 +48,7 @@ export const queuesRow: Row = {
       }
       await sleep(waitMs(options, SETTLE_MS));
       const before = cpuSeconds(bench.operatorPid);
-      await sleep(forMs);
-      return { cpu: ((cpuSeconds(bench.operatorPid) - before) / (forMs / 1_000)) * 100 };
+      await sleep(observeMs);
+      return { cpu: ((cpuSeconds(bench.operatorPid) - before) / (observeMs / 1_000)) * 100 };
     }),
 };

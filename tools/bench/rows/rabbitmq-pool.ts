@@ -6,8 +6,8 @@ import { benchQueue } from '../bench.ts';
 import { withCanvasQueue } from '../canvas-queue.ts';
 import { chainLength, sharedMembers } from '../canvases.ts';
 import { driveClient } from '../celery-peer.ts';
-import { poolQueueInRedis, withCeleryPool, withPeerAsInPool } from '../celery-pool.ts';
-import { drainedWithCpu } from '../drained.ts';
+import { poolQueueInRedis, withCeleryPool, withPeerLikePool } from '../celery-pool.ts';
+import { drainRateWithCpu } from '../drained.ts';
 import type { CeleryOnBroker, ArpeggioOnBroker } from '../on-broker.ts';
 import { median } from '../percentile.ts';
 import type { Figure, MeasureOptions, Values } from '../row.ts';
@@ -62,7 +62,7 @@ export function ourRabbitPoolValues({ site }: ArpeggioOnBroker, { measureRounds 
 }
 
 export function nativeRabbitPoolValues({ peer }: CeleryOnBroker, { measureRounds }: MeasureOptions): Promise<Values> {
-  return withPeerAsInPool(peer, async (native) => {
+  return withPeerLikePool(peer, async (native) => {
     const round = async (): Promise<Values> => {
       const step = await stepMs(native.options, (amounts) => native.drive('spans', ...amounts));
       return { sentStepTypeScript: step, sentStepPython: step, plainCpu: await plainCpu(native) };
@@ -91,5 +91,5 @@ interface PythonWorker {
 
 async function plainCpu({ options, redisUrl, amqpUrl = '', workerPid }: PythonWorker): Promise<number> {
   const queue = { name: poolQueueInRedis, redisUrl, rabbit: { url: amqpUrl, workerPid } };
-  return (await drainedWithCpu(queue, { task: 'noop', tasks: 3 * sharedMembers(options) }, workerPid)).cpuMicros;
+  return (await drainRateWithCpu(queue, { task: 'noop', tasks: 3 * sharedMembers(options) }, workerPid)).cpuMicros;
 }

@@ -67,20 +67,20 @@ async function ours({ api, namespace, options, redis, redisUrl }: Bench): Promis
   const { chain, map, ...others } = await sendAll(redis, (what, ...all) => driveClient(client, what, all), options);
   const ofRuns = (part: string): string[] =>
     [...chain.keys, ...map.keys].filter((key) => key.startsWith('arp:r:') && key.endsWith(part));
-  await untilGone(redis, ofRuns(':o'), options);
-  const kept = await perUnit(redis, { keptChain: chain, keptMap: map }, bytesOf);
+  await untilDeleted(redis, ofRuns(':o'), options);
+  const withWorkflows = await perUnit(redis, { keptChain: chain, keptMap: map }, bytesOf);
   // Over a day of load, all but the newest Workflows exceed `maxFinished` and are deleted.
   const path = `${collectionPath(resources.taskQueues, namespace.name)}/${canvasQueue}`;
   await api.call('PATCH', path, { spec: { canvases: { maxFinished: 0 } } }, 'application/merge-patch+json');
-  await untilGone(redis, ofRuns(':h'), options);
-  const left = await perUnit(redis, { chain, map, ...others }, dailyBytes);
+  await untilDeleted(redis, ofRuns(':h'), options);
+  const remaining = await perUnit(redis, { chain, map, ...others }, dailyBytes);
   await redis.del(unservedQueue);
-  return { ...kept, ...left };
+  return { ...withWorkflows, ...remaining };
 }
 
 async function sendAll(redis: Redis, drive: Drive, options: BenchOptions) {
-  const add = async (what: string, usual: number, ...numbers: readonly number[]): Promise<Added> => {
-    const [before, count] = [new Set(await redis.keys('*')), sized(options, usual)];
+  const add = async (what: string, baseCount: number, ...numbers: readonly number[]): Promise<Added> => {
+    const [before, count] = [new Set(await redis.keys('*')), sized(options, baseCount)];
     await drive(what, count, ...numbers);
     // A run ends a moment after its client has the result.
     await sleep(waitMs(options, 2_000));
@@ -97,7 +97,7 @@ async function sendAll(redis: Redis, drive: Drive, options: BenchOptions) {
 }
 
 /** Does not fail on a timeout: keys that remain are counted in the figures. */
-async function untilGone(redis: Redis, keys: readonly string[], options: BenchOptions): Promise<void> {
+async function untilDeleted(redis: Redis, keys: readonly string[], options: BenchOptions): Promise<void> {
   const endMs = performance.now() + waitMs(options, collectedMs);
   while (keys.length > 0 && performance.now() < endMs && (await redis.exists(...keys)) > 0) await sleep(250);
 }

@@ -1,9 +1,9 @@
 // Benchmark row `same-moment`: the tasks of 1,000 Workflows end at the same moment. Measures how long the operator
 // needs to write the final status of all of them.
-import { Claimer } from '../claimer.ts';
-import { each } from '../each.ts';
+import { ManualWorker } from '../claimer.ts';
+import { forEachConcurrently } from '../each.ts';
 import type { Row } from '../row.ts';
-import { counted, patienceMs, sized } from '../size.ts';
+import { formatCount, rowTimeoutMs, sized } from '../size.ts';
 
 const workflows = 1000;
 
@@ -12,7 +12,7 @@ export const sameMomentRow: Row = {
   figures: (options) => [
     {
       key: 'ended',
-      what: `${counted(sized(options, workflows))} workflows whose tasks end in one moment → all Succeeded seen by a watch`,
+      what: `${formatCount(sized(options, workflows))} workflows whose tasks end in one moment → all Succeeded seen by a watch`,
       unit: 's',
       better: 'Lower',
       target: 6,
@@ -21,17 +21,17 @@ export const sameMomentRow: Row = {
   ],
   ours: async ({ feed, options, redisUrl }) => {
     const names = Array.from({ length: sized(options, workflows) }, (_, index) => `moment-${index}`);
-    const claimer = new Claimer(redisUrl);
+    const worker = new ManualWorker(redisUrl);
     try {
-      const post = each(names, (name) => feed.create(name, { task: 'noop', queue: 'probe' }));
-      const [ids] = await Promise.all([claimer.claim(names.length, patienceMs(options)), post]);
+      const post = forEachConcurrently(names, (name) => feed.create(name, { task: 'noop', queue: 'probe' }));
+      const [ids] = await Promise.all([worker.claim(names.length, rowTimeoutMs(options)), post]);
       const startedMs = performance.now();
-      await claimer.answer(ids);
-      const ended = names.map((name) => feed.ended(name, patienceMs(options)));
+      await worker.complete(ids);
+      const ended = names.map((name) => feed.ended(name, rowTimeoutMs(options)));
       const last = Math.max(...(await Promise.all(ended)).map(({ atMs }) => atMs));
       return { ended: (last - startedMs) / 1000 };
     } finally {
-      claimer.close();
+      worker.close();
     }
   },
 };

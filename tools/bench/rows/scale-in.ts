@@ -3,12 +3,12 @@
 import type { Redis } from 'ioredis';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { until } from '../../cluster/kube-api.ts';
-import { reportForPods } from '../../../test/support/reporting-pods.ts';
+import { fakeWorkerLeases } from '../../../test/support/reporting-pods.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { withNamespace } from '../many-pools.ts';
 import type { Row } from '../row.ts';
-import { counted, patienceMs, sized } from '../size.ts';
+import { formatCount, rowTimeoutMs, sized } from '../size.ts';
 
 const name = 'shrinking';
 
@@ -17,14 +17,14 @@ export const scaleInRow: Row = {
   figures: (options) => [
     {
       key: 'gone',
-      what: `${counted(podsOf(options))} pods, ${counted(busyOf(options))} busy: work ends → the idle ones are gone`,
+      what: `${formatCount(podsOf(options))} pods, ${formatCount(busyOf(options))} busy: work ends → the idle ones are gone`,
       unit: 's',
       better: 'Lower',
       note: 'with a scaleDownDelay of 1 s',
     },
     {
       key: 'lost',
-      what: `${counted(podsOf(options))} pods, ${counted(busyOf(options))} busy: busy pods that were ended`,
+      what: `${formatCount(podsOf(options))} pods, ${formatCount(busyOf(options))} busy: busy pods that were ended`,
       unit: '',
       better: 'Lower',
       target: 1,
@@ -35,22 +35,22 @@ export const scaleInRow: Row = {
       const { api, options } = bench;
       const [pods, busy] = [podsOf(options), busyOf(options)];
       await namespace.create('TaskQueue', name, {});
-      const stopReports = reportForPods({ api, namespace: namespace.name, except: 'none' }, redis, ['']);
+      const stopLeases = fakeWorkerLeases({ api, namespace: namespace.name, except: 'none' }, redis, ['']);
       try {
         const autoscaling = { maxReplicas: pods, scaleDownDelay: '1s' };
         await namespace.create('WorkerPool', name, { queues: [name], autoscaling });
         await redis.lpush(name, ...Array.from({ length: pods }, () => '{}'));
-        await until('all pods are there', patienceMs(options), async () => (await readyPods(bench)).length === pods);
+        await until('all pods are there', rowTimeoutMs(options), async () => (await readyPods(bench)).length === pods);
         const working = (await readyPods(bench)).slice(0, busy);
-        for (const uid of working) await hold(redis, uid);
+        for (const uid of working) await fakeInFlightMessage(redis, uid);
         const started = performance.now();
         await redis.del(name);
-        await until('the idle pods are gone', patienceMs(options), async () => (await readyPods(bench)).length <= busy);
-        const left = new Set(await readyPods(bench));
+        await until('the idle pods are gone', rowTimeoutMs(options), async () => (await readyPods(bench)).length <= busy);
+        const remaining = new Set(await readyPods(bench));
         const gone = (performance.now() - started) / 1_000;
-        return { gone, lost: working.filter((uid) => !left.has(uid)).length };
+        return { gone, lost: working.filter((uid) => !remaining.has(uid)).length };
       } finally {
-        await stopReports();
+        await stopLeases();
       }
     }),
 };
@@ -79,7 +79,7 @@ async function readyPods({ api }: Bench): Promise<readonly string[]> {
 }
 
 /** Records a message as in flight for a pod's worker, as a claim does, so that the pod counts as busy. */
-async function hold(redis: Redis, podUid: string): Promise<void> {
+async function fakeInFlightMessage(redis: Redis, podUid: string): Promise<void> {
   const tag = `arp:${podUid}.1:${name}:1`;
   const properties = { delivery_tag: tag, delivery_info: { exchange: '', routing_key: name }, priority: 0 };
   const envelope = { body: 'W10=', 'content-type': 'application/json', headers: { id: podUid }, properties };

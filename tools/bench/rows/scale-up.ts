@@ -6,7 +6,7 @@ import { until } from '../../cluster/kube-api.ts';
 import type { Bench } from '../bench.ts';
 import { percentile } from '../percentile.ts';
 import type { Row } from '../row.ts';
-import { patienceMs, repeats, sized } from '../size.ts';
+import { rowTimeoutMs, repeats, sized } from '../size.ts';
 
 const pods = 50;
 const times = 5;
@@ -45,7 +45,7 @@ async function burst({ api, client, namespace, options, redis }: Bench, name: st
   await namespace.create('TaskQueue', name, {});
   await namespace.create('WorkerPool', name, { queues: [name], autoscaling });
   const path = `${collectionPath(resources.deployments, namespace.name)}/${name}`;
-  await until(`the Deployment ${name} exists, with no pods`, patienceMs(options), async () => {
+  await until(`the Deployment ${name} exists, with no pods`, rowTimeoutMs(options), async () => {
     const { status, body } = await api.call('GET', path);
     return status === 200 && (body as Deployment).spec.replicas === 0;
   });
@@ -54,17 +54,17 @@ async function burst({ api, client, namespace, options, redis }: Bench, name: st
   const started = performance.now();
   // Push as a program outside Arpeggio does: nothing notifies the operator of these messages.
   await redis.lpush(name, ...Array.from({ length: replicas * 4 }, () => '{}'));
-  const atMs = await Promise.race([scaled, expiry(name, patienceMs(options))]).finally(() => stop.abort());
+  const atMs = await Promise.race([scaled, rejectAfter(name, rowTimeoutMs(options))]).finally(() => stop.abort());
   await redis.del(name);
   await api.expect('DELETE', `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace.name}/workerpools/${name}`);
   return atMs - started;
 }
 
-type Wanted = { readonly namespace: string; readonly name: string; readonly replicas: number };
+type ScaleTarget = { readonly namespace: string; readonly name: string; readonly replicas: number };
 
 async function whenScaled(
   client: KubeClient,
-  { namespace, name, replicas }: Wanted,
+  { namespace, name, replicas }: ScaleTarget,
   signal: AbortSignal,
 ): Promise<number> {
   const query = { watch: true, fieldSelector: `metadata.name=${name}`, timeoutSeconds: 600 };
@@ -74,7 +74,7 @@ async function whenScaled(
   return performance.now();
 }
 
-function expiry(name: string, withinMs: number): Promise<never> {
+function rejectAfter(name: string, withinMs: number): Promise<never> {
   return new Promise((_resolve, reject) => {
     setTimeout(() => reject(new Error(`pool ${name} was not scaled within ${withinMs} ms`)), withinMs).unref();
   });

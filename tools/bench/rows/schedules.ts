@@ -8,19 +8,19 @@ import { until } from '../../cluster/kube-api.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { chainOf } from '../canvases.ts';
-import { each } from '../each.ts';
+import { forEachConcurrently } from '../each.ts';
 import { percentile } from '../percentile.ts';
 import { cpuSeconds } from '../process-usage.ts';
 import { progress } from '../progress.ts';
 import type { Row } from '../row.ts';
-import { patienceMs } from '../size.ts';
+import { rowTimeoutMs } from '../size.ts';
 
 /**
  * An upper estimate of the time to create one CronWorkflow and write its status. All must exist before they are due.
  */
 const CREATION_MS = 30;
 const MARGIN_MS = 15_000;
-const BETWEEN_MS = 250;
+const CHAIN_INTERVAL_MS = 250;
 
 export const schedulesRow: Row = {
   id: 'schedules',
@@ -42,7 +42,7 @@ export const schedulesRow: Row = {
     { key: 'slowest', what: 'the slowest of these chains', unit: 's', better: 'Lower', target: 2 },
   ],
   ours: async (bench) => {
-    const withinMs = 12 * patienceMs(bench.options);
+    const withinMs = 12 * rowTimeoutMs(bench.options);
     const dueMs = await createSchedules(bench);
     const stop = new AbortController();
     let succeeded = 0;
@@ -52,7 +52,7 @@ export const schedulesRow: Row = {
     const tookMs: number[] = [];
     await until('every schedule has run', withinMs, async () => {
       tookMs.push((await bench.feed.run(`beside-schedules-${tookMs.length}`, chainOf(3))).acceptedToEndMs);
-      await new Promise((resolve) => setTimeout(resolve, BETWEEN_MS));
+      await new Promise((resolve) => setTimeout(resolve, CHAIN_INTERVAL_MS));
       return succeeded === bench.options.schedules;
     });
     const ran = (Date.now() - dueMs) / 1_000;
@@ -69,7 +69,7 @@ async function createSchedules({ client, options, namespace }: Bench): Promise<n
   const { dueMs, when } = momentAfter(Date.now() + MARGIN_MS + options.schedules * CREATION_MS, options);
   const spec = { ...when, workflow: { task: 'noop' } };
   const names = Array.from({ length: options.schedules }, (_, at) => `schedule-${at}`);
-  await each(names, async (name) => {
+  await forEachConcurrently(names, async (name) => {
     const body = JSON.stringify({ apiVersion, kind: 'CronWorkflow', metadata: { name }, spec });
     await client.call({ method: 'POST', path: collectionPath(resources.cronWorkflows, namespace.name), body });
   });
@@ -111,7 +111,7 @@ async function checkAndDelete({ client, namespace }: Bench): Promise<void> {
   const wrong = objects.find(({ status }) => status?.started !== 1 || status.skipped !== 0);
   if (wrong !== undefined) throw new Error(`${wrong.metadata.name} is ${JSON.stringify(wrong.status)}`);
   const path = collectionPath(resources.cronWorkflows, namespace.name);
-  await each(objects, async ({ metadata }) => {
+  await forEachConcurrently(objects, async ({ metadata }) => {
     await client.call({ method: 'DELETE', path: `${path}/${metadata.name}` });
   });
 }

@@ -8,10 +8,10 @@ import type { Bench } from '../bench.ts';
 import { withCanvasQueue } from '../canvas-queue.ts';
 import { sharedMembers } from '../canvases.ts';
 import { driveClient } from '../celery-peer.ts';
-import { poolQueueInRedis, withCeleryPool, withPeerAsInPool } from '../celery-pool.ts';
+import { poolQueueInRedis, withCeleryPool, withPeerLikePool } from '../celery-pool.ts';
 import { cpuSeconds } from '../process-usage.ts';
 import type { Row, MeasureOptions, Values } from '../row.ts';
-import { counted, repeats, waitMs } from '../size.ts';
+import { formatCount, repeats, waitMs } from '../size.ts';
 
 const length = 3;
 const canvasQueue = 'workflows';
@@ -30,7 +30,7 @@ export const smallCanvasesRow: Row = {
   figures: (options) => [
     {
       key: 'all',
-      what: `Celery pool: ${counted(chainsOf(options))} chains of 3 from a Python client, first sent → last result read`,
+      what: `Celery pool: ${formatCount(chainsOf(options))} chains of 3 from a Python client, first sent → last result read`,
       unit: 's',
       better: 'Lower',
       ratioTarget: { times: 1.2, of: ['Celery'] },
@@ -45,13 +45,13 @@ export const smallCanvasesRow: Row = {
     },
   ],
   ours: (bench, measureOptions) =>
-    withCeleryPool(bench, () => withCanvasQueue(bench, canvasQueue, () => measured(bench, measureOptions))),
+    withCeleryPool(bench, () => withCanvasQueue(bench, canvasQueue, () => measureArpeggio(bench, measureOptions))),
   peers: {
     Celery: (peer, { measureRounds }) =>
-      withPeerAsInPool(peer, async (asInPool) => {
-        await asInPool.drive('uploads', repeats(peer.options, warmUps), length);
+      withPeerLikePool(peer, async (native) => {
+        await native.drive('uploads', repeats(peer.options, warmUps), length);
         const round = async (): Promise<Values> => ({
-          all: (await asInPool.drive<Took>('uploads', chainsOf(peer.options), length)).ms / 1_000,
+          all: (await native.drive<Took>('uploads', chainsOf(peer.options), length)).ms / 1_000,
         });
         return measureRounds(round, rounds);
       }),
@@ -62,7 +62,7 @@ function chainsOf(options: BenchOptions): number {
   return 3 * sharedMembers(options);
 }
 
-async function measured({ api, options, redisUrl, operatorPid }: Bench, { measureRounds }: MeasureOptions): Promise<Values> {
+async function measureArpeggio({ api, options, redisUrl, operatorPid }: Bench, { measureRounds }: MeasureOptions): Promise<Values> {
   const writes = (): Promise<number> => apiWrites(api, /resource="(workflows|events)"/);
   const send = async (chains: number): Promise<Took> => {
     const client = { options, redisUrl, queue: poolQueueInRedis, canvasQueue };

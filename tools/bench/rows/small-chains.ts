@@ -6,9 +6,9 @@ import type { Bench } from '../bench.ts';
 import { deleteCanvasWorkflows, withChainClient } from '../canvas-queue.ts';
 import { cpuSeconds, machineCpuSeconds } from '../process-usage.ts';
 import type { Row, MeasureOptions, Values } from '../row.ts';
-import { sentAndRead, type ChainClient, type Chains } from '../sent-and-read.ts';
-import { counted, repeats, sized, waitMs } from '../size.ts';
-import { steady } from '../steady.ts';
+import { timeChains, type ChainClient, type ChainWorkload } from '../sent-and-read.ts';
+import { formatCount, repeats, sized, waitMs } from '../size.ts';
+import { untilSteady } from '../steady.ts';
 
 const chains = 5000;
 const warmUps = 1000;
@@ -19,7 +19,7 @@ export const smallChainsRow: Row = {
   figures: (options) => [
     {
       key: 'all',
-      what: `${counted(sized(options, chains))} chains of 3 without objects, TypeScript worker, first sent → last result read`,
+      what: `${formatCount(sized(options, chains))} chains of 3 without objects, TypeScript worker, first sent → last result read`,
       unit: 's',
       better: 'Lower',
       ratioTarget: { times: 1.2, of: ['BullMQ'] },
@@ -56,22 +56,22 @@ export const smallChainsRow: Row = {
   ],
   ours: async (bench, measureOptions) => {
     const values = await withChainClient(bench, 'small-chains', (client) =>
-      inRounds(bench.options, measureOptions, (sent) => measure(bench, client, sent)),
+      measureAllRounds(bench.options, measureOptions, (sent) => measure(bench, client, sent)),
     );
     await deleteCanvasWorkflows(bench);
     return values;
   },
   peers: {
     BullMQ: (peer, measureOptions) =>
-      inRounds(peer.options, measureOptions, async (sent) => ({ all: await sentAndRead(peer.chains, sent, peer.options) })),
+      measureAllRounds(peer.options, measureOptions, async (sent) => ({ all: await timeChains(peer.chains, sent, peer.options) })),
   },
 };
 
 /** The rounds with failures come last, so that what they leave behind does not slow the others. */
-async function inRounds(
+async function measureAllRounds(
   options: BenchOptions,
   measureOptions: MeasureOptions,
-  round: (sent: Chains) => Promise<Values>,
+  round: (sent: ChainWorkload) => Promise<Values>,
 ): Promise<Values> {
   const count = sized(options, chains);
   await round({ count: repeats(options, warmUps) });
@@ -83,12 +83,12 @@ async function inRounds(
   return { ...values, failing: all, ...(operatorCpu === undefined ? {} : { failingCpu: operatorCpu }) };
 }
 
-async function measure(bench: Bench, client: ChainClient, sent: Chains): Promise<Values> {
+async function measure(bench: Bench, client: ChainClient, sent: ChainWorkload): Promise<Values> {
   const { options, operatorPid, workerPid } = bench;
   const before = { operator: cpuSeconds(operatorPid), worker: cpuSeconds(workerPid) };
-  const all = await sentAndRead(client, sent, options);
+  const all = await timeChains(client, sent, options);
   // Work that the operator does after the last result, such as creating Workflows, counts toward its cost.
-  await steady(bench, waitMs(options, STEADY_MS));
+  await untilSteady(bench, waitMs(options, STEADY_MS));
   return {
     all,
     operatorCpu: ((cpuSeconds(operatorPid) - before.operator) / sent.count) * 1e6,

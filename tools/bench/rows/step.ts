@@ -21,8 +21,8 @@ export const stepRow: Row = {
     { key: 'starts99', what: 'task end → next task runs, p99', unit: 'ms', better: 'Lower' },
   ],
   ours: async (bench, { measureRounds }) => {
-    await starts(bench, repeats(bench.options, warmUps));
-    return { ...(await claimable(bench)), ...(await measureRounds(() => starts(bench, sized(bench.options, chains)))) };
+    await measureStarts(bench, repeats(bench.options, warmUps));
+    return { ...(await measureClaimable(bench)), ...(await measureRounds(() => measureStarts(bench, sized(bench.options, chains)))) };
   },
   peers: {
     Celery: async (peer, { measureRounds }) => {
@@ -34,7 +34,7 @@ export const stepRow: Row = {
   },
 };
 
-async function starts({ feed }: Bench, count: number): Promise<Values> {
+async function measureStarts({ feed }: Bench, count: number): Promise<Values> {
   const gaps: number[] = [];
   const chain = Array.from({ length }, () => ({ task: 'stamp' }));
   for (let index = 0; index < count; index += 1)
@@ -54,7 +54,7 @@ function gapsOf(stamps: readonly (readonly [began: number, ended: number])[]): n
  * The benchmark acts as the worker: one connection pops messages and another stores results, so no worker overhead is
  * included.
  */
-async function claimable(bench: Bench): Promise<Values> {
+async function measureClaimable(bench: Bench): Promise<Values> {
   const probe = await openProbe(bench);
   try {
     for (let index = -repeats(bench.options, 2); index < sized(bench.options, probeChains); index += 1) {

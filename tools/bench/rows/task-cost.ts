@@ -11,7 +11,7 @@ import { startWorker } from '../../../test/support/worker-process.ts';
 import { isBaseline } from '../baseline.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import { celeryApp, celeryProcesses } from '../celery-peer.ts';
-import { asInPool } from '../celery-pool.ts';
+import { poolWorkerSettings } from '../celery-pool.ts';
 import { median } from '../percentile.ts';
 import type { Figure, Row, Values } from '../row.ts';
 import { repeats, sized } from '../size.ts';
@@ -37,20 +37,20 @@ export const taskCostRow: Row = {
     if (isBaseline(options)) return {};
     const redis = await startLocalRedis();
     try {
-      return { ...(await ofCelery(redis.url, options)), ...(await ofNode(redis.url, options)) };
+      return { ...(await measureCelery(redis.url, options)), ...(await measureNode(redis.url, options)) };
     } finally {
       await redis.stop();
     }
   },
 };
 
-async function ofCelery(redisUrl: string, options: BenchOptions): Promise<Values> {
+async function measureCelery(redisUrl: string, options: BenchOptions): Promise<Values> {
   const common = { app: celeryApp, redisUrl, concurrency: celeryProcesses };
   const launched = (queue: string, more = {}) =>
     startLaunched({ ...common, podUid: queue, queues: [queue], args: ['-l', 'WARNING'], ...more });
   const queues = ['native', 'pool', 'unrecorded'];
   const workers = [
-    await startCeleryWorker({ ...common, queues: ['native'], logLevel: 'WARNING', settings: asInPool }),
+    await startCeleryWorker({ ...common, queues: ['native'], logLevel: 'WARNING', settings: poolWorkerSettings }),
     await launched('pool'),
     await launched('unrecorded', { launcher: launcherWithoutRecord() }),
   ];
@@ -67,7 +67,7 @@ async function ofCelery(redisUrl: string, options: BenchOptions): Promise<Values
   }
 }
 
-async function ofNode(url: string, options: BenchOptions): Promise<Values> {
+async function measureNode(url: string, options: BenchOptions): Promise<Values> {
   const start = (queues: string, more = {}) => {
     const env = { ARPEGGIO_RESULTS_URL: url, ARPEGGIO_LOG_LEVEL: 'info', NODE_ENV: 'production', ...more };
     const tasks = join(ROOT, 'tools', 'bench', 'bench-tasks.mjs');

@@ -6,16 +6,16 @@ import { isBaseline } from '../baseline.ts';
 import { benchQueue, type Bench } from '../bench.ts';
 import { mapCap, mapOf } from '../canvases.ts';
 import { celeryQueue, type CeleryPeer } from '../celery-peer.ts';
-import { drained, drainedWithCpu, noArguments } from '../drained.ts';
+import { drainRate, drainRateWithCpu, messageWithoutArguments } from '../drained.ts';
 import { cpuSeconds } from '../process-usage.ts';
 import type { Row, MeasureOptions, Values } from '../row.ts';
-import { capped, counted, noteWithCap, repeats, sized } from '../size.ts';
+import { capped, formatCount, noteWithCap, repeats, sized } from '../size.ts';
 
 const tasks = 20_000;
 const warmUps = 5000;
 const celeryTasks = 3000;
 const calls = 100;
-const A_CALL = 500;
+const PUBLISH_BATCH_SIZE = 500;
 const fastest = ['asynq', 'BullMQ'] as const;
 
 export const throughputRow: Row = {
@@ -39,7 +39,7 @@ export const throughputRow: Row = {
     },
     {
       key: 'operator',
-      what: `tasks through the operator and a worker, one map of ${counted(capped(options, tasks, mapCap))}`,
+      what: `tasks through the operator and a worker, one map of ${formatCount(capped(options, tasks, mapCap))}`,
       unit: '/s',
       better: 'Higher',
       ratioTarget: { times: 1.2, of: fastest },
@@ -78,32 +78,32 @@ export const throughputRow: Row = {
   },
   peers: {
     Celery: celeryRates,
-    asynq: (peer, { measureRounds }) => measureRounds(async () => besideAll(await peer.drained(sized(peer.options, tasks)))),
+    asynq: (peer, { measureRounds }) => measureRounds(async () => forAllModes(await peer.drained(sized(peer.options, tasks)))),
     BullMQ: async (peer, { measureRounds }) => {
       await peer.drained(repeats(peer.options, 3 * warmUps));
-      return measureRounds(async () => besideAll(await peer.drained(sized(peer.options, tasks))));
+      return measureRounds(async () => forAllModes(await peer.drained(sized(peer.options, tasks))));
     },
   },
 };
 
 /** A peer's rate of plain tasks is compared with all three of Arpeggio's rates. */
-function besideAll(rate: number): Values {
+function forAllModes(rate: number): Values {
   return { worker: rate, threads: rate, operator: rate };
 }
 
 async function celeryRates(peer: CeleryPeer, { measureRounds, isWhole }: MeasureOptions): Promise<Values> {
   const [queue, count] = [{ redisUrl: peer.redisUrl, name: celeryQueue }, sized(peer.options, celeryTasks)];
-  await drained(queue, 'noop', repeats(peer.options, 500));
+  await drainRate(queue, 'noop', repeats(peer.options, 500));
   return measureRounds(async () => ({
-    ...besideAll(await drained(queue, 'noop', count)),
+    ...forAllModes(await drainRate(queue, 'noop', count)),
     ...(isWhole ? { publishing: (await peer.drive<{ perSecond: number }>('publish', count)).perSecond } : {}),
   }));
 }
 
 async function ourRates(bench: Bench, count: number): Promise<Values> {
   const queue = { redisUrl: bench.redisUrl, name: benchQueue };
-  const inline = await drainedWithCpu(queue, { task: 'noop', tasks: count }, bench.workerPid);
-  const threads = await drainedWithCpu(queue, { task: 'noop_in_thread', tasks: count }, bench.workerPid);
+  const inline = await drainRateWithCpu(queue, { task: 'noop', tasks: count }, bench.workerPid);
+  const threads = await drainRateWithCpu(queue, { task: 'noop_in_thread', tasks: count }, bench.workerPid);
   return {
     worker: inline.perSecond,
     inlineCpu: inline.cpuMicros,
@@ -125,12 +125,12 @@ async function operatorRate({ feed, operatorPid, workerPid }: Bench, members: nu
 }
 
 async function publishingRate({ options, redis }: Bench): Promise<number> {
-  const published = A_CALL * sized(options, calls);
+  const published = PUBLISH_BATCH_SIZE * sized(options, calls);
   const queue = 'bench-nobody';
   const broker = new RedisBroker({ client: redis, prefix: '' });
   const started = performance.now();
-  for (let sent = 0; sent < published; sent += A_CALL) {
-    const texts = Array.from({ length: A_CALL }, () => noArguments(queue, 'noop', randomUUID()));
+  for (let sent = 0; sent < published; sent += PUBLISH_BATCH_SIZE) {
+    const texts = Array.from({ length: PUBLISH_BATCH_SIZE }, () => messageWithoutArguments(queue, 'noop', randomUUID()));
     await broker.publish(texts.map((text) => ({ queue, priority: 0, text })));
   }
   const tookMs = performance.now() - started;

@@ -9,21 +9,21 @@ import type { Bench } from '../bench.ts';
 import { mapCap } from '../canvases.ts';
 import { cpuSeconds, residentMb } from '../process-usage.ts';
 import type { Row, Values } from '../row.ts';
-import { capped, counted, noteWithCap, patienceMs, repeats, waitMs } from '../size.ts';
+import { capped, formatCount, noteWithCap, rowTimeoutMs, repeats, waitMs } from '../size.ts';
 
-const usual = 100_000;
+const pendingTimers = 100_000;
 /** Fewer than Arpeggio's, because Celery publishes them one by one, which would take minutes. */
-const theirUsual = 10_000;
-const usualFiring = 500;
-const BETWEEN_MS = 10;
+const celeryPendingTimers = 10_000;
+const firingTimers = 500;
+const FIRING_INTERVAL_MS = 10;
 const FIRST_AFTER_MS = 3000;
 const QUIET_MS = 10_000;
 
 function amountsOf(options: BenchOptions) {
   return {
-    pending: capped(options, usual, mapCap),
-    theirPending: repeats(options, theirUsual),
-    firing: repeats(options, usualFiring),
+    pending: capped(options, pendingTimers, mapCap),
+    theirPending: repeats(options, celeryPendingTimers),
+    firing: repeats(options, firingTimers),
     firstAfterMs: waitMs(options, FIRST_AFTER_MS),
     quietMs: waitMs(options, QUIET_MS),
   };
@@ -36,20 +36,20 @@ export const timersRow: Row = {
     return [
       {
         key: 'cpu',
-        what: `${counted(pending)} timers pending: operator, share of one core`,
+        what: `${formatCount(pending)} timers pending: operator, share of one core`,
         unit: '%',
         better: 'Lower',
         target: 1,
         ...noteWithCap(
           options,
-          usual,
+          pendingTimers,
           mapCap,
-          `over ${quietMs / 1000} seconds in which none is due; Celery keeps them in its worker: ${counted(theirPending)} were given to it and its memory is multiplied in proportion`,
+          `over ${quietMs / 1000} seconds in which none is due; Celery keeps them in its worker: ${formatCount(theirPending)} were given to it and its memory is multiplied in proportion`,
         ),
       },
       {
         key: 'memory',
-        what: `${counted(pending)} timers pending: memory beyond that without`,
+        what: `${formatCount(pending)} timers pending: memory beyond that without`,
         unit: 'MB',
         better: 'Lower',
         target: 30,
@@ -60,7 +60,7 @@ export const timersRow: Row = {
         unit: 'ms',
         better: 'Lower',
         target: 100,
-        note: `${firing} tasks, one due every ${BETWEEN_MS} ms`,
+        note: `${firing} tasks, one due every ${FIRING_INTERVAL_MS} ms`,
       },
     ];
   },
@@ -93,7 +93,7 @@ export const timersRow: Row = {
       const before = cpuSeconds(peer.workerPid);
       await sleep(quietMs);
       const cpu = ((cpuSeconds(peer.workerPid) - before) / (quietMs / 1000)) * 100;
-      const { late99 } = await peer.drive<{ late99: number }>('lateness', firing, BETWEEN_MS, Math.ceil(firstAfterMs));
+      const { late99 } = await peer.drive<{ late99: number }>('lateness', firing, FIRING_INTERVAL_MS, Math.ceil(firstAfterMs));
       return { cpu, memory, late99 };
     },
   },
@@ -104,7 +104,7 @@ async function lateness({ feed, options }: Bench): Promise<Values> {
   const { firing, firstAfterMs } = amountsOf(options);
   const firstMs = Date.now() + firstAfterMs;
   const header = Array.from({ length: firing }, (_, index) => {
-    const eta = new Date(firstMs + index * BETWEEN_MS);
+    const eta = new Date(firstMs + index * FIRING_INTERVAL_MS);
     return { task: 'late', args: [eta.getTime()], eta: eta.toISOString() };
   });
   const { status } = await feed.run('timers-late', { chord: { header, body: { task: 'late99' } } });
@@ -112,7 +112,7 @@ async function lateness({ feed, options }: Bench): Promise<Values> {
 }
 
 async function untilProgress(bench: Bench, name: string, progress: string): Promise<void> {
-  await until(`workflow ${name} is at ${progress}`, patienceMs(bench.options), async () => {
+  await until(`workflow ${name} is at ${progress}`, rowTimeoutMs(bench.options), async () => {
     const { body } = await bench.api.call('GET', pathOf(bench, name));
     return (body as { status?: WorkflowStatus }).status?.progress === progress;
   });

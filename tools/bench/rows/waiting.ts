@@ -8,21 +8,21 @@ import { until } from '../../cluster/kube-api.ts';
 import type { Bench } from '../bench.ts';
 import { withChainClient } from '../canvas-queue.ts';
 import { driveClient } from '../celery-peer.ts';
-import { dueIn } from '../due-in.ts';
+import { backlogOf } from '../due-in.ts';
 import { usedMb } from '../map-cost.ts';
 import { median } from '../percentile.ts';
 import { cpuSeconds, residentMb } from '../process-usage.ts';
 import type { Row, Values } from '../row.ts';
-import { sentAndRead, type ChainClient } from '../sent-and-read.ts';
-import { counted, patienceMs, repeats, sized, waitMs } from '../size.ts';
+import { timeChains, type ChainClient } from '../sent-and-read.ts';
+import { formatCount, rowTimeoutMs, repeats, sized, waitMs } from '../size.ts';
 import { stagedQueue } from '../staged-queue.ts';
-import { steady } from '../steady.ts';
+import { untilSteady } from '../steady.ts';
 
-const usual = 100_000;
+const runCount = 100_000;
 const quickChains = 21;
 const canvasQueue = 'waiting';
-const withoutWorkers = 'waiting-nobody';
-const A_CALL = 1000;
+const unservedQueue = 'waiting-nobody';
+const STAGE_BATCH_SIZE = 1000;
 const STEADY_MS = 1000;
 /** Node releases unused memory after some idle seconds. */
 const QUIET_MS = 10_000;
@@ -32,7 +32,7 @@ export const waitingRow = (id: string, hasPool: boolean): Row => ({
   id,
   isHeavy: true,
   figures: (options) => {
-    const runs = `${counted(sized(options, usual))} small runs that wait ${hasPool ? 'for a pool at zero' : 'for the engine'}`;
+    const runs = `${formatCount(sized(options, runCount))} small runs that wait ${hasPool ? 'for a pool at zero' : 'for the engine'}`;
     const better = 'Lower';
     return [
       {
@@ -49,12 +49,12 @@ export const waitingRow = (id: string, hasPool: boolean): Row => ({
   },
   ours: async (bench) => {
     const { api, namespace } = bench;
-    await afresh(bench);
-    await namespace.create('TaskQueue', withoutWorkers, {});
+    await resetOperatorAndRedis(bench);
+    await namespace.create('TaskQueue', unservedQueue, {});
     const values = await withChainClient(bench, canvasQueue, (client) => measure(bench, client, hasPool));
     for (const resource of [...(hasPool ? [resources.workerPools] : []), resources.taskQueues])
-      await api.expect('DELETE', `${collectionPath(resource, namespace.name)}/${withoutWorkers}`);
-    await afresh(bench);
+      await api.expect('DELETE', `${collectionPath(resource, namespace.name)}/${unservedQueue}`);
+    await resetOperatorAndRedis(bench);
     return values;
   },
 });
@@ -63,10 +63,10 @@ export const waitingRow = (id: string, hasPool: boolean): Row => ({
  * Restarts the operator and flushes Redis, because a process keeps memory that it once needed, and these runs never
  * end.
  */
-async function afresh({ operators, redis }: Bench): Promise<void> {
-  await operators.end('SIGTERM');
+async function resetOperatorAndRedis({ operators, redis }: Bench): Promise<void> {
+  await operators.stopLeader('SIGTERM');
   await redis.flushall();
-  await operators.begin();
+  await operators.startLeader();
 }
 
 /** Two sample messages from the Python package: one that is due now, and one with a countdown of a day. */
@@ -74,18 +74,18 @@ type Samples = { readonly now: string; readonly tomorrow: string };
 
 async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Promise<Values> {
   const { operators, options, redisUrl } = bench;
-  const samples = await driveClient<Samples>({ options, redisUrl, queue: withoutWorkers, canvasQueue }, 'samples', []);
+  const samples = await driveClient<Samples>({ options, redisUrl, queue: unservedQueue, canvasQueue }, 'samples', []);
   // Create the pool only now. With it, the client would have sent the samples directly to their queue.
-  if (hasPool) await bench.namespace.create('WorkerPool', withoutWorkers, { queues: [withoutWorkers], replicas: 0 });
-  const quickSeconds = (): Promise<number> => sentAndRead(client, { count: 1 }, options);
+  if (hasPool) await bench.namespace.create('WorkerPool', unservedQueue, { queues: [unservedQueue], replicas: 0 });
+  const quickSeconds = (): Promise<number> => timeChains(client, { count: 1 }, options);
   const untilDue = (tasks: number): Promise<void> =>
-    until(`${tasks} tasks are due`, patienceMs(options), async () => (await dueIn(bench, withoutWorkers)) >= tasks);
+    until(`${tasks} tasks are due`, rowTimeoutMs(options), async () => (await backlogOf(bench, unservedQueue)) >= tasks);
   await quickSeconds();
   const before = await idleUsage(bench);
 
-  const runs = sized(options, usual);
+  const runs = sized(options, runCount);
   const due = runs - Math.floor(runs / 10);
-  const taken = await takenSeconds(bench, runs, (at) => (at % 10 === 9 ? samples.tomorrow : samples.now));
+  const taken = await intakeSeconds(bench, runs, (at) => (at % 10 === 9 ? samples.tomorrow : samples.now));
   // The queue's status does not count the runs that wait for capacity in the engine. It also counts a worker-driven run with
   // a countdown, until a worker moves its message to the schedule.
   await untilDue(hasPool ? due : 1);
@@ -93,8 +93,8 @@ async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Pro
   const quick: number[] = [];
   while (quick.length < repeats(options, quickChains)) quick.push((await quickSeconds()) * 1000);
 
-  await operators.end('SIGTERM');
-  const [firstChain] = await Promise.all([quickSeconds(), operators.begin()]);
+  await operators.stopLeader('SIGTERM');
+  const [firstChain] = await Promise.all([quickSeconds(), operators.startLeader()]);
   const memory = { rss: after.rss - before.rss, redis: after.redis - before.redis };
   return {
     taken,
@@ -106,20 +106,20 @@ async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Pro
   };
 }
 
-async function takenSeconds(bench: Bench, runs: number, sampleFor: (at: number) => string): Promise<number> {
+async function intakeSeconds(bench: Bench, runs: number, sampleFor: (at: number) => string): Promise<number> {
   const queue = stagedQueue({ name: canvasQueue, redisUrl: bench.redisUrl }, bench.redis);
-  for (let first = 0; first < runs; first += A_CALL)
+  for (let first = 0; first < runs; first += STAGE_BATCH_SIZE)
     await queue.stage(
-      Array.from({ length: Math.min(A_CALL, runs - first) }, (_, at) => withNewIds(sampleFor(first + at))),
+      Array.from({ length: Math.min(STAGE_BATCH_SIZE, runs - first) }, (_, at) => withNewIds(sampleFor(first + at))),
     );
   await queue.open();
-  return secondsOf(until('all are taken', patienceMs(bench.options), async () => (await queue.waiting()) === 0));
+  return secondsOf(until('all are taken', rowTimeoutMs(bench.options), async () => (await queue.waiting()) === 0));
 }
 
 async function idleUsage(bench: Bench): Promise<{ readonly cpu: number; readonly rss: number; readonly redis: number }> {
   const { operatorPid, options, redis } = bench;
   const quietMs = waitMs(options, QUIET_MS);
-  await steady(bench, waitMs(options, STEADY_MS));
+  await untilSteady(bench, waitMs(options, STEADY_MS));
   await sleep(quietMs);
   const before = cpuSeconds(operatorPid);
   await sleep(quietMs);

@@ -2,11 +2,11 @@
 // and excluding the user's own POST.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { apiWrites } from '../api-writes.ts';
-import { chainLength, chainOf, chordOf, writtenOutCap } from '../canvases.ts';
+import { chainLength, chainOf, chordOf, listedMembersCap } from '../canvases.ts';
 import type { Row } from '../row.ts';
-import { capped, counted, patienceMs, repeats, waitMs } from '../size.ts';
+import { capped, formatCount, rowTimeoutMs, repeats, waitMs } from '../size.ts';
 
-const usualTimes = 10;
+const workflowsPerCase = 10;
 const members = 1000;
 /** The wait before counting. A Workflow's last write is the annotation that it has run, five seconds after its end. */
 const SETTLE_MS = 8000;
@@ -23,7 +23,7 @@ export const writesRow: Row = {
     },
     {
       key: 'chord',
-      what: `API writes per workflow, chord of ${counted(capped(options, members, writtenOutCap))}`,
+      what: `API writes per workflow, chord of ${formatCount(capped(options, members, listedMembersCap))}`,
       unit: '',
       better: 'Lower',
       target: 5.01,
@@ -36,13 +36,13 @@ export const writesRow: Row = {
     },
   ],
   ours: async ({ api, feed, options }) => {
-    const [times, length] = [repeats(options, usualTimes), chainLength(options)];
+    const [times, length] = [repeats(options, workflowsPerCase), chainLength(options)];
     const count = (): Promise<number> => apiWrites(api, /resource="(workflows|events)"/);
     const write = async (name: string, spec: object): Promise<number> => {
       const before = await count();
       for (let index = 0; index < times; index += 1) {
         await feed.create(`${name}-${index}`, spec);
-        await feed.ended(`${name}-${index}`, patienceMs(options));
+        await feed.ended(`${name}-${index}`, rowTimeoutMs(options));
       }
       await sleep(waitMs(options, SETTLE_MS));
       return ((await count()) - before) / times - 1;
@@ -51,7 +51,7 @@ export const writesRow: Row = {
     await sleep(waitMs(options, SETTLE_MS));
     return {
       chain: await write('writes-chain', chainOf(length)),
-      chord: await write('writes-chord', chordOf(capped(options, members, writtenOutCap))),
+      chord: await write('writes-chord', chordOf(capped(options, members, listedMembersCap))),
       failing: await write('writes-failing', { chain: [{ task: 'nobody_knows_this' }, chainOf(length - 1)] }),
     };
   },

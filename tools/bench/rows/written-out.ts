@@ -5,10 +5,10 @@ import type { KubeApi } from '../../cluster/kube-api.ts';
 import { startApiServerProfile } from '../api-server-profile.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
-import { chordOf, writtenOutCap } from '../canvases.ts';
+import { chordOf, listedMembersCap } from '../canvases.ts';
 import { cpuSeconds } from '../process-usage.ts';
 import type { Figure, Row, Values } from '../row.ts';
-import { capped, counted, noteWithCap, repeats } from '../size.ts';
+import { capped, formatCount, noteWithCap, repeats } from '../size.ts';
 
 /** The number of members of a chord, and how many such chords run one after the other. */
 interface Size {
@@ -21,7 +21,7 @@ interface Size {
 function sizesOf(options: BenchOptions): readonly Size[] {
   const size = (usual: number, times: number): Size => ({
     usual,
-    members: capped(options, usual, writtenOutCap),
+    members: capped(options, usual, listedMembersCap),
     times: repeats(options, times),
   });
   return [size(1_000, 20), size(10_000, 4)];
@@ -51,25 +51,25 @@ export const writtenOutRow: Row = {
 async function measure(bench: Bench, { usual, members, times }: Size): Promise<Values> {
   const { api, feed, namespace } = bench;
   const spec = chordOf(members);
-  const before = await usedBy(bench);
+  const before = await cpuSecondsByProcess(bench);
   for (let index = 0; index < times; index += 1) await feed.runNext('written-out', spec);
-  const after = await usedBy(bench);
+  const after = await cpuSecondsByProcess(bench);
   const path = `${collectionPath(resources.workflows, namespace.name)}?dryRun=All`;
   for (let index = 0; index < times; index += 1) {
     const metadata = { name: `written-out-dry-${members}-${index}`, namespace: namespace.name };
     await api.expect('POST', path, { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata, spec });
   }
   const post = (await apiServerSeconds(api)) - (after['apiServer'] ?? 0);
-  const used = Object.entries(after).map(([whose, seconds]) => [whose, seconds - (before[whose] ?? 0)] as const);
+  const used = Object.entries(after).map(([processKey, seconds]) => [processKey, seconds - (before[processKey] ?? 0)] as const);
   return Object.fromEntries(
-    [['post', post] as const, ...used].map(([whose, seconds]) => [keyOf(whose, usual), (seconds / times) * 1000]),
+    [['post', post] as const, ...used].map(([processKey, seconds]) => [keyOf(processKey, usual), (seconds / times) * 1000]),
   );
 }
 
 function figuresOf({ usual, members }: Size, options: BenchOptions): readonly Figure[] {
-  const figure = (whose: string, whom: string): Figure => {
-    const what = `chord of ${counted(members)} written out, processor time: ${whom}`;
-    return { key: keyOf(whose, usual), what, unit: 'ms', better: 'Lower' };
+  const figure = (processKey: string, label: string): Figure => {
+    const what = `chord of ${formatCount(members)} written out, processor time: ${label}`;
+    return { key: keyOf(processKey, usual), what, unit: 'ms', better: 'Lower' };
   };
   return [
     {
@@ -77,7 +77,7 @@ function figuresOf({ usual, members }: Size, options: BenchOptions): readonly Fi
       ...noteWithCap(
         options,
         usual,
-        writtenOutCap,
+        listedMembersCap,
         'reading, pruning and validating it by the schema, without etcd and watches',
       ),
     },
@@ -88,12 +88,12 @@ function figuresOf({ usual, members }: Size, options: BenchOptions): readonly Fi
   ];
 }
 
-function keyOf(whose: string, members: number): string {
-  return `${whose}${members}`;
+function keyOf(processKey: string, members: number): string {
+  return `${processKey}${members}`;
 }
 
 /** Seconds of CPU time that each process has used so far. */
-async function usedBy({ api, operatorPid, workerPid, redis }: Bench): Promise<Values> {
+async function cpuSecondsByProcess({ api, operatorPid, workerPid, redis }: Bench): Promise<Values> {
   const cpu = await redis.info('cpu');
   const redisSeconds = [...cpu.matchAll(/^used_cpu_(?:sys|user):([\d.]+)/gm)].reduce(
     (sum, [, text]) => sum + Number(text),

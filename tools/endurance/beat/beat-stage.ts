@@ -28,7 +28,7 @@ export const keys = {
 };
 
 /** A GPU pool that has no work, and so no workers, with the beat of `shop.py`. */
-export class BeatStage {
+export class BeatDeployment {
   readonly redis: Redis;
   readonly #api: KubeApi;
 
@@ -46,7 +46,7 @@ export class BeatStage {
   }
 
   release(number: number): Promise<void> {
-    return this.#patch(POOL_PATH, { spec: { env: variablesOf(number) } });
+    return this.#patch(POOL_PATH, { spec: { env: envOf(number) } });
   }
 
   /** Restarts the beat's Deployment as `kubectl rollout restart` does. */
@@ -75,7 +75,7 @@ export class BeatStage {
   }
 }
 
-export async function openBeatStage(): Promise<BeatStage> {
+export async function deployBeat(): Promise<BeatDeployment> {
   const cluster = await openFullCluster(clusterFolder());
   const kubectl = kubectlFor(cluster);
   const operator = (await loadImages(cluster)).find(({ name }) => name === OPERATOR_IMAGE);
@@ -93,7 +93,7 @@ export async function openBeatStage(): Promise<BeatStage> {
   const data = { 'shop.py': readFileSync(join(import.meta.dirname, 'shop.py'), 'utf8') };
   const spec = {
     ...{ queues: ['default'], runtime: 'Celery', image: CELERY_APP_IMAGE, celery: { app: 'shop', beat: {} } },
-    ...{ accelerator: { count: 1 }, autoscaling: { maxReplicas: 1 }, env: variablesOf(0) },
+    ...{ accelerator: { count: 1 }, autoscaling: { maxReplicas: 1 }, env: envOf(0) },
     volumes: [{ name: 'shop', mountPath: '/shop', configMap: { name: POOL } }],
   };
   await apply(
@@ -102,10 +102,10 @@ export async function openBeatStage(): Promise<BeatStage> {
     { kind: 'TaskQueue', metadata: { name: 'default' }, spec: {} },
     { kind: 'WorkerPool', metadata: { name: POOL }, spec },
   );
-  return new BeatStage(openKubeApi(cluster.kubeconfigPath), redis);
+  return new BeatDeployment(openKubeApi(cluster.kubeconfigPath), redis);
 }
 
-function variablesOf(release: number): readonly object[] {
+function envOf(release: number): readonly object[] {
   return [
     { name: 'PYTHONPATH', value: '/shop' },
     { name: 'RELEASE', value: String(release) },

@@ -24,11 +24,11 @@ export const entries: Readonly<Record<string, EntryRule>> = {
 };
 
 /** A task gets its timestamp a moment after the scheduler has read its clock. */
-const STAMP_SECONDS = 0.5;
+const STAMP_TOLERANCE_SECONDS = 0.5;
 /** The longest time for which no pod may send: a killed pod's lease must expire, and the next pod must start. */
 const MAX_GAP_SECONDS = 50;
 
-export interface EntrySeen {
+export interface EntryObservation {
   /** The times at which its tasks were sent, in order. All times are seconds since 1970. */
   readonly times: readonly number[];
   /** A beat had seen the entry by `from`, and the last one ended after `until`. */
@@ -38,13 +38,13 @@ export interface EntrySeen {
 }
 
 /** Returns the problems with the tasks of one entry. It computes the due times itself, without Celery. */
-export function judgeEntry(rule: EntryRule, seen: EntrySeen): readonly string[] {
+export function checkEntry(rule: EntryRule, seen: EntryObservation): readonly string[] {
   const { times, shown } = seen;
   const counted = shown?.sent === times.length ? [] : [`${times.length} were sent, and ${shown?.sent} are shown`];
-  return [...counted, ...(rule.phase === undefined ? ofInterval(rule, seen) : ofCrontab(rule, seen))];
+  return [...counted, ...(rule.phase === undefined ? checkInterval(rule, seen) : checkCrontab(rule, seen))];
 }
 
-function ofCrontab({ seconds, phase = 0 }: EntryRule, { times, from, until, shown }: EntrySeen): readonly string[] {
+function checkCrontab({ seconds, phase = 0 }: EntryRule, { times, from, until, shown }: EntryObservation): readonly string[] {
   const periodOf = (time: number): number => Math.floor((time - phase) / seconds);
   const byPeriod = Map.groupBy(times, periodOf);
   const count = Math.max(0, periodOf(until - MAX_GAP_SECONDS) - periodOf(from));
@@ -58,14 +58,14 @@ function ofCrontab({ seconds, phase = 0 }: EntryRule, { times, from, until, show
 }
 
 /** Several due times within one gap become one run, and the status must show the others as missed. */
-function ofInterval({ seconds }: EntryRule, { times, from, until, shown }: EntrySeen): readonly string[] {
+function checkInterval({ seconds }: EntryRule, { times, from, until, shown }: EntryObservation): readonly string[] {
   const gaps = gapsOf(times);
   const missedWith = (slack: number): number =>
     gaps.reduce((sum, gap) => sum + Math.max(0, Math.floor((gap + slack) / seconds) - 1), 0);
-  const [minMissed, maxMissed] = [missedWith(-STAMP_SECONDS), missedWith(STAMP_SECONDS)];
+  const [minMissed, maxMissed] = [missedWith(-STAMP_TOLERANCE_SECONDS), missedWith(STAMP_TOLERANCE_SECONDS)];
   const { missed = -1 } = shown ?? {};
   return [
-    ...gaps.filter((gap) => gap < seconds - STAMP_SECONDS).map((gap) => `a run came ${gap.toFixed(1)} s after another`),
+    ...gaps.filter((gap) => gap < seconds - STAMP_TOLERANCE_SECONDS).map((gap) => `a run came ${gap.toFixed(1)} s after another`),
     ...gapsOf([from, ...times, until])
       .filter((gap) => gap > seconds + MAX_GAP_SECONDS)
       .map((gap) => `nothing was sent for ${gap.toFixed(0)} s`),

@@ -4,10 +4,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { startRabbit } from '../../../test/support/rabbitmq.ts';
 import { startRedis, type RunningRedis } from '../../../test/support/redis.ts';
 import { openTcpSwitch } from '../../../test/support/tcp-switch.ts';
-import type { Span } from './judge-calls.ts';
+import type { TimeSpan } from './judge-calls.ts';
 
 /** A broker and a result backend. Both keep their data when they are killed. */
-export interface EnduredBroker {
+export interface InterruptibleBroker {
   /** The keys of the connection Secret. `broker` and `results` are also the URLs of Celery clients. */
   readonly secret: { readonly broker: string; readonly results: string };
   /** Whether an operator that is killed may leave a message that the next one sends again. */
@@ -15,7 +15,7 @@ export interface EnduredBroker {
   /**
    * Kills the server and restarts it after `forMs`. Resolves when it is ready again, with the time span of the outage.
    */
-  interrupt(server: ServerName, forMs: number): Promise<Span>;
+  interrupt(server: ServerName, downMs: number): Promise<TimeSpan>;
   /** Breaks all connections to the broker at once. Absent where no test needs it. */
   cut?(): void;
   stop(): Promise<void>;
@@ -37,23 +37,23 @@ export function isServer(name: string): name is ServerName {
   return servers.some((server) => server === name);
 }
 
-async function startRedisBroker(): Promise<EnduredBroker> {
+async function startRedisBroker(): Promise<InterruptibleBroker> {
   const redis = await startRedis({ appendOnly: true });
   return {
     secret: { broker: redis.url, results: redis.url },
     isSentTwice: false,
-    interrupt: (_server, forMs) => interrupt(redis, forMs),
+    interrupt: (_server, downMs) => interrupt(redis, downMs),
     stop: () => redis.stop(),
   };
 }
 
-async function startRabbitBroker(): Promise<EnduredBroker> {
+async function startRabbitBroker(): Promise<InterruptibleBroker> {
   const [rabbit, redis] = await Promise.all([startRabbit(), startRedis({ appendOnly: true })]);
   const proxy = await openTcpSwitch(rabbit.port);
   return {
     secret: { broker: `amqp://guest:guest@127.0.0.1:${proxy.port}//`, results: redis.url },
     isSentTwice: true,
-    interrupt: (server, forMs) => interrupt(server === 'broker' ? rabbit : redis, forMs),
+    interrupt: (server, downMs) => interrupt(server === 'broker' ? rabbit : redis, downMs),
     cut: () => proxy.pointAt(rabbit.port),
     stop: async () => {
       proxy.close();
@@ -62,10 +62,10 @@ async function startRabbitBroker(): Promise<EnduredBroker> {
   };
 }
 
-async function interrupt(server: Pick<RunningRedis, 'kill' | 'restart'>, forMs: number): Promise<Span> {
+async function interrupt(server: Pick<RunningRedis, 'kill' | 'restart'>, downMs: number): Promise<TimeSpan> {
   const fromMs = Date.now();
   await server.kill();
-  await sleep(forMs);
+  await sleep(downMs);
   await server.restart();
   return { fromMs, toMs: Date.now() };
 }

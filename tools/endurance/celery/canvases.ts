@@ -1,6 +1,6 @@
 // Generates the random workload of the Celery endurance test: tasks, chains, groups and chords, sent by a Celery client
 // or as Workflows. Also computes each canvas's dependencies and expected result.
-import type { Chance } from '../../simulation/kernel/chance.ts';
+import type { SeededRandom } from '../../simulation/kernel/chance.ts';
 
 export interface Step {
   readonly task: 'work' | 'gather' | 'insist' | 'delegate';
@@ -41,14 +41,14 @@ export interface LoadOptions {
 }
 
 /** Generates canvases with `tasks` tasks in total, spread evenly over `lengthMs`. */
-export function canvasesOf({ tasks, lengthMs, queues, sender: only }: LoadOptions, chance: Chance): readonly Canvas[] {
+export function canvasesOf({ tasks, lengthMs, queues, sender: only }: LoadOptions, random: SeededRandom): readonly Canvas[] {
   const canvases: Canvas[] = [];
   const sent = { Client: 0, Workflow: 0 };
   while (sent.Client + sent.Workflow < tasks) {
     const sender = only ?? (sent.Client <= sent.Workflow ? 'Client' : 'Workflow');
-    const left = tasks - sent.Client - sent.Workflow;
-    const afterMs = Math.round((lengthMs * (tasks - left)) / tasks);
-    const canvas = canvasOf(`${sender === 'Client' ? 'c' : 'w'}${String(canvases.length)}`, left, queues, chance);
+    const remaining = tasks - sent.Client - sent.Workflow;
+    const afterMs = Math.round((lengthMs * (tasks - remaining)) / tasks);
+    const canvas = canvasOf(`${sender === 'Client' ? 'c' : 'w'}${String(canvases.length)}`, remaining, queues, random);
     sent[sender] += canvas.steps.length;
     canvases.push({ ...canvas, sender, afterMs });
   }
@@ -57,23 +57,23 @@ export function canvasesOf({ tasks, lengthMs, queues, sender: only }: LoadOption
 
 type Shape = Pick<Canvas, 'name' | 'kind' | 'steps'>;
 
-function canvasOf(name: string, maxSteps: number, queues: readonly string[], chance: Chance): Shape {
+function canvasOf(name: string, maxSteps: number, queues: readonly string[], random: SeededRandom): Shape {
   // At least three steps, because Celery turns a chord whose header has one task into a chain.
-  const kind = maxSteps < 3 ? 'task' : chance.pick(['task', 'task', 'chain', 'group', 'chord'] as const);
-  const size = kind === 'task' ? 1 : Math.min(maxSteps, chance.between(3, kind === 'chain' ? 6 : 20));
+  const kind = maxSteps < 3 ? 'task' : random.pick(['task', 'task', 'chain', 'group', 'chord'] as const);
+  const size = kind === 'task' ? 1 : Math.min(maxSteps, random.between(3, kind === 'chain' ? 6 : 20));
   // Half of the canvases have all their steps in one queue.
-  const only = chance.happens(0.5) ? [chance.pick(queues)] : queues;
+  const only = random.happens(0.5) ? [random.pick(queues)] : queues;
   const steps = Array.from({ length: size }, (_, index): Step => {
     const task = kind === 'chord' && index === size - 1 ? 'gather' : 'work';
     // One task in fifty runs long enough that some of them are certain to be hit by a worker's death.
-    const hold = chance.happens(0.02) ? 2_000 : chance.between(0, 60);
-    return { task, key: `${name}.${String(index)}`, queue: chance.pick(only), hold };
+    const hold = random.happens(0.02) ? 2_000 : random.between(0, 60);
+    return { task, key: `${name}.${String(index)}`, queue: random.pick(only), hold };
   });
   return { name, kind, steps };
 }
 
 /** The steps that must end before this step starts. */
-export function neededBy({ kind, steps }: Pick<Canvas, 'kind' | 'steps'>, step: Step): readonly Step[] {
+export function prerequisitesOf({ kind, steps }: Pick<Canvas, 'kind' | 'steps'>, step: Step): readonly Step[] {
   const index = steps.indexOf(step);
   if (kind === 'chain') return steps.slice(Math.max(0, index - 1), index);
   return kind === 'chord' && index === steps.length - 1 ? steps.slice(0, -1) : [];

@@ -1,10 +1,10 @@
 // Adds delayed tasks to the workload of the Celery endurance test: countdowns, retries and `self.replace`. Some are
 // long enough that their pool scales to zero while they wait.
-import type { Chance } from '../../simulation/kernel/chance.ts';
+import type { SeededRandom } from '../../simulation/kernel/chance.ts';
 import type { Canvas, Replacement, Step } from './canvases.ts';
 
 /** The queues of the pools that scale to zero, keyed by the pool's name. */
-export const seldomQueues = { 'seldom-celery': 'seldom-python', 'seldom-node': 'seldom-node' } as const;
+export const scaleToZeroQueues = { 'seldom-celery': 'seldom-python', 'seldom-node': 'seldom-node' } as const;
 
 /** Longer than a pool needs to start a pod, finish the other tasks of a wave, and scale to zero. */
 export const LONG_COUNTDOWN_MS = 45_000;
@@ -16,18 +16,18 @@ const WAVE_INTERVAL_MS = 90_000;
 const SLOW_MS = 2_000;
 
 /** The same canvases, in which some steps have a countdown, retry by themselves or replace themselves. */
-export function withDelays(canvases: readonly Canvas[], chance: Chance): readonly Canvas[] {
-  return canvases.map((canvas) => ({ ...canvas, steps: canvas.steps.map((step) => delayed(step, chance)) }));
+export function withDelays(canvases: readonly Canvas[], random: SeededRandom): readonly Canvas[] {
+  return canvases.map((canvas) => ({ ...canvas, steps: canvas.steps.map((step) => delayed(step, random)) }));
 }
 
-function delayed(plain: Step, chance: Chance): Step {
-  const wait = (): number => chance.between(50, 4_000);
-  const step = chance.happens(0.05) ? { ...plain, countdownMs: wait() } : plain;
+function delayed(plain: Step, random: SeededRandom): Step {
+  const wait = (): number => random.between(50, 4_000);
+  const step = random.happens(0.05) ? { ...plain, countdownMs: wait() } : plain;
   if (step.task !== 'work') return step;
-  if (chance.happens(0.05)) return retrying(step, Array.from({ length: chance.between(1, 3) }, wait));
+  if (random.happens(0.05)) return retrying(step, Array.from({ length: random.between(1, 3) }, wait));
   // Only Celery's tasks can replace themselves.
-  if (step.queue !== 'python' || !chance.happens(0.02)) return step;
-  return replaced(step, chance.pick(['chain', 'group'] as const), () => chance.pick(['python', 'node']));
+  if (step.queue !== 'python' || !random.happens(0.02)) return step;
+  return replaced(step, random.pick(['chain', 'group'] as const), () => random.pick(['python', 'node']));
 }
 
 function retrying(step: Step, retryAfterMs: readonly number[]): Step {
@@ -68,12 +68,12 @@ function stepIn(queue: string, key: string): Step {
 }
 
 const firstStepsOfWave: readonly ((key: string) => Step)[] = [
-  ...Object.values(seldomQueues).flatMap((queue) => [
+  ...Object.values(scaleToZeroQueues).flatMap((queue) => [
     (key: string) => ({ ...stepIn(queue, key), countdownMs: LONG_COUNTDOWN_MS }),
     (key: string) => retrying(stepIn(queue, key), [LONG_COUNTDOWN_MS, 500]),
   ]),
   ...(['chain', 'group'] as const).map((kind) => {
-    const queue = seldomQueues['seldom-celery'];
+    const queue = scaleToZeroQueues['seldom-celery'];
     return (key: string) => replaced(stepIn(queue, key), kind, () => queue);
   }),
 ];

@@ -1,11 +1,11 @@
 // The faults of the Celery endurance test: kills a container, makes a pod vanish, deletes a pod, kills the operator, or
 // cuts the connections to the broker.
 import { MAX_DEATHS } from '#core/celery/redelivery.ts';
-import type { Chance } from '../../simulation/kernel/chance.ts';
+import type { SeededRandom } from '../../simulation/kernel/chance.ts';
 import { readCalls } from './journal.ts';
 import type { EnduranceEnvironment } from './place.ts';
 
-type Kind = 'kill' | 'vanish' | 'delete' | 'operator' | 'cut';
+type FaultKind = 'kill' | 'vanish' | 'delete' | 'operator' | 'cut';
 
 /**
  * The relative frequency of each fault. After `delete` and `operator` it may take ten minutes until a lost message is
@@ -17,7 +17,7 @@ const weights = {
 } as const;
 export type FaultKinds = keyof typeof weights;
 
-const acts: Readonly<Record<Kind, (environment: EnduranceEnvironment, uid: string) => void | Promise<void>>> = {
+const injectors: Readonly<Record<FaultKind, (environment: EnduranceEnvironment, uid: string) => void | Promise<void>>> = {
   kill: ({ runner }, uid) => runner.kill(uid),
   vanish: ({ runner }, uid) => runner.delete(uid, { vanishes: true }),
   delete: ({ runner }, uid) => runner.delete(uid),
@@ -26,7 +26,7 @@ const acts: Readonly<Record<Kind, (environment: EnduranceEnvironment, uid: strin
 };
 
 /** The pods that have begun a task since their last start. A short run has no time to waste on killing the others. */
-function workingOf(environment: EnduranceEnvironment): readonly string[] {
+function workingPodsOf(environment: EnduranceEnvironment): readonly string[] {
   const text = environment.journal();
   return environment.runner.pods.filter((uid) => text.includes(` ${environment.runner.startOf(uid)} `));
 }
@@ -43,11 +43,11 @@ function hasTaskOnLastTry(environment: EnduranceEnvironment): boolean {
 /**
  * Injects one random fault, and returns its kind. Returns undefined if there is no pod, or a task is on its last try.
  */
-export async function causeFault(environment: EnduranceEnvironment, kinds: FaultKinds, chance: Chance): Promise<Kind | undefined> {
-  const uids = kinds === 'All' ? environment.runner.pods : workingOf(environment);
+export async function injectRandomFault(environment: EnduranceEnvironment, kinds: FaultKinds, random: SeededRandom): Promise<FaultKind | undefined> {
+  const uids = kinds === 'All' ? environment.runner.pods : workingPodsOf(environment);
   if (uids.length === 0 || hasTaskOnLastTry(environment)) return undefined;
   const cut = environment.broker.cut === undefined ? 0 : weights[kinds].cut;
-  const kind = chance.weighed<Kind>({ ...weights[kinds], cut });
-  await acts[kind](environment, chance.pick(uids));
+  const kind = random.pickWeighted<FaultKind>({ ...weights[kinds], cut });
+  await injectors[kind](environment, random.pick(uids));
   return kind;
 }

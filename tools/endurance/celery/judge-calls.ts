@@ -2,23 +2,23 @@
 // lost, none begins early, and every repeated execution is explained by a worker's death or an outage.
 import type { Canvas } from './canvases.ts';
 import type { Call } from './journal.ts';
-import { partsOf, type Part } from './parts.ts';
+import { expectedCallsOf, type ExpectedCall } from './parts.ts';
 
 /** A period, in milliseconds since 1970. */
-export interface Span {
+export interface TimeSpan {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-export interface SeenCalls {
+export interface ObservedCalls {
   readonly canvases: readonly Canvas[];
   readonly calls: ReadonlyMap<string, readonly Call[]>;
   /** The time at which each container start was killed. */
   readonly deaths: ReadonlyMap<string, number>;
   /** The periods in which the broker or the result backend was down, or connections were cut. */
-  readonly outages: readonly Span[];
+  readonly outages: readonly TimeSpan[];
   /** When a Celery client sent a canvas, or a Workflow was created. */
-  readonly sent: ReadonlyMap<string, Span>;
+  readonly sent: ReadonlyMap<string, TimeSpan>;
   /**
    * The times at which an operator was killed, on a broker such as RabbitMQ where it sends a message before it records
    * that. The next operator may send such a message again, and Celery's workers then run it twice.
@@ -26,7 +26,7 @@ export interface SeenCalls {
   readonly operatorDeaths: readonly number[];
 }
 
-export interface JudgedCalls {
+export interface CallsVerdict {
   readonly ended: number;
   /** The number of repeated executions that a death or an outage explains. */
   readonly explained: number;
@@ -40,46 +40,46 @@ export interface JudgedCalls {
  */
 const settledWithinMs = 5_000;
 
-type Fate = 'Ended' | 'Unsent' | 'Lost';
+type CallOutcome = 'Ended' | 'Unsent' | 'Lost';
 
 /** Each retry and each task of a replacement is checked as a separate task. */
-export function judgeCalls(seen: SeenCalls): JudgedCalls {
-  const parts = seen.canvases.flatMap(partsOf);
-  const callsOf = ({ key }: Part): readonly Call[] => seen.calls.get(key) ?? [];
-  const fates = Map.groupBy(parts, (part) => fateOf(part, seen));
-  const again = parts.flatMap((part) =>
+export function checkCalls(seen: ObservedCalls): CallsVerdict {
+  const parts = seen.canvases.flatMap(expectedCallsOf);
+  const callsOf = ({ key }: ExpectedCall): readonly Call[] => seen.calls.get(key) ?? [];
+  const outcomes = Map.groupBy(parts, (part) => outcomeOf(part, seen));
+  const repeats = parts.flatMap((part) =>
     callsOf(part)
       .slice(0, -1)
       .map((call) => ({ part, isExplained: isExplained(call, part, seen) })),
   );
-  const odd = new Set(again.flatMap(({ part, isExplained }) => (isExplained ? [] : [part])));
+  const unexplained = new Set(repeats.flatMap(({ part, isExplained }) => (isExplained ? [] : [part])));
   const early = parts.filter((part) => callsOf(part).some(({ beganMs }) => beganMs < dueMs(part, seen)));
   return {
-    ended: fates.get('Ended')?.length ?? 0,
-    explained: again.filter(({ isExplained }) => isExplained).length,
-    unsent: fates.get('Unsent')?.length ?? 0,
+    ended: outcomes.get('Ended')?.length ?? 0,
+    explained: repeats.filter(({ isExplained }) => isExplained).length,
+    unsent: outcomes.get('Unsent')?.length ?? 0,
     faults: [
-      ...[...odd].map((part) => `${part.key} was called again without a reason: ${JSON.stringify(callsOf(part))}`),
-      ...(fates.get('Lost') ?? []).map((part) => `${part.key} is lost: ${JSON.stringify(callsOf(part))}`),
+      ...[...unexplained].map((part) => `${part.key} was called again without a reason: ${JSON.stringify(callsOf(part))}`),
+      ...(outcomes.get('Lost') ?? []).map((part) => `${part.key} is lost: ${JSON.stringify(callsOf(part))}`),
       ...early.map((part) => `${part.key} began before ${dueMs(part, seen)}: ${JSON.stringify(callsOf(part))}`),
     ],
   };
 }
 
 /** The earliest time at which a call may begin. Infinity if one of its prerequisites never ended. */
-function dueMs({ canvas, needs, countdownMs }: Part, { calls, sent }: SeenCalls): number {
+function dueMs({ canvas, needs, countdownMs }: ExpectedCall, { calls, sent }: ObservedCalls): number {
   const ends = needs.map((key) => Math.min(...(calls.get(key) ?? []).map(({ endedMs = Infinity }) => endedMs)));
   return Math.max(sent.get(canvas.name)?.fromMs ?? 0, ...ends) + countdownMs;
 }
 
-function fateOf({ key, canvas, needs }: Part, { calls }: SeenCalls): Fate {
+function outcomeOf({ key, canvas, needs }: ExpectedCall, { calls }: ObservedCalls): CallOutcome {
   const hasEnded = (each: string): boolean => calls.get(each)?.some(({ endedMs }) => endedMs !== undefined) === true;
   if (hasEnded(key)) return 'Ended';
   return canvas.sender === 'Workflow' || needs.every(hasEnded) ? 'Lost' : 'Unsent';
 }
 
 /** Whether there is a legitimate reason why the task was executed again after this call. */
-function isExplained(call: Call, part: Part, seen: SeenCalls): boolean {
+function isExplained(call: Call, part: ExpectedCall, seen: ObservedCalls): boolean {
   const { start, endedMs = Infinity } = call;
   const diedMs = seen.deaths.get(start);
   if (diedMs !== undefined && diedMs <= settledMs(endedMs, seen.outages)) return true;
@@ -88,7 +88,7 @@ function isExplained(call: Call, part: Part, seen: SeenCalls): boolean {
   return wasSentTwice(part, seen) || wasCutOffFromChord(call, part, seen);
 }
 
-function wasSentByNextOperator({ beganMs }: Call, part: Part, { calls, operatorDeaths }: SeenCalls): boolean {
+function wasSentByNextOperator({ beganMs }: Call, part: ExpectedCall, { calls, operatorDeaths }: ObservedCalls): boolean {
   if (!part.queue.endsWith('python')) return false;
   const before = part.needs.flatMap((key) => calls.get(key) ?? []);
   const readyMs = Math.max(0, ...before.map(({ endedMs = 0 }) => endedMs));
@@ -99,23 +99,23 @@ function wasSentByNextOperator({ beganMs }: Call, part: Part, { calls, operatorD
  * A member of a chord counts as ended only once the chord's counter has recorded it. So a duplicate that arrives after
  * a broken connection runs too.
  */
-function wasCutOffFromChord({ beganMs, endedMs = Infinity }: Call, part: Part, { outages }: SeenCalls): boolean {
+function wasCutOffFromChord({ beganMs, endedMs = Infinity }: Call, part: ExpectedCall, { outages }: ObservedCalls): boolean {
   if (!part.isInChord) return false;
   return outages.some(({ fromMs, toMs }) => fromMs <= endedMs + settledWithinMs && toMs >= beganMs - settledWithinMs);
 }
 
 /** The latest time by which the message of a task that ended at `endedMs` has been acknowledged. */
-function settledMs(endedMs: number, outages: readonly Span[]): number {
+function settledMs(endedMs: number, outages: readonly TimeSpan[]): number {
   const during = outages.find(({ fromMs, toMs }) => endedMs + settledWithinMs >= fromMs && endedMs <= toMs);
   // Celery retries with a growing back-off, so allow longer after an outage.
   return during === undefined ? endedMs + settledWithinMs : during.toMs + 4 * settledWithinMs;
 }
 
-function wasSentTwice({ canvas, needs }: Part, { calls, outages, sent }: SeenCalls): boolean {
+function wasSentTwice({ canvas, needs }: ExpectedCall, { calls, outages, sent }: ObservedCalls): boolean {
   const before = needs.map((key) => calls.get(key) ?? []);
   if (before.some(({ length }) => length > 1)) return true;
   const sending = before.flat().map(({ endedMs = 0 }) => ({ fromMs: endedMs, toMs: endedMs + settledWithinMs }));
-  const own = sent.get(canvas.name);
-  const spans = before.length === 0 && own !== undefined ? [own] : sending;
+  const canvasSent = sent.get(canvas.name);
+  const spans = before.length === 0 && canvasSent !== undefined ? [canvasSent] : sending;
   return spans.some(({ fromMs, toMs }) => outages.some((outage) => fromMs <= outage.toMs && toMs >= outage.fromMs));
 }

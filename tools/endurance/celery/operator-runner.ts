@@ -2,9 +2,9 @@
 // Deployment would.
 import { startBoundProcess, type BoundProcess } from '../../../test/support/bound-process.ts';
 import type { InstalledChart } from '../../../test/support/chart.ts';
-import { outsideEnvironment } from '../../../test/support/operator.ts';
+import { outOfClusterEnvironment } from '../../../test/support/operator.ts';
 import { REPOSITORY } from '../../cluster/folders.ts';
-import { keepOutput } from './process-output.ts';
+import { saveOutput } from './process-output.ts';
 
 export class OperatorRunner {
   readonly #chart: InstalledChart;
@@ -12,7 +12,7 @@ export class OperatorRunner {
   /** The times at which it was killed. */
   readonly deaths: number[] = [];
   #starts = 0;
-  #isOver = false;
+  #isClosed = false;
   #operator: BoundProcess;
 
   /** `logs` is a folder for its complete output. If undefined, the output is discarded. */
@@ -28,18 +28,18 @@ export class OperatorRunner {
   }
 
   async close(): Promise<void> {
-    this.#isOver = true;
+    this.#isClosed = true;
     await this.#operator.stop(0);
   }
 
   #start(): BoundProcess {
     this.#starts += 1;
     const name = `operator-${String(this.#starts)}`;
-    const env = { ...outsideEnvironment(this.#chart), KUBECONFIG: this.#chart.kubeconfigPath, ARPEGGIO_POD_NAME: name };
+    const env = { ...outOfClusterEnvironment(this.#chart), KUBECONFIG: this.#chart.kubeconfigPath, ARPEGGIO_POD_NAME: name };
     const operator = startBoundProcess([process.execPath, 'operator/main.ts'], { cwd: REPOSITORY, env });
-    keepOutput(operator, this.#logs, name);
+    saveOutput(operator, this.#logs, name);
     operator.child.once('exit', () => {
-      if (!this.#isOver) this.#operator = this.#start();
+      if (!this.#isClosed) this.#operator = this.#start();
     });
     return operator;
   }

@@ -1,9 +1,9 @@
 // Expands a canvas of the Celery endurance test into the task calls that must happen, each with its prerequisites and
 // its delay. The oracle compares them with the journal.
-import { neededBy, type Canvas, type Step } from './canvases.ts';
+import { prerequisitesOf, type Canvas, type Step } from './canvases.ts';
 
 /** One call that a canvas requires: a step, one of its retries, or a task of its replacement. */
-export interface Part {
+export interface ExpectedCall {
   /** Its key in the journal. */
   readonly key: string;
   readonly queue: string;
@@ -20,12 +20,12 @@ export interface Part {
   readonly isInChord: boolean;
 }
 
-export function partsOf(canvas: Canvas): readonly Part[] {
+export function expectedCallsOf(canvas: Canvas): readonly ExpectedCall[] {
   return canvas.steps.flatMap((step) => {
     const { key, queue, countdownMs = 0 } = step;
-    const needs = neededBy(canvas, step).flatMap(lastKeysOf);
+    const needs = prerequisitesOf(canvas, step).flatMap(lastKeysOf);
     const isInChord = canvas.kind === 'chord' && canvas.sender === 'Client';
-    const first: Part = { key, queue, canvas, origin: 'Step', needs, countdownMs, isInChord };
+    const first: ExpectedCall = { key, queue, canvas, origin: 'Step', needs, countdownMs, isInChord };
     return [first, ...retriesOf(step, first), ...replacementOf(step, first)];
   });
 }
@@ -41,19 +41,19 @@ function lastKeysOf({ key, retryAfterMs = [], replacement }: Step): readonly str
   return replacement.steps.slice(replacement.kind === 'chain' ? -1 : 0).map((step) => step.key);
 }
 
-function retriesOf({ key, retryAfterMs = [] }: Step, first: Part): readonly Part[] {
+function retriesOf({ key, retryAfterMs = [] }: Step, first: ExpectedCall): readonly ExpectedCall[] {
   return retryAfterMs.map((countdownMs, before) => ({
     ...{ ...first, key: keyOfRetry(key, before + 1), needs: [keyOfRetry(key, before)], countdownMs },
     origin: 'Retry',
   }));
 }
 
-function replacementOf({ replacement }: Step, first: Part): readonly Part[] {
+function replacementOf({ replacement }: Step, first: ExpectedCall): readonly ExpectedCall[] {
   if (replacement === undefined) return [];
   const isInChord = first.isInChord || replacement.kind === 'group';
   return replacement.steps.map((step) => {
     const { key, queue, countdownMs = 0 } = step;
-    const [before = first] = neededBy(replacement, step);
+    const [before = first] = prerequisitesOf(replacement, step);
     return { ...first, key, queue, origin: 'Replacement', needs: [before.key], countdownMs, isInChord };
   });
 }

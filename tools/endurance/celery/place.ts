@@ -9,8 +9,8 @@ import { startClusterWithChart, type ClusterWithChart } from '../../../test/supp
 import { openTestNamespace, type TestNamespace } from '../../../test/support/namespace.ts';
 import type { ApiCluster } from '../../cluster/api-level.ts';
 import { REPOSITORY } from '../../cluster/folders.ts';
-import { brokers, type BrokerName, type EnduredBroker } from './broker.ts';
-import { seldomQueues } from './delays.ts';
+import { brokers, type BrokerName, type InterruptibleBroker } from './broker.ts';
+import { scaleToZeroQueues } from './delays.ts';
 import { OperatorRunner } from './operator-runner.ts';
 import { PodRunner } from './pod-runner.ts';
 
@@ -28,7 +28,7 @@ export interface PoolSizes {
 export interface EnduranceEnvironment {
   readonly cluster: ApiCluster;
   readonly namespace: TestNamespace;
-  readonly broker: EnduredBroker;
+  readonly broker: InterruptibleBroker;
   readonly runner: PodRunner;
   readonly operator: OperatorRunner;
   /** What the tasks have written so far. */
@@ -59,7 +59,7 @@ export async function openEnvironment(options: EnvironmentOptions): Promise<Endu
   const { secret } = broker;
   const namespace = await openTestNamespace(cluster.api, NAMESPACE, secret.results, { ...secret });
   await createPools(namespace, pods, { python, older });
-  if (options.isPlain !== true) await createSeldomPools(namespace, python);
+  if (options.isPlain !== true) await createScaleToZeroPools(namespace, python);
   const journalPath = join(folder, 'journal');
   writeFileSync(journalPath, '');
   const env = {
@@ -97,8 +97,8 @@ async function createPools(
   { python, older }: { readonly python: string; readonly older: string },
 ): Promise<void> {
   for (const queue of ['python', 'node']) await namespace.create('TaskQueue', queue, {});
-  const usual = { image: 'a-process', drainTimeout: '30s' };
-  const celery = { ...usual, queues: ['python'], runtime: 'Celery' };
+  const defaults = { image: 'a-process', drainTimeout: '30s' };
+  const celery = { ...defaults, queues: ['python'], runtime: 'Celery' };
   await namespace.create('WorkerPool', 'prefork', {
     ...{ ...celery, replicas: prefork, concurrency: 2 },
     celery: { app: 'tasks', command: [python] },
@@ -107,16 +107,16 @@ async function createPools(
     ...{ ...celery, replicas: threads, concurrency: 4 },
     celery: { app: 'tasks', pool: 'threads', command: [older] },
   });
-  await namespace.create('WorkerPool', 'node', { ...usual, queues: ['node'], replicas: node, concurrency: 4 });
+  await namespace.create('WorkerPool', 'node', { ...defaults, queues: ['node'], replicas: node, concurrency: 4 });
 }
 
-async function createSeldomPools(namespace: TestNamespace, python: string): Promise<void> {
-  const usual = { image: 'a-process', drainTimeout: '30s', concurrency: 4 };
+async function createScaleToZeroPools(namespace: TestNamespace, python: string): Promise<void> {
+  const defaults = { image: 'a-process', drainTimeout: '30s', concurrency: 4 };
   const autoscaling = { maxReplicas: 1, scaleDownDelay: '2s' };
   const celery = { runtime: 'Celery', celery: { app: 'tasks', command: [python] } };
-  for (const [pool, queue] of Object.entries(seldomQueues)) {
+  for (const [pool, queue] of Object.entries(scaleToZeroQueues)) {
     await namespace.create('TaskQueue', queue, {});
     const runtime = pool === 'seldom-celery' ? celery : {};
-    await namespace.create('WorkerPool', pool, { ...usual, ...runtime, queues: [queue], autoscaling });
+    await namespace.create('WorkerPool', pool, { ...defaults, ...runtime, queues: [queue], autoscaling });
   }
 }

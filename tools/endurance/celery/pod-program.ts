@@ -40,7 +40,7 @@ export interface PodProgram {
   readonly env: Readonly<Record<string, string>>;
 }
 
-export interface PodSurroundings {
+export interface PodContext {
   /** The keys of the connection Secret. */
   readonly secret: Readonly<Record<string, string>>;
   /** The folder that takes the place of the mounted Secret. */
@@ -49,29 +49,29 @@ export interface PodSurroundings {
   readonly worker?: string | undefined;
 }
 
-const ownWorker = join(REPOSITORY, 'worker-image/main.ts');
+const defaultWorker = join(REPOSITORY, 'worker-image/main.ts');
 
 /**
  * Resolves the pod's command and its environment variables, including references to the Secret and to the pod's own
  * fields.
  */
-export function podProgram(pod: WorkerPod, surroundings: PodSurroundings): PodProgram {
+export function podProgram(pod: WorkerPod, context: PodContext): PodProgram {
   const [{ command = [], args = [], env }] = pod.spec.containers;
   // Kubernetes reads `$$` as `$`.
-  const [program = process.execPath, ...words] = [...command, ...args].map((word) => word.replaceAll('$$', '$'));
-  const variables = env.map((variable) => [variable.name, valueOf(variable, pod, surroundings)]);
-  const { worker = ownWorker } = surroundings;
+  const [program = process.execPath, ...programArgs] = [...command, ...args].map((word) => word.replaceAll('$$', '$'));
+  const variables = env.map((variable) => [variable.name, valueOf(variable, pod, context)]);
+  const { worker = defaultWorker } = context;
   return {
     // A pod of Arpeggio's worker has no command, so use the one from its image.
-    argv: [program, ...(words.length === 0 ? ['--enable-source-maps', worker] : words)],
+    argv: [program, ...(programArgs.length === 0 ? ['--enable-source-maps', worker] : programArgs)],
     env: Object.fromEntries(variables) as Record<string, string>,
   };
 }
 
-function valueOf({ value = '', valueFrom = {} }: Variable, { metadata }: WorkerPod, around: PodSurroundings): string {
+function valueOf({ value = '', valueFrom = {} }: Variable, { metadata }: WorkerPod, context: PodContext): string {
   const { secretKeyRef, fieldRef } = valueFrom;
-  if (secretKeyRef !== undefined) return around.secret[secretKeyRef.key] ?? '';
-  if (fieldRef === undefined) return value === connectionFolder ? around.connectionFolder : value;
+  if (secretKeyRef !== undefined) return context.secret[secretKeyRef.key] ?? '';
+  if (fieldRef === undefined) return value === connectionFolder ? context.connectionFolder : value;
   const fields: Readonly<Record<string, string>> = {
     'metadata.name': metadata.name,
     'metadata.uid': metadata.uid,

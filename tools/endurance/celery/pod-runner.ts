@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startBoundProcess, type BoundProcess } from '../../../test/support/bound-process.ts';
 import type { KubeApi } from '../../cluster/kube-api.ts';
-import { keepOutput } from './process-output.ts';
-import { podProgram, type PodSurroundings, type WorkerPod } from './pod-program.ts';
+import { saveOutput } from './process-output.ts';
+import { podProgram, type PodContext, type WorkerPod } from './pod-program.ts';
 
 const POLL_INTERVAL_MS = 200;
 const RESTART_AFTER_MS = 1_000;
@@ -19,10 +19,10 @@ interface RunningPod {
   process: BoundProcess;
   /** The number of starts of its container. */
   starts: number;
-  isGoing: boolean;
+  isTerminating: boolean;
 }
 
-export interface PodRunnerOptions extends PodSurroundings {
+export interface PodRunnerOptions extends PodContext {
   readonly api: KubeApi;
   readonly namespace: string;
   /** The folder in which every program starts. */
@@ -40,7 +40,7 @@ export class PodRunner {
   readonly #options: PodRunnerOptions;
   readonly #path: string;
   readonly #pods = new Map<string, RunningPod>();
-  readonly #ending = new Set<string>();
+  readonly #terminating = new Set<string>();
   readonly #deaths = new Map<string, number>();
   readonly #ended = new AbortController();
   readonly #polling: Promise<void>;
@@ -60,7 +60,7 @@ export class PodRunner {
 
   /** The UIDs of live pods. */
   get pods(): readonly string[] {
-    return [...this.#pods].flatMap(([uid, { isGoing }]) => (isGoing ? [] : [uid]));
+    return [...this.#pods].flatMap(([uid, { isTerminating }]) => (isTerminating ? [] : [uid]));
   }
 
   /** How many pods of the pool have a process, including those that are terminating. */
@@ -84,7 +84,7 @@ export class PodRunner {
     const pod = this.#pods.get(uid);
     if (pod === undefined) return;
     if (vanishes) {
-      pod.isGoing = true;
+      pod.isTerminating = true;
       killGroup(pod.process);
     }
     await this.#options.api.expect('DELETE', `${this.#path}/${pod.name}`, undefined, [404]);
@@ -102,7 +102,7 @@ export class PodRunner {
         const { items } = (await this.#options.api.expect('GET', this.#path)) as {
           readonly items: readonly WorkerPod[];
         };
-        for (const pod of items) await this.#see(pod);
+        for (const pod of items) await this.#syncPod(pod);
       } catch (error) {
         console.error(`the pods could not be read: ${String(error)}`);
       }
@@ -110,16 +110,16 @@ export class PodRunner {
     }
   }
 
-  async #see(pod: WorkerPod): Promise<void> {
+  async #syncPod(pod: WorkerPod): Promise<void> {
     const { uid, name, deletionTimestamp, labels } = pod.metadata;
     if (deletionTimestamp !== undefined) {
-      if (this.#ending.has(uid)) return;
-      this.#ending.add(uid);
-      void this.#end(pod);
+      if (this.#terminating.has(uid)) return;
+      this.#terminating.add(uid);
+      void this.#terminate(pod);
     } else if (!this.#pods.has(uid) && pod.status?.phase === 'Running') {
       await this.#patch(name, { metadata: { finalizers: [finalizer] } });
       const pool = labels['arpeggio.dev/pool'] ?? '';
-      this.#pods.set(uid, this.#start(pod, { name, pool, starts: 0, isGoing: false }));
+      this.#pods.set(uid, this.#start(pod, { name, pool, starts: 0, isTerminating: false }));
     }
   }
 
@@ -131,21 +131,21 @@ export class PodRunner {
     const variables = { ...this.#options.env, ...env, ENDURANCE_START: start };
     const process = startBoundProcess(argv, { cwd: this.#options.workdir, env: variables });
     const running = Object.assign(before, { process });
-    keepOutput(process, this.#options.logs, `${running.pool}-${start}`);
+    saveOutput(process, this.#options.logs, `${running.pool}-${start}`);
     process.child.once('exit', (code, signal) => {
-      if (running.isGoing && signal === null) return;
+      if (running.isTerminating && signal === null) return;
       this.#deaths.set(start, Date.now());
       killGroup(process);
-      if (!running.isGoing && !this.#ended.signal.aborted) void this.#startAgain(pod, running, code ?? 137);
+      if (!running.isTerminating && !this.#ended.signal.aborted) void this.#restart(pod, running, code ?? 137);
     });
     return running;
   }
 
-  async #startAgain(pod: WorkerPod, running: RunningPod, exitCode: number): Promise<void> {
+  async #restart(pod: WorkerPod, running: RunningPod, exitCode: number): Promise<void> {
     const terminated = { exitCode, reason: 'Error', finishedAt: new Date().toISOString() };
     await this.#reportStatus(running, { state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated } });
     await sleep(RESTART_AFTER_MS);
-    if (running.isGoing || this.#ended.signal.aborted) return;
+    if (running.isTerminating || this.#ended.signal.aborted) return;
     this.#start(pod, running);
     await this.#reportStatus(running, { state: { running: { startedAt: terminated.finishedAt } }, lastState: { terminated } });
   }
@@ -155,10 +155,10 @@ export class PodRunner {
     await this.#patch(`${name}/status`, { status: { containerStatuses: [worker] } });
   }
 
-  async #end({ metadata: { uid, name }, spec }: WorkerPod): Promise<void> {
+  async #terminate({ metadata: { uid, name }, spec }: WorkerPod): Promise<void> {
     const running = this.#pods.get(uid);
     if (running !== undefined) {
-      running.isGoing = true;
+      running.isTerminating = true;
       await running.process.stop(spec.terminationGracePeriodSeconds * 1_000);
     }
     // After `close`, the cluster may be gone.

@@ -6,7 +6,7 @@ import type { BoundProcess } from '../../../test/support/bound-process.ts';
  * Saves the stdout and stderr of a process of the endurance test as `<name>.log` in `folder`. Does nothing without a
  * folder.
  */
-export function keepOutput({ child }: BoundProcess, folder: string | undefined, name: string): void {
+export function saveOutput({ child }: BoundProcess, folder: string | undefined, name: string): void {
   if (folder === undefined) return;
   const file = createWriteStream(join(folder, `${name}.log`));
   child.stdout?.pipe(file, { end: false });

@@ -8,9 +8,9 @@ import { withCanvasQueue } from '../../bench/canvas-queue.ts';
 import { driveClient } from '../../bench/celery-peer.ts';
 import { poolQueueInRedis, withCeleryPool } from '../../bench/celery-pool.ts';
 import { parseOptions } from '../../bench/options.ts';
-import { Stage } from '../../bench/stage.ts';
+import { SystemsUnderTest } from '../../bench/stage.ts';
 import { installPrerequisites } from '../../test-run/prerequisites.ts';
-import { judgeGrowth, minMinutes, type Sample } from './judge-growth.ts';
+import { detectGrowth, minMinutes, type Sample } from './judge-growth.ts';
 
 const canvasQueue = 'workflows';
 /** Slow and failed runs are promoted to Workflows. The others stay CanvasRuns. */
@@ -24,14 +24,14 @@ interface Calls {
   readonly wrong: number;
 }
 
-interface Reading {
+interface MemoryReading {
   readonly minute: number;
   readonly usedBytes: number;
   readonly keys: readonly StoredKey[];
 }
 
 /** Most of `used_memory` is the same in an empty Redis, so the smaller sums show a slow leak sooner. */
-const measures: Readonly<Record<string, (reading: Reading) => Sample['bytes']>> = {
+const measures: Readonly<Record<string, (reading: MemoryReading) => Sample['bytes']>> = {
   used_memory: ({ keys, usedBytes }) => new Map([...bytesByFamily(keys), ['Redis itself', usedBytes - bytesOf(keys)]]),
   'the size of all keys': ({ keys }) => bytesByFamily(keys),
   'the size of the keys without a fixed cap': ({ keys }) => bytesByFamily(keys.filter(isUncapped)),
@@ -43,14 +43,14 @@ export async function endureMemory(minutes: number): Promise<boolean> {
   // `bench_app.py` reads it, in the client and in the worker.
   process.env['BENCH_RESULT_EXPIRES'] = String(resultExpiresSeconds);
   process.setMaxListeners(50);
-  const stage = new Stage({ ...parseOptions([]).options, chartValues }, undefined);
+  const systems = new SystemsUnderTest({ ...parseOptions([]).options, chartValues }, undefined);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
-    process.once(signal, () => void stage.stop().then(() => process.exit(130)));
+    process.once(signal, () => void systems.stop().then(() => process.exit(130)));
   try {
-    const bench = await stage.bench();
+    const bench = await systems.bench();
     return await withCeleryPool(bench, () => withCanvasQueue(bench, canvasQueue, () => load(bench, minutes), canvases));
   } finally {
-    await stage.stop();
+    await systems.stop();
   }
 }
 
@@ -59,7 +59,7 @@ async function load(bench: Bench, minutes: number): Promise<boolean> {
   // These diagnostics count towards `used_memory`, and grow when the machine is busy.
   await redis.config('SET', 'slowlog-log-slower-than', '-1', 'latency-tracking', 'no');
   const client = { options, redisUrl, queue: poolQueueInRedis, canvasQueue };
-  const [readings, clients] = [[] as Reading[], [] as Promise<Calls>[]];
+  const [readings, clients] = [[] as MemoryReading[], [] as Promise<Calls>[]];
   const beganAtMs = performance.now();
   console.log(line('minute', 'keys', 'used_memory', 'capped', 'uncapped'));
   for (let minute = 0; minute < minutes; minute += 1) {
@@ -93,25 +93,25 @@ function failedClient(error: unknown): Calls {
   return { sent: 1, wrong: 1 };
 }
 
-async function readMemory({ redis }: Bench, minute: number): Promise<Reading> {
+async function readMemory({ redis }: Bench, minute: number): Promise<MemoryReading> {
   // Read this before the inventory, whose commands fill a buffer in Redis.
   const usedBytes = Number(/^used_memory:(\d+)/m.exec(await redis.info('memory'))?.[1]);
   return { minute, usedBytes, keys: await readInventory(redis, [poolQueueInRedis, canvasQueue]) };
 }
 
-function minuteLine({ minute, usedBytes, keys }: Reading): string {
+function minuteLine({ minute, usedBytes, keys }: MemoryReading): string {
   const uncapped = bytesOf(keys.filter(isUncapped));
   return line(minute + 1, keys.length, kib(usedBytes), kib(bytesOf(keys) - uncapped), kib(uncapped));
 }
 
-function growthFaults(readings: readonly Reading[], minutes: number): readonly string[] {
+function growthFaults(readings: readonly MemoryReading[], minutes: number): readonly string[] {
   if (minutes < minMinutes) {
     console.log(`Growth was not judged: that needs --minutes ${minMinutes} or more`);
     return [];
   }
   return Object.entries(measures).flatMap(([name, measure]) => {
     const samples = readings.map((reading) => ({ minute: reading.minute, bytes: measure(reading) }));
-    const { earlierBytes, laterBytes, isGrowing, byFamily } = judgeGrowth(samples);
+    const { earlierBytes, laterBytes, isGrowing, byFamily } = detectGrowth(samples);
     const means = `${kib(earlierBytes)} in the first half after the warm-up, ${kib(laterBytes)} in the second`;
     if (!isGrowing) console.log(`✔ ${name} has stopped growing: ${means}`);
     const causes = byFamily.slice(0, 3).map(([family, bytes]) => `${family} by ${kib(bytes)}`);

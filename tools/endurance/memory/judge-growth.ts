@@ -22,7 +22,7 @@ export interface Growth {
 }
 
 /** Compares the means of the two halves of the samples after the warm-up. */
-export function judgeGrowth(samples: readonly Sample[]): Growth {
+export function detectGrowth(samples: readonly Sample[]): Growth {
   const steady = samples.filter(({ minute }) => minute >= warmUpMinutes);
   const [earlier, later] = [steady.slice(0, steady.length / 2), steady.slice(steady.length / 2)];
   const families = [...new Set(steady.flatMap(({ bytes }) => [...bytes.keys()]))];

@@ -23,7 +23,7 @@ const reconnectMs = 300;
  * Delivers notifications to connected subscribers. They may be late, repeated or lost, and missed ones are not
  * replayed.
  */
-export class HintChannel {
+export class ResultPubSub {
   readonly #timeline: Timeline;
   readonly #faults: Faults;
   readonly #redis: FakeRedis;
@@ -85,14 +85,14 @@ export class HintChannel {
 
   #send(subscriber: Subscriber, id: string, text: string): void {
     const { name } = subscriber.client;
-    if (this.#faults.strike('SubscriberCut', name) !== undefined) {
+    if (this.#faults.maybeInject('SubscriberCut', name) !== undefined) {
       this.#reconnect(subscriber);
       return;
     }
-    if (this.#faults.strike('HintLost', name) !== undefined) return;
-    const late = this.#faults.strike('HintLate', name);
+    if (this.#faults.maybeInject('HintLost', name) !== undefined) return;
+    const late = this.#faults.maybeInject('HintLate', name);
     const delayMs = this.#latencyMs + (late === undefined ? 0 : this.#faults.duration(late, 5, 8_000));
-    const times = this.#faults.strike('HintRepeated', name) === undefined ? 1 : 2;
+    const times = this.#faults.maybeInject('HintRepeated', name) === undefined ? 1 : 2;
     for (let i = 0; i < times; i += 1) {
       this.#timeline.in(delayMs * (1 + 3 * i), subscriber.client, 'hint', () => {
         if (this.#subscribers.has(subscriber)) subscriber.listener.onResult(id, text);

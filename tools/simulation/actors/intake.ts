@@ -5,9 +5,9 @@ import type { Delivery } from '#io/brokers/broker.ts';
 import type { QueryTaskLocation } from '#io/brokers/task-locations.ts';
 import { UnknownTasks } from '#worker/runtime/unknown-tasks.ts';
 import { isNewTask } from '../pools/new-tasks.ts';
-import { takeUp, type TakenUp } from './worker-judgement.ts';
+import { triageDelivery, type AcceptedMessage } from './worker-judgement.ts';
 
-export interface IntakeOptions {
+export interface MessageIntakeOptions {
   readonly isCelery: boolean;
   /** Whether the worker has the old image, which lacks the tasks that a rollout adds. */
   readonly isOld: boolean;
@@ -22,16 +22,16 @@ export interface IntakeOptions {
 
 const silentLog = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
-export class Intake {
-  readonly #options: IntakeOptions;
+export class MessageIntake {
+  readonly #options: MessageIntakeOptions;
   readonly #unknown: UnknownTasks;
   /** The functions that wake messages which wait for their eta, by task id. */
-  readonly #early = new Map<string, () => void>();
+  readonly #wakeById = new Map<string, () => void>();
 
-  constructor(options: IntakeOptions) {
+  constructor(options: MessageIntakeOptions) {
     this.#options = options;
     const { ask, nowMs } = options;
-    this.#unknown = new UnknownTasks({ ask, nowMs, log: silentLog });
+    this.#unknown = new UnknownTasks({ locateTask: ask, nowMs, log: silentLog });
   }
 
   /**
@@ -43,34 +43,34 @@ export class Intake {
     if (earlyMs <= 0) return false;
     const wake = (): void => {
       stop();
-      this.#early.delete(id);
+      this.#wakeById.delete(id);
       begin();
     };
     const stop = this.#options.timer(earlyMs, wake);
-    this.#early.set(id, wake);
+    this.#wakeById.set(id, wake);
     return true;
   }
 
   wake(ids: ReadonlySet<string>): void {
-    for (const id of ids) this.#early.get(id)?.();
+    for (const id of ids) this.#wakeById.get(id)?.();
   }
 
   /**
    * Returns undefined if the message is for other workers: it has been passed on, or is requeued when this worker
    * stops.
    */
-  async takeUp(delivery: Delivery): Promise<TakenUp | undefined> {
+  async accept(delivery: Delivery): Promise<AcceptedMessage | undefined> {
     const { isCelery, isOld, nowMs, isDraining, passOn, rest } = this.#options;
     const knows = (task: string): boolean => !isOld || !isNewTask(task);
     const placeOf = (task: string) => this.#unknown.availabilityOf(delivery, task);
     while (!isDraining()) {
-      const judged = takeUp(delivery, { isCelery, nowMs: nowMs(), knows, placeOf });
-      if ('message' in judged) return judged;
-      if ('passedOn' in judged) {
-        await passOn(delivery, judged.passedOn);
+      const decision = triageDelivery(delivery, { isCelery, nowMs: nowMs(), knows, placeOf });
+      if ('message' in decision) return decision;
+      if ('passedOn' in decision) {
+        await passOn(delivery, decision.passedOn);
         return undefined;
       }
-      await rest(judged.waitMs);
+      await rest(decision.waitMs);
     }
     return undefined;
   }

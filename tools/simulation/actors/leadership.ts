@@ -1,20 +1,20 @@
 // Defines how simulated operators become leaders, crash and pause (`LeaderElection`), and has the implementation that
 // most worlds use: the simulation appoints the leader itself, without a Lease object.
 import { Actor } from '../kernel/actor.ts';
-import type { Chance } from '../kernel/chance.ts';
-import type { Surroundings } from '../surroundings.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
+import type { WorldContext } from '../surroundings.ts';
 import type { SimulatedOperator } from './simulated-operator.ts';
 
 /** How long after a leader becomes unresponsive a standby takes over. */
 const leaseMs = 4_000;
 
 /** Chooses the leader among the simulated operators, and injects the faults that affect leaders. */
-export interface Leading {
+export interface LeaderElection {
   begin(): void;
   /** Called when an operator process has started. */
-  joined(operator: SimulatedOperator): void;
+  onOperatorStarted(operator: SimulatedOperator): void;
   /** Called when a term has begun, or has gained namespaces. */
-  began(operator: SimulatedOperator): void;
+  onTermBegan(operator: SimulatedOperator): void;
   /** Called when a term is about to end. */
   ended?(operator: SimulatedOperator): void;
   /** Kills the process. Its pod starts a new one after `restartMs`. */
@@ -24,38 +24,38 @@ export interface Leading {
   /**
    * Makes another operator the leader while the current one is healthy, so that for a time both believe that they lead.
    */
-  second(ms: number): void;
+  causeTwoLeaders(ms: number): void;
   /** How long after `stopFaults` a former leader may still believe that it leads. */
   readonly settlesInMs: number;
   /** Resumes all operators. Eventually one of them leads. */
-  calm(): void;
+  stopFaults(): void;
 }
 
 /**
  * Models the effects of a Lease: when an operator begins to lead, and when it finds out that it no longer does. Two
  * operators may lead at once for longer than the real Lease would allow.
  */
-export class Leadership implements Leading {
+export class ScriptedLeadership implements LeaderElection {
   readonly settlesInMs = 0;
-  readonly #world: Surroundings;
-  readonly #chance: Chance;
+  readonly #world: WorldContext;
+  readonly #chance: SeededRandom;
   readonly #actor = new Actor('lease');
   #leader: SimulatedOperator | undefined;
 
-  constructor(world: Surroundings) {
+  constructor(world: WorldContext) {
     this.#world = world;
     this.#chance = world.chance.split('lease');
   }
 
   begin(): void {
-    this.#give(this.#standbys()[0]);
+    this.#appoint(this.#standbys()[0]);
   }
 
-  joined(): void {
+  onOperatorStarted(): void {
     // Nothing to do: `#appoint` starts the terms.
   }
 
-  began(): void {
+  onTermBegan(): void {
     // Nothing to do: this class started the term.
   }
 
@@ -66,7 +66,7 @@ export class Leadership implements Leading {
     timeline.in(restartMs, this.#actor, `${operator.actor.name} starts again`, () => {
       const fresh = this.#world.addOperator(operator.actor.name);
       // A new process in the pod that held the Lease takes it at once.
-      if (this.#leader === operator) this.#give(fresh);
+      if (this.#leader === operator) this.#appoint(fresh);
     });
     this.#takeOverLater(operator);
   }
@@ -78,24 +78,24 @@ export class Leadership implements Leading {
     timeline.in(ms, this.#actor, `${operator.actor.name} wakes up`, () => timeline.resume(operator.actor));
   }
 
-  second(ms: number): void {
+  causeTwoLeaders(ms: number): void {
     const [next] = this.#standbys();
     const old = this.#leader;
     if (next === undefined) return;
-    this.#give(next);
-    if (old !== undefined) this.#learn(old, ms);
+    this.#appoint(next);
+    if (old !== undefined) this.#scheduleLeaseCheck(old, ms);
   }
 
-  calm(): void {
+  stopFaults(): void {
     const { timeline, operators } = this.#world;
     for (const operator of operators) {
       timeline.resume(operator.actor);
-      if (operator !== this.#leader) this.#learn(operator, 1_000);
+      if (operator !== this.#leader) this.#scheduleLeaseCheck(operator, 1_000);
     }
     timeline.in(leaseMs * 2, this.#actor, 'someone leads', () => {
       const [next] = this.#standbys();
       // Without a standby the Lease stays with the dead leader, whose pod is about to start again.
-      if (next !== undefined && (this.#leader === undefined || this.#leader.actor.isDead)) this.#give(next);
+      if (next !== undefined && (this.#leader === undefined || this.#leader.actor.isDead)) this.#appoint(next);
     });
   }
 
@@ -106,13 +106,13 @@ export class Leadership implements Leading {
       if (this.#leader !== from || from.actor.state === 'Alive') return;
       const [next] = this.#standbys();
       if (next === undefined) return;
-      this.#give(next);
+      this.#appoint(next);
       // After it resumes, the old leader notices at its next renewal.
-      if (!from.actor.isDead) this.#learn(from, this.#chance.between(0, 3_000));
+      if (!from.actor.isDead) this.#scheduleLeaseCheck(from, this.#chance.between(0, 3_000));
     });
   }
 
-  #give(operator: SimulatedOperator | undefined): void {
+  #appoint(operator: SimulatedOperator | undefined): void {
     this.#leader = operator;
     operator?.lead();
   }
@@ -121,7 +121,7 @@ export class Leadership implements Leading {
    * Schedules the operator's next check of the Lease. The event belongs to the operator, so a paused one checks only
    * after it resumes.
    */
-  #learn(operator: SimulatedOperator, ms: number): void {
+  #scheduleLeaseCheck(operator: SimulatedOperator, ms: number): void {
     this.#world.timeline.in(ms, operator.actor, 'looks at the lease', () => {
       if (this.#leader !== operator) operator.resign();
     });

@@ -3,9 +3,9 @@
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { leaseTimes } from '#operator/control/leader-election.ts';
 import { Actor } from '../kernel/actor.ts';
-import { plainGate } from '../shares/operator-gate.ts';
-import type { Surroundings } from '../surroundings.ts';
-import type { Leading } from './leadership.ts';
+import { singleLeaderElection } from '../shares/operator-gate.ts';
+import type { WorldContext } from '../surroundings.ts';
+import type { LeaderElection } from './leadership.ts';
 import type { SimulatedOperator } from './simulated-operator.ts';
 
 export const leaseName = { namespace: 'team', name: 'arpeggio-operator' } as const;
@@ -13,16 +13,16 @@ export const leaseName = { namespace: 'team', name: 'arpeggio-operator' } as con
 /**
  * The maximum time for which a holder that cannot renew, or whose Lease was deleted, may lead alongside its successor.
  */
-const mayBeTwoMs = leaseTimes.renewWithinMs + 500;
+const maxOverlapMs = leaseTimes.renewWithinMs + 500;
 
-export class LeaseLeadership implements Leading {
-  readonly #world: Surroundings;
+export class LeaseLeadership implements LeaderElection {
+  readonly #world: WorldContext;
   readonly #actor = new Actor('fate');
   #processes = 0;
   /** For each operator, when it last began to lead or resumed from a pause. */
   readonly #awakeSinceMs = new Map<SimulatedOperator, number>();
 
-  constructor(world: Surroundings) {
+  constructor(world: WorldContext) {
     this.#world = world;
   }
 
@@ -30,17 +30,17 @@ export class LeaseLeadership implements Leading {
     // Nothing to do: the operators compete for the Lease themselves.
   }
 
-  joined(operator: SimulatedOperator): void {
+  onOperatorStarted(operator: SimulatedOperator): void {
     this.#processes += 1;
-    operator.contend(plainGate(leaseName, `${operator.actor.name}_${this.#processes}`));
+    operator.contend(singleLeaderElection(leaseName, `${operator.actor.name}_${this.#processes}`));
   }
 
-  began(operator: SimulatedOperator): void {
-    this.#noticeFrom(operator);
+  onTermBegan(operator: SimulatedOperator): void {
+    this.#scheduleCheck(operator);
   }
 
   get settlesInMs(): number {
-    return mayBeTwoMs;
+    return maxOverlapMs;
   }
 
   crash(operator: SimulatedOperator, restartMs: number): void {
@@ -58,11 +58,11 @@ export class LeaseLeadership implements Leading {
   }
 
   /** Deletes the Lease. The first operator that asks gets it, before the previous holder has noticed. */
-  second(): void {
+  causeTwoLeaders(): void {
     this.#world.api.handle({ method: 'DELETE', path: objectPath(resources.leases, leaseName) });
   }
 
-  calm(): void {
+  stopFaults(): void {
     for (const operator of this.#world.operators) this.#wake(operator);
   }
 
@@ -70,24 +70,24 @@ export class LeaseLeadership implements Leading {
     const { timeline } = this.#world;
     if (operator.actor.state !== 'Paused') return;
     timeline.resume(operator.actor);
-    this.#noticeFrom(operator);
+    this.#scheduleCheck(operator);
   }
 
   /** Starts the time in which the operator must notice another leader, and checks P9 when it is over. */
-  #noticeFrom(operator: SimulatedOperator): void {
+  #scheduleCheck(operator: SimulatedOperator): void {
     const { timeline } = this.#world;
     this.#awakeSinceMs.set(operator, timeline.nowMs);
-    timeline.in(mayBeTwoMs, this.#actor, 'one leads', () => this.#judge());
+    timeline.in(maxOverlapMs, this.#actor, 'one leads', () => this.#checkSingleLeader());
   }
 
-  #judge(): void {
+  #checkSingleLeader(): void {
     const { oracle, operators, timeline } = this.#world;
-    const latestMs = timeline.nowMs - mayBeTwoMs;
+    const latestMs = timeline.nowMs - maxOverlapMs;
     const leading = operators.filter((each) => {
       const sinceMs = this.#awakeSinceMs.get(each) ?? -Infinity;
       return each.isLeading && each.actor.state === 'Alive' && sinceMs <= latestMs;
     });
     const [one, other] = leading;
-    oracle.hold('P9', other === undefined, () => `${one?.actor.name} and ${other?.actor.name} lead at once`);
+    oracle.assert('P9', other === undefined, () => `${one?.actor.name} and ${other?.actor.name} lead at once`);
   }
 }

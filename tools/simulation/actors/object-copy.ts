@@ -6,7 +6,7 @@ import { keyOf } from '#io/kube/object.ts';
  * Replaces a reflector (a watch cache) for Kubernetes objects that rarely change. It watches no API server: the
  * simulation puts changes into it directly, after a delay.
  */
-export class ObjectCopy<T extends KubeObject> {
+export class FakeWatchCache<T extends KubeObject> {
   readonly #store: ObjectStore<T>;
   readonly #listeners = new Set<(change: Change<T>) => void>();
   readonly #listenersToAll = new Set<(change: Change<T>) => void>();

@@ -5,39 +5,39 @@ import type { KubeEventInput } from '#io/kube/event-recorder.ts';
 import type { Lease } from '#io/kube/lease.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import type { Faults } from '../kernel/faults.ts';
 import type { LinkOptions, Server } from '../kernel/link.ts';
 import type { Timeline } from '../kernel/timeline.ts';
 import type { PoolPorts } from '../pools/pool-ports.ts';
 import type { FakeApiServer } from '../servers/fake-api-server.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
-import type { StoreWitness } from '../servers/redis-ports.ts';
-import type { HintChannel } from './hint-channel.ts';
+import type { RunStoreObserver } from '../servers/redis-ports.ts';
+import type { ResultPubSub } from './hint-channel.ts';
 
 /**
  * What the simulated world provides to an operator process: virtual time, fault injection, the fake servers, and hooks
  * for the checkers and for planted bugs.
  */
-export interface OperatorSurroundings {
+export interface OperatorContext {
   readonly timeline: Timeline;
   readonly faults: Faults;
-  readonly chance: Chance;
+  readonly chance: SeededRandom;
   readonly namespace: string;
   readonly home: FakeRedis;
   readonly broker: FakeRedis;
-  readonly hints: HintChannel;
+  readonly hints: ResultPubSub;
   readonly api: FakeApiServer;
   readonly apiServer: Server;
   readonly latencyMs: number;
   readonly showResults: boolean;
   readonly clockOffsetMs: number;
   readonly effects: LinkOptions['witness'];
-  readonly store: StoreWitness;
+  readonly store: RunStoreObserver;
   readonly log: Log;
   readonly onKubeEvent: (event: KubeEventInput) => void;
   /** Called when a term begins or gains namespaces. The next hook is called before it ends. */
-  readonly began: () => void;
+  readonly onTermBegan: () => void;
   readonly ended: () => void;
   /** Wraps the Lease that leader election uses, so that a planted bug can intercept it. */
   readonly lease: (lease: Lease) => Lease;
@@ -48,7 +48,7 @@ export interface OperatorSurroundings {
   /** Asks the workers which of these tasks they hold. */
   readonly ask: (ids: ReadonlySet<string>) => TaskHolders;
   /** Receives the settings that the engine is given for a run, and returns those that it actually gets. */
-  readonly asked: (settings: RunSettings) => RunSettings;
+  readonly interceptSettings: (settings: RunSettings) => RunSettings;
   /** Wraps the engine's ports, so that a planted bug can intercept them. */
   readonly ports: (ports: RunPorts) => RunPorts;
   /** Wraps the Kubernetes client in the same way. */

@@ -63,7 +63,7 @@ export class RedisOpener {
   };
 
   /** Called when a Redis goes down. Closes the clients that were connected to it. */
-  broke(): void {
+  notifyOutage(): void {
     const { timeline, actor } = this.#options;
     timeline.in(1, actor, 'connection broke', () => {
       for (const client of this.#clients) if (client.status !== 'ready') this.#end(client);
@@ -91,7 +91,7 @@ class RedisClient {
   readonly #server: FakeRedis;
   readonly #link: Link;
   #onClose: (() => void)[] = [];
-  #isOver = false;
+  #isClosed = false;
 
   constructor(server: FakeRedis, runId: string, link: Link) {
     this.#server = server;
@@ -100,7 +100,7 @@ class RedisClient {
   }
 
   get status(): 'ready' | 'end' {
-    return this.#isOver || !this.#server.isUp || this.#server.runId !== this.runId ? 'end' : 'ready';
+    return this.#isClosed || !this.#server.isUp || this.#server.runId !== this.runId ? 'end' : 'ready';
   }
 
   once(_event: 'close', listener: () => void): void {
@@ -119,11 +119,11 @@ class RedisClient {
   }
 
   disconnect(): void {
-    this.#isOver = true;
+    this.#isClosed = true;
   }
 
   closed(): void {
-    this.#isOver = true;
+    this.#isClosed = true;
     for (const listener of this.#onClose.splice(0)) listener();
   }
 }

@@ -1,33 +1,33 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeResultMeta, statusOf } from '#core/celery/result-meta.ts';
 import { Actor } from '../kernel/actor.ts';
-import { ReportJudge } from '../oracle/report-judge.ts';
-import type { Surroundings } from '../surroundings.ts';
+import { ProgressChecker } from '../oracle/report-judge.ts';
+import type { WorldContext } from '../surroundings.ts';
 
 const reportIntervalMs = 5_000;
-const running: ReadonlySet<string | undefined> = new Set(['STARTED', 'PROGRESS']);
+const runningStates: ReadonlySet<string | undefined> = new Set(['STARTED', 'PROGRESS']);
 
 /**
  * Makes every running task of a simulated world report its progress every five seconds, as Celery's `update_state`
  * does. Each time, a checker verifies that earlier reports have reached the Workflow's status.
  */
-export class ReportingTasks {
-  readonly #world: Surroundings;
-  readonly #judge: ReportJudge;
+export class ProgressReporter {
+  readonly #world: WorldContext;
+  readonly #checker: ProgressChecker;
   readonly #actor = new Actor('tasks');
   readonly #done = new Map<string, number>();
 
-  constructor(world: Surroundings) {
+  constructor(world: WorldContext) {
     this.#world = world;
-    this.#judge = new ReportJudge(world);
+    this.#checker = new ProgressChecker(world);
   }
 
   /** Starts a timer that repeats until the world ends. */
   begin(): void {
     this.#world.timeline.timer(reportIntervalMs, this.#actor, 'tasks tell how far they are', () => {
       const { home } = this.#world;
-      const ids = [...home.data.results.texts].flatMap(([id, text]) => (running.has(statusOf(text)) ? [id] : []));
-      this.#judge.beforeReports(ids);
+      const ids = [...home.data.results.texts].flatMap(([id, text]) => (runningStates.has(statusOf(text)) ? [id] : []));
+      this.#checker.beforeReports(ids);
       if (home.isUp) for (const id of ids) this.#reportProgress(id);
       this.begin();
     });

@@ -15,9 +15,9 @@ import type { WatchCache } from '#operator/partitions/local-partition.ts';
 import { allNamespaces, type Partition } from '#operator/partitions/partition.ts';
 import { Actor } from '../kernel/actor.ts';
 import { linkedKubeClient } from '../servers/linked-kube-client.ts';
-import type { Gate, GateParts } from '../shares/operator-gate.ts';
+import type { Election, ElectionDeps } from '../shares/operator-gate.ts';
 import { secretHosts, secretName } from './connection-secret.ts';
-import type { OperatorSurroundings } from './operator-surroundings.ts';
+import type { OperatorContext } from './operator-surroundings.ts';
 import { SimulatedPorts } from './simulated-ports.ts';
 import { ignoringInjectedKinds, InjectedObjects } from './told-objects.ts';
 
@@ -37,35 +37,35 @@ export class SimulatedOperator {
   readonly injected: InjectedObjects | undefined;
   /** Undefined while it does not lead. */
   term: TermFacts | undefined;
-  readonly #around: OperatorSurroundings;
+  readonly #context: OperatorContext;
   readonly #client: KubeClient;
   readonly #timers: Timers;
   readonly #nowMs: () => number;
   readonly #ports: SimulatedPorts;
   readonly #events: EventRecorder;
-  #copies: { readonly reflectors: Reflectors; readonly synced: Promise<unknown> } | undefined;
-  #working: Partition | undefined;
-  #gate: Promise<void> | undefined;
+  #caches: { readonly reflectors: Reflectors; readonly synced: Promise<unknown> } | undefined;
+  #activePartition: Partition | undefined;
+  #election: Promise<void> | undefined;
   readonly #stopping = new AbortController();
   /** Ends the term that `lead` began. */
   #scriptedTerm: AbortController | undefined;
   /** Whether no other operator can hold the Lease. Always true without real leader election. */
   #isCertain: () => boolean = () => true;
 
-  constructor(name: string, around: OperatorSurroundings) {
-    const { timeline, faults, chance, api, apiServer, latencyMs, clockOffsetMs, log, onKubeEvent: noted } = around;
+  constructor(name: string, context: OperatorContext) {
+    const { timeline, faults, chance, api, apiServer, latencyMs, clockOffsetMs, log, onKubeEvent: noted } = context;
     this.actor = new Actor(name);
-    this.#around = around;
-    this.#ports = new SimulatedPorts(this.actor, around);
+    this.#context = context;
+    this.#ports = new SimulatedPorts(this.actor, context);
     this.#timers = timeline.timersOf(this.actor, chance);
     const clock = timeline.clockOf(this.actor, clockOffsetMs);
     this.#nowMs = () => clock.nowMs();
     const linked = linkedKubeClient({
       ...{ timeline, faults, chance, api, latencyMs },
-      ...{ client: this.actor, server: apiServer, lagMs: latencyMs * 2, witness: around.effects },
+      ...{ client: this.actor, server: apiServer, lagMs: latencyMs * 2, witness: context.effects },
     });
-    this.injected = around.pool === undefined ? new InjectedObjects() : undefined;
-    this.#client = around.kube(linked);
+    this.injected = context.pool === undefined ? new InjectedObjects() : undefined;
+    this.#client = context.kube(linked);
     const newId = (): string => chance.between(0, 1e15).toString(36).padStart(13, '0');
     this.#events = new EventRecorder({ client: this.#client, instance: name, log, nowMs: this.#nowMs, newId });
     const record = this.#events.recordEvent.bind(this.#events);
@@ -76,17 +76,17 @@ export class SimulatedOperator {
   }
 
   start(): void {
-    const around = { log: this.#around.log, timers: this.#timers };
+    const common = { log: this.#context.log, timers: this.#timers };
     const { signal } = new AbortController();
     if (this.injected === undefined) {
-      this.#copies = openReflectors(this.#client, { ...around, config, signal, followsOptional: false });
+      this.#caches = openReflectors(this.#client, { ...common, config, signal, followsOptional: false });
       return;
     }
     const workflows = new Reflector<Workflow>({
-      ...{ ...around, client: this.#client, scope: { resource: resources.workflows }, namespaces: [] },
+      ...{ ...common, client: this.#client, scope: { resource: resources.workflows }, namespaces: [] },
       indexKeysOf: workflowGroups,
     });
-    this.#copies = {
+    this.#caches = {
       reflectors: { workflows, ...this.injected.copies } as unknown as Reflectors,
       synced: workflows.synced,
     };
@@ -95,7 +95,7 @@ export class SimulatedOperator {
 
   /** Whether it leads in the namespace that has the runs. */
   get isLeading(): boolean {
-    return this.term?.partition.has(this.#around.namespace) === true && !this.actor.isDead;
+    return this.term?.partition.has(this.#context.namespace) === true && !this.actor.isDead;
   }
 
   get isCertain(): boolean {
@@ -108,7 +108,7 @@ export class SimulatedOperator {
 
   /** Whether it works in the namespace, which includes the time in which its term is ending. */
   worksIn(namespace: string): boolean {
-    return this.#working?.has(namespace) === true && !this.actor.isDead;
+    return this.#activePartition?.has(namespace) === true && !this.actor.isDead;
   }
 
   /** Whether it drives the runs of a connection. */
@@ -117,39 +117,39 @@ export class SimulatedOperator {
   }
 
   /** Takes part in leader election, and runs a term whenever it is elected. */
-  contend(gate: Gate): void {
-    const { log, lease: planted, began, ended } = this.#around;
-    const { reflectors, synced } = this.#copies!;
-    const parts: GateParts = {
+  contend(gate: Election): void {
+    const { log, lease: planted, onTermBegan: began, ended } = this.#context;
+    const { reflectors, synced } = this.#caches!;
+    const parts: ElectionDeps = {
       ...{ client: this.#client, log, timers: this.#timers, planted, pod: this.actor.name, nowMs: this.#nowMs },
       copies: Object.values(reflectors) as readonly WatchCache[],
       connected: () => this.term?.connections.namespaces() ?? new Set(),
       lead: async (term, isCertain, partition) => {
         this.#isCertain = isCertain;
         if (term.aborted) return;
-        this.#working = partition;
+        this.#activePartition = partition;
         const running = this.#runTerm(term, partition, ended);
         began();
         const unsubscribe = partition.onGain(began);
         await running;
         unsubscribe();
-        this.#working = undefined;
+        this.#activePartition = undefined;
       },
     };
-    void synced.then(() => (this.#gate = gate(parts, this.#stopping.signal)));
+    void synced.then(() => (this.#election = gate(parts, this.#stopping.signal)));
   }
 
   /** Ends its work and releases the Lease. */
   async stop(): Promise<void> {
     this.#stopping.abort(new Error('the operator is stopping'));
-    await this.#gate;
+    await this.#election;
   }
 
   /** Begins a term without an election, once the watch caches have synced. */
   lead(): void {
     if (this.#scriptedTerm !== undefined) return;
     const { signal } = (this.#scriptedTerm = new AbortController());
-    void this.#copies?.synced.then(() => (signal.aborted ? undefined : this.#runTerm(signal, allNamespaces)));
+    void this.#caches?.synced.then(() => (signal.aborted ? undefined : this.#runTerm(signal, allNamespaces)));
   }
 
   /** Ends that term, because it has noticed that another operator leads. */
@@ -159,11 +159,11 @@ export class SimulatedOperator {
   }
 
   connectionBroke(): void {
-    this.#ports.opener.broke();
+    this.#ports.opener.notifyOutage();
   }
 
   #runTerm(term: AbortSignal, share: Partition, ending?: () => void): Promise<void> {
-    const { timeline, log, namespace, showResults } = this.#around;
+    const { timeline, log, namespace, showResults } = this.#context;
     if (share.has(namespace)) timeline.trace(this.actor.name, () => `leads in ${namespace}`);
     const onTerm = (facts: TermFacts | undefined): void => {
       if (facts === undefined) ending?.();
@@ -172,7 +172,7 @@ export class SimulatedOperator {
     const client = this.injected === undefined ? this.#client : ignoringInjectedKinds(this.#client, term);
     const options = {
       ...{ term, share, onTerm, log, config: { ...config, showResults }, isCertain: () => this.#isCertain() },
-      ...{ client, reflectors: this.#copies!.reflectors, events: this.#events },
+      ...{ client, reflectors: this.#caches!.reflectors, events: this.#events },
       ...{ timers: this.#timers, nowMs: this.#nowMs, ports: this.#ports.ofTerm() },
     };
     return runTerm(options, controllerSetups);

@@ -1,14 +1,14 @@
 import { resources, collectionPath, objectPath } from '#io/kube/resource.ts';
 import type { Canvas } from '../canvas/canvas.ts';
-import { withBounds } from '../canvas/random-bounds.ts';
+import { withRandomLimits } from '../canvas/random-bounds.ts';
 import { randomCanvas } from '../canvas/random-canvas.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import { stageOf } from '../oracle/ended-run.ts';
 import { WorkflowCase } from '../oracle/workflow-case.ts';
 import { queuesOf } from '../pools/queue-weights.ts';
-import { usualQueue } from '../queues.ts';
-import { namespace, type Surroundings } from '../surroundings.ts';
+import { defaultQueueName } from '../queues.ts';
+import { namespace, type WorldContext } from '../surroundings.ts';
 import { withCache, withShiftedLists } from '../canvas/random-cache.ts';
 
 /**
@@ -17,52 +17,52 @@ import { withCache, withShiftedLists } from '../canvas/random-cache.ts';
  */
 export class SimulatedUser {
   readonly actor = new Actor('user');
-  readonly #world: Surroundings;
-  readonly #chance: Chance;
-  #left = 0;
-  #shared: Canvas | undefined;
+  readonly #world: WorldContext;
+  readonly #chance: SeededRandom;
+  #pendingActions = 0;
+  #sharedCanvas: Canvas | undefined;
 
-  constructor(world: Surroundings) {
+  constructor(world: WorldContext) {
     this.#world = world;
     this.#chance = world.chance.split('user');
   }
 
   get isDone(): boolean {
-    return this.#left === 0;
+    return this.#pendingActions === 0;
   }
 
   begin(canvases?: readonly Canvas[]): void {
     const { swarm, timeline, api } = this.#world;
     const all = canvases ?? Array.from({ length: swarm.workflows }, (_, i) => this.#canvas(i));
     api.onChanged = (type, object, before) => {
-      this.#world.oracle.written(object, before, timeline.nowMs);
-      if (object.kind === 'Workflow') this.#read(type, object as unknown as Shown);
+      this.#world.oracle.onObjectWritten(object, before, timeline.nowMs);
+      if (object.kind === 'Workflow') this.#read(type, object as unknown as WorkflowObject);
     };
     all.forEach((canvas, i) => {
-      this.#left += 1;
-      const atMs = (swarm.pool?.releasesAtMs ?? 0) + (i === 0 ? 1 : this.#chance.between(1, 2_000));
+      this.#pendingActions += 1;
+      const atMs = (swarm.pool?.rolloutAtMs ?? 0) + (i === 0 ? 1 : this.#chance.between(1, 2_000));
       timeline.at(atMs, this.actor, `submits w${i}`, () => this.#submit(`w${i}`, canvas));
     });
   }
 
   #canvas(nth: number): Canvas {
     if (this.#world.swarm.isCached !== true) return this.#newCanvas(nth);
-    this.#shared ??= withCache(this.#chance, this.#newCanvas(nth));
-    return withShiftedLists(this.#shared, nth);
+    this.#sharedCanvas ??= withCache(this.#chance, this.#newCanvas(nth));
+    return withShiftedLists(this.#sharedCanvas, nth);
   }
 
   #newCanvas(nth: number): Canvas {
     const { crowd, size, isBounded = false } = this.#world.swarm;
     const priority = crowd?.[nth];
     const canvas = randomCanvas(this.#chance, priority === undefined ? size : { ...size, priority });
-    return isBounded ? withBounds(this.#chance, canvas) : canvas;
+    return isBounded ? withRandomLimits(this.#chance, canvas) : canvas;
   }
 
   #submit(name: string, canvas: Canvas): void {
     const { api, oracle, swarm, timeline } = this.#world;
     const deadlineMs = this.#chance.happens(swarm.deadlines) ? this.#chance.between(10, 20 * swarm.taskMs + 50) : 0;
     const queue = this.#queueOf(name);
-    const more = queue === usualQueue ? {} : { defaultQueue: queue };
+    const more = queue === defaultQueueName ? {} : { defaultQueue: queue };
     const cache = this.#cacheFields();
     const workflow = new WorkflowCase(canvas, {
       ...(deadlineMs === 0 ? {} : { deadline: `${deadlineMs}ms` }),
@@ -76,10 +76,10 @@ export class SimulatedUser {
     const body = `{"apiVersion":"${group}/${version}","kind":"${kind}","metadata":{"name":"${name}"},"spec":${workflow.spec}}`;
     workflow.key = `${namespace}/${name}`;
     oracle.add(workflow);
-    const answer = api.handle({ method: 'POST', path: collectionPath(resources.workflows, namespace), body });
-    if (answer.status !== 201) throw new Error(`the Workflow was refused: ${answer.body}`);
+    const response = api.handle({ method: 'POST', path: collectionPath(resources.workflows, namespace), body });
+    if (response.status !== 201) throw new Error(`the Workflow was refused: ${response.body}`);
     timeline.trace('user', () => `${name}: ${workflow.spec}`);
-    this.#left -= 1;
+    this.#pendingActions -= 1;
     if (this.#chance.happens(swarm.deletes)) this.#deleteLater(name, workflow);
     if (this.#chance.happens(swarm.cancels)) this.#cancelLater(workflow);
     if (!this.#chance.happens(swarm.suspends)) return;
@@ -96,12 +96,12 @@ export class SimulatedUser {
   /** If a pool has several queues, Workflows are assigned to them round-robin. */
   #queueOf(name: string): string {
     const queues = [...queuesOf(this.#world.swarm.pool ?? {}).keys()];
-    return queues[Number(name.slice(1)) % queues.length] ?? usualQueue;
+    return queues[Number(name.slice(1)) % queues.length] ?? defaultQueueName;
   }
 
   #cancelLater(workflow: WorkflowCase): void {
     this.#editLater(workflow, 'cancels', { cancel: true }, () => {
-      workflow.cancelAskedAtMs = this.#world.timeline.nowMs;
+      workflow.cancelRequestedAtMs = this.#world.timeline.nowMs;
     });
   }
 
@@ -109,10 +109,10 @@ export class SimulatedUser {
   #editLater(workflow: WorkflowCase, what: string, spec: object, then: () => void = () => undefined): void {
     const { timeline, swarm } = this.#world;
     const name = workflow.key.slice(namespace.length + 1);
-    this.#left += 1;
+    this.#pendingActions += 1;
     const afterMs = this.#chance.next() * swarm.taskMs * 6 + this.#chance.between(0, 50);
     timeline.in(afterMs, this.actor, `${what} ${name}`, () => {
-      this.#left -= 1;
+      this.#pendingActions -= 1;
       this.#edit(workflow, spec);
       then();
     });
@@ -123,11 +123,11 @@ export class SimulatedUser {
     const name = workflow.key.slice(namespace.length + 1);
     const body = JSON.stringify({ spec });
     const path = objectPath(resources.workflows, { namespace, name });
-    const answer = this.#world.api.handle({ method: 'PATCH', path, body, contentType: 'application/merge-patch+json' });
+    const response = this.#world.api.handle({ method: 'PATCH', path, body, contentType: 'application/merge-patch+json' });
     // A Workflow that has succeeded stays so, even if a retry is requested.
-    if (!('retryFailed' in spec) || answer.status !== 200 || workflow.finished?.state === 'Succeeded') return;
+    if (!('retryFailed' in spec) || response.status !== 200 || workflow.finished?.state === 'Succeeded') return;
     // From now on, an end counts only if its status has observed this generation.
-    workflow.retriedAtGeneration = (JSON.parse(answer.body) as Shown).metadata.generation;
+    workflow.retriedAtGeneration = (JSON.parse(response.body) as WorkflowObject).metadata.generation;
     workflow.finished = undefined;
   }
 
@@ -138,7 +138,7 @@ export class SimulatedUser {
     workflow.retryFailed += this.#chance.between(1, 2);
     const again = { retryFailed: workflow.retryFailed, cancel: null, deadline: null };
     this.#editLater(workflow, 'retries', again, () => {
-      workflow.cancelAskedAtMs = Infinity;
+      workflow.cancelRequestedAtMs = Infinity;
       // Sometimes the user requests another retry, while the first one runs or after it has succeeded.
       if (!this.#chance.happens(0.3)) return;
       workflow.retryFailed += 1;
@@ -148,21 +148,21 @@ export class SimulatedUser {
 
   #deleteLater(name: string, workflow: WorkflowCase): void {
     const { timeline, swarm, api } = this.#world;
-    this.#left += 1;
+    this.#pendingActions += 1;
     const afterMs = this.#chance.next() * swarm.taskMs * 6 + this.#chance.between(0, 50);
     timeline.in(afterMs, this.actor, `deletes ${name}`, () => {
       workflow.deletedAtMs = timeline.nowMs;
       api.handle({ method: 'DELETE', path: objectPath(resources.workflows, { namespace, name }) });
-      this.#left -= 1;
+      this.#pendingActions -= 1;
       if (!this.#chance.happens(0.6)) return;
-      this.#left += 1;
+      this.#pendingActions += 1;
       timeline.in(this.#chance.between(0, 500), this.actor, `creates ${name} again`, () =>
         this.#submit(name, this.#canvas(0)),
       );
     });
   }
 
-  #read(type: string, object: Shown): void {
+  #read(type: string, object: WorkflowObject): void {
     const { oracle, swarm } = this.#world;
     const { name, uid } = object.metadata;
     const workflow =
@@ -171,16 +171,16 @@ export class SimulatedUser {
     if (workflow === undefined) return;
     workflow.uid = uid;
     if (type === 'DELETED' || object.status === undefined) return;
-    oracle.shown(workflow, object.status, swarm.showResults);
+    oracle.onStatusWritten(workflow, object.status, swarm.showResults);
     this.#recordStatus(workflow, object.status);
   }
 
-  #recordStatus(workflow: WorkflowCase, status: NonNullable<Shown['status']>): void {
+  #recordStatus(workflow: WorkflowCase, status: NonNullable<WorkflowObject['status']>): void {
     const { timeline } = this.#world;
     const { finishedAt, state = '', progress, observedGeneration = 0 } = status;
     timeline.trace('user', () => `sees ${workflow.key}: ${state} ${progress ?? ''}`);
-    const isOfLater = state === 'Succeeded' || observedGeneration >= workflow.retriedAtGeneration;
-    if (finishedAt === undefined || !isOfLater) workflow.finished = undefined;
+    const isUpToDate = state === 'Succeeded' || observedGeneration >= workflow.retriedAtGeneration;
+    if (finishedAt === undefined || !isUpToDate) workflow.finished = undefined;
     else if (workflow.finished === undefined) {
       workflow.finished = { state, atMs: timeline.nowMs, losses: workflow.losses };
       recordEnd(workflow);
@@ -199,7 +199,7 @@ function recordEnd(workflow: WorkflowCase): void {
   if (storedAtEnd === undefined || isEnd) workflow.storedAtEnd = stored;
 }
 
-interface Shown {
+interface WorkflowObject {
   readonly metadata: { readonly name: string; readonly uid: string; readonly generation: number };
   readonly status?: {
     readonly state?: string;

@@ -7,9 +7,9 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { poolGroups, queueGroups } from '#operator/observed/object-groups.ts';
 import { canvasQueue } from '../queues.ts';
-import type { SentSwarm } from '../sent/sent-swarm.ts';
+import type { SentSwarmConfig } from '../sent/sent-swarm.ts';
 import { secretName } from './connection-secret.ts';
-import { ObjectCopy } from './object-copy.ts';
+import { FakeWatchCache } from './object-copy.ts';
 
 const injectedKinds = /\/(taskqueues|workerpools|deployments|pods|configmaps)(\/|$)/;
 const termIsOver = new KubeError('TimedOut', 'no answer came before the term was over');
@@ -17,12 +17,12 @@ const termIsOver = new KubeError('TimedOut', 'no answer came before the term was
 /** One operator's caches of queues and pools, which the world fills. */
 export class InjectedObjects {
   readonly copies = {
-    taskQueues: new ObjectCopy<TaskQueue>(queueGroups),
-    workerPools: new ObjectCopy<WorkerPool>(poolGroups),
-    deployments: new ObjectCopy(() => []),
-    pods: new ObjectCopy(() => []),
-    workflowTemplates: new ObjectCopy(() => []),
-    cronWorkflows: new ObjectCopy(() => []),
+    taskQueues: new FakeWatchCache<TaskQueue>(queueGroups),
+    workerPools: new FakeWatchCache<WorkerPool>(poolGroups),
+    deployments: new FakeWatchCache(() => []),
+    pods: new FakeWatchCache(() => []),
+    workflowTemplates: new FakeWatchCache(() => []),
+    cronWorkflows: new FakeWatchCache(() => []),
   };
 
   /** Adds a TaskQueue, and also a WorkerPool unless unmodified Celery workers serve the queue. */
@@ -33,7 +33,7 @@ export class InjectedObjects {
     if (!isCelery) this.copies.workerPools.put(pool as WorkerPool);
   }
 
-  addCanvasQueue({ workflowAfterMs, maxRunning }: SentSwarm): void {
+  addCanvasQueue({ workflowAfterMs, maxRunning }: SentSwarmConfig): void {
     const after = workflowAfterMs === undefined ? {} : { workflowAfter: `${workflowAfterMs / 1_000}s` };
     const spec = { connection: secretName.name, canvases: { ...defined({ maxRunning }), ...after } };
     this.copies.taskQueues.put(objectOf(canvasQueue, spec) as TaskQueue);

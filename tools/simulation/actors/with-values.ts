@@ -7,47 +7,47 @@ import { referenceArgumentsHeader, markKey, referenceText } from '#core/celery/l
 import { resolveReferences } from '#core/celery/list-parts.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import { missingResultsMessage } from '#core/connection/value-store-errors.ts';
-import type { Performed } from './run-message.ts';
-import type { WorkerSurroundings } from './worker-surroundings.ts';
+import type { StoredOutcome } from './run-message.ts';
+import type { WorkerContext } from './worker-surroundings.ts';
 
-type Around = Pick<WorkerSurroundings<unknown>, 'results' | 'values'>;
+type ValueStores = Pick<WorkerContext<unknown>, 'results' | 'values'>;
 
 /**
  * Runs a task with the lists to which its message refers. Puts its result into the value store if the list that it
  * joins is too long.
  */
-export function withValues(
-  around: Around,
+export function runWithLargeValues(
+  stores: ValueStores,
   message: TaskMessage,
-  run: (message: TaskMessage) => Performed,
-): Performed | Promise<Performed> {
+  run: (message: TaskMessage) => StoredOutcome,
+): StoredOutcome | Promise<StoredOutcome> {
   if (!message.headers.has(referenceArgumentsHeader) && !message.headers.has(joinHeader)) return run(message);
-  return resolveArguments(around, message).then((whole) =>
-    whole === undefined ? gone(message.id) : stored(around, message, run(whole)),
+  return resolveArguments(stores, message).then((resolved) =>
+    resolved === undefined ? valueUnavailable(message.id) : offloadResult(stores, message, run(resolved)),
   );
 }
 
 class Gone extends Error {}
 
 /** Returns the message with its references resolved, or undefined if Redis has lost results of a list. */
-async function resolveArguments({ results, values }: Around, message: TaskMessage): Promise<TaskMessage | undefined> {
+async function resolveArguments({ results, values }: ValueStores, message: TaskMessage): Promise<TaskMessage | undefined> {
   const [mark = ''] = JSON.parse(message.headers.get(referenceArgumentsHeader) ?? '[]') as readonly string[];
   const kept = async (fields: readonly string[]): Promise<readonly JsonText[]> => {
-    const texts = (await results.data.joins.kept(runOf(message), fields)).filter((text) => text !== undefined);
+    const texts = (await results.data.joins.readRetained(runOf(message), fields)).filter((text) => text !== undefined);
     if (texts.length < fields.length) throw new Gone();
     return texts;
   };
-  const whole = (text: JsonText): Promise<JsonText> =>
+  const resolve = (text: JsonText): Promise<JsonText> =>
     resolveReferences(text.replaceAll(`{"${markKey}":"${mark}",`, '{\t') as JsonText, { kept, stored: values.stored });
   try {
-    return { ...message, argsText: await whole(message.argsText), kwargsText: await whole(message.kwargsText) };
+    return { ...message, argsText: await resolve(message.argsText), kwargsText: await resolve(message.kwargsText) };
   } catch (error) {
     if (error instanceof Gone) return undefined;
     throw error;
   }
 }
 
-function gone(id: string): Performed {
+function valueUnavailable(id: string): StoredOutcome {
   const text = JSON.stringify({
     exc_type: 'ValueUnavailable',
     exc_message: [missingResultsMessage],
@@ -56,7 +56,7 @@ function gone(id: string): Performed {
   return { id, status: 'FAILURE', text };
 }
 
-async function stored({ results, values }: Around, message: TaskMessage, performed: Performed): Promise<Performed> {
+async function offloadResult({ results, values }: ValueStores, message: TaskMessage, performed: StoredOutcome): Promise<StoredOutcome> {
   const { status, text } = performed;
   const join = status === 'SUCCESS' ? joinOf(message.headers.get(joinHeader)) : undefined;
   if (join === undefined) return performed;

@@ -8,22 +8,22 @@ import { elements } from '#core/base/json-span.ts';
 import { starmapTask } from '#core/celery/map-call.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import type { Task } from '../canvas/canvas.ts';
 import { canary } from '../canvas/random-canvas.ts';
-import { retryQueue, usualQueue } from '../queues.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { DeathJudge } from '../oracle/death-judge.ts';
-import { judgeRefusal } from '../oracle/refusal-judge.ts';
+import { retryQueue, defaultQueueName } from '../queues.ts';
+import type { WorldContext } from '../surroundings.ts';
+import { PoisonChecker } from '../oracle/death-judge.ts';
+import { checkRefusal } from '../oracle/refusal-judge.ts';
 import type { Execution } from '../oracle/workflow-case.ts';
-import type { BodyEnd, Called } from './run-message.ts';
+import type { TaskOutcome, TaskInvocation } from './run-message.ts';
 import { SimulatedWorker } from './simulated-worker.ts';
-import type { KeySurroundings, SentSurroundings, WorkerSettings } from './worker-surroundings.ts';
+import type { KeyedQueueHooks, SentCanvasHooks, WorkerSettings } from './worker-surroundings.ts';
 
 type AttemptPosition = Pick<Execution, 'round' | 'step' | 'member' | 'attempt'>;
 
 /** How long after its drain timeout a worker is killed. */
-const killedAfterMs = 500;
+const killDelayMs = 500;
 
 /** Manages the pods in which workers run. */
 export interface PodOwner {
@@ -43,26 +43,26 @@ type WorkerPlacement = Pick<WorkerSettings, 'podUid' | 'queues' | 'slots' | 'pre
 
 export class WorkerFleet {
   /** Set in a world whose canvases come from a Celery client. */
-  sent: SentSurroundings | undefined;
+  sent: SentCanvasHooks | undefined;
   /** Set in a world with a keyed queue. */
-  keys: KeySurroundings | undefined;
-  readonly #world: Surroundings;
-  readonly #chance: Chance;
+  keys: KeyedQueueHooks | undefined;
+  readonly #world: WorldContext;
+  readonly #chance: SeededRandom;
   readonly #actor = new Actor('cluster');
   #workers: SimulatedWorker[] = [];
-  readonly #deaths: DeathJudge;
+  readonly #deaths: PoisonChecker;
   /** Whether a task is greedy (runs its worker out of memory), by its position in the canvas. */
   readonly #greedy = new Map<string, boolean>();
   /** The deleted pods and how each ended, as reported to the broker. */
-  readonly #gone = new Map<string, WorkerEnd>();
+  readonly #deletedPods = new Map<string, WorkerEnd>();
   #pods = 0;
   #executions = 0;
   #started = 0;
 
-  constructor(world: Surroundings) {
+  constructor(world: WorldContext) {
     this.#world = world;
     this.#chance = world.chance.split('workers');
-    this.#deaths = new DeathJudge(world);
+    this.#deaths = new PoisonChecker(world);
   }
 
   /** The tags of the unfinished tasks that live workers hold. */
@@ -77,7 +77,7 @@ export class WorkerFleet {
   start(): void {
     const { pool, workers, escalation } = this.#world.swarm;
     if (pool !== undefined) return;
-    for (let i = 0; i < workers; i += 1) this.#startPod(usualQueue);
+    for (let i = 0; i < workers; i += 1) this.#startPod(defaultQueueName);
     for (let i = 0; i < (escalation?.workers ?? 0); i += 1) this.#startPod(retryQueue);
   }
 
@@ -87,15 +87,15 @@ export class WorkerFleet {
    */
   pushed(message: string, queue: string): void {
     const { faults, timeline, broker } = this.#world;
-    for (const worker of this.#workers) worker.ring();
-    const vanishes = faults.strike('MessageVanishes', 'queue');
+    for (const worker of this.#workers) worker.wakeUp();
+    const vanishes = faults.maybeInject('MessageVanishes', 'queue');
     if (vanishes !== undefined) {
       const ids = new Set([messageId(message) ?? '']);
       timeline.in(faults.duration(vanishes, 0, 1_000), broker.actor, 'a message vanishes', () => {
         broker.change(({ broker: queues }) => queues.vanish(queue, ids));
       });
     }
-    const repeated = faults.strike('MessageRepeated', 'queue');
+    const repeated = faults.maybeInject('MessageRepeated', 'queue');
     if (repeated !== undefined) {
       timeline.in(faults.duration(repeated, 0, 1_000), broker.actor, 'a message is repeated', () => {
         broker.change(({ broker: queues }) => void queues.publish([{ queue, priority: 0, text: message }]));
@@ -107,18 +107,18 @@ export class WorkerFleet {
    * Called after the broker has lost data. Each live worker makes sure that its incarnation number is not reused, and
    * the cluster reports the deleted pods again.
    */
-  remember(): void {
+  restoreRegistrations(): void {
     const { broker } = this.#world;
     for (const { settings, n } of this.#workers) {
       broker.change(({ broker: queues }) => {
         for (let known = queues.begin(settings.podUid); known < n; known += 1) queues.begin(settings.podUid);
       });
     }
-    for (const [podUid, end] of this.#gone) broker.change(({ broker: queues }) => void queues.retire(podUid, end));
+    for (const [podUid, end] of this.#deletedPods) broker.change(({ broker: queues }) => void queues.retire(podUid, end));
   }
 
   /** Kills the workers that hang, so that all tasks end from now on. */
-  calm(): void {
+  killHungWorkers(): void {
     for (const worker of [...this.#workers]) if (worker.isHung) worker.kill();
   }
 
@@ -139,7 +139,7 @@ export class WorkerFleet {
     if (worker === undefined || worker.isDraining) return;
     timeline.trace('fate', () => `${worker.settings.podUid} is asked to go`);
     worker.drain(graceMs, () => undefined);
-    timeline.in(graceMs + killedAfterMs, this.#actor, `the grace of ${worker.settings.podUid} is over`, () =>
+    timeline.in(graceMs + killDelayMs, this.#actor, `the grace of ${worker.settings.podUid} is over`, () =>
       worker.kill(),
     );
   }
@@ -163,7 +163,7 @@ export class WorkerFleet {
       { podUid, slots, prefetch: Math.max(slots, prefetch), queues: [queue] },
       {
         ended: (dead) => this.#replace(dead),
-        lose: (uid) => this.#restoreLater(uid, 100, 'Stopped'),
+        lose: (uid) => this.#retireLater(uid, 100, 'Stopped'),
       },
     );
   }
@@ -187,19 +187,19 @@ export class WorkerFleet {
         execute: (called) => this.#executeAny(called),
         hasFailed: (id) => this.sent?.hasFailed(id) ?? this.#hasFailed(id),
         isGreedy: (id) => this.#isGreedy(id),
-        begins: (text, { message, given, isMerged = false, isRefused = false }) => {
-          judgeRefusal(this.#world, message.task, isRefused);
-          if (!isRefused && !isMerged) this.#deaths.judge(text, given !== undefined);
+        onBegin: (text, { message, given, isMerged = false, isRefused = false }) => {
+          checkRefusal(this.#world, message.task, isRefused);
+          if (!isRefused && !isMerged) this.#deaths.check(text, given !== undefined);
         },
-        broken: (violation) => this.#world.oracle.fail(violation),
+        onViolation: (violation) => this.#world.oracle.fail(violation),
         died: (dead) => {
           this.#workers = this.#workers.filter((each) => each !== dead);
           const isRemoved = (): boolean => owner.isRemoved?.(podUid) === true;
           this.#deaths.ended(dead.unfinishedTexts, dead.isDraining ? 'Asked' : 'Died', isRemoved);
-          this.#deaths.leftRecorded(dead.unacknowledgedTexts);
+          this.#deaths.endedBeforeAck(dead.unacknowledgedTexts);
           owner.ended(dead);
         },
-        thoughtDead: (living) => owner.lose(living.settings.podUid),
+        onDeclaredDead: (living) => owner.lose(living.settings.podUid),
       },
     );
     this.#workers.push(worker);
@@ -208,24 +208,24 @@ export class WorkerFleet {
   }
 
   #replace({ settings: { podUid, queues }, isDraining }: SimulatedWorker): void {
-    const [queue = usualQueue] = queues;
+    const [queue = defaultQueueName] = queues;
     // Either the container restarts in its pod, or another pod replaces it and the cluster reports this one as deleted.
-    const isSame = this.#chance.happens(0.5) && !isDraining;
-    if (!isSame) this.#restoreLater(podUid, 1_000, isDraining ? 'Stopped' : 'Died');
+    const isSamePod = this.#chance.happens(0.5) && !isDraining;
+    if (!isSamePod) this.#retireLater(podUid, 1_000, isDraining ? 'Stopped' : 'Died');
     this.#world.timeline.in(this.#chance.between(50, 3_000), this.#actor, 'a worker starts', () => {
-      if (isSame) this.#startPod(queue, podUid);
+      if (isSamePod) this.#startPod(queue, podUid);
       else this.#startPod(queue);
     });
   }
 
-  #restoreLater(podUid: string, minMs: number, end: WorkerEnd): void {
+  #retireLater(podUid: string, minMs: number, end: WorkerEnd): void {
     const { timeline, broker } = this.#world;
     timeline.in(minMs + this.#chance.between(0, 5_000), this.#actor, `${podUid} is gone`, () => {
       if (!broker.isUp) {
-        this.#restoreLater(podUid, minMs, end);
+        this.#retireLater(podUid, minMs, end);
         return;
       }
-      if (!this.#workers.some(({ settings }) => settings.podUid === podUid)) this.#gone.set(podUid, end);
+      if (!this.#workers.some(({ settings }) => settings.podUid === podUid)) this.#deletedPods.set(podUid, end);
       broker.change(({ broker: queues }) => void queues.retire(podUid, end));
     });
   }
@@ -237,21 +237,21 @@ export class WorkerFleet {
     const { run48, step, member } = decodeTaskId(id) ?? {};
     const position = run48 === undefined && this.keys !== undefined ? id : `${run48}.${step}.${member}`;
     const known = this.#greedy.get(position);
-    const isGreedy = known ?? faults.strike('TaskGreedy', position) !== undefined;
+    const isGreedy = known ?? faults.maybeInject('TaskGreedy', position) !== undefined;
     this.#greedy.set(position, isGreedy);
     return isGreedy;
   }
 
   #hasFailed(id: string): boolean {
-    const that = positionText(decodeTaskId(id));
+    const wanted = positionText(decodeTaskId(id));
     const { cases } = this.#world.oracle;
-    return cases.some(({ executions }) => executions.some((each) => !each.succeeded && positionText(each) === that));
+    return cases.some(({ executions }) => executions.some((each) => !each.succeeded && positionText(each) === wanted));
   }
 
-  #executeAny(called: Called): BodyEnd {
+  #executeAny(called: TaskInvocation): TaskOutcome {
     const { home, faults, timeline } = this.#world;
     const end = this.sent?.execute(called) ?? this.#execute(called);
-    const vanishes = faults.strike('ResultVanishes', 'results');
+    const vanishes = faults.maybeInject('ResultVanishes', 'results');
     if (vanishes !== undefined) {
       timeline.in(faults.duration(vanishes, 0, 3_000), home.actor, 'a result vanishes', () => {
         home.change(({ results }) => results.deleteLatest());
@@ -260,7 +260,7 @@ export class WorkerFleet {
     return end;
   }
 
-  #execute({ run48, key, retries, isTooLong, given, ...called }: Called): BodyEnd {
+  #execute({ run48, key, retries, isTooLong, given, ...called }: TaskInvocation): TaskOutcome {
     const { oracle, timeline } = this.#world;
     const uid = key.slice(0, key.indexOf('/'));
     const workflow = oracle.cases.find((each) => each.uid === uid);
@@ -272,7 +272,7 @@ export class WorkerFleet {
     return { end, text };
   }
 
-  #endOf(task: Task, called: Omit<Called, 'run48' | 'key'>): BodyEnd {
+  #endOf(task: Task, called: Omit<TaskInvocation, 'run48' | 'key'>): TaskOutcome {
     const { retries, isTooLong, chunk } = called;
     const { result, ownRetries = 0 } = task;
     const nth = (this.#executions += 1);
@@ -298,7 +298,7 @@ function fails({ outcomes, failsEvery = 1 }: Task, { round, attempt, member }: A
   return outcomes[Math.min(round + attempt, outcomes.length - 1)] === 'fails' && member % failsEvery === 0;
 }
 
-function batchText({ result, batched }: Task, { args: [items = ''] }: Pick<Called, 'args'>, nth: number): string {
+function batchText({ result, batched }: Task, { args: [items = ''] }: Pick<TaskInvocation, 'args'>, nth: number): string {
   const length = (elements(items)?.length ?? 0) + Number(batched === 'TooLong');
   const results = Array.from({ length }, (_, i) => `[${result}, "${canary}-${nth}.${i}"]`);
   return batched === 'NoList' ? `"${canary}"` : `[${results.join(', ')}]`;

@@ -12,30 +12,30 @@ import type { TaskMessage } from '#core/celery/task-message.ts';
 import { settle, celeryError } from '#core/execution/settle.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { triageMessage, type TriageDecision, type TriageContext } from '#worker/runtime/triage-message.ts';
-import type { BodyEnd, Performed } from './run-message.ts';
+import type { TaskOutcome, StoredOutcome } from './run-message.ts';
 
 /** A message that a worker has accepted. */
-export interface TakenUp {
+export interface AcceptedMessage {
   readonly message: TaskMessage;
   /**
    * The outcome of a task that ends without running: it is a merged duplicate, it killed too many workers, or no worker
    * knows it.
    */
-  readonly given?: BodyEnd;
+  readonly given?: TaskOutcome;
   /** Whether it fails because no worker knows its task. */
   readonly isRefused?: boolean;
   readonly isMerged?: boolean;
 }
 
 /** What a worker does with a message that it has claimed. */
-export type Judged =
-  | TakenUp
+export type IntakeDecision =
+  | AcceptedMessage
   /** It is not yet known whether other workers have the task. Check again after this time. */
   | { readonly waitMs: number }
   /** Other workers may know the task. This text goes to the back of its queue. */
   | { readonly passedOn: string };
 
-export interface WorkerMind extends Pick<TriageContext, 'placeOf'> {
+export interface WorkerTriageContext extends Pick<TriageContext, 'placeOf'> {
   /** Whether it is an unmodified Celery worker, which counts no deaths and passes no messages on. */
   readonly isCelery: boolean;
   readonly nowMs: number;
@@ -43,7 +43,7 @@ export interface WorkerMind extends Pick<TriageContext, 'placeOf'> {
 }
 
 /** Decides what to do with a message, by the rules of Arpeggio's worker. */
-export function takeUp(delivery: Delivery, { isCelery, nowMs, knows, placeOf }: WorkerMind): Judged {
+export function triageDelivery(delivery: Delivery, { isCelery, nowMs, knows, placeOf }: WorkerTriageContext): IntakeDecision {
   if (isCelery) {
     const decoded = decodeTaskMessage(delivery.text);
     if (!decoded.ok) throw new Error(`a message that no worker can read: ${decoded.error.message}`);
@@ -54,10 +54,10 @@ export function takeUp(delivery: Delivery, { isCelery, nowMs, knows, placeOf }: 
   if (received.todo === 'Bury') throw new Error(`a message that no worker can read: ${received.error.message}`);
   if (received.todo === 'Wait' && received.message.eta === null) return { waitMs: received.delayMs };
   if (received.todo === 'PassOn') return { passedOn: markUnknownTask(delivery.text, nowMs) };
-  return begun(received, nowMs);
+  return acceptedMessageOf(received, nowMs);
 }
 
-function begun(received: Exclude<TriageDecision, { todo: 'Bury' }>, nowMs: number): TakenUp {
+function acceptedMessageOf(received: Exclude<TriageDecision, { todo: 'Bury' }>, nowMs: number): AcceptedMessage {
   const { message } = received;
   if (received.todo !== 'End') return { message };
   if (received.mergedInto !== undefined) return { message, given: endOf(received, nowMs), isMerged: true };
@@ -67,20 +67,20 @@ function begun(received: Exclude<TriageDecision, { todo: 'Bury' }>, nowMs: numbe
   return ended === undefined ? { message } : { message, given: { end: 'Fails', text: ended.resultText }, isRefused };
 }
 
-function endOf({ message, outcome }: TriageDecision & { todo: 'End' }, nowMs: number): BodyEnd {
+function endOf({ message, outcome }: TriageDecision & { todo: 'End' }, nowMs: number): TaskOutcome {
   if (outcome.kind === 'Succeeded') return { end: 'Succeeds', text: outcome.resultText };
   if (outcome.kind !== 'Failed') throw new Error(`no simulated survivor ends as ${outcome.kind}`);
   return { end: 'Fails', text: settle(message, outcome, contextAt(nowMs)).ended?.resultText ?? '' };
 }
 
 /** What a worker reports to a keyed queue about a deduplicated call, before it stores the result. */
-export interface Report {
+export interface PrimaryCallReport {
   readonly header: string;
   readonly outcome: string | undefined;
 }
 
 /** Undefined unless the task is a primary call that has ended and will not be retried. */
-export function reportOf({ id, headers }: TaskMessage, { status, text }: Performed): Report | undefined {
+export function primaryCallReportOf({ id, headers }: TaskMessage, { status, text }: StoredOutcome): PrimaryCallReport | undefined {
   const header = decodeString(headers.get(uniqueHeader));
   if (header === undefined || status === 'RETRY') return undefined;
   if (status !== 'SUCCESS' && status !== 'FAILURE') return { header, outcome: undefined };
@@ -88,7 +88,7 @@ export function reportOf({ id, headers }: TaskMessage, { status, text }: Perform
 }
 
 /** The message with which a task retries itself immediately. */
-export function calledAgain(message: TaskMessage, nowMs: number): readonly Publication[] {
+export function retryPublications(message: TaskMessage, nowMs: number): readonly Publication[] {
   const outcome = { kind: 'Retried', afterSeconds: 0, maxRetries: null, isBare: false } as const;
   const { publish } = settle(message, { ...outcome, ...celeryError('Reject') }, contextAt(nowMs));
   return publish.map((draft) => ({

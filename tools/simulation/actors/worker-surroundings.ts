@@ -2,15 +2,15 @@
 // through which the checkers observe it.
 import type { ClaimVerdict } from '#core/sent-canvases/step-claim.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import type { Faults } from '../kernel/faults.ts';
 import type { LinkOptions } from '../kernel/link.ts';
 import type { Timeline } from '../kernel/timeline.ts';
 import type { Violation } from '../oracle/violation.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 import type { FakeValues } from '../servers/fake-values.ts';
-import type { BodyEnd, Called, PlainCall } from './run-message.ts';
-import type { TakenUp } from './worker-judgement.ts';
+import type { TaskOutcome, TaskInvocation, PlainCall } from './run-message.ts';
+import type { AcceptedMessage } from './worker-judgement.ts';
 
 export interface WorkerSettings {
   readonly podUid: string;
@@ -34,7 +34,7 @@ export interface WorkerSettings {
 }
 
 /** Observes what workers do with the messages of a queue that may be keyed. */
-export interface KeyWitness {
+export interface KeyedQueueObserver {
   /** Called with all messages of one claim, in order. */
   claimed(deliveries: readonly Delivery[]): void;
   /** Called when a task has run. `outcome` is what its worker reports for the duplicates of the call. */
@@ -43,49 +43,49 @@ export interface KeyWitness {
   storing(tag: string): void;
 }
 
-export interface KeySurroundings {
-  readonly witness: KeyWitness;
+export interface KeyedQueueHooks {
+  readonly witness: KeyedQueueObserver;
   /** Runs the body of a task that belongs to no run. */
-  readonly execute: (call: PlainCall) => BodyEnd;
+  readonly execute: (call: PlainCall) => TaskOutcome;
 }
 
 /** Runs the tasks of canvases that a Celery client has sent, and sees the verdicts on their claims. */
-export interface SentSurroundings {
-  execute(called: Pick<Called, 'task' | 'args' | 'given' | 'retries'>): BodyEnd;
+export interface SentCanvasHooks {
+  execute(called: Pick<TaskInvocation, 'task' | 'args' | 'given' | 'retries'>): TaskOutcome;
   /** Whether the task of this message has failed in some execution. */
   hasFailed(id: string): boolean;
   claimed(verdict: ClaimVerdict): void;
 }
 
 /** `Worker` is the type of the worker process that the callbacks receive. */
-export interface WorkerSurroundings<Worker> {
+export interface WorkerContext<Worker> {
   readonly timeline: Timeline;
   readonly faults: Faults;
-  readonly chance: Chance;
+  readonly chance: SeededRandom;
   readonly broker: FakeRedis;
   readonly results: FakeRedis;
   readonly values: FakeValues;
   readonly latencyMs: number;
   readonly witness: LinkOptions['witness'];
   /** Runs the body of a task, and returns its outcome. */
-  readonly execute: (called: Called) => BodyEnd;
+  readonly execute: (called: TaskInvocation) => TaskOutcome;
   /** Undefined in a world without a keyed queue. */
-  readonly keys: KeySurroundings | undefined;
+  readonly keys: KeyedQueueHooks | undefined;
   /** Undefined in a world without a Celery client's canvases. */
-  readonly sent: SentSurroundings | undefined;
+  readonly sent: SentCanvasHooks | undefined;
   readonly hasFailed: (id: string) => boolean;
   /** Whether the task runs its container out of memory every time. */
   readonly isGreedy: (id: string) => boolean;
   /** Called when the worker starts a task, or ends it without running it. */
-  readonly begins: (text: string, taken: TakenUp) => void;
+  readonly onBegin: (text: string, taken: AcceptedMessage) => void;
   /** Called before the worker claims messages. */
   readonly onPoll: () => void;
   /** Called for each message that it has claimed. */
   readonly claimed: (delivery: Delivery) => void;
   /** Called when it receives a message that no worker should receive. */
-  readonly broken: (violation: Violation) => void;
+  readonly onViolation: (violation: Violation) => void;
   /** Called when the process has died. The pod may start another one. */
   readonly died: (worker: Worker) => void;
   /** Called when the cluster declares the pod dead, although its worker keeps running. */
-  readonly thoughtDead: (worker: Worker) => void;
+  readonly onDeclaredDead: (worker: Worker) => void;
 }

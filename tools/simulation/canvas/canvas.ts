@@ -105,7 +105,7 @@ export interface Canvas {
 }
 
 /** The direct children of an element, in the order in which steps are numbered. */
-export function innerOf(element: Element): readonly Element[] {
+export function childrenOf(element: Element): readonly Element[] {
   switch (element.kind) {
     case 'task':
       return [];
@@ -123,7 +123,7 @@ export function everyElement({ root, finally: last }: Canvas): readonly Element[
   const found: Element[] = [];
   const walk = (element: Element): void => {
     found.push(element);
-    for (const each of innerOf(element)) walk(each);
+    for (const each of childrenOf(element)) walk(each);
     for (const each of [...element.link, ...element.linkError]) walk(each);
   };
   for (const each of [root, ...last]) walk(each);

@@ -1,15 +1,15 @@
 // Generates the worlds that test the task cache. Their Workflows share one random canvas in which most tasks have
 // `cache`, so that equal calls occur.
-import type { Chance } from '../kernel/chance.ts';
-import type { Swarm } from '../swarm.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
+import type { SwarmConfig } from '../swarm.ts';
 import type { Canvas, Element, MapElement } from './canvas.ts';
-import { withBoundedCanvases } from './random-bounds.ts';
+import { withLimitedCanvases } from './random-bounds.ts';
 
 /** Changes the configuration of a world, so that at least three Workflows share one canvas with cached tasks. */
-export function withCachedCanvases(drawn: Swarm): Swarm {
+export function withCachedCanvases(drawn: SwarmConfig): SwarmConfig {
   const workflows = Math.max(drawn.workflows, 3);
   // Worlds that had drawn a single Workflow also get `maxFailures` and `batch`.
-  const world = drawn.workflows === 1 ? withBoundedCanvases(drawn) : drawn;
+  const world = drawn.workflows === 1 ? withLimitedCanvases(drawn) : drawn;
   return {
     ...world,
     isCached: true,
@@ -20,11 +20,11 @@ export function withCachedCanvases(drawn: Swarm): Swarm {
 }
 
 /** Gives `cache` to most tasks of a canvas. Some entries expire while the world lasts. */
-export function withCache(chance: Chance, canvas: Canvas): Canvas {
+export function withCache(chance: SeededRandom, canvas: Canvas): Canvas {
   return { ...canvas, root: cached(chance, canvas.root) };
 }
 
-function cached(chance: Chance, element: Element): Element {
+function cached(chance: SeededRandom, element: Element): Element {
   const inner = (each: Element): Element => cached(chance, each);
   switch (element.kind) {
     case 'task':

@@ -1,6 +1,6 @@
 // Generates a random canvas for a simulated Workflow: nested chains, groups, chords and maps, with handlers,
 // conditions, timers and scripted failures.
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import { retryQueue } from '../queues.ts';
 import type { Argument, Canvas, Element, MapElement, Retry, Task, When } from './canvas.ts';
 import { randomGraph } from './random-graph.ts';
@@ -46,10 +46,10 @@ export interface CanvasSize {
 }
 
 /** Generates a canvas within the given size. */
-export function randomCanvas(chance: Chance, size: CanvasSize): Canvas {
-  const draft = new Draft(chance, size);
-  const root = draft.root();
-  const last = Array.from({ length: chance.happens(size.handlers) ? chance.between(1, 2) : 0 }, () => draft.task([]));
+export function randomCanvas(chance: SeededRandom, size: CanvasSize): Canvas {
+  const generator = new CanvasGenerator(chance, size);
+  const root = generator.root();
+  const last = Array.from({ length: chance.happens(size.handlers) ? chance.between(1, 2) : 0 }, () => generator.task([]));
   // With one item at a time, a wide map whose tasks fail at first would take longer than a world lasts.
   const more = Math.floor(size.wide / 8);
   const maxParallel = chance.happens(0.15) ? { maxParallel: chance.between(1, 2) + more } : {};
@@ -65,17 +65,17 @@ interface Scope {
   readonly hasInput: boolean;
 }
 
-class Draft {
-  readonly #chance: Chance;
+class CanvasGenerator {
+  readonly #chance: SeededRandom;
   readonly #size: CanvasSize;
   #tasks = 0;
   #names = 0;
-  #left: number;
+  #remainingTasks: number;
 
-  constructor(chance: Chance, size: CanvasSize) {
+  constructor(chance: SeededRandom, size: CanvasSize) {
     this.#chance = chance;
     this.#size = size;
-    this.#left = size.tasks;
+    this.#remainingTasks = size.tasks;
   }
 
   root(): Element {
@@ -107,7 +107,7 @@ class Draft {
       outcomes: Array.from({ length: chance.between(1, 3) }, () => (chance.happens(failing) ? 'fails' : 'succeeds')),
       result: chance.pick(values),
       ...this.#times(),
-      ...this.#bounds(),
+      ...this.#limits(),
       link: [],
       linkError: [],
     };
@@ -123,7 +123,7 @@ class Draft {
   #times(): Pick<Task, 'countdownMs' | 'etaMs' | 'retry'> {
     const chance = this.#chance;
     const { timers } = this.#size;
-    const begin = chance.happens(timers) ? chance.weighed({ countdown: 2, eta: 1 }) : undefined;
+    const begin = chance.happens(timers) ? chance.pickWeighted({ countdown: 2, eta: 1 }) : undefined;
     return {
       ...(begin === 'countdown' ? { countdownMs: chance.pick([10, 250, 3_000]) } : {}),
       ...(begin === 'eta' ? { etaMs: chance.pick([5, 700, 6_000]) + chance.between(0, 999) } : {}),
@@ -152,7 +152,7 @@ class Draft {
     return { outcomes: ['fails', this.#chance.happens(0.9) ? 'succeeds' : 'fails'], retry };
   }
 
-  #bounds(): Pick<Task, 'expires' | 'waitLimitMs' | 'timeLimitMs' | 'ownRetries'> {
+  #limits(): Pick<Task, 'expires' | 'waitLimitMs' | 'timeLimitMs' | 'ownRetries'> {
     const chance = this.#chance;
     const { bounds } = this.#size;
     const ms = (): number => chance.pick([20, 500, 5_000]) + chance.between(0, 99);
@@ -183,11 +183,11 @@ class Draft {
     const bare = { link: [], linkError: [] };
     const deeper = { ...scope, depth: scope.depth - 1 };
     const maps = scope.inMap && this.#size.graphs !== true ? 0 : this.#size.maps;
-    const isLeaf = scope.depth <= 1 || this.#left <= 1;
-    const kind = isLeaf ? 'task' : chance.weighed({ task: 3, chain: 3, group: 3, chord: 2, map: maps });
+    const isLeaf = scope.depth <= 1 || this.#remainingTasks <= 1;
+    const kind = isLeaf ? 'task' : chance.pickWeighted({ task: 3, chain: 3, group: 3, chord: 2, map: maps });
     switch (kind) {
       case 'task':
-        this.#left -= 1;
+        this.#remainingTasks -= 1;
         return this.task(scope.names);
       case 'chain':
         return { kind, members: this.#chain(deeper), ...bare };
@@ -205,7 +205,7 @@ class Draft {
 
   #map(scope: Scope): MapElement {
     const chance = this.#chance;
-    const source = chance.weighed({ list: 2, range: 2, input: scope.hasInput ? 3 : 0 });
+    const source = chance.pickWeighted({ list: 2, range: 2, input: scope.hasInput ? 3 : 0 });
     const isBare = chance.happens(0.4);
     const chunk = isBare && chance.happens(0.4) ? chance.between(1, 3) : undefined;
     const unpack = source !== 'range' && chance.happens(0.25);
@@ -213,7 +213,7 @@ class Draft {
     const each = isBare
       ? { ...this.task(scope.names), ...bare }
       : this.#element({ ...scope, inMap: true, hasInput: true });
-    this.#left -= 1;
+    this.#remainingTasks -= 1;
     return {
       kind: 'map',
       each,
@@ -250,7 +250,7 @@ class Draft {
   }
 
   #count(min: number): number {
-    return this.#chance.between(min, Math.max(min, Math.min(this.#size.width, this.#left)));
+    return this.#chance.between(min, Math.max(min, Math.min(this.#size.width, this.#remainingTasks)));
   }
 
   #argument(names: readonly string[]): Argument {

@@ -1,12 +1,12 @@
 // Generates the members of a group as a random acyclic graph of `dependsOn` edges.
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import type { Element } from './canvas.ts';
 
 /** Makes a member with a name. It may refer to `ended`, the members that it waits for, directly or through others. */
 type MakeMember = (ended: readonly string[]) => Element & { readonly name: string };
 
 /** Generates members that wait for each other. Their order in the spec differs from the order in which they can run. */
-export function randomGraph(chance: Chance, count: number, make: MakeMember): readonly Element[] {
+export function randomGraph(chance: SeededRandom, count: number, make: MakeMember): readonly Element[] {
   const members: Element[] = [];
   const ancestors = new Map<string, readonly string[]>();
   const density = chance.pick([0.3, 0.7]);

@@ -25,21 +25,21 @@ function innerText(element: Element): string {
     case 'task':
       return taskText(element);
     case 'chord':
-      return `"chord":{"header":${listText(element.header)},"body":${elementText(element.body)}${boundsText(element)}}`;
+      return `"chord":{"header":${listText(element.header)},"body":${elementText(element.body)}${limitsText(element)}}`;
     case 'map': {
       const { over, each } = element;
       const source =
         over === 'input' ? '' : typeof over === 'number' ? `,"range":${over}` : `,"over":[${over.join(',')}]`;
       const what = element.isBare === true ? innerText(each) : `"each":${elementText(each)}`;
       const chunk = element.chunk === undefined ? '' : `,"chunk":${element.chunk}`;
-      return `"map":{${what}${source}${chunk}${boundsText(element)}${element.unpack === true ? ',"unpack":true' : ''}}`;
+      return `"map":{${what}${source}${chunk}${limitsText(element)}${element.unpack === true ? ',"unpack":true' : ''}}`;
     }
     default:
-      return `"${element.kind}":${listText(element.members)}${boundsText(element)}`;
+      return `"${element.kind}":${listText(element.members)}${limitsText(element)}`;
   }
 }
 
-function boundsText({
+function limitsText({
   maxFailures,
   batch,
   maxParallel,

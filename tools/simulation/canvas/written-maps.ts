@@ -1,15 +1,15 @@
 // Hand-written canvases with maps, for the worlds and planted bugs that test `maxParallel` and the task cache.
 import type { Canvas, Element, MapElement, Task } from './canvas.ts';
 
-const alone = { link: [], linkError: [] } as const;
+const noHandlers = { link: [], linkError: [] } as const;
 
 function task(name: string, more: Partial<Task> = {}): Task {
   const call = { args: [], kwargs: '{}', immutable: false };
-  return { ...alone, ...call, kind: 'task', task: name, outcomes: ['succeeds'], result: '1', ...more };
+  return { ...noHandlers, ...call, kind: 'task', task: name, outcomes: ['succeeds'], result: '1', ...more };
 }
 
-const chain = (...members: readonly Element[]): Element => ({ ...alone, kind: 'chain', members });
-const map = (more: Pick<MapElement, 'over' | 'each' | 'maxParallel'>): Element => ({ ...alone, kind: 'map', ...more });
+const chain = (...members: readonly Element[]): Element => ({ ...noHandlers, kind: 'chain', members });
+const map = (more: Pick<MapElement, 'over' | 'each' | 'maxParallel'>): Element => ({ ...noHandlers, kind: 'map', ...more });
 const canvas = (root: Element): Canvas => ({ root, finally: [] });
 
 /** A map that takes long, and whose results are all needed at its end. */
@@ -36,7 +36,7 @@ export const equalCalls = canvas(
 export const unequalCalls = canvas(map({ over: 6, each: chain(task('load'), task('embed', { cacheMs: 3_600_000 })) }));
 
 const batches = (over: readonly number[]): Element => ({
-  ...{ ...alone, kind: 'map', over: over.map(String), isBare: true, batch: 3 },
+  ...{ ...noHandlers, kind: 'map', over: over.map(String), isBare: true, batch: 3 },
   each: task('embed', { cacheMs: 3_600_000, batched: 'Whole' }),
 });
 

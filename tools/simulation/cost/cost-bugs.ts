@@ -6,7 +6,7 @@ import { CostWriter } from '#operator/reporting/cost/cost-writer.ts';
 import { AttemptEventBatcher } from '#worker/runtime/attempt-event-batcher.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import type { PlantedBug } from '../planted-bug.ts';
-import { replaced } from '../replaced.ts';
+import { patchMethod } from '../replaced.ts';
 
 function bug(what: string, kinds: readonly FaultKind[], spoil: () => () => void): PlantedBug {
   return { what, within: 30, options: { costs: true, kinds, spoil } };
@@ -21,15 +21,15 @@ export const costBugs: Readonly<Record<string, PlantedBug>> = {
     ['RedisFull', 'AnswerLost'],
     accountsLost,
   ),
-  gapUntold: bug('a worker neither counts its batches nor says that it lost some', ['RedisFull'], gapUntold),
+  gapUntold: bug('a worker neither counts its batches nor says that it lost some', ['RedisFull'], hideLostBatches),
   neverSettled: bug('the cost of a run is not written to its status', [], () =>
-    replaced(CostWriter.prototype, 'write', () => () => Promise.resolve()),
+    patchMethod(CostWriter.prototype, 'write', () => () => Promise.resolve()),
   ),
 };
 
 function chargeTwice(): () => void {
   const begun = new WeakSet<CostAggregator>();
-  return replaced(CostAggregator.prototype, 'contextOf', (real) => {
+  return patchMethod(CostAggregator.prototype, 'contextOf', (real) => {
     return function (this: CostAggregator, namespace, kept, isBusy) {
       const accounts = kept.accounts.bind(kept);
       kept.accounts = async (pods) => {
@@ -44,7 +44,7 @@ function chargeTwice(): () => void {
 }
 
 function dropEventsOfFailedPass(): () => void {
-  return replaced(AttemptEventReader.prototype, 'take', (real) => {
+  return patchMethod(AttemptEventReader.prototype, 'take', (real) => {
     return async function (this: AttemptEventReader) {
       const pass = await real.call(this);
       return pass.isRepeated ? { ...pass, batches: [] } : pass;
@@ -53,7 +53,7 @@ function dropEventsOfFailedPass(): () => void {
 }
 
 function accountsLost(): () => void {
-  return replaced(AttemptEventReader.prototype, 'finish', (real) => {
+  return patchMethod(AttemptEventReader.prototype, 'finish', (real) => {
     return async function (this: AttemptEventReader, pass, progress, writes) {
       const sums = writes.filter(([, key]) => !String(key).endsWith(':pods'));
       return real.call(this, pass, progress, pass.isRepeated ? sums : writes);
@@ -61,8 +61,8 @@ function accountsLost(): () => void {
   });
 }
 
-function gapUntold(): () => void {
-  return replaced(AttemptEventBatcher.prototype, 'make', (real) => {
+function hideLostBatches(): () => void {
+  return patchMethod(AttemptEventBatcher.prototype, 'make', (real) => {
     return function (this: AttemptEventBatcher, ...args) {
       return real.apply(this, args).map(({ lostSinceMs: _lost, ...batch }) => ({ ...batch, serial: 0 }));
     };

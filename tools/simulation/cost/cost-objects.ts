@@ -5,25 +5,25 @@ import { selectorOfPool } from '#core/resources/worker-labels.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { collectionPath, objectPath, resources, type Resource } from '#io/kube/resource.ts';
 import { epochMs } from '../kernel/timeline.ts';
-import { usualQueue } from '../queues.ts';
+import { defaultQueueName } from '../queues.ts';
 import { namespace } from '../surroundings.ts';
-import { connectionName, type CostSurroundings } from './cost-surroundings.ts';
+import { connectionName, type CostContext } from './cost-surroundings.ts';
 
 /**
  * Creates and updates the Kubernetes objects of a world that tests cost accounting: the queue, pools, pods and
  * Workflows. In a real cluster, users, the engine and Kubernetes write them. A pod has the name of its pool.
  */
 export class CostObjects {
-  readonly #around: CostSurroundings;
+  readonly #context: CostContext;
 
-  constructor(around: CostSurroundings) {
-    this.#around = around;
-    this.#create(resources.taskQueues, { name: usualQueue }, { connection: connectionName });
+  constructor(context: CostContext) {
+    this.#context = context;
+    this.#create(resources.taskQueues, { name: defaultQueueName }, { connection: connectionName });
   }
 
   createPool({ pool, slots, gpus, gpusPerTask }: PodSize): void {
     const accelerator = gpus === 0 ? {} : { accelerator: { count: gpus, perTask: gpusPerTask } };
-    this.#create(resources.workerPools, { name: pool }, { queues: [usualQueue], concurrency: slots, ...accelerator });
+    this.#create(resources.workerPools, { name: pool }, { queues: [defaultQueueName], concurrency: slots, ...accelerator });
   }
 
   /** Creates the pod, and then assigns it to a node. Returns its UID. */
@@ -35,7 +35,7 @@ export class CostObjects {
   }
 
   deletePod(name: string): void {
-    this.#around.api.handle({ method: 'DELETE', path: objectPath(resources.pods, { namespace, name }) });
+    this.#context.api.handle({ method: 'DELETE', path: objectPath(resources.pods, { namespace, name }) });
   }
 
   beginRun(run: string): void {
@@ -49,23 +49,23 @@ export class CostObjects {
   }
 
   statusOf(run: string): WorkflowStatus {
-    const workflows = this.#around.api.objects(collectionPath(resources.workflows));
+    const workflows = this.#context.api.objects(collectionPath(resources.workflows));
     return workflows.find(({ metadata }) => metadata.name === run)!.status as WorkflowStatus;
   }
 
   get #nowText(): string {
-    return isoOf(Math.floor(epochMs + this.#around.timeline.nowMs));
+    return isoOf(Math.floor(epochMs + this.#context.timeline.nowMs));
   }
 
   #create(resource: Resource, metadata: object, spec: object): string {
     const body = JSON.stringify({ apiVersion, kind: resource.kind, metadata, spec });
-    const answer = this.#around.api.handle({ method: 'POST', path: collectionPath(resource, namespace), body });
-    return (JSON.parse(answer.body) as { readonly metadata: { readonly uid: string } }).metadata.uid;
+    const response = this.#context.api.handle({ method: 'POST', path: collectionPath(resource, namespace), body });
+    return (JSON.parse(response.body) as { readonly metadata: { readonly uid: string } }).metadata.uid;
   }
 
   #patch(resource: Resource, name: string, patch: object): void {
     const path = objectPath(resource, { namespace, name }, 'status' in patch ? 'status' : undefined);
     const contentType = 'application/merge-patch+json';
-    this.#around.api.handle({ method: 'PATCH', path, contentType, body: JSON.stringify(patch) });
+    this.#context.api.handle({ method: 'PATCH', path, contentType, body: JSON.stringify(patch) });
   }
 }

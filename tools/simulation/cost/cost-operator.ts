@@ -15,7 +15,7 @@ import { Actor } from '../kernel/actor.ts';
 import { Faults } from '../kernel/faults.ts';
 import { linkedKubeClient } from '../servers/linked-kube-client.ts';
 import { namespace } from '../surroundings.ts';
-import { connectionName, latencyMs, LinkFailure, linkToRedis, type CostSurroundings } from './cost-surroundings.ts';
+import { connectionName, latencyMs, LinkFailure, linkToRedis, type CostContext } from './cost-surroundings.ts';
 
 export interface CostOperatorOptions {
   readonly name: string;
@@ -37,15 +37,15 @@ export class CostOperator {
   watchesSinceMs = Infinity;
   /** When its latest poll of the attempt record began. */
   polledAtMs = 0;
-  readonly #around: CostSurroundings;
+  readonly #context: CostContext;
   readonly #options: CostOperatorOptions;
   readonly #listeners = new Set<(change: DepthChange) => void>();
   #reading: DepthReading | undefined;
 
-  constructor(around: CostSurroundings, options: CostOperatorOptions) {
-    [this.#around, this.#options, this.actor] = [around, options, new Actor(options.name)];
-    const { timeline, api } = around;
-    const chance = around.chance.split(`watches of ${options.name}`);
+  constructor(context: CostContext, options: CostOperatorOptions) {
+    [this.#context, this.#options, this.actor] = [context, options, new Actor(options.name)];
+    const { timeline, api } = context;
+    const chance = context.chance.split(`watches of ${options.name}`);
     // The API server has no faults here, so the operator immediately sees that a pod is created or deleted.
     const faults = new Faults({ seed: 0, strengths: new Map(), nowMs: () => timeline.nowMs });
     const server = { actor: new Actor('api'), isUp: true, incarnation: 0 };
@@ -76,7 +76,7 @@ export class CostOperator {
     readonly reflectors: Reflectors;
     readonly log: Log;
   }): Promise<void> {
-    const { timeline, redis } = this.#around;
+    const { timeline, redis } = this.#context;
     const clock = timeline.clockOf(this.actor);
     const nowMs = (): number => clock.nowMs();
     const depths = {
@@ -86,7 +86,7 @@ export class CostOperator {
     const objectless = { subscribe: () => () => undefined, sentAtMs: () => undefined };
     const { signal: term } = new AbortController();
     const costs = openCosts({ ...deps, depths, canvasRuns: objectless, nowMs }, term);
-    const results = redis.client(linkToRedis(this.#around, this.actor, this.#options.witness));
+    const results = redis.client(linkToRedis(this.#context, this.actor, this.#options.witness));
     const connection = { ref, results, settings: { resultKeyPrefix: '' } } as OpenConnection;
     const aggregator = new AttemptAggregator(connection, {
       ...{ ...deps, ...costs, term, sharedConnections: [], history: { maxRuns: 100, maxAgeMs: 3_600_000 } },
@@ -111,7 +111,7 @@ export class CostOperator {
 
   #readLeases(): void {
     const reading = { waiting: new Map(), held: new Map(), leases: this.#options.leases() };
-    this.#reading = this.#around.redis.isUp ? reading : undefined;
+    this.#reading = this.#context.redis.isUp ? reading : undefined;
     const change = { ref, queues: new Set<string>(), podUids: new Set<string>() };
     for (const listener of this.#listeners) listener(this.#reading === undefined ? change : { ...change, reading });
   }

@@ -2,10 +2,10 @@
 // what really happened, so that the checker can compare that with the charged costs.
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import type { RealPod } from '../oracle/real-costs.ts';
 import type { CostObjects } from './cost-objects.ts';
-import type { CostSurroundings } from './cost-surroundings.ts';
+import type { CostContext } from './cost-surroundings.ts';
 import { CostWorker } from './noting-worker.ts';
 
 export interface CostPodOptions {
@@ -17,9 +17,9 @@ export interface CostPodOptions {
 /** Each pod is the only one of its pool, so the totals of the pool are those of the pod. */
 export class CostPod {
   readonly real: RealPod;
-  readonly #around: CostSurroundings;
+  readonly #context: CostContext;
   readonly #options: CostPodOptions;
-  readonly #chance: Chance;
+  readonly #chance: SeededRandom;
   readonly #kubelet: Actor;
   readonly #heldFor: string;
   #uid = '';
@@ -27,11 +27,11 @@ export class CostPod {
   #starts = 0;
   #isDraining = false;
 
-  constructor(around: CostSurroundings, options: CostPodOptions) {
+  constructor(context: CostContext, options: CostPodOptions) {
     const { name, objects, liveRuns } = options;
-    const chance = around.chance.split(name);
-    [this.#around, this.#options, this.#chance, this.#kubelet] = [
-      around,
+    const chance = context.chance.split(name);
+    [this.#context, this.#options, this.#chance, this.#kubelet] = [
+      context,
       options,
       chance,
       new Actor(`kubelet-${name}`),
@@ -45,7 +45,7 @@ export class CostPod {
     this.#heldFor = chance.happens(0.3) ? chance.pick(liveRuns()) : '';
     this.real = {
       ...{ pool: name, slots, gpus, gpusPerTask, isHeld: this.#heldFor !== '', fromMs: Infinity, untilMs: Infinity },
-      ...{ attempts: [], hasLostEvents: false, openWrites: 0, bookings: [] },
+      ...{ attempts: [], hasLostEvents: false, openWrites: 0, charges: [] },
     };
     objects.createPool(this.real);
     this.#later(chance.between(1_000, 30_000), 'gets a node', () => this.#start());
@@ -57,34 +57,34 @@ export class CostPod {
 
   /** The run for which its pool currently keeps it ready (`startAhead`), or an empty string. */
   get heldFor(): string {
-    const isHeld = this.#isThere && (this.#worker?.lease.busy ?? 0) === 0;
+    const isHeld = this.#exists && (this.#worker?.lease.busy ?? 0) === 0;
     return isHeld && this.#options.liveRuns().includes(this.#heldFor) ? this.#heldFor : '';
   }
 
   /** Called every second. May kill the worker or make the pod vanish. */
-  meetFate(): void {
-    const { faults } = this.#around;
+  injectFaults(): void {
+    const { faults } = this.#context;
     if (this.#worker === undefined) return;
-    const isLost = faults.strike('PodVanishes', this.real.pool) !== undefined;
-    if (!isLost && faults.strike('WorkerDiesBeforeResult', this.real.pool) === undefined) return;
+    const isLost = faults.maybeInject('PodVanishes', this.real.pool) !== undefined;
+    if (!isLost && faults.maybeInject('WorkerDiesBeforeResult', this.real.pool) === undefined) return;
     this.#worker.kill();
     this.#worker = undefined;
-    if (isLost || this.#isDraining) this.#goLater();
+    if (isLost || this.#isDraining) this.#deleteLater();
     else this.#startWorkerLater();
   }
 
-  get #isThere(): boolean {
+  get #exists(): boolean {
     return this.real.fromMs !== Infinity && this.real.untilMs === Infinity;
   }
 
   #start(): void {
-    this.real.fromMs = this.#around.timeline.nowMs;
+    this.real.fromMs = this.#context.timeline.nowMs;
     this.#uid = this.#options.objects.startPod(this.real.pool);
     this.#startWorkerLater();
     this.#later(this.#chance.between(15_000, 70_000), 'is asked to stop', () => {
       this.#isDraining = true;
-      if (this.#worker === undefined) this.#goLater();
-      else this.#worker.drain(() => this.#goLater());
+      if (this.#worker === undefined) this.#deleteLater();
+      else this.#worker.drain(() => this.#deleteLater());
     });
   }
 
@@ -92,20 +92,20 @@ export class CostPod {
     this.#later(this.#chance.between(500, 10_000), 'starts its worker', () => {
       if (this.#isDraining) return;
       const name = `${this.real.pool}.${(this.#starts += 1)}`;
-      this.#worker = new CostWorker(this.#around, { ...this.#options, name, pod: this.real, podUid: this.#uid });
+      this.#worker = new CostWorker(this.#context, { ...this.#options, name, pod: this.real, podUid: this.#uid });
     });
   }
 
-  #goLater(): void {
+  #deleteLater(): void {
     [this.#worker, this.#isDraining] = [undefined, true];
     this.#later(this.#chance.between(100, 3_000), 'goes', () => {
-      this.real.untilMs = this.#around.timeline.nowMs;
+      this.real.untilMs = this.#context.timeline.nowMs;
       this.#options.objects.deletePod(this.real.pool);
       this.#kubelet.kill();
     });
   }
 
   #later(delayMs: number, what: string, run: () => void): void {
-    this.#around.timeline.timer(delayMs, this.#kubelet, what, run);
+    this.#context.timeline.timer(delayMs, this.#kubelet, what, run);
   }
 }

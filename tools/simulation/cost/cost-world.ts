@@ -5,10 +5,10 @@ import { isoOf } from '#core/base/iso-date.ts';
 import { dayOf } from '#core/cost/cost-limits.ts';
 import { CostStore } from '#io/cost/cost-store.ts';
 import { Actor } from '../kernel/actor.ts';
-import { Chance } from '../kernel/chance.ts';
+import { SeededRandom } from '../kernel/chance.ts';
 import { Faults, type FaultKind } from '../kernel/faults.ts';
 import { epochMs, Timeline } from '../kernel/timeline.ts';
-import { judgeCosts } from '../oracle/cost-judge.ts';
+import { checkCosts } from '../oracle/cost-judge.ts';
 import { Findings } from '../oracle/findings.ts';
 import { FakeApiServer } from '../servers/fake-api-server.ts';
 import { namespace } from '../surroundings.ts';
@@ -16,8 +16,8 @@ import type { WorldOptions } from '../world.ts';
 import { CostObjects } from './cost-objects.ts';
 import { CostOperator } from './cost-operator.ts';
 import { CostPod } from './cost-pod.ts';
-import type { CostSurroundings } from './cost-surroundings.ts';
-import { RecordRedis } from './record-redis.ts';
+import type { CostContext } from './cost-surroundings.ts';
+import { FakeAttemptRedis } from './record-redis.ts';
 
 export interface CostWorldOptions extends Pick<WorldOptions, 'seed' | 'only' | 'tell'> {
   /** The kinds of faults to inject. By default, each kind occurs in half of the worlds. */
@@ -41,28 +41,28 @@ const runs = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb'];
  * How long the world runs after the last pod is deleted. By then, even an operator that restarts late has checked all
  * accounts.
  */
-const calmMs = 110_000;
+const settleMs = 110_000;
 
-export class CostWorld implements CostSurroundings {
+export class CostWorld implements CostContext {
   readonly timeline: Timeline;
   readonly faults: Faults;
-  readonly chance: Chance;
+  readonly chance: SeededRandom;
   readonly api: FakeApiServer;
-  readonly redis = new RecordRedis();
+  readonly redis = new FakeAttemptRedis();
   readonly oracle = { findings: new Findings(), coverage: { counts: new Map<string, number>() } };
   readonly #self = new Actor('fate');
   readonly #objects: CostObjects;
   readonly #pods: readonly CostPod[];
-  readonly #kept = new CostStore({ client: this.redis.client(), prefix: '', namespaceUid: namespace });
+  readonly #costStore = new CostStore({ client: this.redis.client(), prefix: '', namespaceUid: namespace });
   /** The runs that have not ended, each with the time after which it starts no more tasks. */
-  readonly #open = new Map<string, number>();
+  readonly #openRuns = new Map<string, number>();
   readonly #errors: unknown[] = [];
   #operator: CostOperator;
   #serial = 0;
   #endsAtMs = Infinity;
 
   constructor({ seed, only, tell, kinds }: CostWorldOptions) {
-    const chance = new Chance(seed, 'costs');
+    const chance = new SeededRandom(seed, 'costs');
     const timeline = new Timeline({ chance: chance.split('order'), tell });
     const drawn = strengths.filter(([kind]) => kinds?.includes(kind) ?? chance.split(kind).happens(0.5));
     [this.chance, this.timeline] = [chance, timeline];
@@ -72,9 +72,9 @@ export class CostWorld implements CostSurroundings {
     const objects = (this.#objects = new CostObjects(this));
     for (const run of runs) {
       objects.beginRun(run);
-      this.#open.set(run, chance.between(20_000, 100_000));
+      this.#openRuns.set(run, chance.between(20_000, 100_000));
     }
-    const liveRuns = (): string[] => runs.filter((run) => timeline.nowMs < (this.#open.get(run) ?? 0));
+    const liveRuns = (): string[] => runs.filter((run) => timeline.nowMs < (this.#openRuns.get(run) ?? 0));
     const names = ['a', 'b', 'c'].slice(0, chance.between(1, 3));
     this.#pods = names.map((name) => new CostPod(this, { name: `pod-${name}`, objects, liveRuns }));
     this.redis.onField = (key, field) => this.#recordCharge(key, field);
@@ -87,34 +87,34 @@ export class CostWorld implements CostSurroundings {
     this.#eachSecond();
     await timeline.run(() => timeline.nowMs >= this.#endsAtMs || this.#errors.length > 0, Infinity);
     if (this.#errors.length > 0) throw this.#errors[0];
-    const [pools, kept] = await Promise.all([this.#kept.pools(dayOf(epochMs)), this.#kept.runs(runs)]);
+    const [pools, kept] = await Promise.all([this.#costStore.pools(dayOf(epochMs)), this.#costStore.runs(runs)]);
     const charged = runs.map((run) => ({ run, kept: kept.get(run), shown: this.#objects.statusOf(run).cost }));
-    judgeCosts({ pods: this.#pods.map(({ real }) => real), pools, runs: charged }, this.oracle.findings);
+    checkCosts({ pods: this.#pods.map(({ real }) => real), pools, runs: charged }, this.oracle.findings);
   }
 
   #eachSecond(): void {
     const { timeline, faults } = this;
-    for (const pod of this.#pods) pod.meetFate();
+    for (const pod of this.#pods) pod.injectFaults();
     this.#disturb('RedisOutage', (isOn) => (this.redis.isUp = !isOn));
     this.#disturb('RedisFull', (isOn) => (this.redis.isFull = isOn));
-    for (const [run, lastMs] of this.#open) {
+    for (const [run, lastMs] of this.#openRuns) {
       const isBusy = this.#pods.some(({ real }) =>
         real.attempts.some((each) => each.run === run && each.untilMs === Infinity),
       );
       if (isBusy || timeline.nowMs < lastMs) continue;
-      this.#open.delete(run);
+      this.#openRuns.delete(run);
       this.#objects.endRun(run);
     }
-    if (this.#open.size > 0 || this.#pods.some(({ real }) => real.untilMs === Infinity)) {
+    if (this.#openRuns.size > 0 || this.#pods.some(({ real }) => real.untilMs === Infinity)) {
       timeline.timer(1_000, this.#self, 'a second passes', () => this.#eachSecond());
       return;
     }
-    faults.quieten();
-    this.#endsAtMs = timeline.nowMs + calmMs;
+    faults.stopInjecting();
+    this.#endsAtMs = timeline.nowMs + settleMs;
   }
 
   #disturb(kind: FaultKind, set: (isOn: boolean) => void): void {
-    const key = this.faults.strike(kind, 'redis');
+    const key = this.faults.maybeInject(kind, 'redis');
     if (key === undefined) return;
     set(true);
     this.timeline.timer(this.faults.size(key, 100, 25_000), this.#self, `${kind} ends`, () => set(false));
@@ -127,7 +127,7 @@ export class CostWorld implements CostSurroundings {
       holds: () => new Map(this.#pods.map(({ real, heldFor }) => [real.pool, heldFor])),
       failed: (error) => this.#errors.push(error),
       witness: () => {
-        const key = operator.actor.isDead ? undefined : this.faults.strike('OperatorCrash', 'operator');
+        const key = operator.actor.isDead ? undefined : this.faults.maybeInject('OperatorCrash', 'operator');
         if (key === undefined) return;
         operator.actor.kill();
         const restart = (): void => void (this.#operator = this.#newOperator());
@@ -138,9 +138,9 @@ export class CostWorld implements CostSurroundings {
   }
 
   #recordCharge(key: string, pod: string): void {
-    if (key !== this.#kept.keyOf('pods')) return;
+    if (key !== this.#costStore.keyOf('pods')) return;
     const { watchesSinceMs, polledAtMs } = this.#operator;
-    const booking = { atMs: this.timeline.nowMs, watchesSinceMs, polledAtMs };
-    this.#pods.find(({ real }) => real.pool === pod)?.real.bookings.push(booking);
+    const charge = { atMs: this.timeline.nowMs, watchesSinceMs, polledAtMs };
+    this.#pods.find(({ real }) => real.pool === pod)?.real.charges.push(charge);
   }
 }

@@ -7,12 +7,12 @@ import type { Delivery } from '#io/brokers/broker.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { AttemptEventReporter } from '#worker/runtime/attempt-events.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import type { Link } from '../kernel/link.ts';
 import type { RealAttempt, RealPod } from '../oracle/real-costs.ts';
-import { usualQueue } from '../queues.ts';
+import { defaultQueueName } from '../queues.ts';
 import { namespace } from '../surroundings.ts';
-import { linkToRedis, type CostSurroundings } from './cost-surroundings.ts';
+import { linkToRedis, type CostContext } from './cost-surroundings.ts';
 
 export interface CostWorkerOptions {
   readonly pod: RealPod;
@@ -25,22 +25,22 @@ export interface CostWorkerOptions {
 const quiet = (): void => undefined;
 
 export class CostWorker {
-  readonly #around: CostSurroundings;
+  readonly #context: CostContext;
   readonly #options: CostWorkerOptions;
   readonly #actor: Actor;
-  readonly #chance: Chance;
+  readonly #chance: SeededRandom;
   readonly #link: Link;
   readonly #reporter: AttemptEventReporter;
   readonly #attempts: RealAttempt[] = [];
   #drained: (() => void) | undefined;
 
-  constructor(around: CostSurroundings, options: CostWorkerOptions) {
+  constructor(context: CostContext, options: CostWorkerOptions) {
     const { name, podUid, pod } = options;
-    [this.#around, this.#options, this.#actor] = [around, options, new Actor(name)];
-    this.#chance = around.chance.split(`tasks of ${name}`);
-    this.#link = linkToRedis(around, this.#actor);
+    [this.#context, this.#options, this.#actor] = [context, options, new Actor(name)];
+    this.#chance = context.chance.split(`tasks of ${name}`);
+    this.#link = linkToRedis(context, this.#actor);
     this.#reporter = new AttemptEventReporter({
-      ...around.timeline.clockOf(this.#actor),
+      ...context.timeline.clockOf(this.#actor),
       ...{ worker: `worker@${pod.pool}`, pod: { namespace, podUid }, write: (write) => this.#write(write) },
       log: { debug: quiet, info: quiet, warn: quiet, error: quiet },
     });
@@ -70,12 +70,12 @@ export class CostWorker {
   }
 
   get #nowMs(): number {
-    return Math.floor(this.#around.timeline.nowMs);
+    return Math.floor(this.#context.timeline.nowMs);
   }
 
   #beginLater(): void {
     const pauseMs = this.#chance.between(1, this.#chance.pick([1, 300, 5_000, 40_000]));
-    this.#around.timeline.timer(pauseMs, this.#actor, 'begins a task', () => {
+    this.#context.timeline.timer(pauseMs, this.#actor, 'begins a task', () => {
       if (this.#drained === undefined) this.#begin();
     });
   }
@@ -85,7 +85,7 @@ export class CostWorker {
     const [run, step, member] = [chance.pick(['', ...liveRuns()]), chance.between(1, 2), pod.attempts.length];
     const idFields = { run48: run, round: 0, step, member, attempt: 0, kind: 'Message' } as const;
     const id = run === '' ? `plain-${member}` : encodeTaskId(idFields);
-    const delivery = { queue: usualQueue } as Delivery;
+    const delivery = { queue: defaultQueueName } as Delivery;
     const attempt = { run, fromMs: this.#nowMs, untilMs: Infinity, reportedAtMs: Infinity };
     for (const attempts of [this.#attempts, pod.attempts]) attempts.push(attempt);
     this.#reporter.began(delivery, {
@@ -96,7 +96,7 @@ export class CostWorker {
       headers: new Map(),
     } as unknown as TaskMessage);
     const forMs = chance.between(1, chance.pick([20, 1_000, 8_000, 30_000]));
-    this.#around.timeline.timer(forMs, this.#actor, `ends ${id}`, () => {
+    this.#context.timeline.timer(forMs, this.#actor, `ends ${id}`, () => {
       attempt.untilMs = this.#nowMs;
       this.#reporter.ended(delivery, { attempt: chance.pick(['Returned', 'Returned', 'Raised', 'Retrying']) });
       this.#beginLater();
@@ -113,7 +113,7 @@ export class CostWorker {
 
   /** A client whose connection breaks may send its last command again, seconds later. */
   async #write(write: AttemptEventWrite): Promise<void> {
-    const { redis, faults, timeline } = this.#around;
+    const { redis, faults, timeline } = this.#context;
     const [copy, begun] = [structuredClone(write), [...this.#attempts]];
     const perform = (): Promise<void> => {
       if (copy.batch !== undefined)
@@ -128,7 +128,7 @@ export class CostWorker {
         return perform();
       })
       .catch(this.#fail);
-    const repeated = faults.strike('MessageRepeated', this.#actor.name);
+    const repeated = faults.maybeInject('MessageRepeated', this.#actor.name);
     if (repeated === undefined) return;
     await new Promise<void>(
       (resolve) => void timeline.timer(faults.size(repeated, 1, 9_000), this.#actor, 'connects', resolve),

@@ -5,13 +5,13 @@ import { writeAttemptEventsScript } from '#io/attempts/attempt-event-writer.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Link, Server } from '../kernel/link.ts';
 
-type Words = readonly string[];
+type Arguments = readonly string[];
 
 const seal = '[]';
 const commands = ['lindex', 'lrange', 'exists', 'hget', 'hmget', 'hkeys', 'smembers', 'zcard', 'zrange'] as const;
 
 /** Nothing in it expires or overflows, and it has no ring buffers. */
-export class RecordRedis implements Server {
+export class FakeAttemptRedis implements Server {
   readonly actor = new Actor('redis');
   readonly incarnation = 0;
   isUp = true;
@@ -43,7 +43,7 @@ export class RecordRedis implements Server {
     } as unknown as Redis;
   }
 
-  perform(command: string, [key = '', ...words]: Words): unknown {
+  perform(command: string, [key = '', ...words]: Arguments): unknown {
     if (command === 'eval') return this.#eval(key, words);
     const [hash, list, first] = [this.#hash(key), this.#list(key), words[0] ?? ''];
     const part = <T>(all: readonly T[]): T[] => all.slice(Number(first), Number(words[1]) + 1 || undefined);
@@ -51,7 +51,7 @@ export class RecordRedis implements Server {
       [...hash].sort(
         ([one, score], [other, otherScore]) => Number(score) - Number(otherScore) || (one < other ? -1 : 1),
       );
-    const answers: Record<(typeof commands)[number], () => unknown> = {
+    const replies: Record<(typeof commands)[number], () => unknown> = {
       lindex: () => list.at(Number(first)) ?? null,
       lrange: () => part(list),
       exists: () => Number(hash.size + list.length > 0),
@@ -62,10 +62,10 @@ export class RecordRedis implements Server {
       zcard: () => hash.size,
       zrange: () => part(sorted()).flatMap((pair) => pair.slice(0, words.includes('WITHSCORES') ? 2 : 1)),
     };
-    return answers[command as keyof typeof answers]();
+    return replies[command as keyof typeof replies]();
   }
 
-  #eval(source: string, [count, ...words]: Words): unknown {
+  #eval(source: string, [count, ...words]: Arguments): unknown {
     const [keys, args] = [words.slice(0, Number(count)), words.slice(Number(count))];
     // Trend data is ignored, because nothing in the simulation reads it.
     if (keys[0]?.startsWith('arp:trend:') === true) return 1;
@@ -75,7 +75,7 @@ export class RecordRedis implements Server {
     return null;
   }
 
-  #take([recordKey, , takenKey, readerKey]: Words, [token]: Words): unknown {
+  #take([recordKey, , takenKey, readerKey]: Arguments, [token]: Arguments): unknown {
     const [record, taken, reader] = [this.#list(recordKey!), this.#list(takenKey!), this.#hash(readerKey!)];
     if (!reader.has('token')) {
       const batches = record.splice(0, Infinity, seal).reverse();
@@ -86,7 +86,7 @@ export class RecordRedis implements Server {
     return [['token', 'sealed', 'left', 'progress'].map((field) => reader.get(field) ?? null), [...taken]];
   }
 
-  #finish([takenKey, readerKey]: Words, [token, progress, ...words]: Words): number {
+  #finish([takenKey, readerKey]: Arguments, [token, progress, ...words]: Arguments): number {
     const reader = this.#hash(readerKey!);
     if (reader.get('token') !== token) return 0;
     reader.set('progress', progress!).delete('token');
@@ -95,7 +95,7 @@ export class RecordRedis implements Server {
     return 1;
   }
 
-  #write([command = '', key = '', ...words]: Words): void {
+  #write([command = '', key = '', ...words]: Arguments): void {
     const hash = this.#hash(key);
     if (command === 'HDEL' || command === 'ZREM') for (const field of words) hash.delete(field);
     if (command === 'SADD') for (const field of words) hash.set(field, '');
@@ -103,7 +103,7 @@ export class RecordRedis implements Server {
     if (command === 'ZADD') this.#set(key, words.toReversed());
   }
 
-  #set(key: string, [...words]: Words): void {
+  #set(key: string, [...words]: Arguments): void {
     while (words.length > 0) {
       const [field = '', value = ''] = words.splice(0, 2);
       this.#hash(key).set(field, value);

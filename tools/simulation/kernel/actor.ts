@@ -2,7 +2,7 @@
 // one, so killing or pausing the actor drops or defers its events.
 
 /** What an actor does when one of its events fires. */
-export interface Deed {
+export interface Action {
   /** `Io` is a request or reply in transit. `Timer` is a wait for time to pass. */
   readonly kind: 'Io' | 'Timer';
   readonly what: string;
@@ -17,7 +17,7 @@ export class Actor {
   readonly name: string;
   /** The number of calls that it has made, for tests that crash it at a given call. */
   effects = 0;
-  readonly deferred: Deed[] = [];
+  readonly deferred: Action[] = [];
   #state: 'Alive' | 'Paused' | 'Dead' = 'Alive';
 
   constructor(name: string) {
@@ -42,7 +42,7 @@ export class Actor {
   }
 
   /** Returns the deferred actions, which the timeline schedules again. */
-  resume(): readonly Deed[] {
+  resume(): readonly Action[] {
     if (this.#state !== 'Paused') return [];
     this.#state = 'Alive';
     return this.deferred.splice(0);

@@ -1,9 +1,9 @@
 // The priority queue of the discrete-event simulation. It holds all future events, and returns them in the order of
 // virtual time.
-import type { Actor, Deed } from './actor.ts';
+import type { Actor, Action } from './actor.ts';
 
 /** An action that is scheduled for a point in virtual time. */
-export interface Happening extends Deed {
+export interface ScheduledEvent extends Action {
   readonly atMs: number;
   /** A random number that orders events with the same time. */
   readonly tie: number;
@@ -14,30 +14,30 @@ export interface Happening extends Deed {
 }
 
 /** Holds the future events, and decides which one is next. */
-export interface Agenda {
-  push(happening: Happening): void;
-  pop(): Happening | undefined;
+export interface EventQueue {
+  push(event: ScheduledEvent): void;
+  pop(): ScheduledEvent | undefined;
 }
 
 /** A binary heap, ordered by time and then by the random tie-breaker. */
-export class TimedAgenda implements Agenda {
-  readonly #heap: Happening[] = [];
+export class TimeOrderedEventQueue implements EventQueue {
+  readonly #heap: ScheduledEvent[] = [];
 
-  push(happening: Happening): void {
+  push(event: ScheduledEvent): void {
     const heap = this.#heap;
     let at = heap.length;
-    heap.push(happening);
+    heap.push(event);
     while (at > 0) {
       const up = (at - 1) >> 1;
       const parent = heap[up]!;
-      if (!isBefore(happening, parent)) break;
+      if (!isBefore(event, parent)) break;
       heap[at] = parent;
       at = up;
     }
-    heap[at] = happening;
+    heap[at] = event;
   }
 
-  pop(): Happening | undefined {
+  pop(): ScheduledEvent | undefined {
     const heap = this.#heap;
     const first = heap[0];
     const last = heap.pop();
@@ -56,10 +56,10 @@ export class TimedAgenda implements Agenda {
   }
 }
 
-export function isBefore(one: Happening, other: Happening): boolean {
+export function isBefore(one: ScheduledEvent, other: ScheduledEvent): boolean {
   return one.atMs - other.atMs < 0 || (one.atMs === other.atMs && compareTies(one, other) < 0);
 }
 
-function compareTies(one: Happening, other: Happening): number {
+function compareTies(one: ScheduledEvent, other: ScheduledEvent): number {
   return one.tie - other.tie || one.seq - other.seq;
 }

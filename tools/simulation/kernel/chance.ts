@@ -2,7 +2,7 @@
  * A deterministic stream of random numbers, defined by a seed and a name. Each purpose has its own stream, so an extra
  * draw from one does not change the others.
  */
-export class Chance {
+export class SeededRandom {
   readonly #seed: number;
   #state: number;
 
@@ -12,8 +12,8 @@ export class Chance {
   }
 
   /** Returns an independent stream, which does not depend on what was drawn from this one. */
-  split(name: string): Chance {
-    return new Chance(hashOf(name, this.#seed), name);
+  split(name: string): SeededRandom {
+    return new SeededRandom(hashOf(name, this.#seed), name);
   }
 
   /** Returns a number in [0, 1). The algorithm is Mulberry32, which is fast and good enough for simulations. */
@@ -41,11 +41,11 @@ export class Chance {
   }
 
   /** Returns one of the keys, with a probability that is proportional to its weight. */
-  weighed<K extends string>(weights: Readonly<Record<K, number>>): K {
-    const words = Object.entries<number>(weights) as [K, number][];
-    let left = this.next() * words.reduce((sum, [, weight]) => sum + weight, 0);
-    for (const [word, weight] of words) if ((left -= weight) < 0) return word;
-    return words.at(-1)![0];
+  pickWeighted<K extends string>(weights: Readonly<Record<K, number>>): K {
+    const entries = Object.entries<number>(weights) as [K, number][];
+    let remaining = this.next() * entries.reduce((sum, [, weight]) => sum + weight, 0);
+    for (const [key, weight] of entries) if ((remaining -= weight) < 0) return key;
+    return entries.at(-1)![0];
   }
 }
 

@@ -3,7 +3,7 @@
 import { hashOf } from './chance.ts';
 
 /** The faults that occur at a scheduled time, and not during a call. */
-export const disasterKinds = [
+export const scheduledFaultKinds = [
   'OperatorCrash',
   'OperatorPause',
   'TwoLeaders',
@@ -26,7 +26,7 @@ export const disasterKinds = [
   'PodDrained',
 ] as const;
 
-export type DisasterKind = (typeof disasterKinds)[number];
+export type ScheduledFaultKind = (typeof scheduledFaultKinds)[number];
 
 /** All kinds of faults: those that are decided anew at each occasion, such as a call, and the scheduled ones. */
 export const faultKinds = [
@@ -66,19 +66,19 @@ export const faultKinds = [
   'SpotNodeLost',
   'PoolHomeless',
   'DeploymentRefused',
-  ...disasterKinds,
+  ...scheduledFaultKinds,
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
 
 /** A fault that was injected. Its key identifies it in another run of the same seed. */
-export interface Struck {
+export interface InjectedFault {
   readonly key: string;
   readonly atMs: number;
 }
 
 /** The interval in which one fault is active. */
-export interface Spell {
+export interface FaultWindow {
   readonly key: string;
   readonly kind: string;
   readonly fromMs: number;
@@ -105,12 +105,12 @@ export interface FaultsOptions {
  * occasions there. So leaving some faults out does not change the decisions elsewhere.
  */
 export class Faults {
-  readonly struck: Struck[] = [];
+  readonly injected: InjectedFault[] = [];
   /** One window for each injected fault. */
-  readonly spells: Spell[] = [];
+  readonly windows: FaultWindow[] = [];
   readonly #options: FaultsOptions;
-  readonly #asked = new Map<string, number>();
-  readonly #spellsByKey = new Map<string, Spell>();
+  readonly #occasionsBySite = new Map<string, number>();
+  readonly #windowsByKey = new Map<string, FaultWindow>();
   #isQuiet = false;
 
   constructor(options: FaultsOptions) {
@@ -118,7 +118,7 @@ export class Faults {
   }
 
   /** Injects no more faults from now on. */
-  quieten(): void {
+  stopInjecting(): void {
     this.#isQuiet = true;
   }
 
@@ -132,16 +132,16 @@ export class Faults {
   }
 
   /** Returns the key of the fault if it is injected at this occasion. */
-  strike(kind: FaultKind, target: string): string | undefined {
+  maybeInject(kind: FaultKind, target: string): string | undefined {
     const { strengths, seed, only, variant = 0 } = this.#options;
     const strength = this.#isQuiet ? undefined : strengths.get(kind);
     if (strength === undefined) return undefined;
     const site = `${kind}@${target}`;
-    const nth = (this.#asked.get(site) ?? (target.startsWith('operator') ? variant : 0)) + 1;
-    this.#asked.set(site, nth);
+    const nth = (this.#occasionsBySite.get(site) ?? (target.startsWith('operator') ? variant : 0)) + 1;
+    this.#occasionsBySite.set(site, nth);
     const key = `${site}#${nth}`;
-    const strikes = only === undefined ? hashOf(key, seed) / 4_294_967_296 < strength : only.has(key);
-    if (!strikes) return undefined;
+    const isInjected = only === undefined ? hashOf(key, seed) / 4_294_967_296 < strength : only.has(key);
+    if (!isInjected) return undefined;
     this.record(key);
     return key;
   }
@@ -149,16 +149,16 @@ export class Faults {
   /** Records that the fault with this key occurs now. It has no duration unless `lasts` sets one. */
   record(key: string): void {
     const atMs = this.#options.nowMs();
-    const spell = { key, kind: kindOf(key), fromMs: atMs, untilMs: atMs };
-    this.struck.push({ key, atMs });
-    this.spells.push(spell);
-    this.#spellsByKey.set(key, spell);
+    const window = { key, kind: kindOf(key), fromMs: atMs, untilMs: atMs };
+    this.injected.push({ key, atMs });
+    this.windows.push(window);
+    this.#windowsByKey.set(key, window);
   }
 
   /** Declares that the fault with this key is active for `ms` from now on. Returns `ms`. */
   lasts(key: string, ms: number): number {
-    const spell = this.#spellsByKey.get(key);
-    if (spell !== undefined) spell.untilMs = this.#options.nowMs() + ms;
+    const window = this.#windowsByKey.get(key);
+    if (window !== undefined) window.untilMs = this.#options.nowMs() + ms;
     return ms;
   }
 

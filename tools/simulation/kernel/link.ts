@@ -1,7 +1,7 @@
 // A simulated network connection from a client to a fake server. It adds latency on virtual time, and injects lost
 // requests, lost replies and slow replies.
 import type { Actor } from './actor.ts';
-import type { Chance } from './chance.ts';
+import type { SeededRandom } from './chance.ts';
 import type { Faults } from './faults.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -23,7 +23,7 @@ export interface LinkOptions {
   readonly faults: Faults;
   readonly client: Actor;
   readonly server: Server;
-  readonly chance: Chance;
+  readonly chance: SeededRandom;
   /** The typical round-trip time. */
   readonly latencyMs: number;
   /** Creates the error for a caller that cannot know whether its call was performed. */
@@ -40,7 +40,7 @@ interface Call {
 }
 
 /** How long a client waits for a server that hangs. */
-const patienceMs = 5_000;
+const timeoutMs = 5_000;
 
 type Outcome = { readonly value: unknown } | { readonly error: unknown };
 
@@ -52,7 +52,7 @@ export class Link {
   readonly #options: LinkOptions;
   #batch: { readonly calls: Call[]; readonly madeAtMs: number } | undefined;
   #performsAtMs = 0;
-  #answersAtMs = 0;
+  #repliesAtMs = 0;
 
   constructor(options: LinkOptions) {
     this.#options = options;
@@ -84,38 +84,38 @@ export class Link {
     this.#batch = undefined;
     const { faults, server, client, witness, failure } = this.#options;
     if (!server.isUp || server.incarnation !== incarnation) {
-      this.#answer(calls, () => ({ error: failure('the connection is broken') }), this.#delay());
+      this.#reply(calls, () => ({ error: failure('the connection is broken') }), this.#delay());
       return;
     }
     if (server.isHanging === true) {
-      this.#answer(calls, () => ({ error: failure('no answer in time') }), patienceMs);
+      this.#reply(calls, () => ({ error: failure('no answer in time') }), timeoutMs);
       return;
     }
     const site = client.name;
-    const lost = faults.strike('RequestLost', site);
+    const lost = faults.maybeInject('RequestLost', site);
     if (lost !== undefined) {
-      this.#answer(calls, () => ({ error: failure('no answer in time') }), faults.duration(lost, 1, 5_000));
+      this.#reply(calls, () => ({ error: failure('no answer in time') }), faults.duration(lost, 1, 5_000));
       return;
     }
     const outcomes = calls.map(({ what, perform }) => {
       const refusal = server.refusalOf?.(what);
-      return refusal === undefined ? performed(perform) : () => ({ error: failure(refusal) });
+      return refusal === undefined ? performNow(perform) : () => ({ error: failure(refusal) });
     });
     for (const { what } of calls) witness?.('After', client, what);
-    const unheard = faults.strike('AnswerLost', site);
-    if (unheard !== undefined) {
-      this.#answer(calls, () => ({ error: failure('no answer in time') }), faults.duration(unheard, 1, 5_000));
+    const lostReply = faults.maybeInject('AnswerLost', site);
+    if (lostReply !== undefined) {
+      this.#reply(calls, () => ({ error: failure('no answer in time') }), faults.duration(lostReply, 1, 5_000));
       return;
     }
-    const slow = faults.strike('Slow', site);
+    const slow = faults.maybeInject('Slow', site);
     const delayMs = this.#delay() + (slow === undefined ? 0 : faults.duration(slow, 20, 8_000));
-    this.#answer(calls, (index) => outcomes[index]!(), delayMs);
+    this.#reply(calls, (index) => outcomes[index]!(), delayMs);
   }
 
-  #answer(calls: readonly Call[], outcomeOf: (index: number) => Outcome, delayMs: number): void {
+  #reply(calls: readonly Call[], outcomeOf: (index: number) => Outcome, delayMs: number): void {
     const { timeline, client } = this.#options;
-    this.#answersAtMs = Math.max(timeline.nowMs + delayMs, this.#answersAtMs + 0.001);
-    timeline.at(this.#answersAtMs, client, `${calls[0]!.what} answered`, () => {
+    this.#repliesAtMs = Math.max(timeline.nowMs + delayMs, this.#repliesAtMs + 0.001);
+    timeline.at(this.#repliesAtMs, client, `${calls[0]!.what} answered`, () => {
       calls.forEach(({ resolve, reject }, index) => {
         const outcome = outcomeOf(index);
         if ('error' in outcome) reject(outcome.error);
@@ -133,7 +133,7 @@ export class Link {
 const unanswered: Outcome = { error: new Error('a server in memory did not answer at once') };
 
 /** Performs the call now. In-memory servers have their reply ready before the next event fires. */
-function performed(perform: () => unknown): () => Outcome {
+function performNow(perform: () => unknown): () => Outcome {
   let outcome = unanswered;
   try {
     const value = perform();

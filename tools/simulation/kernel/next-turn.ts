@@ -2,7 +2,7 @@
 // event.
 
 /** Saved before `setTraps` replaces it. */
-const immediately = setImmediate;
+const realSetImmediate = setImmediate;
 
 /**
  * How many `setImmediate` callbacks are queued together. Between two of them, Node settles every promise that it can,
@@ -16,7 +16,7 @@ let queued = 0;
 
 /** Resolves when all pending microtasks, and those that they queue, have run. */
 export function flushMicrotasks(): Promise<void> {
-  if (queued === 0) for (; queued < immediateBatchSize; queued += 1) immediately(resolveWaiting);
+  if (queued === 0) for (; queued < immediateBatchSize; queued += 1) realSetImmediate(resolveWaiting);
   return new Promise((resolve) => waiting.push(resolve));
 }
 

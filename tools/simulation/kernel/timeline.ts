@@ -3,8 +3,8 @@
 import type { Timers } from '#core/base/timers.ts';
 import type { Clock } from '#operator/engine/ports/run-ports.ts';
 import type { Actor } from './actor.ts';
-import { TimedAgenda, type Agenda, type Happening } from './agenda.ts';
-import type { Chance } from './chance.ts';
+import { TimeOrderedEventQueue, type EventQueue, type ScheduledEvent } from './agenda.ts';
+import type { SeededRandom } from './chance.ts';
 import { flushMicrotasks } from './next-turn.ts';
 
 /** When virtual time begins: 1 January 2026. */
@@ -20,8 +20,8 @@ export class Spinning extends Error {
 }
 
 export interface TimelineOptions {
-  readonly chance: Chance;
-  readonly agenda?: Agenda;
+  readonly chance: SeededRandom;
+  readonly agenda?: EventQueue;
   /** Maximum number of events. A world that needs more has a process that never becomes idle. Default 30,000. */
   readonly maxEvents?: number;
   /** Receives each line of the trace. If absent, only the hash is kept. */
@@ -38,14 +38,14 @@ export class Timeline {
   /** A hash of all events in their order. Two runs with the same hash were identical. */
   hash = 0x811c9dc5;
   readonly #options: TimelineOptions;
-  readonly #agenda: Agenda;
+  readonly #events: EventQueue;
   #seq = 0;
   #spinsAtMs = 0;
   #spins = 0;
 
   constructor(options: TimelineOptions) {
     this.#options = options;
-    this.#agenda = options.agenda ?? new TimedAgenda();
+    this.#events = options.agenda ?? new TimeOrderedEventQueue();
   }
 
   get isTracing(): boolean {
@@ -66,11 +66,11 @@ export class Timeline {
     return this.#add({ atMs: this.nowMs + delayMs, actor, what, run, kind: 'Timer' });
   }
 
-  #add({ atMs, actor, what, run, kind }: Omit<Happening, 'tie' | 'seq' | 'isOff'>): () => void {
+  #add({ atMs, actor, what, run, kind }: Omit<ScheduledEvent, 'tie' | 'seq' | 'isOff'>): () => void {
     const tie = this.#options.chance.next();
-    const happening: Happening = { atMs, actor, what, run, kind, tie, seq: (this.#seq += 1), isOff: false };
-    this.#agenda.push(happening);
-    return () => void (happening.isOff = true);
+    const event: ScheduledEvent = { atMs, actor, what, run, kind, tie, seq: (this.#seq += 1), isOff: false };
+    this.#events.push(event);
+    return () => void (event.isOff = true);
   }
 
   /** Adds a line to the trace, without changing the hash. */
@@ -83,7 +83,7 @@ export class Timeline {
     for (const [nth, deferred] of actor.resume().entries()) {
       const { what, kind } = deferred;
       // One deferred event may cancel a later one, as when a timer is cleared.
-      const run = (): void => ((deferred as Happening).isOff ? undefined : deferred.run());
+      const run = (): void => ((deferred as ScheduledEvent).isOff ? undefined : deferred.run());
       this.#add({ atMs: this.nowMs + nth * 0.0001, actor, what, run, kind });
     }
   }
@@ -91,7 +91,7 @@ export class Timeline {
   /** Fires events until `isOver` returns true, none is left, or the next one is after `untilMs`. */
   async run(isOver: () => boolean, untilMs: number): Promise<void> {
     while (!isOver()) {
-      const next = this.#agenda.pop();
+      const next = this.#events.pop();
       if (next === undefined) return;
       if (next.isOff || next.actor.isDead) continue;
       if (next.actor.state === 'Paused') {
@@ -99,12 +99,12 @@ export class Timeline {
         continue;
       }
       if (next.atMs > untilMs) {
-        this.#agenda.push(next);
+        this.#events.push(next);
         return;
       }
       this.nowMs = Math.max(this.nowMs, next.atMs);
       this.#record(next);
-      this.#watchSpinning(next);
+      this.#detectLivelock(next);
       next.run();
       await flushMicrotasks();
       this.#options.afterEach?.();
@@ -120,16 +120,16 @@ export class Timeline {
     };
   }
 
-  timersOf(actor: Actor, chance: Chance): Timers {
+  timersOf(actor: Actor, chance: SeededRandom): Timers {
     return {
       nowMs: () => this.nowMs,
       after: (delayMs, call) => this.timer(delayMs, actor, 'timer', call),
-      chance: () => chance.next(),
+      random: () => chance.next(),
     };
   }
 
   /** Throws if the world has too many events, because a process that never lets time pass would run forever. */
-  #watchSpinning({ actor, what }: Happening): void {
+  #detectLivelock({ actor, what }: ScheduledEvent): void {
     if (this.nowMs !== this.#spinsAtMs) {
       this.#spinsAtMs = this.nowMs;
       this.#spins = 0;
@@ -141,7 +141,7 @@ export class Timeline {
     if (this.#spins > maxEventsPerInstant) throw new Spinning(`${actor.name} spins: ${what} for ever, and no time passes`);
   }
 
-  #record({ actor, what }: Happening): void {
+  #record({ actor, what }: ScheduledEvent): void {
     this.count += 1;
     let hash = Math.imul(this.hash ^ Math.round(this.nowMs * 1000), 0x01000193);
     for (let i = 0; i < what.length; i += 1) hash = Math.imul(hash ^ what.charCodeAt(i), 0x01000193);

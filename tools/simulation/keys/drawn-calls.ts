@@ -2,7 +2,7 @@
  * Configures the plain calls that a simulated Celery client sends directly to a keyed queue (one with `perKey` or
  * `unique`).
  */
-export interface KeySwarm {
+export interface KeyedCallsConfig {
   readonly calls: number;
   readonly fromMs: number;
   /** Calls come in bursts within this time. */

@@ -2,44 +2,44 @@
 // Most patch a method of the in-memory implementation.
 import type { KeyRules } from '#core/traffic/key-rules.ts';
 import type { DepthReader } from '#operator/maintenance/depths/depth-reader.ts';
-import { MemoryCalls } from '../lines/memory-calls.ts';
+import { MemoryDeduplication } from '../lines/memory-calls.ts';
 import { MemoryKeyQueues } from '../lines/memory-lines.ts';
 import { MemoryRoundRobin } from '../lines/memory-turns.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import type { QueueLimits } from '../pools/queue-limits.ts';
-import { replaced } from '../replaced.ts';
+import { patchMethod } from '../replaced.ts';
 import type { SeedOptions } from '../seed-run.ts';
-import type { Swarm } from '../swarm.ts';
-import type { KeySwarm } from './drawn-calls.ts';
+import type { SwarmConfig } from '../swarm.ts';
+import type { KeyedCallsConfig } from './drawn-calls.ts';
 import { uniqueTask } from './key-swarm.ts';
 
 const key = 'kwargs.tenant';
-const mutex = worlds({ perKey: { key, maxInFlight: 1 } }, { unique: 0 });
-const first = worlds({ perKey: { key }, unique: [{ task: uniqueTask, key: 'args[0]' }] }, { troubled: 0.15 });
-const last = worlds({ unique: [{ task: uniqueTask, key: 'args[0]', keep: 'Last' }] }, {});
+const mutex = keyedWorlds({ perKey: { key, maxInFlight: 1 } }, { unique: 0 });
+const first = keyedWorlds({ perKey: { key }, unique: [{ task: uniqueTask, key: 'args[0]' }] }, { troubled: 0.15 });
+const last = keyedWorlds({ unique: [{ task: uniqueTask, key: 'args[0]', keep: 'Last' }] }, {});
 
 export const keyBugs: Readonly<Record<string, PlantedBug>> = {
-  placesUncounted: bug('a key is never full', worlds({ perKey: { key, maxInFlight: 1 } }, {}, { minReplicas: 6 }), () =>
-    replaced(MemoryRoundRobin.prototype, 'freePlacesOf', () => () => Infinity),
+  placesUncounted: bug('a key is never full', keyedWorlds({ perKey: { key, maxInFlight: 1 } }, {}, { minReplicas: 6 }), () =>
+    patchMethod(MemoryRoundRobin.prototype, 'freePlacesOf', () => () => Infinity),
   ),
   keyRateUnnoted: bug(
     'nobody notes when the next task of a key may begin',
-    worlds({ perKey: { key, rateLimit: '1/s' } }, {}),
-    () => replaced(MemoryRoundRobin.prototype, 'nextStartOf', () => () => 0),
+    keyedWorlds({ perKey: { key, rateLimit: '1/s' } }, {}),
+    () => patchMethod(MemoryRoundRobin.prototype, 'nextStartOf', () => () => 0),
   ),
   returnedGoesLast: bug(
     'the task of a worker that died joins the end of its key',
     { ...mutex, kinds: ['WorkerDiesBeforeResult'] },
-    () => replaced(MemoryRoundRobin.prototype, 'placeIfBack', () => () => undefined),
+    () => patchMethod(MemoryRoundRobin.prototype, 'placeIfBack', () => () => undefined),
   ),
   keysInOneLine: bug(
     'the oldest message goes first, whatever its key',
-    worlds({ perKey: { key } }, { unique: 0 }),
+    keyedWorlds({ perKey: { key } }, { unique: 0 }),
     () => admitting((rules) => ({ ...rules, key: ['task'] })),
   ),
   survivorForgotten: bug('an equal call may begin as soon as a worker has the survivor', last, () =>
-    replaced(MemoryCalls.prototype, 'noteTaken', (real) => {
-      return function (this: MemoryCalls, entry, tag) {
+    patchMethod(MemoryDeduplication.prototype, 'noteTaken', (real) => {
+      return function (this: MemoryDeduplication, entry, tag) {
         const isPrimary = real.call(this, entry, tag);
         this.endPrimary(entry.call?.name ?? '', entry.id, undefined);
         return isPrimary;
@@ -47,8 +47,8 @@ export const keyBugs: Readonly<Record<string, PlantedBug>> = {
     }),
   ),
   keysMerge: bug('calls of different keys are merged', first, () =>
-    replaced(MemoryCalls.prototype, 'admit', (real) => {
-      return function (this: MemoryCalls, entry, call) {
+    patchMethod(MemoryDeduplication.prototype, 'admit', (real) => {
+      return function (this: MemoryDeduplication, entry, call) {
         Object.assign(call, { name: 'all' });
         real.call(this, entry, call);
       };
@@ -58,12 +58,12 @@ export const keyBugs: Readonly<Record<string, PlantedBug>> = {
     admitting((rules) => ({ ...rules, unique: { [uniqueTask]: { key: ['args', 0] } } })),
   ),
   noHeir: bug('merged calls wait for ever if their survivor is revoked or expires', first, () =>
-    replaced(MemoryCalls.prototype, 'lose', () => (group, which) => (group[which] = undefined)),
+    patchMethod(MemoryDeduplication.prototype, 'lose', () => (group, which) => (group[which] = undefined)),
   ),
   parkedDropped: bug(
     'parked messages are not returned when the rule is removed',
-    worlds({ perKey: { key, maxInFlight: 1 } }, {}, { later: {} }),
-    () => replaced(MemoryKeyQueues.prototype, 'returnAll', () => () => undefined),
+    keyedWorlds({ perKey: { key, maxInFlight: 1 } }, {}, { later: {} }),
+    () => patchMethod(MemoryKeyQueues.prototype, 'returnAll', () => () => undefined),
   ),
   podsForParked: {
     what: 'pods are started for tasks that wait for their key',
@@ -80,15 +80,15 @@ function bug(what: string, options: SeedOptions, spoil: () => () => void): Plant
  * Worlds with many calls, and without Workflows or faults. `later` has the rules that apply from the middle of the work
  * on.
  */
-function worlds(
+function keyedWorlds(
   rules: QueueLimits,
-  change: Partial<KeySwarm>,
+  change: Partial<KeyedCallsConfig>,
   { later, minReplicas = 0 }: { readonly later?: QueueLimits; readonly minReplicas?: number } = {},
 ): SeedOptions {
   const keys = { calls: 30, fromMs: 3_000, withinMs: 3_000, unique: 0.8, troubled: 0, priorities: [0], ...change };
   const limits = [{ atMs: 0, limits: rules }, ...(later === undefined ? [] : [{ atMs: 5_000, limits: later }])];
   const size = { concurrency: 1, tasksPerSlot: 1, minReplicas, maxReplicas: 6, edits: 0, pause: undefined };
-  const swarm = (drawn: Swarm): Swarm => ({
+  const swarm = (drawn: SwarmConfig): SwarmConfig => ({
     ...drawn,
     ...{ keys, workflows: 0, taskMs: 2_000, faultsEndMs: 20_000, hasLease: false },
     pool: drawn.pool && {
@@ -104,7 +104,7 @@ function worlds(
 }
 
 function admitting(change: (rules: KeyRules) => KeyRules): () => void {
-  return replaced(MemoryKeyQueues.prototype, 'admit', (real) => {
+  return patchMethod(MemoryKeyQueues.prototype, 'admit', (real) => {
     return function (this: MemoryKeyQueues, text, from, rules) {
       real.call(this, text, from, change(rules));
     };

@@ -2,15 +2,15 @@
 // expire, or are revoked or dropped. It also supplies the bodies of these tasks.
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { BodyEnd, PlainCall } from '../actors/run-message.ts';
+import type { TaskOutcome, PlainCall } from '../actors/run-message.ts';
 import type { WorkerFleet } from '../actors/worker-fleet.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import { epochMs } from '../kernel/timeline.ts';
-import type { CallerJudge } from '../oracle/caller-judge.ts';
-import { usualQueue } from '../queues.ts';
-import type { Surroundings } from '../surroundings.ts';
-import type { KeySwarm } from './drawn-calls.ts';
+import type { CallerChecker } from '../oracle/caller-judge.ts';
+import { defaultQueueName } from '../queues.ts';
+import type { WorldContext } from '../surroundings.ts';
+import type { KeyedCallsConfig } from './drawn-calls.ts';
 import { plainTask, uniqueTask } from './key-swarm.ts';
 
 const troubles = ['Fails', 'Retries', 'Expires', 'Revoked', 'Dropped'] as const;
@@ -20,22 +20,22 @@ const tenants = { '"loud"': 6, '"b"': 2, '"c"': 1, '7': 1, null: 1 };
 
 export class PlainClient {
   readonly #actor = new Actor('client');
-  readonly #world: Surroundings;
-  readonly #swarm: KeySwarm;
-  readonly #chance: Chance;
+  readonly #world: WorldContext;
+  readonly #swarm: KeyedCallsConfig;
+  readonly #chance: SeededRandom;
   readonly #fleet: WorkerFleet;
-  readonly #judge: CallerJudge;
+  readonly #checker: CallerChecker;
   readonly #troubles = new Map<string, (typeof troubles)[number]>();
-  #left = 0;
+  #pendingActions = 0;
   #executions = 0;
 
-  constructor(world: Surroundings, swarm: KeySwarm, { fleet, judge }: { fleet: WorkerFleet; judge: CallerJudge }) {
-    [this.#world, this.#swarm, this.#fleet, this.#judge] = [world, swarm, fleet, judge];
+  constructor(world: WorldContext, swarm: KeyedCallsConfig, { fleet, judge }: { fleet: WorkerFleet; judge: CallerChecker }) {
+    [this.#world, this.#swarm, this.#fleet, this.#checker] = [world, swarm, fleet, judge];
     this.#chance = world.chance.split('plain calls');
   }
 
   get isDone(): boolean {
-    return this.#left === 0;
+    return this.#pendingActions === 0;
   }
 
   begin(): void {
@@ -47,11 +47,11 @@ export class PlainClient {
       if (chance.happens(0.4)) atMs = fromMs + chance.between(0, withinMs);
       const trouble = troubles.find(() => chance.happens(troubled));
       if (trouble !== undefined) this.#troubles.set(id, trouble);
-      this.#inTime((atMs += 1), `sends ${id}`, () => this.#send(id));
+      this.#whenWritable((atMs += 1), `sends ${id}`, () => this.#send(id));
     }
   }
 
-  execute({ id, retries, given }: PlainCall): BodyEnd {
+  execute({ id, retries, given }: PlainCall): TaskOutcome {
     const [trouble, nth] = [this.#troubles.get(id), (this.#executions += 1)];
     if (given !== undefined) return given;
     const text = `{"exc_type": "ValueError", "exc_message": [${nth}], "exc_module": "builtins"}`;
@@ -60,35 +60,35 @@ export class PlainClient {
   }
 
   /** Runs `act` after the delay, or as soon after it as the broker accepts writes. */
-  #inTime(afterMs: number, what: string, act: () => void): void {
+  #whenWritable(afterMs: number, what: string, act: () => void): void {
     const { timeline, broker } = this.#world;
-    this.#left += 1;
+    this.#pendingActions += 1;
     timeline.in(afterMs, this.#actor, what, () => {
-      this.#left -= 1;
+      this.#pendingActions -= 1;
       if (broker.isUp && !broker.isHanging && broker.refused === undefined) act();
-      else this.#inTime(500, what, act);
+      else this.#whenWritable(500, what, act);
     });
   }
 
   #send(id: string): void {
     const { timeline, broker, swarm } = this.#world;
-    const [chance, trouble, queue] = [this.#chance, this.#troubles.get(id), usualQueue];
+    const [chance, trouble, queue] = [this.#chance, this.#troubles.get(id), defaultQueueName];
     const [priority, afterMs] = [chance.pick(this.#swarm.priorities), chance.between(0, 5 * swarm.taskMs)];
     const task = chance.happens(this.#swarm.unique) ? uniqueTask : plainTask;
     const argsText = `[${chance.between(1, 2)}]` as JsonText;
-    const kwargsText = `{"tenant": ${chance.weighed(tenants)}}` as JsonText;
+    const kwargsText = `{"tenant": ${chance.pickWeighted(tenants)}}` as JsonText;
     const expires = trouble === 'Expires' ? new Date(epochMs + timeline.nowMs + afterMs).toISOString() : null;
     const text = encodeTaskMessage({ id, task, argsText, kwargsText, queue, priority, expires, deliveryTag: id });
     timeline.trace('client', () => `${id}: ${task} ${argsText} ${kwargsText} ${priority} ${trouble ?? ''}`);
     broker.change(({ broker: queues }) => void queues.publish([{ queue, priority, text }]));
-    this.#judge.sent(id, trouble === 'Expires' || trouble === 'Revoked');
+    this.#checker.sent(id, trouble === 'Expires' || trouble === 'Revoked');
     this.#fleet.pushed(text, queue);
-    if (trouble === 'Revoked') this.#inTime(afterMs, `revokes ${id}`, () => this.#fleet.revoke(new Set([id])));
-    if (trouble === 'Dropped') this.#inTime(afterMs, `drops ${id}`, () => this.#drop(id));
+    if (trouble === 'Revoked') this.#whenWritable(afterMs, `revokes ${id}`, () => this.#fleet.revoke(new Set([id])));
+    if (trouble === 'Dropped') this.#whenWritable(afterMs, `drops ${id}`, () => this.#drop(id));
   }
 
   #drop(id: string): void {
-    const dropping = this.#world.broker.change(({ broker }) => broker.withdraw(usualQueue, new Set([id])));
-    void dropping.then((ids) => ids.has(id) && this.#judge.dropped(id));
+    const dropping = this.#world.broker.change(({ broker }) => broker.withdraw(defaultQueueName, new Set([id])));
+    void dropping.then((ids) => ids.has(id) && this.#checker.dropped(id));
   }
 }

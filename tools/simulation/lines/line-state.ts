@@ -1,7 +1,7 @@
 // The types and sorted-set helpers that the in-memory port of keyed queues shares. The port mirrors the Lua scripts in
 // `io/brokers/keyed-queues/`, so that the simulation needs no Redis.
 import type { KeyRules } from '#core/traffic/key-rules.ts';
-import type { ReadMessage } from './read-message.ts';
+import type { ParsedMessage } from './read-message.ts';
 
 /** A score is `rank * RANK` plus a sequence number, so that it sorts by priority and then by arrival. */
 export const RANK = 2 ** 44;
@@ -9,7 +9,7 @@ export const RANK = 2 ** 44;
 export const rankOf = (score: number): number => Math.floor(score / RANK);
 
 /** A parked message. */
-export interface Entry extends ReadMessage {
+export interface ParkedEntry extends ParsedMessage {
   /** The id of the entry: the task id, with a suffix if another parked message has the same one. */
   readonly mark: string;
   readonly text: string;
@@ -27,10 +27,10 @@ export interface KeyQueueContext {
 }
 
 /** The members of a sorted set in the order of Redis, with their scores. */
-export function inOrder(set: Iterable<readonly [string, number]>): readonly (readonly [string, number])[] {
+export function sortedByScore(set: Iterable<readonly [string, number]>): readonly (readonly [string, number])[] {
   return [...set].sort(([one, first], [other, second]) => first - second || (one < other ? -1 : 1));
 }
 
 export function dueIn(set: ReadonlyMap<string, number>, upTo: number): readonly string[] {
-  return inOrder([...set].filter(([, score]) => score <= upTo)).map(([member]) => member);
+  return sortedByScore([...set].filter(([, score]) => score <= upTo)).map(([member]) => member);
 }

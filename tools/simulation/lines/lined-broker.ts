@@ -49,8 +49,8 @@ export class KeyedMemoryBroker extends MemoryBroker {
       [...this.lines].map(([queue, lines]) => {
         const { parked, startable, merged } = lines.reading(soonMs);
         const hasMerged = lines.calls.ended.size > 0 && this.traffic.rulesOf(queue)?.isPaused !== true;
-        const ofKeys = { fullKeys: lines.roundRobin.fullKeys, keyless: lines.roundRobin.entriesOf(noKey).length };
-        return [queue, { parked, startable, merged, hasMerged, unsorted: super.count(queue), ...ofKeys }];
+        const keyCounts = { fullKeys: lines.roundRobin.fullKeys, keyless: lines.roundRobin.entriesOf(noKey).length };
+        return [queue, { parked, startable, merged, hasMerged, unsorted: super.count(queue), ...keyCounts }];
       }),
     );
   }
@@ -59,11 +59,11 @@ export class KeyedMemoryBroker extends MemoryBroker {
    * Runs maintenance on a queue, and returns its per-key queues. Returns undefined if it has no key rules, in which
    * case its parked messages are back in its lists.
    */
-  tend(queue: string, worker?: string): MemoryKeyQueues | undefined {
+  maintain(queue: string, worker?: string): MemoryKeyQueues | undefined {
     const rules = () => this.traffic.rulesOf(queue)?.byKey;
     const [list, isHeld] = [(name: string) => this.list(name), (tag: string) => this.isHeld(tag)];
     const lines = this.lines.get(queue) ?? new MemoryKeyQueues({ queue, rules, list, isHeld, nowMs: this.#nowMs });
-    lines.tend(worker);
+    lines.maintain(worker);
     if (rules() === undefined) this.lines.delete(queue);
     else this.lines.set(queue, lines);
     return this.lines.get(queue);
@@ -80,7 +80,7 @@ export class KeyedMemoryBroker extends MemoryBroker {
     const [queue = ''] = request.queues;
     const rules = this.traffic.rulesOf(queue);
     if (rules?.byKey === undefined) return claimMessages(this, request);
-    const lines = this.tend(queue, request.incarnation)!;
+    const lines = this.maintain(queue, request.incarnation)!;
     // The script skips per-key queues that have no round-robin entry and no duplicate with an outcome.
     const isEmpty = lines.calls.ended.size === 0 && lines.roundRobin.nextKey() === undefined;
     return rules.isPaused === true || isEmpty ? [] : this.#claimFrom(lines, queue, request);

@@ -1,49 +1,49 @@
 // An in-memory port of `unique.lua` for the simulation. It groups equal calls of a keyed queue: the primary call runs,
 // and its duplicates (`merged`) get its outcome. Change it together with the Lua, which explains the design.
 import type { UniqueRule } from '#core/traffic/key-rules.ts';
-import { dueIn, RANK, type Entry, type KeyQueueContext } from './line-state.ts';
+import { dueIn, RANK, type ParkedEntry, type KeyQueueContext } from './line-state.ts';
 import type { MemoryRoundRobin, Permit } from './memory-turns.ts';
-import { behindHeader, withHeader, type ReadMessage } from './read-message.ts';
+import { behindHeader, withHeader, type ParsedMessage } from './read-message.ts';
 
-const awayMs = 5_000;
+const missingPrimaryGraceMs = 5_000;
 
-interface Waiting {
-  entry: Entry;
+interface WaitingPrimary {
+  entry: ParkedEntry;
   score: number;
   readonly sinceMs: number;
   dueAtMs: number;
   isLined: boolean;
-  readonly merged: Set<Entry>;
+  readonly merged: Set<ParkedEntry>;
 }
 
-interface Running {
+interface RunningPrimary {
   readonly id: string;
   retries: number;
-  where: { readonly tag?: string; readonly entry?: Entry; readonly awayUntilMs?: number };
-  readonly merged: Set<Entry>;
+  where: { readonly tag?: string; readonly entry?: ParkedEntry; readonly awayUntilMs?: number };
+  readonly merged: Set<ParkedEntry>;
 }
 
-interface Group {
+interface DeduplicationGroup {
   readonly name: string;
   keepsLast: boolean;
-  waiting?: Waiting | undefined;
-  running?: Running | undefined;
+  waiting?: WaitingPrimary | undefined;
+  running?: RunningPrimary | undefined;
 }
 
-export class MemoryCalls {
+export class MemoryDeduplication {
   mergedEver = 0;
-  readonly #around: KeyQueueContext;
+  readonly #context: KeyQueueContext;
   readonly #roundRobin: MemoryRoundRobin;
-  readonly #groups = new Map<string, Group>();
+  readonly #groups = new Map<string, DeduplicationGroup>();
   readonly #timers = new Map<string, number>();
   /**
    * The duplicates whose outcome is known, in the order in which workers get them. An empty outcome means that the
    * message already contains it.
    */
-  readonly ended = new Map<Entry, string>();
+  readonly ended = new Map<ParkedEntry, string>();
 
-  constructor(around: KeyQueueContext, roundRobin: MemoryRoundRobin) {
-    [this.#around, this.#roundRobin] = [around, roundRobin];
+  constructor(context: KeyQueueContext, roundRobin: MemoryRoundRobin) {
+    [this.#context, this.#roundRobin] = [context, roundRobin];
   }
 
   get isEmpty(): boolean {
@@ -54,19 +54,19 @@ export class MemoryCalls {
     return Math.min(...this.#timers.values());
   }
 
-  isReturningPrimary(message: ReadMessage): boolean {
+  isReturningPrimary(message: ParsedMessage): boolean {
     const primary = this.#groupOf(message)?.running;
     if (primary?.id !== message.id || primary.where.entry !== undefined) return false;
-    return message.retries > primary.retries || !this.#around.isHeld(primary.where.tag ?? '');
+    return message.retries > primary.retries || !this.#context.isHeld(primary.where.tag ?? '');
   }
 
-  recordLocation(message: ReadMessage, where: Running['where']): void {
+  recordLocation(message: ParsedMessage, where: RunningPrimary['where']): void {
     const group = this.#groupOf(message)!;
     group.running!.where = where;
     this.#settle(group);
   }
 
-  admit(entry: Entry, { name, rule }: NonNullable<Entry['call']>): void {
+  admit(entry: ParkedEntry, { name, rule }: NonNullable<ParkedEntry['call']>): void {
     const group = this.#groups.get(name) ?? { name, keepsLast: false };
     const { waiting, running } = group;
     const primary = waiting ?? running;
@@ -77,7 +77,7 @@ export class MemoryCalls {
   }
 
   /** Records that a worker has claimed the message, and returns whether it is a primary call. */
-  noteTaken(entry: Entry, tag: string): boolean {
+  noteTaken(entry: ParkedEntry, tag: string): boolean {
     const group = this.#groupOf(entry);
     if (group?.waiting?.entry === entry) {
       group.running = { id: entry.id, retries: 0, where: { entry }, merged: group.waiting.merged };
@@ -91,11 +91,11 @@ export class MemoryCalls {
 
   recordLeftWorker({ entry, tag }: Permit): void {
     if (this.#groupOf(entry)?.running?.where.tag !== tag) return;
-    this.recordLocation(entry, { awayUntilMs: this.#around.nowMs() + awayMs });
+    this.recordLocation(entry, { awayUntilMs: this.#context.nowMs() + missingPrimaryGraceMs });
   }
 
   /** Removes a message that leaves the queue without being claimed. */
-  leave(entry: Entry): void {
+  leave(entry: ParkedEntry): void {
     this.ended.delete(entry);
     const group = this.#groupOf(entry);
     if (group === undefined) return;
@@ -105,15 +105,15 @@ export class MemoryCalls {
     this.#settle(group);
   }
 
-  textToSortAnew(entry: Entry): string {
+  textToParkAgain(entry: ParkedEntry): string {
     const { keepsLast, running } = this.#groupOf(entry) ?? {};
     if (keepsLast !== true || running === undefined) return entry.text;
-    if (running.where.entry === entry) this.recordLocation(entry, { awayUntilMs: this.#around.nowMs() + awayMs });
+    if (running.where.entry === entry) this.recordLocation(entry, { awayUntilMs: this.#context.nowMs() + missingPrimaryGraceMs });
     return running.merged.has(entry) ? withHeader(entry.text, behindHeader, running.id) : entry.text;
   }
 
   endTimers(): void {
-    for (const name of dueIn(this.#timers, this.#around.nowMs())) {
+    for (const name of dueIn(this.#timers, this.#context.nowMs())) {
       const group = this.#groups.get(name)!;
       if (group.running?.where.awayUntilMs !== undefined) this.lose(group, 'running');
       this.#settle(group);
@@ -138,20 +138,20 @@ export class MemoryCalls {
   }
 
   /** Drops a primary call, and gives its duplicates a new one. */
-  lose(group: Group, which: 'waiting' | 'running'): void {
+  lose(group: DeduplicationGroup, which: 'waiting' | 'running'): void {
     const { merged } = group[which]!;
-    const sinceMs = this.#around.nowMs();
+    const sinceMs = this.#context.nowMs();
     const dueAtMs = group.waiting?.dueAtMs ?? sinceMs;
     group[which] = undefined;
     for (const each of merged) group.waiting?.merged.add(each);
-    const heir = byArrival(merged).at(group.keepsLast ? -1 : 0);
-    if (group.waiting !== undefined || heir === undefined) return;
-    merged.delete(heir);
-    group.waiting = { entry: heir, score: heir.score, sinceMs, dueAtMs, isLined: false, merged };
+    const successor = byArrival(merged).at(group.keepsLast ? -1 : 0);
+    if (group.waiting !== undefined || successor === undefined) return;
+    merged.delete(successor);
+    group.waiting = { entry: successor, score: successor.score, sinceMs, dueAtMs, isLined: false, merged };
   }
 
-  #wait(group: Group, entry: Entry, { keepsLast, debounceMs = 0, maxDelayMs = 0 }: UniqueRule): void {
-    const nowMs = this.#around.nowMs();
+  #wait(group: DeduplicationGroup, entry: ParkedEntry, { keepsLast, debounceMs = 0, maxDelayMs = 0 }: UniqueRule): void {
+    const nowMs = this.#context.nowMs();
     const { waiting } = group;
     group.keepsLast = keepsLast === true;
     if (waiting !== undefined) {
@@ -165,16 +165,16 @@ export class MemoryCalls {
     this.#settle(group);
   }
 
-  #merge({ merged }: Waiting | Running, entry: Entry): void {
+  #merge({ merged }: WaitingPrimary | RunningPrimary, entry: ParkedEntry): void {
     merged.add(entry);
     this.mergedEver += 1;
   }
 
-  #groupOf({ call }: ReadMessage): Group | undefined {
+  #groupOf({ call }: ParsedMessage): DeduplicationGroup | undefined {
     return this.#groups.get(call?.name ?? '');
   }
 
-  #settle(group: Group): void {
+  #settle(group: DeduplicationGroup): void {
     const { name, waiting, running } = group;
     const atMs = running === undefined ? waiting && this.#enqueueIfDue(waiting) : running.where.awayUntilMs;
     if (atMs === undefined) this.#timers.delete(name);
@@ -184,21 +184,21 @@ export class MemoryCalls {
   }
 
   /** Adds the call to its per-key queue if its debounce is over. Otherwise returns when that will be. */
-  #enqueueIfDue(waiting: Waiting): number | undefined {
+  #enqueueIfDue(waiting: WaitingPrimary): number | undefined {
     if (waiting.isLined) return undefined;
-    if (waiting.dueAtMs > this.#around.nowMs()) return waiting.dueAtMs;
+    if (waiting.dueAtMs > this.#context.nowMs()) return waiting.dueAtMs;
     this.#roundRobin.enqueue(waiting.entry, waiting.score);
     waiting.isLined = true;
     return undefined;
   }
 }
 
-function byArrival(entries: ReadonlySet<Entry>): readonly Entry[] {
+function byArrival(entries: ReadonlySet<ParkedEntry>): readonly ParkedEntry[] {
   return [...entries].sort(
     (one, other) => (one.score % RANK) - (other.score % RANK) || (one.mark < other.mark ? -1 : 1),
   );
 }
 
-function joinsRunning({ waiting, running }: Group, { parent }: Entry, { keepsLast }: UniqueRule): boolean {
+function joinsRunning({ waiting, running }: DeduplicationGroup, { parent }: ParkedEntry, { keepsLast }: UniqueRule): boolean {
   return waiting === undefined && keepsLast !== true && parent !== running?.id;
 }

@@ -4,10 +4,10 @@ import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
 import type { KeyRules } from '#core/traffic/key-rules.ts';
 import type { KeyQueuesReading } from '#io/brokers/keyed-queues/key-queues.ts';
-import { inOrder, RANK, type Entry, type KeyQueueContext } from './line-state.ts';
-import { MemoryCalls } from './memory-calls.ts';
+import { sortedByScore, RANK, type ParkedEntry, type KeyQueueContext } from './line-state.ts';
+import { MemoryDeduplication } from './memory-calls.ts';
 import { MemoryRoundRobin, type Permit } from './memory-turns.ts';
-import { readMessage, wayBack, withHeader } from './read-message.ts';
+import { readMessage, requeuePosition, withHeader } from './read-message.ts';
 
 const mergedFirstMs = 1_000;
 
@@ -18,7 +18,7 @@ export interface KeyQueuesOptions extends KeyQueueContext {
 }
 
 /** A worker that asks for one message. */
-export interface Taker extends Pick<Permit, 'worker' | 'tag'> {
+export interface Claimant extends Pick<Permit, 'worker' | 'tag'> {
   /** Whether the limits of the whole queue allow another task to start. */
   readonly mayStart: boolean;
   readonly mayRun: (text: string) => boolean;
@@ -27,18 +27,18 @@ export interface Taker extends Pick<Permit, 'worker' | 'tag'> {
 /** Unlike the Lua, it has no schedule, batched parking, exclusion groups or alternative encodings of keys. */
 export class MemoryKeyQueues {
   readonly roundRobin: MemoryRoundRobin;
-  readonly calls: MemoryCalls;
+  readonly calls: MemoryDeduplication;
   /** The parked messages by entry id (`mark`). */
-  readonly entries = new Map<string, Entry>();
+  readonly entries = new Map<string, ParkedEntry>();
   readonly #options: KeyQueuesOptions;
-  #sorting = '';
+  #parkedByRules = '';
   #mergedSinceMs = 0;
   #refusesMerged = false;
 
   constructor(options: KeyQueuesOptions) {
     this.#options = options;
     this.roundRobin = new MemoryRoundRobin(options);
-    this.calls = new MemoryCalls(options, this.roundRobin);
+    this.calls = new MemoryDeduplication(options, this.roundRobin);
   }
 
   /** Whether it holds no message, no permit and no deduplicated call. */
@@ -50,12 +50,12 @@ export class MemoryKeyQueues {
    * Parks the messages from the lists, releases permits and fires due timers. Without key rules, it returns all
    * messages to their lists.
    */
-  tend(worker?: string): void {
+  maintain(worker?: string): void {
     const { queue, list } = this.#options;
     const rules = this.#options.rules();
-    const sorting = rules === undefined ? '' : JSON.stringify([rules.key, rules.unique]);
-    if (sorting !== this.#sorting) this.returnAll();
-    this.#sorting = sorting;
+    const parkingRules = rules === undefined ? '' : JSON.stringify([rules.key, rules.unique]);
+    if (parkingRules !== this.#parkedByRules) this.returnAll();
+    this.#parkedByRules = parkingRules;
     if (rules === undefined) return;
     for (const rank of prioritySteps) {
       const name = queueKey(queue, rank);
@@ -70,9 +70,9 @@ export class MemoryKeyQueues {
     const message = readMessage(text, rules);
     const isPrimary = this.calls.isReturningPrimary(message);
     const before = this.roundRobin.placeIfBack(message);
-    const back = wayBack(text, message.key, before);
-    if (back.isUnbegun === true) this.roundRobin.giveStartBack(message.key, before!.startMs);
-    const score = back.score ?? (before ? Math.floor(before.score / RANK) : rank) * RANK + this.roundRobin.nextNumber();
+    const position = requeuePosition(text, message.key, before);
+    if (position.isUnbegun === true) this.roundRobin.refundStart(message.key, before!.startMs);
+    const score = position.score ?? (before ? Math.floor(before.score / RANK) : rank) * RANK + this.roundRobin.nextNumber();
     const mark = this.entries.has(message.id)
       ? `${message.id}\n${String(this.roundRobin.nextNumber()).padStart(14, '0')}`
       : message.id;
@@ -81,16 +81,16 @@ export class MemoryKeyQueues {
     if (entry.hasOutcome) this.calls.ended.set(entry, '');
     else if (entry.call !== undefined && !isPrimary) this.calls.admit(entry, entry.call);
     else {
-      this.roundRobin.enqueue(entry, score, back.isFirst);
+      this.roundRobin.enqueue(entry, score, position.isFirst);
       if (isPrimary) this.calls.recordLocation(entry, { entry });
     }
   }
 
   /** Takes the next message for a worker. Call `finish` after the last one of a claim. */
-  take(taker: Taker): { readonly text: string; readonly isMerged: boolean } | undefined {
+  take(claimant: Claimant): { readonly text: string; readonly isMerged: boolean } | undefined {
     const mergedMs = this.#options.nowMs() - this.#mergedSinceMs;
     const keysGoFirst = mergedMs > mergedFirstMs && mergedMs <= 2 * mergedFirstMs;
-    return (keysGoFirst ? this.#takeFromNextKey(taker) : undefined) ?? this.#takeMerged(taker) ?? this.#takeFromNextKey(taker);
+    return (keysGoFirst ? this.#takeFromNextKey(claimant) : undefined) ?? this.#takeMerged(claimant) ?? this.#takeFromNextKey(claimant);
   }
 
   finish(): void {
@@ -99,8 +99,8 @@ export class MemoryKeyQueues {
   }
 
   marksOf(id: string): readonly string[] {
-    const namesakes = [...this.entries.keys()].filter((mark) => mark.startsWith(`${id}\n`)).toReversed();
-    return this.entries.has(id) ? [...namesakes, id] : namesakes;
+    const sameIdMarks = [...this.entries.keys()].filter((mark) => mark.startsWith(`${id}\n`)).toReversed();
+    return this.entries.has(id) ? [...sameIdMarks, id] : sameIdMarks;
   }
 
   /** Removes the parked messages with this id, and returns how many there were. */
@@ -110,11 +110,11 @@ export class MemoryKeyQueues {
     return marks.length;
   }
 
-  #remove(entry: Entry): void {
+  #remove(entry: ParkedEntry): void {
     this.roundRobin.dequeue(entry);
     this.calls.leave(entry);
     this.entries.delete(entry.mark);
-    this.roundRobin.unseatIfEmpty(entry.key);
+    this.roundRobin.removeKeyIfEmpty(entry.key);
   }
 
   reading(withinMs: number): Pick<KeyQueuesReading, 'parked' | 'startable' | 'merged' | 'nextInMs'> {
@@ -127,16 +127,16 @@ export class MemoryKeyQueues {
     };
   }
 
-  #takeFromNextKey(taker: Taker) {
-    const entry = taker.mayStart ? this.roundRobin.takeNext(taker, taker.mayRun) : undefined;
+  #takeFromNextKey(claimant: Claimant) {
+    const entry = claimant.mayStart ? this.roundRobin.takeNext(claimant, claimant.mayRun) : undefined;
     if (entry === undefined) return undefined;
     this.entries.delete(entry.mark);
     const header = `${entry.call?.name} ${this.#options.queue}`;
-    const isPrimary = this.calls.noteTaken(entry, taker.tag);
+    const isPrimary = this.calls.noteTaken(entry, claimant.tag);
     return { text: isPrimary ? withHeader(entry.text, uniqueHeader, header) : entry.text, isMerged: false };
   }
 
-  #takeMerged({ mayRun }: Taker) {
+  #takeMerged({ mayRun }: Claimant) {
     const [first] = this.calls.ended;
     this.#refusesMerged ||= first === undefined || !mayRun(first[0].text);
     if (first === undefined || this.#refusesMerged) {
@@ -148,7 +148,7 @@ export class MemoryKeyQueues {
     return { text: this.#removeMerged(...first), isMerged: true };
   }
 
-  #removeMerged(entry: Entry, outcome: string): string {
+  #removeMerged(entry: ParkedEntry, outcome: string): string {
     this.calls.ended.delete(entry);
     this.entries.delete(entry.mark);
     if (outcome === '') return entry.text;
@@ -158,9 +158,9 @@ export class MemoryKeyQueues {
   returnAll(): void {
     const { list } = this.#options;
     for (const [entry, outcome] of this.calls.ended) list(entry.list).push(this.#removeMerged(entry, outcome));
-    for (const [mark] of inOrder([...this.entries].map(([each, { score }]) => [each, score])).toReversed()) {
+    for (const [mark] of sortedByScore([...this.entries].map(([each, { score }]) => [each, score])).toReversed()) {
       const entry = this.entries.get(mark)!;
-      list(entry.list).push(this.#options.rules() === undefined ? entry.text : this.calls.textToSortAnew(entry));
+      list(entry.list).push(this.#options.rules() === undefined ? entry.text : this.calls.textToParkAgain(entry));
       this.#remove(entry);
     }
   }

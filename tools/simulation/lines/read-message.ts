@@ -12,7 +12,7 @@ export const noKey = '';
 export const behindHeader = 'arpeggio_behind';
 
 /** What `read-message.lua` extracts from a valid message. */
-export interface ReadMessage {
+export interface ParsedMessage {
   readonly id: string;
   readonly retries: number;
   readonly key: string;
@@ -36,7 +36,7 @@ interface Envelope {
   };
 }
 
-export function readMessage(text: string, rules: KeyRules): ReadMessage {
+export function readMessage(text: string, rules: KeyRules): ParsedMessage {
   const { body, headers } = JSON.parse(text) as Envelope;
   const { id, task, retries } = headers;
   const [args, kwargs] = parsePythonJson(atob(body)) as readonly unknown[];
@@ -56,7 +56,7 @@ export function readMessage(text: string, rules: KeyRules): ReadMessage {
  * Where a requeued message goes: whether it keeps the score that it had before a worker claimed it, and whether it goes
  * before all others.
  */
-export function wayBack(
+export function requeuePosition(
   text: string,
   key: string,
   before: { readonly score: number; readonly tag: string } | undefined,

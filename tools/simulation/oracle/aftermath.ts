@@ -1,6 +1,6 @@
 // Tracks the aftermath of each injected fault: the time in which it is active, plus the time that the operator gets to
 // recover. Checkers grant an allowance for a fault only within that time.
-import type { Spell } from '../kernel/faults.ts';
+import type { FaultWindow } from '../kernel/faults.ts';
 
 /**
  * How long the operator may take to recover after a fault has ended. The slowest recovery is a reconnect after up to 8
@@ -19,62 +19,62 @@ export const apiRecoveryMs = 60_000;
 /**
  * Faults that stop or slow an operator, or a server that it needs. Faults of workers and pods do not excuse a delay.
  */
-export const hindering =
+export const operatorAffectingFaults =
   /^(Operator|TwoLeaders|Api|Watch|Secret|Redis|Broker|RunLost|ValuesLost|OutboxLost|RequestLost|AnswerLost|Slow)/;
 
 /** Faults in which a Redis loses data. */
-export const losing = /^Redis(TailLost|Failover|Wiped)/;
+export const dataLossFaults = /^Redis(TailLost|Failover|Wiped)/;
 
 export const anyFault = /./;
 
 /** Answers whether the aftermath of a fault covers a given time. All times are virtual. */
 export class Aftermath {
-  readonly #spells: readonly Spell[];
+  readonly #windows: readonly FaultWindow[];
   readonly #nowMs: () => number;
 
   /** `windows` is ordered by start time, and grows while the world runs. */
-  constructor(spells: readonly Spell[], nowMs: () => number) {
-    this.#spells = spells;
+  constructor(windows: readonly FaultWindow[], nowMs: () => number) {
+    this.#windows = windows;
     this.#nowMs = nowMs;
   }
 
   /** Whether the aftermath of a fault of these kinds covers the current time. */
-  lasts(kinds: RegExp): boolean {
-    return this.touches(kinds, this.#nowMs());
+  isActive(kinds: RegExp): boolean {
+    return this.overlaps(kinds, this.#nowMs());
   }
 
   /** Whether it covers any time between `fromMs` and `toMs`, which defaults to now. */
-  touches(kinds: RegExp, fromMs: number, toMs = this.#nowMs()): boolean {
-    return this.#spells.findLast((spell) => isExcuse(spell, kinds, fromMs, toMs)) !== undefined;
+  overlaps(kinds: RegExp, fromMs: number, toMs = this.#nowMs()): boolean {
+    return this.#windows.findLast((window) => isExcuse(window, kinds, fromMs, toMs)) !== undefined;
   }
 
   /** The number of faults whose aftermath overlaps the interval. */
   count(kinds: RegExp, fromMs: number, toMs: number): number {
-    return this.#spells.filter((spell) => isExcuse(spell, kinds, fromMs, toMs)).length;
+    return this.#windows.filter((window) => isExcuse(window, kinds, fromMs, toMs)).length;
   }
 
   /** The first time from `fromMs` on that no aftermath covers, as far as is known now. */
   overAtMs(kinds: RegExp, fromMs: number): number {
-    return this.#spells.reduce(
-      (overMs, spell) => (isExcuse(spell, kinds, overMs, overMs) ? excusesUntilMs(spell) : overMs),
+    return this.#windows.reduce(
+      (overMs, window) => (isExcuse(window, kinds, overMs, overMs) ? excusesUntilMs(window) : overMs),
       fromMs,
     );
   }
 
   /** The time up to which all updates must have arrived by now, if they take `normalDelayMs` without a fault. */
-  deliveredUpToMs(kinds: RegExp, usualMs: number): number {
-    return this.#spells.reduceRight(
-      (deliveredMs, spell) =>
-        isExcuse(spell, kinds, deliveredMs, Infinity) ? Math.min(deliveredMs, spell.fromMs - usualMs) : deliveredMs,
-      this.#nowMs() - usualMs,
+  deliveredUpToMs(kinds: RegExp, normalDelayMs: number): number {
+    return this.#windows.reduceRight(
+      (deliveredMs, window) =>
+        isExcuse(window, kinds, deliveredMs, Infinity) ? Math.min(deliveredMs, window.fromMs - normalDelayMs) : deliveredMs,
+      this.#nowMs() - normalDelayMs,
     );
   }
 }
 
-function excusesUntilMs({ kind, untilMs }: Spell): number {
+function excusesUntilMs({ kind, untilMs }: FaultWindow): number {
   return untilMs + (kind === 'ApiOutage' ? apiRecoveryMs : recoveryMs);
 }
 
-function isExcuse(spell: Spell, kinds: RegExp, fromMs: number, toMs: number): boolean {
-  return excusesUntilMs(spell) >= fromMs && spell.fromMs <= toMs && kinds.test(spell.kind);
+function isExcuse(window: FaultWindow, kinds: RegExp, fromMs: number, toMs: number): boolean {
+  return excusesUntilMs(window) >= fromMs && window.fromMs <= toMs && kinds.test(window.kind);
 }

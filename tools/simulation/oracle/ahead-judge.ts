@@ -1,6 +1,6 @@
 import type { AheadStatus } from '#core/resources/start-ahead.ts';
-import type { PoolSwarm } from '../pools/pool-swarm.ts';
-import type { Surroundings } from '../surroundings.ts';
+import type { PoolSwarmConfig } from '../pools/pool-swarm.ts';
+import type { WorldContext } from '../surroundings.ts';
 import { anyFault } from './aftermath.ts';
 import type { Allowed } from './allowances.ts';
 
@@ -13,19 +13,19 @@ const callsToRemove = 30;
  * scale-down delays keep no pod that got no work. It sees only the status, the Deployment and the queue depths that
  * were read.
  */
-export class AheadJudge {
-  readonly #world: Surroundings;
-  readonly #swarm: PoolSwarm;
+export class StartAheadChecker {
+  readonly #world: WorldContext;
+  readonly #swarm: PoolSwarmConfig;
   /** The numbers of pods that the status has shown for expected work, each with the time until which it was shown. */
   #shown: readonly { readonly pods: number; readonly untilMs: number }[] = [];
   /** How long each prediction has had pods, by id. */
   readonly #heldMs = new Map<string, number>();
   #holding: readonly string[] = [];
   #changedAtMs = 0;
-  #guessedAtMs = -Infinity;
+  #predictedAtMs = -Infinity;
   #demandAtMs = -Infinity;
 
-  constructor(world: Surroundings, swarm: PoolSwarm) {
+  constructor(world: WorldContext, swarm: PoolSwarmConfig) {
     this.#world = world;
     this.#swarm = swarm;
   }
@@ -36,28 +36,28 @@ export class AheadJudge {
   }
 
   /** Called when an operator has read that the queues have tasks, or cannot tell. */
-  sawDemand(): void {
+  onDemandRead(): void {
     this.#demandAtMs = this.#world.timeline.nowMs;
   }
 
   /** Called when the pool's status is written. */
-  shown({ pods, guesses }: AheadStatus = { pods: 0, guesses: [] }, allowed: Allowed<'P28'>): void {
+  onStatusWritten({ pods, guesses }: AheadStatus = { pods: 0, guesses: [] }, allowed: Allowed<'P28'>): void {
     const { timeline, oracle } = this.#world;
     const { nowMs } = timeline;
     const { startAheadMs = 0 } = this.#swarm;
     for (const id of this.#holding) {
       const heldMs = (this.#heldMs.get(id) ?? 0) + nowMs - this.#changedAtMs;
       this.#heldMs.set(id, heldMs);
-      this.#guessedAtMs = nowMs;
+      this.#predictedAtMs = nowMs;
       const why = (): string => `guess ${id} had pods for ${heldMs} ms, and startAhead is ${startAheadMs} ms`;
-      oracle.hold('P28', heldMs <= startAheadMs + this.#lagMs, why, {
+      oracle.assert('P28', heldMs <= startAheadMs + this.#lagMs, why, {
         ...allowed,
-        UnevenAfterFault: oracle.aftermath.touches(anyFault, nowMs - heldMs),
+        UnevenAfterFault: oracle.aftermath.overlaps(anyFault, nowMs - heldMs),
       });
     }
     // Pods that the status lists are exempt from other checks, so a pool without `startAhead` must list none.
     if (startAheadMs === 0 && pods + guesses.length > 0)
-      oracle.hold('P28', false, () => `the status lists ${pods} pods ahead, and the pool has no startAhead`);
+      oracle.assert('P28', false, () => `the status lists ${pods} pods ahead, and the pool has no startAhead`);
     this.#holding = guesses.filter((prediction) => prediction.pods > 0).map(({ id }) => id);
     this.#changedAtMs = nowMs;
     if (this.#holding.length > 0) oracle.coverage.add('Pool', 'Starts ahead');
@@ -66,19 +66,19 @@ export class AheadJudge {
   }
 
   /** Called when the Deployment is scaled to zero. */
-  emptied(allowed: Allowed<'P28'>): void {
-    if (this.#guessedAtMs === -Infinity || this.#holding.length > 0) return;
+  onScaledToZero(allowed: Allowed<'P28'>): void {
+    if (this.#predictedAtMs === -Infinity || this.#holding.length > 0) return;
     const { scaleDownDelayMs, idleTimeoutMs, pollIntervalMs } = this.#swarm;
     const delayMs = pollIntervalMs + Math.max(1_000, scaleDownDelayMs, idleTimeoutMs);
     const keptUntilMs = this.#demandAtMs + delayMs;
-    const lateMs = this.#world.timeline.nowMs - Math.max(keptUntilMs, this.#guessedAtMs);
+    const lateMs = this.#world.timeline.nowMs - Math.max(keptUntilMs, this.#predictedAtMs);
     const why = (): string =>
       `the last pod went ${lateMs} ms after its guess and the delays of the last task were over`;
     const { oracle, timeline } = this.#world;
-    oracle.hold('P28', lateMs <= this.#lagMs + 2 * pollIntervalMs, why, {
+    oracle.assert('P28', lateMs <= this.#lagMs + 2 * pollIntervalMs, why, {
       ...allowed,
       // A new leader restarts the delays of the pool.
-      UnevenAfterFault: oracle.aftermath.touches(anyFault, timeline.nowMs - delayMs),
+      UnevenAfterFault: oracle.aftermath.overlaps(anyFault, timeline.nowMs - delayMs),
     });
   }
 

@@ -1,10 +1,10 @@
 // Lists the allowances: the named cases in which a checker of the simulation accepts a broken invariant, or skips a
 // check. Any other violation is a bug.
-import type { PromiseName } from './promises.ts';
+import type { InvariantName } from './promises.ts';
 
 interface Allowance {
   /** The invariants that it may excuse. */
-  readonly promises: readonly PromiseName[];
+  readonly promises: readonly InvariantName[];
   /**
    * In how many of the fixed worlds it is used, as `npm run simulate -- --from 1 --seeds 5000` prints it. A test fails
    * when that drifts. 0 means that the case is rarer, or needs a field that these worlds lack, such as `cache`.
@@ -88,6 +88,6 @@ export type AllowanceName = keyof typeof allowances;
 export const allowanceNames = Object.keys(allowances) as readonly AllowanceName[];
 
 /** Whether each allowance applies to one check of an invariant. The first one that applies is counted. */
-export type Allowed<P extends PromiseName> = {
+export type Allowed<P extends InvariantName> = {
   readonly [Name in AllowanceName as P extends (typeof allowances)[Name]['promises'][number] ? Name : never]?: boolean;
 };

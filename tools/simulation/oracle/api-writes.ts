@@ -5,7 +5,7 @@ import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
 
 /** The writes about one Workflow. */
-export interface WritesOf {
+export interface WorkflowWrites {
   /** When it was created, in virtual time. */
   readonly createdAtMs: number;
   /** When its last status or Event was written. */
@@ -22,14 +22,14 @@ export interface WritesOf {
 
 /** Counts writes at the API server, by the UID of the Workflow that they are about. */
 export class ApiWrites {
-  readonly #byUid = new Map<string, WritesOf>();
+  readonly #byUid = new Map<string, WorkflowWrites>();
 
-  of(uid: string): WritesOf | undefined {
+  of(uid: string): WorkflowWrites | undefined {
     return this.#byUid.get(uid);
   }
 
   /** Called for every change at the API server. */
-  changed(object: StoredObject, before: StoredObject | undefined, nowMs: number): void {
+  onChanged(object: StoredObject, before: StoredObject | undefined, nowMs: number): void {
     if (object.kind === 'Event') {
       const { uid = '' } = (object as unknown as { readonly regarding: { readonly uid?: string } }).regarding;
       const writes = this.#byUid.get(uid);

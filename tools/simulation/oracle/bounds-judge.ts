@@ -5,7 +5,7 @@ import { isInFlight, readSlot, tickMs, type Slot } from '#core/workflow/state/sl
 import type { Task } from '../canvas/canvas.ts';
 import { Actor } from '../kernel/actor.ts';
 import { epochMs } from '../kernel/timeline.ts';
-import type { Surroundings } from '../surroundings.ts';
+import type { WorldContext } from '../surroundings.ts';
 import { stageOf } from './ended-run.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
@@ -16,14 +16,14 @@ const reactionMs = 25_000;
 const graceMs = 30_000;
 
 /** A connection whose broker is unreachable is closed. It is reopened within this time after the broker is back. */
-const opensMs = 10_000;
+const reconnectMs = 10_000;
 
-export class BoundsJudge {
-  readonly #world: Surroundings;
+export class BrokerOutageChecker {
+  readonly #world: WorldContext;
   readonly #actor = new Actor('judge');
   #drivenSinceMs = 0;
 
-  constructor(world: Surroundings) {
+  constructor(world: WorldContext) {
     this.#world = world;
   }
 
@@ -37,15 +37,15 @@ export class BoundsJudge {
 
   #check(): void {
     const { oracle, broker, timeline } = this.#world;
-    if (!broker.isUp || broker.isHanging) this.#drivenSinceMs = timeline.nowMs + opensMs;
+    if (!broker.isUp || broker.isHanging) this.#drivenSinceMs = timeline.nowMs + reconnectMs;
     for (const workflow of oracle.cases) {
       const { key, isDeleted, finished, stored, retryFailed } = workflow;
       if (isDeleted || finished !== undefined || stored === undefined) continue;
       const late = this.#lateIn(workflow);
-      oracle.hold('P20', late === undefined, () => `${key}: ${late}`, {
+      oracle.assert('P20', late === undefined, () => `${key}: ${late}`, {
         // A retry withdraws the cancel or the deadline. The run may also have ended before it began.
         NewRound: stored.head.round > 0 || retryFailed > 0,
-        LateAfterFault: oracle.aftermath.lasts(/^(?!BrokerAway)/),
+        LateAfterFault: oracle.aftermath.isActive(/^(?!BrokerAway)/),
       });
     }
   }
@@ -53,7 +53,7 @@ export class BoundsJudge {
   #lateIn(workflow: WorkflowCase): string | undefined {
     const { nowMs } = this.#world.timeline;
     const { head, slots, maps } = workflow.stored!;
-    const endMs = Math.min(workflow.cancelAskedAtMs, head.begunAtMs - epochMs + (workflow.deadlineMs ?? Infinity));
+    const endMs = Math.min(workflow.cancelRequestedAtMs, head.begunAtMs - epochMs + (workflow.deadlineMs ?? Infinity));
     const afterMs = nowMs - Math.max(endMs, this.#drivenSinceMs);
     const isActive = head.cancelled === '' && stageOf(workflow, workflow.stored!) === 'Running';
     if (afterMs > reactionMs && isActive) return `was to end ${afterMs.toFixed(0)} ms ago, and goes on`;

@@ -1,10 +1,10 @@
 import { statusOf } from '#core/celery/result-meta.ts';
 import { messageId } from '#io/brokers/message-text.ts';
-import { usualQueue } from '../queues.ts';
-import type { Surroundings } from '../surroundings.ts';
+import { defaultQueueName } from '../queues.ts';
+import type { WorldContext } from '../surroundings.ts';
 
 /** Once faults have stopped, some task must start at least this often. Recovering from a lost node takes longest. */
-const quietMs = 240_000;
+const maxIdleMs = 240_000;
 
 interface Caller {
   readonly mayBeRevoked: boolean;
@@ -16,27 +16,27 @@ interface Caller {
  * Checks invariant P43: every caller of a plain task in a keyed queue gets an outcome, and it is `REVOKED` only if the
  * call was revoked or could expire.
  */
-export class CallerJudge {
-  readonly #world: Surroundings;
+export class CallerChecker {
+  readonly #world: WorldContext;
   /** The callers that have no outcome yet, by the id of their call. */
   readonly #waiting = new Map<string, Caller>();
   readonly #answered = new Map<string, Caller>();
   #losses = '';
-  #troubledAtMs = 0;
+  #disturbedAtMs = 0;
 
-  constructor(world: Surroundings) {
+  constructor(world: WorldContext) {
     this.#world = world;
   }
 
   get isOver(): boolean {
     const { broker } = this.#world.broker.data;
     const isAnswered = [...this.#waiting.values()].every(({ isLost }) => isLost);
-    return isAnswered && broker.count(usualQueue) === 0 && broker.heldWithTagPrefix('').length === 0;
+    return isAnswered && broker.count(defaultQueueName) === 0 && broker.heldWithTagPrefix('').length === 0;
   }
 
   sent(id: string, mayBeRevoked: boolean): void {
     this.#waiting.set(id, { mayBeRevoked, isLost: false });
-    this.#troubledAtMs = this.#world.timeline.nowMs;
+    this.#disturbedAtMs = this.#world.timeline.nowMs;
   }
 
   /** Called when the caller has removed its own message. */
@@ -50,7 +50,7 @@ export class CallerJudge {
     this.#waiting.delete(id);
     this.#answered.set(id, caller);
     const why = (): string => `${id} has ended as REVOKED, though nobody revoked it and it cannot expire`;
-    this.#world.oracle.hold('P43', status !== 'REVOKED' || caller.mayBeRevoked, why);
+    this.#world.oracle.assert('P43', status !== 'REVOKED' || caller.mayBeRevoked, why);
   }
 
   afterEvent(lastClaimAtMs: number): void {
@@ -58,23 +58,23 @@ export class CallerJudge {
     const losses = `${oracle.brokerLosses} ${broker.data.broker.vanished}`;
     if (losses !== this.#losses) this.#markLostCalls();
     this.#losses = losses;
-    if (!faults.isQuiet) this.#troubledAtMs = timeline.nowMs;
-    if (timeline.nowMs > Math.max(this.#troubledAtMs, lastClaimAtMs) + quietMs) this.judgeEnd();
+    if (!faults.isQuiet) this.#disturbedAtMs = timeline.nowMs;
+    if (timeline.nowMs > Math.max(this.#disturbedAtMs, lastClaimAtMs) + maxIdleMs) this.checkEnd();
   }
 
-  judgeEnd(): void {
+  checkEnd(): void {
     const { oracle, broker } = this.#world;
     for (const [id, { isLost }] of this.#waiting)
-      oracle.findings.hold('P43', false, () => `the caller of ${id} gets no outcome`, { CallLost: isLost });
+      oracle.findings.assert('P43', false, () => `the caller of ${id} gets no outcome`, { CallLost: isLost });
     this.#waiting.clear();
-    const left = broker.data.broker.count(usualQueue);
-    oracle.findings.hold('P43', left === 0, () => `${left} messages wait, and nobody takes them`);
+    const remaining = broker.data.broker.count(defaultQueueName);
+    oracle.findings.assert('P43', remaining === 0, () => `${remaining} messages wait, and nobody takes them`);
   }
 
   #markLostCalls(): void {
     const { broker } = this.#world.broker.data;
     const ids = new Set(
-      [...broker.textsOf(usualQueue), ...broker.heldWithTagPrefix('').map(({ text }) => text)].map(messageId),
+      [...broker.textsOf(defaultQueueName), ...broker.heldWithTagPrefix('').map(({ text }) => text)].map(messageId),
     );
     for (const [id, caller] of this.#waiting) caller.isLost ||= !ids.has(id);
   }

@@ -10,57 +10,57 @@ import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { ClaimVerdict } from '#core/sent-canvases/step-claim.ts';
 import type { RecordEntry } from '../stores/record-data.ts';
-import type { BodyEnd } from '../actors/run-message.ts';
-import type { SentSurroundings } from '../actors/worker-surroundings.ts';
+import type { TaskOutcome } from '../actors/run-message.ts';
+import type { SentCanvasHooks } from '../actors/worker-surroundings.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import type { Publisher } from '../servers/fake-redis.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
-import type { Surroundings } from '../surroundings.ts';
-import type { CanvasCase, Pushed } from '../sent/canvas-case.ts';
+import type { WorldContext } from '../surroundings.ts';
+import type { CanvasCase, PublishedMessage } from '../sent/canvas-case.ts';
 import { valueOf } from '../sent/sent-canvas.ts';
-import { neverMs, type SentSwarm } from '../sent/sent-swarm.ts';
-import { anyFault, hindering } from './aftermath.ts';
-import { drivenRun, strikingDrivenRuns } from './coverage.ts';
-import { SentTimes } from './sent-times.ts';
+import { neverMs, type SentSwarmConfig } from '../sent/sent-swarm.ts';
+import { anyFault, operatorAffectingFaults } from './aftermath.ts';
+import { drivenRun, drivenRunFaults } from './coverage.ts';
+import { SentTimingChecker } from './sent-times.ts';
 import { Violation } from './violation.ts';
 
-const ends: ReadonlySet<string | undefined> = new Set(['SUCCESS', 'FAILURE', 'REVOKED']);
+const finalStatuses: ReadonlySet<string | undefined> = new Set(['SUCCESS', 'FAILURE', 'REVOKED']);
 
 const endStates = { SUCCESS: 'Succeeded', FAILURE: 'Failed', REVOKED: 'Cancelled' } as const;
 
 const retryText = '{"exc_type": "Retry", "exc_message": ["again"], "exc_module": "celery.exceptions"}';
 
 /** Faults after which the operator must make a further attempt of a task. */
-const losingAttempts = /^(WorkerDies|WorkerHangs|WorkerThoughtDead|MessageVanishes|ResultVanishes|PodDrained)/;
+const attemptLossFaults = /^(WorkerDies|WorkerHangs|WorkerThoughtDead|MessageVanishes|ResultVanishes|PodDrained)/;
 /** Faults that may stall a sender or a worker between two of its calls. */
-const stalling = /^(Redis|RequestLost|AnswerLost|Slow|OperatorPause)/;
-const interrupting = new RegExp(`${stalling.source}|${losingAttempts.source}`);
-const losingKeys = /^(RunLost|ValuesLost|OutboxLost)/;
+const stallingFaults = /^(Redis|RequestLost|AnswerLost|Slow|OperatorPause)/;
+const interruptingFaults = new RegExp(`${stallingFaults.source}|${attemptLossFaults.source}`);
+const keyLossFaults = /^(RunLost|ValuesLost|OutboxLost)/;
 
 /** How long after the last fault the checker waits for a canvas that Redis may have lost. */
-const patienceMs = 180_000;
+const lostCanvasTimeoutMs = 180_000;
 /**
  * The same if a record or a worker's errback was lost. Nothing restores those, so the canvas only has to run its
  * remaining tasks.
  */
-const unrecordedPatienceMs = 30_000;
+const lostRecordTimeoutMs = 30_000;
 
 /** How long a world continues after its last result, so that a second run or a late write is detected. */
 const quietMs = 3_000;
 
-export class CanvasJudge implements SentSurroundings {
+export class SentCanvasChecker implements SentCanvasHooks {
   readonly cases: readonly CanvasCase[];
-  readonly #times: SentTimes;
-  readonly #world: Surroundings;
-  readonly #sent: SentSwarm;
+  readonly #times: SentTimingChecker;
+  readonly #world: WorldContext;
+  readonly #sent: SentSwarmConfig;
   #lastResultAtMs = 0;
-  #countedSpells = 0;
+  #countedFaults = 0;
 
-  constructor(world: Surroundings, sent: SentSwarm, cases: readonly CanvasCase[]) {
+  constructor(world: WorldContext, sent: SentSwarmConfig, cases: readonly CanvasCase[]) {
     this.#world = world;
     this.#sent = sent;
     this.cases = cases;
-    this.#times = new SentTimes(world, cases);
+    this.#times = new SentTimingChecker(world, cases);
   }
 
   begin(): void {
@@ -74,10 +74,10 @@ export class CanvasJudge implements SentSurroundings {
     home.onAnnounced = (id, text) => {
       onAnnounced(id, text);
       this.#lastResultAtMs = timeline.nowMs;
-      this.#times.stored(id, text);
+      this.#times.onStored(id, text);
       const sent = this.cases.find((each) => each.id === id || each.canvas.tasks.some((task) => task.id === id));
       sent?.heard.set(id, text);
-      if (sent?.id === id && this.#faultOfEnd(sent) === undefined)
+      if (sent?.id === id && this.#problemWithEnd(sent) === undefined)
         sent.endedAtMs = Math.min(sent.endedAtMs, timeline.nowMs);
     };
     for (const redis of [home, broker])
@@ -96,12 +96,12 @@ export class CanvasJudge implements SentSurroundings {
   afterEvent(): void {
     const { home, faults } = this.#world;
     const { entries } = home.data.objectless.data.records;
-    const struck = faults.spells.slice(this.#countedSpells).filter(({ kind }) => strikingDrivenRuns.includes(kind));
-    this.#countedSpells = faults.spells.length;
+    const newFaults = faults.windows.slice(this.#countedFaults).filter(({ kind }) => drivenRunFaults.includes(kind));
+    this.#countedFaults = faults.windows.length;
     for (const { name, recordStates } of this.cases) {
       const entry = entries.get(name);
       if (entry === undefined) continue;
-      if (entry.finished === undefined) for (const { kind } of struck) this.#count(kind);
+      if (entry.finished === undefined) for (const { kind } of newFaults) this.#count(kind);
       for (const state of statesOf(entry)) if (!recordStates.has(state)) this.#count(state, recordStates);
     }
   }
@@ -121,14 +121,14 @@ export class CanvasJudge implements SentSurroundings {
   get isOver(): boolean {
     const { timeline } = this.#world;
     const isQuiet = timeline.nowMs - this.#lastResultAtMs >= quietMs;
-    const isEnded = (each: CanvasCase): boolean => this.isAbandoned(each) || this.#faultOf(each) === undefined;
+    const isEnded = (each: CanvasCase): boolean => this.isAbandoned(each) || this.#problemOf(each) === undefined;
     return isQuiet && this.cases.every(isEnded);
   }
 
   isAbandoned(sent: CanvasCase): boolean {
     const { timeline, swarm } = this.#world;
     return (
-      sent.mayBeLost && timeline.nowMs > swarm.faultsEndMs + (sent.hasLostRecord ? unrecordedPatienceMs : patienceMs)
+      sent.mayBeLost && timeline.nowMs > swarm.faultsEndMs + (sent.hasLostRecord ? lostRecordTimeoutMs : lostCanvasTimeoutMs)
     );
   }
 
@@ -142,16 +142,16 @@ export class CanvasJudge implements SentSurroundings {
       sent !== undefined &&
       sent.fate.isCancelled &&
       this.isAbandoned(sent) &&
-      !ends.has(statusOf(sent.heard.get(sent.id) ?? ''))
+      !finalStatuses.has(statusOf(sent.heard.get(sent.id) ?? ''))
     );
   }
 
   /** Runs the body of a task, and checks its arguments. */
-  execute({ task: name, args, given, retries }: Parameters<SentSurroundings['execute']>[0]): BodyEnd {
+  execute({ task: name, args, given, retries }: Parameters<SentCanvasHooks['execute']>[0]): TaskOutcome {
     const sent = this.#caseOf(name);
     const task = sent.canvas.tasks.find((each) => each.task === name)!;
     const isRight = compact(args.join()) === task.args.join();
-    this.#world.oracle.hold(
+    this.#world.oracle.assert(
       'P34',
       isRight,
       () => `${name} is called with ${args.join()} and should with ${task.args.join()}`,
@@ -161,7 +161,7 @@ export class CanvasJudge implements SentSurroundings {
     const { home, timeline } = this.#world;
     const hasSucceeded = name !== sent.fate.failing || sent.asked.has('Retry');
     const stepIds = sent.pushed.filter((each) => each.task === name).map(({ stepId }) => stepId);
-    const wasStored = stepIds.some((id) => ends.has(statusOf(home.data.results.texts.get(id) ?? '')));
+    const wasStored = stepIds.some((id) => finalStatuses.has(statusOf(home.data.results.texts.get(id) ?? '')));
     sent.executed.push({ task: name, hasSucceeded, wasStored, atMs: timeline.nowMs });
     if (hasSucceeded) return { end: 'Succeeds', text: valueOf(task) };
     return { end: 'Fails', text: `{"exc_type": "ValueError", "exc_message": ["${name}"], "exc_module": "builtins"}` };
@@ -182,37 +182,37 @@ export class CanvasJudge implements SentSurroundings {
     const dueAtMs = Math.max(atMs, etaOf(message.value));
     const pushed = { task, id, stepId, runUid, round: fields.round, attempt: fields.attempt, by, atMs, dueAtMs };
     if (by !== 'Engine') this.#count(`Sent by ${by}`);
-    this.#judgeRepeat(sent, pushed);
-    if (sent.pushed.every((each) => each.task !== task)) this.#times.judge(sent, pushed);
+    this.#checkRepeat(sent, pushed);
+    if (sent.pushed.every((each) => each.task !== task)) this.#times.check(sent, pushed);
     sent.pushed.push(pushed);
   }
 
   /** Checks the final state of every canvas. Throws the first `Violation`. */
-  judgeEnds(): void {
+  checkEnds(): void {
     for (const sent of this.cases) {
       const { findings } = this.#world.oracle;
       const hasClientIds = sent.canvas.tasks.some(({ id }) => id !== undefined);
-      const lost = this.#excusesOf(sent);
-      const [end, left, ids, object] = [
-        this.#faultOfEnd(sent),
-        this.#leftOf(sent),
-        this.#faultOfIds(sent),
-        this.#faultOfObject(sent),
+      const lost = this.#allowancesOf(sent);
+      const [end, leftover, ids, object] = [
+        this.#problemWithEnd(sent),
+        this.#leftoverOf(sent),
+        this.#problemWithIds(sent),
+        this.#problemWithObject(sent),
       ];
-      findings.hold('P34', end === undefined, () => `${sent.label} ${end ?? ''}`, {
+      findings.assert('P34', end === undefined, () => `${sent.label} ${end ?? ''}`, {
         LostAfterEnd: sent.isReportedWithoutResult,
         ...lost,
       });
-      const handlers = this.#faultOfHandlers(sent);
-      findings.hold('P34', handlers === undefined, () => `${sent.label}: ${handlers ?? ''}`, {
+      const handlers = this.#problemWithHandlers(sent);
+      findings.assert('P34', handlers === undefined, () => `${sent.label}: ${handlers ?? ''}`, {
         ...lost,
         ErrbackLost: this.#mayHaveLostErrback(sent),
       });
-      findings.hold('P34', left === undefined, () => `${sent.label} ${left ?? ''}`, lost);
-      if (hasClientIds) findings.hold('P36', ids === undefined, () => `${sent.label}: ${ids ?? ''}`, lost);
-      findings.hold('P37', object === undefined, () => `${sent.label} ${object ?? ''}`, lost);
+      findings.assert('P34', leftover === undefined, () => `${sent.label} ${leftover ?? ''}`, lost);
+      if (hasClientIds) findings.assert('P36', ids === undefined, () => `${sent.label}: ${ids ?? ''}`, lost);
+      findings.assert('P37', object === undefined, () => `${sent.label} ${object ?? ''}`, lost);
       if (this.#isQuickSuccess(sent))
-        findings.hold(
+        findings.assert(
           'P37',
           sent.writes === 0,
           () => `${sent.label} succeeded quickly, and caused ${sent.writes} writes`,
@@ -221,13 +221,13 @@ export class CanvasJudge implements SentSurroundings {
   }
 
   /** A leader that stays in office restores the live runs that Redis has lost. */
-  #excusesOf({ mayBeLost, wasUnbegunAtLoss, hasLostRecord, lossesAtMs, fate }: CanvasCase) {
+  #allowancesOf({ mayBeLost, wasUnbegunAtLoss, hasLostRecord, lossesAtMs, fate }: CanvasCase) {
     const { aftermath } = this.#world.oracle;
-    const unseating = this.#world.swarm.hasLease
+    const leaderChangingFaults = this.#world.swarm.hasLease
       ? /^(Operator|TwoLeaders|Api|Slow|Request|Answer)/
       : /^(Operator|TwoLeaders)/;
     const mayHaveNewLeader = lossesAtMs.some((atMs) =>
-      aftermath.touches(unseating, atMs, aftermath.overAtMs(hindering, atMs)),
+      aftermath.overlaps(leaderChangingFaults, atMs, aftermath.overAtMs(operatorAffectingFaults, atMs)),
     );
     return {
       CanvasLost: mayBeLost && (wasUnbegunAtLoss || mayHaveNewLeader),
@@ -236,27 +236,27 @@ export class CanvasJudge implements SentSurroundings {
     };
   }
 
-  #judgeRepeat(sent: CanvasCase, now: Pushed): void {
+  #checkRepeat(sent: CanvasCase, now: PublishedMessage): void {
     const { oracle } = this.#world;
     const { task, runUid, round, attempt } = now;
-    const hasLost = sent.lossesAtMs.length > 0 || oracle.aftermath.touches(losingKeys, sent.sentAtMs);
+    const hasLost = sent.lossesAtMs.length > 0 || oracle.aftermath.overlaps(keyLossFaults, sent.sentAtMs);
     const isSameRun = sent.pushed.every((each) => each.runUid === runUid);
-    oracle.hold('P35', isSameRun, () => `${sent.label} has a second run`, { CanvasAgain: sent.lossesAtMs.length > 0 });
+    oracle.assert('P35', isSameRun, () => `${sent.label} has a second run`, { CanvasAgain: sent.lossesAtMs.length > 0 });
     const before = sent.pushed.filter((each) => each.task === task && each.runUid === runUid);
     const original = before.find((each) => each.round === round && each.attempt === attempt);
     const why = (): string => `${task} is sent by ${original?.by ?? ''}, and again by ${now.by}`;
-    oracle.hold('P35', original === undefined, why, {
+    oracle.assert('P35', original === undefined, why, {
       SentAgainAfterLoss: hasLost,
-      ...(original?.by === now.by && this.#excusesOfCopy(sent, now)),
+      ...(original?.by === now.by && this.#allowancesOfCopy(sent, now)),
       // Only the result of a failed step proves that its worker has sent the errbacks.
-      ErrbackTwice: task.endsWith('link_error') && oracle.aftermath.touches(interrupting, sent.sentAtMs),
+      ErrbackTwice: task.endsWith('link_error') && oracle.aftermath.overlaps(interruptingFaults, sent.sentAtMs),
     });
-    if (before.length === 0) this.#judgeFirstId(sent, now, hasLost);
-    else if (original === undefined) this.#judgeFurtherAttempt(sent, before.at(-1)!, hasLost);
+    if (before.length === 0) this.#checkFirstId(sent, now, hasLost);
+    else if (original === undefined) this.#checkFurtherAttempt(sent, before.at(-1)!, hasLost);
   }
 
   /** The allowances for a message that the same publisher has sent before. */
-  #excusesOfCopy(sent: CanvasCase, { task, by }: Pushed) {
+  #allowancesOfCopy(sent: CanvasCase, { task, by }: PublishedMessage) {
     const {
       oracle: { aftermath },
       swarm,
@@ -269,37 +269,37 @@ export class CanvasJudge implements SentSurroundings {
         sent.executionsOf(need).some(({ wasStored }, nth) => nth > 0 && (!wasStored || isChordMember(need))),
       );
     return {
-      SentAgainFromOutbox: by === 'Engine' && swarm.isElsewhere && aftermath.lasts(hindering),
-      ContinuedTwice: by === 'Worker' && (isRepeated || aftermath.lasts(/^(AnswerLost|ResultVanishes)/)),
+      SentAgainFromOutbox: by === 'Engine' && swarm.isElsewhere && aftermath.isActive(operatorAffectingFaults),
+      ContinuedTwice: by === 'Worker' && (isRepeated || aftermath.isActive(/^(AnswerLost|ResultVanishes)/)),
     };
   }
 
-  #judgeFurtherAttempt(sent: CanvasCase, { task, atMs }: Pushed, hasLost: boolean): void {
+  #checkFurtherAttempt(sent: CanvasCase, { task, atMs }: PublishedMessage, hasLost: boolean): void {
     const { oracle } = this.#world;
     const isRetried = sent.asked.has('Retry') && task === sent.fate.failing;
-    const hasCause = isRetried || oracle.aftermath.touches(losingAttempts, atMs);
-    oracle.hold('P35', hasCause, () => `${task} gets a further attempt without a cause`, {
+    const hasCause = isRetried || oracle.aftermath.overlaps(attemptLossFaults, atMs);
+    oracle.assert('P35', hasCause, () => `${task} gets a further attempt without a cause`, {
       NewRound: hasLost,
-      StepPresumedLost: sent.recordStates.size > 0 && oracle.aftermath.touches(stalling, atMs),
+      StepPresumedLost: sent.recordStates.size > 0 && oracle.aftermath.overlaps(stallingFaults, atMs),
     });
   }
 
-  #judgeFirstId({ canvas }: CanvasCase, { task, id, round, attempt }: Pushed, hasLost: boolean): void {
+  #checkFirstId({ canvas }: CanvasCase, { task, id, round, attempt }: PublishedMessage, hasLost: boolean): void {
     const clientId = canvas.tasks.find((each) => each.task === task)?.id;
     if (clientId === undefined || round > 0 || attempt > 0) return;
-    this.#world.oracle.hold('P36', id === clientId, () => `the first attempt of ${task} has the id ${id}, not ${clientId}`, {
+    this.#world.oracle.assert('P36', id === clientId, () => `the first attempt of ${task} has the id ${id}, not ${clientId}`, {
       NewRound: hasLost,
     });
   }
 
-  #faultOf(sent: CanvasCase): string | undefined {
-    const end = sent.isReportedWithoutResult ? undefined : this.#faultOfEnd(sent);
-    const isLate = this.#world.timeline.nowMs > this.#world.swarm.faultsEndMs + unrecordedPatienceMs;
-    const handlers = isLate && this.#mayHaveLostErrback(sent) ? undefined : this.#faultOfHandlers(sent);
-    return end ?? this.#leftOf(sent) ?? this.#faultOfIds(sent) ?? handlers ?? this.#faultOfObject(sent);
+  #problemOf(sent: CanvasCase): string | undefined {
+    const end = sent.isReportedWithoutResult ? undefined : this.#problemWithEnd(sent);
+    const isLate = this.#world.timeline.nowMs > this.#world.swarm.faultsEndMs + lostRecordTimeoutMs;
+    const handlers = isLate && this.#mayHaveLostErrback(sent) ? undefined : this.#problemWithHandlers(sent);
+    return end ?? this.#leftoverOf(sent) ?? this.#problemWithIds(sent) ?? handlers ?? this.#problemWithObject(sent);
   }
 
-  #faultOfEnd({ id, heard, expectedEnd, canvas, fate }: CanvasCase): string | undefined {
+  #problemWithEnd({ id, heard, expectedEnd, canvas, fate }: CanvasCase): string | undefined {
     const text = heard.get(id) ?? '';
     const value = { SUCCESS: canvas.value, FAILURE: `"${fate.failing ?? ''}"`, REVOKED: '' }[expectedEnd];
     return isEnd(text, expectedEnd, value)
@@ -308,7 +308,7 @@ export class CanvasJudge implements SentSurroundings {
   }
 
   /** Finds a leftover message or live run. Either would count against `maxRunning` forever. */
-  #leftOf({ id, name }: CanvasCase): string | undefined {
+  #leftoverOf({ id, name }: CanvasCase): string | undefined {
     const { home, broker } = this.#world;
     if (broker.data.canvases.some((text) => text.includes(id)))
       return 'has ended, and its message is still in the queue';
@@ -322,7 +322,7 @@ export class CanvasJudge implements SentSurroundings {
   #mayHaveLostErrback({ pushed, sentAtMs, lossesAtMs }: CanvasCase): boolean {
     const hasPlainErrback = pushed.some(({ task, by }) => by === 'Worker' && task.endsWith('link_error'));
     return (
-      hasPlainErrback && (lossesAtMs.length > 0 || this.#world.oracle.aftermath.touches(/^MessageVanishes/, sentAtMs))
+      hasPlainErrback && (lossesAtMs.length > 0 || this.#world.oracle.aftermath.overlaps(/^MessageVanishes/, sentAtMs))
     );
   }
 
@@ -332,7 +332,7 @@ export class CanvasJudge implements SentSurroundings {
   }
 
   /** A handler must be called if and only if its task had the matching outcome. After a cancel, any may be skipped. */
-  #faultOfHandlers(sent: CanvasCase): string | undefined {
+  #problemWithHandlers(sent: CanvasCase): string | undefined {
     if (sent.fate.isCancelled) return undefined;
     for (const { task, handler } of sent.canvas.tasks.filter((each) => each.handler !== undefined)) {
       const causes = sent.causesOf(task).flatMap((each) => sent.executionsOf(each));
@@ -342,20 +342,20 @@ export class CanvasJudge implements SentSurroundings {
     return undefined;
   }
 
-  #faultOfIds({ canvas, heard, expectedEnd, executed }: CanvasCase): string | undefined {
+  #problemWithIds({ canvas, heard, expectedEnd, executed }: CanvasCase): string | undefined {
     for (const task of canvas.tasks) {
       if (task.id === undefined) continue;
       const text = heard.get(task.id) ?? '';
       const isSuccess = expectedEnd === 'SUCCESS' || statusOf(text) === 'SUCCESS';
       const isRight = isSuccess
         ? executed.some((each) => each.task === task.task && each.hasSucceeded) && isEnd(text, 'SUCCESS', valueOf(task))
-        : ends.has(statusOf(text));
+        : finalStatuses.has(statusOf(text));
       if (!isRight) return `the id of ${task.task} has not ended as it should: ${text}`;
     }
     return undefined;
   }
 
-  #faultOfObject(sent: CanvasCase): string | undefined {
+  #problemWithObject(sent: CanvasCase): string | undefined {
     const isDue = this.#sent.workflowAfterMs === undefined || sent.fate.isPromoted || sent.expectedEnd === 'FAILURE';
     return isDue && sent.shownAtMs === Infinity ? 'has no Workflow, though it failed or was asked for' : undefined;
   }
@@ -368,8 +368,8 @@ export class CanvasJudge implements SentSurroundings {
     const { workflowAfterMs = 0 } = this.#sent;
     if (fate.isPromoted || fate.failing !== undefined || statusOf(heard.get(id) ?? '') !== 'SUCCESS') return false;
     const maxDurationMs = canvas.tasks.length * (2 * swarm.taskMs + 10 * swarm.latencyMs);
-    const isCalm = !oracle.aftermath.touches(anyFault, sentAtMs, (pushed.at(-1)?.atMs ?? sentAtMs) + workflowAfterMs);
-    return workflowAfterMs === neverMs || (maxDurationMs < workflowAfterMs && isCalm);
+    const isFaultFree = !oracle.aftermath.overlaps(anyFault, sentAtMs, (pushed.at(-1)?.atMs ?? sentAtMs) + workflowAfterMs);
+    return workflowAfterMs === neverMs || (maxDurationMs < workflowAfterMs && isFaultFree);
   }
 
   #written(object: StoredObject): void {

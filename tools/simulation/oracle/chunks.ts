@@ -1,7 +1,7 @@
 // Divides the items of a map into chunks or batches for the reference model. With `cache`, the operator may group the
 // items differently, and this checks that its grouping is valid.
 import { elements } from '#core/base/json-span.ts';
-import { same } from './violation.ts';
+import { assertSame } from './violation.ts';
 
 /** Hits, misses, repeated items and those of older entries may each leave a short chunk. */
 const maxShortChunks = 4;
@@ -15,25 +15,25 @@ export class Chunks {
     const all = [...items.keys()];
     const consecutive = Array.from({ length: Math.ceil(all.length / size) }, (_, n) => all.slice(n * size, (n + 1) * size));
     const indexes = sorted ?? consecutive;
-    same(
+    assertSame(
       'P4',
       'the items of all chunks',
       indexes.flat().toSorted((a, b) => a - b),
       all,
     );
-    same(
+    assertSame(
       'P4',
       'the chunks that are too long',
       indexes.filter(({ length }) => length > size),
       [],
     );
-    same(
+    assertSame(
       'P4',
       'the short chunks beyond those allowed',
       indexes.filter(({ length }) => length < size).slice(maxShortChunks),
       [],
     );
-    this.items = indexes.map((own) => own.map((at) => items[at]!));
+    this.items = indexes.map((chunk) => chunk.map((at) => items[at]!));
     this.#sorted = sorted?.flat();
   }
 

@@ -13,7 +13,7 @@ export interface ChargedRun {
   readonly shown: StatusCost | undefined;
 }
 
-export interface JudgedCosts {
+export interface ObservedCosts {
   readonly pods: readonly RealPod[];
   /** By the name of the pool. The tasks of pods that no operator saw are under the empty name. */
   readonly pools: ReadonlyMap<string, PoolUsage>;
@@ -26,13 +26,13 @@ const lagMs = 30;
 const roundingMs = 100;
 
 /** Throws a `Violation` if the costs are wrong. */
-export function judgeCosts(costs: JudgedCosts, findings: Findings): void {
+export function checkCosts(costs: ObservedCosts, findings: Findings): void {
   const { pods, pools, runs } = costs;
-  for (const pod of pods) judgePod(pod, pools.get(pod.pool) ?? emptyPoolUsage(), findings);
+  for (const pod of pods) checkPod(pod, pools.get(pod.pool) ?? emptyPoolUsage(), findings);
   const all = [...pools.values()];
   const running = sumOf(all, ({ slots }) => slots.runs + slots.plainTasks);
-  judgeRunning(costs, { name: 'all tasks', chargedMs: running, isOwn: () => true }, findings);
-  for (const run of runs) judgeRun(costs, run, findings);
+  checkRunningTime(costs, { name: 'all tasks', chargedMs: running, isOwn: () => true }, findings);
+  for (const run of runs) checkRunCost(costs, run, findings);
   const parts = [
     ['slotMs', 'slots', 'runs'],
     ['slotIdleMs', 'slots', 'runsIdle'],
@@ -45,12 +45,12 @@ export function judgeCosts(costs: JudgedCosts, findings: Findings): void {
       sumOf(all, (each) => each[kind][part]),
     ];
     const why = (): string => `the runs have ${ofRuns} ms as ${use}, and the pools have ${ofPools} ms for them`;
-    findings.hold('P38', Math.abs(ofRuns - ofPools) <= roundingMs, why);
+    findings.assert('P38', Math.abs(ofRuns - ofPools) <= roundingMs, why);
   }
 }
 
 /** The five parts must add up to the lifetime of the pod, and no time may be `unknown` without a cause. */
-function judgePod(pod: RealPod, use: PoolUsage, findings: Findings): void {
+function checkPod(pod: RealPod, use: PoolUsage, findings: Findings): void {
   const lifeMs = pod.untilMs - pod.fromMs;
   // An operator that starts later gets the start time of a pod from Kubernetes, in whole seconds.
   const maxMs = lifeMs + lagMs + (sawStart(pod) ? 0 : 1_000);
@@ -58,53 +58,53 @@ function judgePod(pod: RealPod, use: PoolUsage, findings: Findings): void {
     const chargedMs = sumOf(costParts, (part) => use[kind][part]);
     const why = (): string =>
       `${pod.pool} had ${pod[kind]} ${kind} for ${lifeMs} ms, and has ${JSON.stringify(use[kind])}`;
-    const lacksMs = pod[kind] * (lifeMs - lagMs) - chargedMs;
-    findings.hold('P38', chargedMs <= pod[kind] * maxMs + 1, why);
-    findings.hold('P38', lacksMs <= 0, why, { PodUnwatched: lacksMs > 0 && lacksMs <= pod[kind] * unwatchedMsOf(pod) });
-    findings.hold('P38', use[kind].unknown === 0 || !hasAllEvents(pod), () => `${why()}, though no note was lost`);
+    const missingMs = pod[kind] * (lifeMs - lagMs) - chargedMs;
+    findings.assert('P38', chargedMs <= pod[kind] * maxMs + 1, why);
+    findings.assert('P38', missingMs <= 0, why, { PodUnwatched: missingMs > 0 && missingMs <= pod[kind] * unwatchedMsOf(pod) });
+    findings.assert('P38', use[kind].unknown === 0 || !hasAllEvents(pod), () => `${why()}, though no note was lost`);
   }
 }
 
-function judgeRun(costs: JudgedCosts, { run, kept, shown }: ChargedRun, findings: Findings): void {
+function checkRunCost(costs: ObservedCosts, { run, kept, shown }: ChargedRun, findings: Findings): void {
   const { slotMs = 0, gpuMs = 0 } = kept?.total ?? {};
   const isOwn = (attempt: RealAttempt): boolean => attempt.run === run;
-  judgeRunning(costs, { name: `run ${run}`, chargedMs: slotMs, isOwn }, findings);
+  checkRunningTime(costs, { name: `run ${run}`, chargedMs: slotMs, isOwn }, findings);
   // A task's fraction of the GPUs depends on the other tasks in its pod, so it is exact only if all of them are known.
   const isKnown = (pod: RealPod): boolean =>
     hasAllEvents(pod) && unwatchedMsOf(pod) === 0 && unreportedMsOf(pod, () => true) === 0;
   const usedMs = sumOf(costs.pods, (pod) => gpuMsOf(pod, run));
   if (costs.pods.every((pod) => isKnown(pod) || !pod.attempts.some(isOwn)))
-    findings.hold(
+    findings.assert(
       'P38',
       Math.abs(gpuMs - usedMs) <= roundingMs,
       () => `run ${run} used ${usedMs} ms of GPUs, and has ${gpuMs}`,
     );
   const isShown =
     shown?.slotSeconds === undefined ? slotMs < 1_000 : shown.settled && shown.slotSeconds.running === slotMs / 1_000;
-  findings.hold('P38', isShown, () => `run ${run} has ${slotMs} ms, and its status shows ${JSON.stringify(shown)}`);
+  findings.assert('P38', isShown, () => `run ${run} has ${slotMs} ms, and its status shows ${JSON.stringify(shown)}`);
 }
 
-interface Running {
+interface RunningTime {
   readonly name: string;
   readonly chargedMs: number;
   readonly isOwn: (attempt: RealAttempt) => boolean;
 }
 
 /** No more time may be charged than the tasks ran. Any missing time must be in the `unknown` time of their pods. */
-function judgeRunning({ pods, pools }: JudgedCosts, { name, chargedMs, isOwn }: Running, findings: Findings): void {
+function checkRunningTime({ pods, pools }: ObservedCosts, { name, chargedMs, isOwn }: RunningTime, findings: Findings): void {
   const ranMsIn = (pod: RealPod): number => slotMsOf(pod.attempts.filter(isOwn));
   const ranMs = sumOf(pods, ranMsIn);
-  const lacksMsBeyond = (excusedMsOf: (pod: RealPod) => number): number =>
+  const missingMsBeyond = (excusedMsOf: (pod: RealPod) => number): number =>
     ranMs -
     chargedMs -
     sumOf(pods, (pod) => Math.min(ranMsIn(pod), (pools.get(pod.pool)?.slots.unknown ?? 0) + excusedMsOf(pod)));
-  const lacksMs = lacksMsBeyond(() => 0);
-  findings.hold('P38', chargedMs <= ranMs + 1, () => `${name} ran for ${ranMs} ms, and ${chargedMs} ms are booked`);
+  const missingMs = missingMsBeyond(() => 0);
+  findings.assert('P38', chargedMs <= ranMs + 1, () => `${name} ran for ${ranMs} ms, and ${chargedMs} ms are booked`);
   const unreported = (pod: RealPod): number => unreportedMsOf(pod, isOwn);
-  const isKept = lacksMs <= lagMs;
-  findings.hold('P38', isKept, () => `${name} ran for ${ranMs} ms, and ${lacksMs} ms are neither booked nor unknown`, {
-    TaskUnreported: !isKept && lacksMsBeyond(unreported) <= lagMs,
-    PodUnwatched: !isKept && lacksMsBeyond((pod) => unreported(pod) + pod.slots * unwatchedMsOf(pod)) <= lagMs,
+  const isAccounted = missingMs <= lagMs;
+  findings.assert('P38', isAccounted, () => `${name} ran for ${ranMs} ms, and ${missingMs} ms are neither booked nor unknown`, {
+    TaskUnreported: !isAccounted && missingMsBeyond(unreported) <= lagMs,
+    PodUnwatched: !isAccounted && missingMsBeyond((pod) => unreported(pod) + pod.slots * unwatchedMsOf(pod)) <= lagMs,
   });
 }
 
@@ -116,11 +116,11 @@ function hasAllEvents({ hasLostEvents, openWrites }: RealPod): boolean {
  * The time of the tasks that were never reported to Redis, or so late that their pod could already have been charged as
  * idle.
  */
-function unreportedMsOf({ attempts, isHeld }: RealPod, isOwn: Running['isOwn']): number {
+function unreportedMsOf({ attempts, isHeld }: RealPod, isOwn: RunningTime['isOwn']): number {
   return slotMsOf(attempts.filter((each) => isOwn(each) && each.reportedAtMs - each.fromMs > (isHeld ? 500 : 15_000)));
 }
 
-function sawStart({ bookings: [first], fromMs }: RealPod): boolean {
+function sawStart({ charges: [first], fromMs }: RealPod): boolean {
   return first !== undefined && first.watchesSinceMs < fromMs;
 }
 
@@ -128,7 +128,7 @@ function sawStart({ bookings: [first], fromMs }: RealPod): boolean {
  * The time before the first charge and after the last, unless the operator that saw the pod's start or end charged it.
  */
 function unwatchedMsOf(pod: RealPod): number {
-  const { bookings, fromMs, untilMs } = pod;
+  const { charges: bookings, fromMs, untilMs } = pod;
   const alive = bookings.filter(({ watchesSinceMs }) => watchesSinceMs < untilMs);
   const [first, last] = [alive[0], alive.at(-1)];
   if (first === undefined || last === undefined) return untilMs - fromMs;

@@ -23,7 +23,7 @@ export const escalated = 'Escalated';
 
 /** The state of a canvas that has a record, and the faults that must occur during one. */
 export const drivenRun = 'Worker-driven run';
-export const strikingDrivenRuns: readonly string[] = [
+export const drivenRunFaults: readonly string[] = [
   ...[
     'OperatorCrash',
     'OperatorPause',
@@ -38,18 +38,18 @@ export const strikingDrivenRuns: readonly string[] = [
 
 /** The state of a pod that was running tasks when it had to stop, and the two events that may follow. */
 export const busyPod = 'Busy pod';
-export const finished = 'Finished its tasks';
-export const handedBack = 'Its tasks went back';
+export const finishedItsTasks = 'Finished its tasks';
+export const requeuedItsTasks = 'Its tasks went back';
 
 /** How many busy pods had to stop, and how many of them finished their tasks. */
-export function busyPodsGone(coverage: Readonly<Record<string, number>>): {
+export function countStoppedBusyPods(coverage: Readonly<Record<string, number>>): {
   readonly all: number;
   readonly done: number;
 } {
   const sum = (event: string): number =>
     Object.entries(coverage).reduce((count, [pair, times]) => count + (pair.endsWith(` × ${event}`) ? times : 0), 0);
-  const done = sum(finished);
-  return { all: done + sum(handedBack), done };
+  const done = sum(finishedItsTasks);
+  return { all: done + sum(requeuedItsTasks), done };
 }
 
 const rareEnds = ['drained', 'preempted', 'on a spot node that was lost'] as const;
@@ -63,8 +63,8 @@ const expected: Readonly<Record<string, readonly string[]>> = {
   'Held back': ['Beside one as urgent', 'Beside a more urgent one'],
   'Broker away': ['Refused', 'Hangs', 'Full', 'Readonly'],
   [busyPod]: ['Asked to stop'],
-  [`${busyPod} replaced by a rollout`]: [finished, handedBack],
-  ...Object.fromEntries(rareEnds.map((end) => [`${busyPod} ${end}`, [finished, handedBack]])),
+  [`${busyPod} replaced by a rollout`]: [finishedItsTasks, requeuedItsTasks],
+  ...Object.fromEntries(rareEnds.map((end) => [`${busyPod} ${end}`, [finishedItsTasks, requeuedItsTasks]])),
   Pool: ['Rolled out', 'Paused', 'Paused while busy', 'Leaves work to the next'],
   'Limited queue': ['Taken from'],
   'Weighted queues': ['Taken from'],
@@ -73,17 +73,17 @@ const expected: Readonly<Record<string, readonly string[]>> = {
   [drivenRun]: [
     ...['Sent by Client', 'Sent by Starter', 'Sent by Worker', 'Granted', 'Duplicate', 'TakenOver', 'Unrecorded'],
     ...['Owed a Workflow', 'In the backlog', 'Cancelled', 'Frozen', 'Finished'],
-    ...strikingDrivenRuns,
+    ...drivenRunFaults,
   ],
   [escalated]: ['Sent', 'Held back'],
   Retrying: ['Running', 'Succeeded', 'Failed', 'Continued', 'Cancelled'],
 };
 
 /** A run with this many seeds covers all expected pairs. In a smaller one, `rarelyMet` may be missing. */
-export const SEEDS_THAT_MEET_ALL = 50_000;
+export const SEEDS_FOR_FULL_COVERAGE = 50_000;
 
 /** The pairs that occur in fewer than one of 500 seeds. */
-export const rarelyMet: ReadonlySet<string> = new Set([
+export const rarelyCovered: ReadonlySet<string> = new Set([
   pairOf('Running', lostAttempt),
   pairOf('Retrying', 'Cancelled'),
   pairOf('Retrying', 'Continued'),
@@ -91,11 +91,11 @@ export const rarelyMet: ReadonlySet<string> = new Set([
   ...['Unrecorded', 'RedisWiped', 'RedisFailover', 'RedisFull'].map((event) => pairOf(drivenRun, event)),
   pairOf('Pool', 'Paused while busy'),
   pairOf('Pool', 'Leaves work to the next'),
-  ...rareEnds.flatMap((end) => [pairOf(`${busyPod} ${end}`, finished), pairOf(`${busyPod} ${end}`, handedBack)]),
+  ...rareEnds.flatMap((end) => [pairOf(`${busyPod} ${end}`, finishedItsTasks), pairOf(`${busyPod} ${end}`, requeuedItsTasks)]),
 ]);
 
 /** Lists the faults and the expected pairs that never occurred in a run of many seeds. */
-export function neverMet(
+export function findUncovered(
   faults: Readonly<Record<string, number>>,
   coverage: Readonly<Record<string, number>>,
 ): readonly string[] {

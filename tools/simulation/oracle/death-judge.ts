@@ -2,13 +2,13 @@
 // alone. Deaths among other tasks and planned stops must not count.
 import { maxDeathsHeader } from '#core/celery/task-message.ts';
 import { messageId } from '#io/brokers/message-text.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { hindering } from './aftermath.ts';
+import type { WorldContext } from '../surroundings.ts';
+import { operatorAffectingFaults } from './aftermath.ts';
 
 /** Why a worker really exited. The simulation knows that, but the product may not. */
-export type TrueEnd = 'Died' | 'Asked';
+export type WorkerExitCause = 'Died' | 'Asked';
 
-interface Past {
+interface DeathHistory {
   /** The number of workers that died while running only this task. */
   alone: number;
   /** The number that died while also running other tasks. */
@@ -26,7 +26,7 @@ interface Past {
 }
 
 /** Faults that may prevent a death from being counted, or requeue its message as if the pod had been asked to stop. */
-const uncounting = new RegExp(`${hindering.source}|^(WorkerThoughtDead|Message)`);
+const countLosingFaults = new RegExp(`${operatorAffectingFaults.source}|^(WorkerThoughtDead|Message)`);
 
 /**
  * The number of workers that a task may kill before it fails as poison. One that is then retried elsewhere may kill
@@ -34,7 +34,7 @@ const uncounting = new RegExp(`${hindering.source}|^(WorkerThoughtDead|Message)`
  */
 const maxDeaths = 3;
 
-function textOf({ alone, among, asked }: Past): string {
+function textOf({ alone, among, asked }: DeathHistory): string {
   return `${alone} workers died that ran it alone, ${among} that ran others, too, ${asked} were asked to go`;
 }
 
@@ -42,79 +42,79 @@ function maxDeathsOf(text: string): number {
   return text.includes(`"${maxDeathsHeader}"`) ? 1 : maxDeaths;
 }
 
-export class DeathJudge {
-  readonly #world: Surroundings;
-  readonly #pasts = new Map<string, Past>();
+export class PoisonChecker {
+  readonly #world: WorldContext;
+  readonly #histories = new Map<string, DeathHistory>();
 
-  constructor(world: Surroundings) {
+  constructor(world: WorldContext) {
     this.#world = world;
   }
 
   /** Called when a worker has exited, with the messages of its unfinished tasks. */
-  ended(texts: readonly string[], end: TrueEnd, isPodRemoved: () => boolean): void {
+  ended(texts: readonly string[], end: WorkerExitCause, isPodRemoved: () => boolean): void {
     for (const text of texts) {
-      const past = this.#pastOf(text);
-      if (end === 'Asked') past.asked += 1;
-      else if (texts.length > 1) past.among += 1;
+      const history = this.#historyOf(text);
+      if (end === 'Asked') history.asked += 1;
+      else if (texts.length > 1) history.among += 1;
       else {
-        past.alone += 1;
-        past.lastDeath = { atMs: this.#world.timeline.nowMs, isPodRemoved };
+        history.alone += 1;
+        history.lastDeath = { atMs: this.#world.timeline.nowMs, isPodRemoved };
       }
-      if (past.asked >= maxDeaths) this.#world.oracle.coverage.add('Task', 'Cut off by three planned stops');
+      if (history.asked >= maxDeaths) this.#world.oracle.coverage.add('Task', 'Cut off by three planned stops');
       if (end === 'Died' && texts.length > 1) this.#world.oracle.coverage.add('Task', 'Died with its neighbours');
     }
   }
 
   /** Called when a worker has exited that had finished these tasks without acknowledging them. */
-  leftRecorded(texts: readonly string[]): void {
-    for (const text of texts) this.#pastOf(text).unheard += 1;
+  endedBeforeAck(texts: readonly string[]): void {
+    for (const text of texts) this.#historyOf(text).unheard += 1;
   }
 
   /** Called when a worker starts a task, or fails it as poison without running it. */
-  judge(text: string, isPoison: boolean): void {
+  check(text: string, isPoison: boolean): void {
     if (isPoison) this.#world.oracle.coverage.add('Task', 'Given up');
     this.#checkPoison(text, isPoison);
-    this.#judgeRunAgain(text, isPoison);
+    this.#checkRunAgain(text, isPoison);
   }
 
   #checkPoison(text: string, isPoison: boolean): void {
-    const past = this.#pastOf(text);
-    const { alone, among, asked, unheard } = past;
+    const history = this.#historyOf(text);
+    const { alone, among, asked, unheard } = history;
     const { oracle } = this.#world;
     const max = maxDeathsOf(text);
     const allowed = {
       DeathBeforeAck: unheard > 0 && alone + unheard >= max,
       // A death that Redis lost may have been counted, and may be counted again.
-      CountsForgotten: oracle.brokerLosses > past.lossesBefore,
+      CountsForgotten: oracle.brokerLosses > history.lossesBefore,
     };
-    const why = (): string => `${messageId(text)} is given up, though only ${textOf(past)}`;
-    const isKept = !isPoison || alone >= max;
-    if (among > 0) oracle.hold('P23', isKept || alone + among < max, why, allowed);
-    if (isPoison || asked > 0) oracle.hold('P24', isKept, why, allowed);
+    const why = (): string => `${messageId(text)} is given up, though only ${textOf(history)}`;
+    const isJustified = !isPoison || alone >= max;
+    if (among > 0) oracle.assert('P23', isJustified || alone + among < max, why, allowed);
+    if (isPoison || asked > 0) oracle.assert('P24', isJustified, why, allowed);
   }
 
-  #judgeRunAgain(text: string, isPoison: boolean): void {
+  #checkRunAgain(text: string, isPoison: boolean): void {
     const { oracle } = this.#world;
-    const past = this.#pastOf(text);
-    const { alone, lastDeath } = past;
+    const history = this.#historyOf(text);
+    const { alone, lastDeath } = history;
     if (alone === 0) return;
     // If a pod is deleted while its container waits to restart, nobody may report how that container ended.
-    if (lastDeath && (lastDeath.isPodRemoved() || oracle.aftermath.touches(uncounting, lastDeath.atMs)))
-      past.uncounted += 1;
-    past.lastDeath = undefined;
+    if (lastDeath && (lastDeath.isPodRemoved() || oracle.aftermath.overlaps(countLosingFaults, lastDeath.atMs)))
+      history.uncounted += 1;
+    history.lastDeath = undefined;
     const max = maxDeathsOf(text);
-    oracle.hold('P23', isPoison || alone < max, () => `${messageId(text)} is run again, though ${textOf(past)}`, {
-      CountsForgotten: oracle.brokerLosses > past.lossesBefore,
-      DeathUncounted: this.#world.swarm.isCelery || (past.uncounted > 0 && alone - past.uncounted < max),
+    oracle.assert('P23', isPoison || alone < max, () => `${messageId(text)} is run again, though ${textOf(history)}`, {
+      CountsForgotten: oracle.brokerLosses > history.lossesBefore,
+      DeathUncounted: this.#world.swarm.isCelery || (history.uncounted > 0 && alone - history.uncounted < max),
     });
   }
 
   /** Each retry of each attempt has its own history. */
-  #pastOf(text: string): Past {
+  #historyOf(text: string): DeathHistory {
     const key = `${messageId(text)}/${/"retries":\s*(\d+)/.exec(text)?.[1]}`;
     const lossesBefore = this.#world.oracle.brokerLosses;
-    const past = this.#pasts.get(key) ?? { alone: 0, among: 0, asked: 0, unheard: 0, uncounted: 0, lossesBefore };
-    this.#pasts.set(key, past);
-    return past;
+    const history = this.#histories.get(key) ?? { alone: 0, among: 0, asked: 0, unheard: 0, uncounted: 0, lossesBefore };
+    this.#histories.set(key, history);
+    return history;
   }
 }

@@ -1,59 +1,59 @@
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { lateQueueMs } from '../queues.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { evaluationOf, stageOf, type Circumstances } from './ended-run.ts';
-import { judgeRun, shownState } from './judge-run.ts';
+import type { WorldContext } from '../surroundings.ts';
+import { evaluationOf, stageOf, type WorldConditions } from './ended-run.ts';
+import { checkRun, expectedStatusState } from './judge-run.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
-type JudgedWorld = Pick<Surroundings, 'oracle' | 'swarm' | 'faults' | 'home' | 'values'>;
+type CheckedWorld = Pick<WorldContext, 'oracle' | 'swarm' | 'faults' | 'home' | 'values'>;
 
 /**
  * Checks an ended Workflow at the end of a simulated world. It finds the stored run, has it compared with the reference
  * model, and verifies that the status shows the right state. It allows for the faults that the world had.
  */
-export class EndJudge {
-  readonly #world: JudgedWorld;
+export class EndChecker {
+  readonly #world: CheckedWorld;
 
-  constructor(world: JudgedWorld) {
+  constructor(world: CheckedWorld) {
     this.#world = world;
   }
 
   /** Throws the first `Violation`. */
-  async judge(workflow: WorkflowCase): Promise<void> {
+  async check(workflow: WorkflowCase): Promise<void> {
     const state = workflow.finished?.state ?? '';
-    if (state === 'DataLost') this.#judgeDataLost(workflow);
-    else await this.#judgeEnd(workflow, state);
+    if (state === 'DataLost') this.#checkDataLost(workflow);
+    else await this.#checkEnd(workflow, state);
   }
 
-  async #judgeEnd(workflow: WorkflowCase, state: string): Promise<void> {
+  async #checkEnd(workflow: WorkflowCase, state: string): Promise<void> {
     const found = await this.#runOf(workflow);
     if (found === undefined) {
-      this.#judgeWithoutRun(workflow, state);
+      this.#checkWithoutRun(workflow, state);
       return;
     }
     const stored = await this.#world.values.filledIn(found.stored);
-    const expected = judgeRun({ workflow, ...found, stored, ...this.#circumstancesOf(workflow) });
+    const expected = checkRun({ workflow, ...found, stored, ...this.#conditionsOf(workflow) });
     const why = (): string => `${workflow.key} ended as ${state} and should as ${expected}`;
     const allowed = { EitherEnd: this.#wasSeenBeforeLoss(workflow, state) };
-    this.#world.oracle.findings.hold('P4', state === expected, why, allowed);
+    this.#world.oracle.findings.assert('P4', state === expected, why, allowed);
   }
 
   /** A checkpoint that fits must be in the status, so a missing one does not in itself excuse `DataLost`. */
-  #judgeDataLost({ key, losses, wasMissed }: WorkflowCase): void {
+  #checkDataLost({ key, losses, wasMissed }: WorkflowCase): void {
     const { oracle, swarm } = this.#world;
-    const isGone = losses > 0 && wasMissed;
+    const isLost = losses > 0 && wasMissed;
     const why = (): string =>
-      `${key} ended as DataLost, though ${isGone ? 'its checkpoint fits' : 'the operator or Redis still had its run'}`;
-    oracle.findings.hold('P1', false, why, { NoCheckpointLeft: isGone && swarm.hasNoCheckpoints === true });
+      `${key} ended as DataLost, though ${isLost ? 'its checkpoint fits' : 'the operator or Redis still had its run'}`;
+    oracle.findings.assert('P1', false, why, { NoCheckpointLeft: isLost && swarm.hasNoCheckpoints === true });
   }
 
   /** A Workflow has no run if it has no tasks, or if it was stopped before a queue accepted its first task. */
-  #judgeWithoutRun({ key, tasks, sent, cancelAskedAtMs, deadlineMs }: WorkflowCase, state: string): void {
+  #checkWithoutRun({ key, tasks, sent, cancelRequestedAtMs, deadlineMs }: WorkflowCase, state: string): void {
     const { oracle, swarm } = this.#world;
     const isStopped =
-      (state === 'Cancelled' && cancelAskedAtMs < Infinity) ||
+      (state === 'Cancelled' && cancelRequestedAtMs < Infinity) ||
       (state === 'DeadlineExceeded' && deadlineMs !== undefined);
-    oracle.findings.hold('P1', tasks.size === 0, () => `${key} ended as ${state} and has no run`, {
+    oracle.findings.assert('P1', tasks.size === 0, () => `${key} ended as ${state} and has no run`, {
       EndedUnbegun: isStopped && swarm.queueComesLate && sent.length === 0,
     });
   }
@@ -66,18 +66,18 @@ export class EndJudge {
   #wasSeenBeforeLoss(workflow: WorkflowCase, state: string): boolean {
     const stored = workflow.endedBeforeLoss;
     if (stored === undefined || !workflow.wasRestoredAmongLeaders) return false;
-    return state === shownState(stored, evaluationOf({ workflow, stored }).states[0]);
+    return state === expectedStatusState(stored, evaluationOf({ workflow, stored }).states[0]);
   }
 
-  #circumstancesOf(workflow: WorkflowCase): Circumstances {
+  #conditionsOf(workflow: WorkflowCase): WorldConditions {
     const { oracle, swarm, faults } = this.#world;
     return {
       aftermath: oracle.aftermath,
       hasOutbox: swarm.isElsewhere,
       losses: wasOverBeforeLoss(workflow) ? 0 : workflow.losses,
       latencyMs: swarm.latencyMs,
-      slowCallsAtMs: faults.struck.flatMap(({ key, atMs }) => (key.startsWith('Slow@') ? [atMs] : [])),
-      lostCalls: faults.spells.filter(({ key }) => /^(Answer|Request)Lost@operator/.test(key)),
+      slowCallsAtMs: faults.injected.flatMap(({ key, atMs }) => (key.startsWith('Slow@') ? [atMs] : [])),
+      lostCalls: faults.windows.filter(({ key }) => /^(Answer|Request)Lost@operator/.test(key)),
       queuesKnownAtMs: Math.max(swarm.queueComesLate ? lateQueueMs : 0, swarm.escalation?.comesAtMs ?? 0) || -Infinity,
       cases: oracle.cases,
       findings: oracle.findings,
@@ -88,25 +88,25 @@ export class EndJudge {
     const { oracle, home, faults } = this.#world;
     const run = oracle.keyOf(workflow.uid);
     if (run === undefined) return undefined;
-    const stored = this.#runToJudge(workflow, await home.data.runs.read(run));
+    const stored = this.#runToCheck(workflow, await home.data.runs.read(run));
     if (stored === undefined || this.#isUnbegun(workflow, stored)) return undefined;
-    const hasLostValues = faults.spells.some(
+    const hasLostValues = faults.windows.some(
       ({ kind, fromMs }) => kind === 'ValuesLost' && workflow.lossesAtMs.includes(fromMs),
     );
-    const isInMemory = hasLostValues && [...workflow.keptEver.keys()].some((at) => !stored.kept.has(at));
+    const isInMemory = hasLostValues && [...workflow.lastRetained.keys()].some((at) => !stored.kept.has(at));
     const mayRemember = oracle.findings.excuses('P4', { ResultOnlyInMemory: isInMemory });
-    return { run, stored: mayRemember ? { ...stored, kept: new Map([...workflow.keptEver, ...stored.kept]) } : stored };
+    return { run, stored: mayRemember ? { ...stored, kept: new Map([...workflow.lastRetained, ...stored.kept]) } : stored };
   }
 
   /**
    * Returns the run in Redis. If that is no longer the run whose end the status showed, returns the run as it was at
    * that end.
    */
-  #runToJudge(workflow: WorkflowCase, held: StoredRun | undefined): StoredRun | undefined {
+  #runToCheck(workflow: WorkflowCase, current: StoredRun | undefined): StoredRun | undefined {
     const { oracle } = this.#world;
-    if (held !== undefined && isStillWhole(workflow, held)) return held;
-    if (!oracle.findings.excuses('P4', { LostAfterEnd: workflow.losses > 0 })) return held;
-    const stored = workflow.storedAtEnd ?? held;
+    if (current !== undefined && isStillComplete(workflow, current)) return current;
+    if (!oracle.findings.excuses('P4', { LostAfterEnd: workflow.losses > 0 })) return current;
+    const stored = workflow.storedAtEnd ?? current;
     if (stored === undefined || stageOf(workflow, stored) === 'Ended') return stored;
     // A second leader was still running it again after a data loss, so the status shows the end from before the loss.
     const { endedBeforeLoss } = workflow;
@@ -131,6 +131,6 @@ function wasOverBeforeLoss({ finished, lossesWhenRestored, sent }: WorkflowCase)
 }
 
 /** Whether the run has ended, and has not lost any retained results since. */
-function isStillWhole(workflow: WorkflowCase, held: StoredRun): boolean {
-  return stageOf(workflow, held) === 'Ended' && held.kept.size >= (workflow.storedAtEnd?.kept.size ?? 0);
+function isStillComplete(workflow: WorkflowCase, current: StoredRun): boolean {
+  return stageOf(workflow, current) === 'Ended' && current.kept.size >= (workflow.storedAtEnd?.kept.size ?? 0);
 }

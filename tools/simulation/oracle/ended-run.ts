@@ -8,13 +8,13 @@ import { memberSlotOf } from '#core/workflow/state/layout.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 import { readSlot, type Slot } from '#core/workflow/state/slots.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
-import type { Spell } from '../kernel/faults.ts';
+import type { FaultWindow } from '../kernel/faults.ts';
 import type { Aftermath } from './aftermath.ts';
 import type { Findings } from './findings.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
 /** The properties of a world that decide which allowances apply. */
-export interface Circumstances {
+export interface WorldConditions {
   readonly aftermath: Aftermath;
   /** Whether messages go through an outbox, where a failure may keep their sender from knowing that they arrived. */
   readonly hasOutbox: boolean;
@@ -24,7 +24,7 @@ export interface Circumstances {
   /** The virtual start times of the slow calls, whose replies took up to eight seconds. */
   readonly slowCallsAtMs: readonly number[];
   /** The calls without a reply. They delay later calls until they time out. */
-  readonly lostCalls: readonly Spell[];
+  readonly lostCalls: readonly FaultWindow[];
   /** The virtual time at which the last TaskQueue was created. */
   readonly queuesKnownAtMs: number;
   /** All Workflows of the world. */
@@ -33,7 +33,7 @@ export interface Circumstances {
 }
 
 /** An ended run, as the run store has it. */
-export interface EndedRun extends Circumstances {
+export interface EndedRun extends WorldConditions {
   readonly workflow: WorkflowCase;
   readonly run: RunKey;
   readonly stored: StoredRun;

@@ -3,15 +3,15 @@ import type { Element } from '../canvas/canvas.ts';
 import type { ReferenceState } from './expectation.ts';
 
 /** Whether the failure of a member is within `maxFailures`. */
-export type Counted = 'Allowed' | 'TooMany';
+export type FailureVerdict = 'Allowed' | 'TooMany';
 
 /** How many of the element's members may fail. */
-export function mayFail({ maxFailures = Infinity }: Element, members: number): number {
+export function allowedFailures({ maxFailures = Infinity }: Element, members: number): number {
   return typeof maxFailures === 'number' ? maxFailures : Math.floor((maxFailures.percent * members) / 100);
 }
 
 /** The state of a member that failed. Its own `onFailure: Continue` takes precedence over `maxFailures`. */
-export function failedState({ continues = false }: Element, counted: Counted | undefined): ReferenceState {
+export function failedState({ continues = false }: Element, counted: FailureVerdict | undefined): ReferenceState {
   return continues || counted === 'Allowed' ? 'Continued' : 'Failed';
 }
 

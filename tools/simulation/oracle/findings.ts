@@ -1,5 +1,5 @@
 import type { AllowanceName, Allowed } from './allowances.ts';
-import type { PromiseName } from './promises.ts';
+import type { InvariantName } from './promises.ts';
 import { Violation } from './violation.ts';
 
 /**
@@ -8,22 +8,22 @@ import { Violation } from './violation.ts';
  */
 export class Findings {
   /** The invariants with at least one check that no allowance could have excused. */
-  readonly checked = new Set<PromiseName>();
+  readonly checked = new Set<InvariantName>();
   readonly uses = new Map<AllowanceName, number>();
 
   /** Throws a `Violation` unless the invariant holds or an allowance applies. */
-  hold<P extends PromiseName>(promise: P, isKept: boolean, why: () => string, allowed: Allowed<P> = {}): void {
-    if (firstOf(allowed) === undefined) this.checked.add(promise);
-    if (!isKept && !this.excuses(promise, allowed)) throw new Violation(promise, why());
+  assert<P extends InvariantName>(invariant: P, holds: boolean, why: () => string, allowed: Allowed<P> = {}): void {
+    if (firstOf(allowed) === undefined) this.checked.add(invariant);
+    if (!holds && !this.excuses(invariant, allowed)) throw new Violation(invariant, why());
   }
 
   /** The same for a check that throws its own `Violation`. */
-  holdTo<P extends PromiseName>(promise: P, judge: () => void, allowed: Allowed<P> = {}): void {
-    if (firstOf(allowed) === undefined) this.checked.add(promise);
+  assertWith<P extends InvariantName>(invariant: P, check: () => void, allowed: Allowed<P> = {}): void {
+    if (firstOf(allowed) === undefined) this.checked.add(invariant);
     try {
-      judge();
+      check();
     } catch (error) {
-      if (!(error instanceof Violation) || !this.excuses(promise, allowed)) throw error;
+      if (!(error instanceof Violation) || !this.excuses(invariant, allowed)) throw error;
     }
   }
 
@@ -31,7 +31,7 @@ export class Findings {
    * Returns whether an allowance applies, and counts it as used. For a checker that cannot say what should have
    * happened.
    */
-  excuses<P extends PromiseName>(_promise: P, allowed: Allowed<P>): boolean {
+  excuses<P extends InvariantName>(_invariant: P, allowed: Allowed<P>): boolean {
     const name = firstOf(allowed);
     if (name !== undefined) this.uses.set(name, (this.uses.get(name) ?? 0) + 1);
     return name !== undefined;

@@ -4,36 +4,36 @@ import { memberSlotOf } from '#core/workflow/state/layout.ts';
 import type { Allowed } from './allowances.ts';
 import type { EndedRun } from './ended-run.ts';
 import { baseBackpressureLimit } from './window-size.ts';
-import { attemptKey, type Sent, type WorkflowCase } from './workflow-case.ts';
+import { attemptKey, type SentMessage, type WorkflowCase } from './workflow-case.ts';
 import { cacheMsOf, mayWaitFor } from './judge-cache.ts';
 
 /** The minimum time between two writes of a status. */
-const statusPauseMs = 1_000;
+const statusIntervalMs = 1_000;
 
 /** A reason counts only if it lasted until `withinMs` before the message was sent. */
-export function reasonsToHoldBack(ended: EndedRun, sent: Sent, withinMs: number, dueMs: number): Allowed<'P32'> {
+export function delayAllowancesOf(ended: EndedRun, sent: SentMessage, withinMs: number, dueMs: number): Allowed<'P32'> {
   const { workflow, cases, queuesKnownAtMs } = ended;
   const sinceMs = sent.atMs - withinMs;
   // Permits that were granted at the same time count, although their messages arrive a little later.
-  const underWay = (of: WorkflowCase): readonly Sent[] =>
+  const inFlight = (of: WorkflowCase): readonly SentMessage[] =>
     of.sent.filter((each) => each !== sent && each.atMs <= sent.atMs + withinMs && endMsOf(of, each) >= sinceMs);
   return {
     QueueUnknown: queuesKnownAtMs >= sinceMs,
     Suspended: workflow.resumedAtMs >= sinceMs,
-    MaxParallel: underWay(workflow).length >= (workflow.canvas.maxParallel ?? Infinity),
-    QueueFull: cases.flatMap(underWay).filter(({ queue }) => queue === sent.queue).length >= baseBackpressureLimit(1),
-    BatchesNoted: isOfCachedItems(workflow, sent) && Math.max(dueMs, workflow.resumedAtMs) + statusPauseMs >= sinceMs,
-    SameCall: cases.some((of) => underWay(of).some((other) => mayWaitFor([workflow, sent], [of, other]))),
+    MaxParallel: inFlight(workflow).length >= (workflow.canvas.maxParallel ?? Infinity),
+    QueueFull: cases.flatMap(inFlight).filter(({ queue }) => queue === sent.queue).length >= baseBackpressureLimit(1),
+    BatchesNoted: isOfCachedItems(workflow, sent) && Math.max(dueMs, workflow.resumedAtMs) + statusIntervalMs >= sinceMs,
+    SameCall: cases.some((of) => inFlight(of).some((other) => mayWaitFor([workflow, sent], [of, other]))),
   };
 }
 
-function isOfCachedItems(workflow: WorkflowCase, { step }: Sent): boolean {
+function isOfCachedItems(workflow: WorkflowCase, { step }: SentMessage): boolean {
   const { steps } = workflow.plan;
   return !workflow.noCache && cacheMsOf(workflow, step) !== undefined && 'chunk' in (steps[steps[step]!.map] ?? {});
 }
 
 /** When a message released its permit. Infinity if the record does not say. */
-function endMsOf(workflow: WorkflowCase, sent: Sent): number {
+function endMsOf(workflow: WorkflowCase, sent: SentMessage): number {
   const { plan, stored, again, endedAtMs, isDeleted, deletedAtMs } = workflow;
   const at = (stored && memberSlotOf(plan, stored.maps, sent)) ?? -1;
   const endMs = again.get(attemptKey(sent.round, at, sent.attempt + 1))?.atMs ?? endedAtMs.get(at) ?? -Infinity;

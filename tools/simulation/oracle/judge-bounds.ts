@@ -12,26 +12,26 @@ import type { Reference } from './expectation.ts';
 import type { Findings } from './findings.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
-interface JudgedChange {
+interface RunChange {
   readonly workflow: WorkflowCase;
   readonly request: AdvanceRequest;
   readonly after: StoredRun;
 }
 
 /** P6: nothing is sent within an element that has aborted, not even by the change that records the abort. */
-export function checkNothingSentAfterAbort({ workflow: { plan }, request, after }: JudgedChange, findings: Findings): void {
+export function checkNothingSentAfterAbort({ workflow: { plan }, request, after }: RunChange, findings: Findings): void {
   if (plan.hasFailureLimits !== true) return;
   for (const { at, isCleanUp } of request.publishes) {
     const { step, member } = stepMemberOfSlot(after.maps, at);
     for (let { parent } = plan.steps[step]!; parent !== -1 && !isCleanUp; { parent } = plan.steps[parent]!) {
-      const isKept = !hasAborted(after.slots, slotOf(plan, after.maps, parent, member));
-      findings.hold('P6', isKept, () => `${step}/${member} was sent though an element around it had given up`);
+      const isAllowed = !hasAborted(after.slots, slotOf(plan, after.maps, parent, member));
+      findings.assert('P6', isAllowed, () => `${step}/${member} was sent though an element around it had given up`);
     }
   }
 }
 
 /** P16: no more members of a map have a task in flight than its `maxParallel` allows. */
-export function judgeMapParallel({ workflow, after }: JudgedChange, findings: Findings): void {
+export function checkMapParallel({ workflow, after }: RunChange, findings: Findings): void {
   const { plan, elements, restored } = workflow;
   for (const [index, element] of elements.entries()) {
     if (element.kind !== 'map' || element.maxParallel === undefined) continue;
@@ -45,14 +45,14 @@ export function judgeMapParallel({ workflow, after }: JudgedChange, findings: Fi
       };
       const why = (): string =>
         `${members.length} members of step ${index} are in flight, of ${element.maxParallel} at most`;
-      findings.hold('P16', surplus.length === 0, why, { MembersAgain: surplus.length > 0 && restored.some(hadBegun) });
+      findings.assert('P16', surplus.length === 0, why, { MembersAgain: surplus.length > 0 && restored.some(hadBegun) });
     }
   }
 }
 
 /** The members of a map that have a task in a matching state, in order. */
 function membersWith(
-  isWanted: (state: SlotState) => boolean,
+  matches: (state: SlotState) => boolean,
   { step: index, first, stride, count }: MapInstance,
   { plan, run }: { readonly plan: Plan; readonly run: StoredRun },
 ): readonly number[] {
@@ -60,18 +60,18 @@ function membersWith(
   const members = new Set<number>();
   forEachTaskSlot(plan, run.maps, ({ role, map }, member, at) => {
     const isOwn = role === 'Member' && isWithin(map) && member % stride === first;
-    if (isOwn && isWanted(slotStateAt(run.slots, at))) members.add(member % (stride * count));
+    if (isOwn && matches(slotStateAt(run.slots, at))) members.add(member % (stride * count));
   });
   return [...members].sort((one, other) => one - other);
 }
 
 /** P4: a batch without one result for each item must not succeed. */
-export function judgeBatches({ workflow, findings, losses }: EndedRun, { states }: Reference): void {
+export function checkBatches({ workflow, findings, losses }: EndedRun, { states }: Reference): void {
   for (const [key, state] of states) {
     const element = workflow.elements[Number.parseInt(key, 10)];
     if (element?.kind !== 'task' || (element.batched ?? 'Whole') === 'Whole') continue;
     const why = (): string => `batch ${key} succeeded with a result that is ${element.batched}`;
     // The length of the last batch is not known once the list is lost.
-    findings.hold('P4', state !== 'Succeeded', why, { EarlierValues: losses > 0 && element.batched === 'TooLong' });
+    findings.assert('P4', state !== 'Succeeded', why, { EarlierValues: losses > 0 && element.batched === 'TooLong' });
   }
 }

@@ -3,12 +3,12 @@
 import { groupingOf } from '#core/workflow/state/item-groups.ts';
 import { memberSlotOf, slotOf } from '#core/workflow/state/layout.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
-import { hindering } from './aftermath.ts';
-import { unitsOf, type Unit } from './cached-units.ts';
+import { operatorAffectingFaults } from './aftermath.ts';
+import { cacheUnitsOf, type CacheUnit } from './cached-units.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
 import { keyOf, type ExpectedCall, type Reference } from './expectation.ts';
-import { wire } from './judge-arguments.ts';
-import type { Execution, Sent, WorkflowCase } from './workflow-case.ts';
+import { toWireFormat } from './judge-arguments.ts';
+import type { Execution, SentMessage, WorkflowCase } from './workflow-case.ts';
 
 /** An execution, and the Workflow to which it belongs. */
 interface Source {
@@ -35,7 +35,7 @@ export function cacheMsOf({ elements }: WorkflowCase, step: number): number | un
 }
 
 /** Whether a task got its result from the cache. After a fault, its state slot may not say so. */
-export function isHit(ended: EndedRun, { step, member }: Pick<Sent, 'step' | 'member'>): boolean {
+export function isHit(ended: EndedRun, { step, member }: Pick<SentMessage, 'step' | 'member'>): boolean {
   const slot = cacheMsOf(ended.workflow, step) === undefined ? undefined : slotAt(ended, step, member);
   if (slot?.state !== 'Succeeded') return false;
   const { workflow, stored } = ended;
@@ -50,9 +50,9 @@ export function isHit(ended: EndedRun, { step, member }: Pick<Sent, 'step' | 'me
  * The executions from which a hit may come. The list of a chunk or batch is reassembled, so `judgeHit` checks each
  * item.
  */
-export function bodiesOfHit(
+export function executionsOfHit(
   { workflow, cases, stored }: EndedRun,
-  at: Pick<Sent, 'step' | 'member'>,
+  at: Pick<SentMessage, 'step' | 'member'>,
 ): readonly Execution[] {
   const { plan } = workflow;
   const step = plan.steps[at.step];
@@ -69,52 +69,52 @@ export function sortedChunks({ workflow: { plan }, stored: { maps } }: EndedRun,
   return grouping && Array.from({ length: grouping.count }, (_, nth) => grouping.itemsOf(nth));
 }
 
-function unitsIn({ of, execution }: Source): readonly Unit[] {
-  return unitsOf(of.tasks.get(execution.task), execution, execution.text);
+function unitsIn({ of, execution }: Source): readonly CacheUnit[] {
+  return cacheUnitsOf(of.tasks.get(execution.task), execution, execution.text);
 }
 
-function judgeMarked(ended: EndedRun, call: ExpectedCall): void {
+function checkHitIsMarked(ended: EndedRun, call: ExpectedCall): void {
   const { step, member } = call;
   const why = (): string => `${keyOf(step, member)} was taken from the cache and does not say so`;
   const allowed = { CacheAfterFault: wasDisturbed(ended, call) };
-  ended.findings.hold('P4', slotAt(ended, step, member)?.cached === true, why, allowed);
+  ended.findings.assert('P4', slotAt(ended, step, member)?.cached === true, why, allowed);
 }
 
 /** Checks all hits and misses of the run. Chunks and batches are checked item by item. */
-export function judgeCache(ended: EndedRun, { calls }: Reference): void {
+export function checkCache(ended: EndedRun, { calls }: Reference): void {
   for (const call of calls.values()) {
     if (!isHit(ended, call)) continue;
-    judgeMarked(ended, call);
-    judgeHit(ended, call);
+    checkHitIsMarked(ended, call);
+    checkHit(ended, call);
   }
   if (ended.workflow.noCache) return;
-  for (const sent of ended.workflow.sent) judgeMiss(ended, sent, calls.get(keyOf(sent.step, sent.member)));
+  for (const sent of ended.workflow.sent) checkMiss(ended, sent, calls.get(keyOf(sent.step, sent.member)));
 }
 
-function judgeHit(ended: EndedRun, call: ExpectedCall): void {
+function checkHit(ended: EndedRun, call: ExpectedCall): void {
   const { workflow, stored, findings } = ended;
   const { step, member, task, args, kwargs, items = [] } = call;
   const why = (): string => `${task} (${keyOf(step, member)}) was taken from the cache and may not be`;
-  findings.hold('P5', !workflow.noCache, why);
+  findings.assert('P5', !workflow.noCache, why);
   const kept = stored.kept.get(slotOf(workflow.plan, stored.maps, step, member)) as string | undefined;
-  const called = { args: wire(args), kwargs: wire([kwargs])[0]!, chunk: { items: wire(items) } };
-  for (const unit of unitsOf(workflow.tasks.get(task), called, kept)) judgeUnit(ended, call, unit);
+  const called = { args: toWireFormat(args), kwargs: toWireFormat([kwargs])[0]!, chunk: { items: toWireFormat(items) } };
+  for (const unit of cacheUnitsOf(workflow.tasks.get(task), called, kept)) checkUnit(ended, call, unit);
 }
 
-function judgeUnit(ended: EndedRun, call: ExpectedCall, unit: Unit): void {
+function checkUnit(ended: EndedRun, call: ExpectedCall, unit: CacheUnit): void {
   const { workflow, stored, cases, findings, losses } = ended;
   const { step, member, task } = call;
   const name = `${task} (${keyOf(step, member)})`;
-  const isEqual = (other: Unit): boolean => other.call === unit.call && (unit.result ?? other.result) === other.result;
+  const isEqual = (other: CacheUnit): boolean => other.call === unit.call && (unit.result ?? other.result) === other.result;
   const sources = successesOf(cases, task).filter((each) => unitsIn(each).some(isEqual));
-  findings.hold('P4', sources.length > 0, () => `${name} was taken from the cache, and no equal call gave that`, {
+  findings.assert('P4', sources.length > 0, () => `${name} was taken from the cache, and no equal call gave that`, {
     EarlierValues: losses > 0,
     NewRound: stored.head.round > 0,
   });
   const endedAtMs = workflow.endedAtMs.get(slotOf(workflow.plan, stored.maps, step, member)) ?? 0;
   const sinceMs = endedAtMs - (cacheMsOf(workflow, step) ?? 0) - slackMs;
   const isFresh = sources.length === 0 || sources.some((each) => (recordedAtMs(each) ?? Infinity) >= sinceMs);
-  findings.hold('P4', isFresh, () => `${name} was taken from an entry that had expired`, {
+  findings.assert('P4', isFresh, () => `${name} was taken from an entry that had expired`, {
     CacheAfterFault: wasDisturbed(ended, call) || sources.some((each) => wasEntryDisturbed(ended, each)),
   });
 }
@@ -123,7 +123,7 @@ function judgeUnit(ended: EndedRun, call: ExpectedCall, unit: Unit): void {
  * A chunk or batch must not be sent if all its items were already computed, nor contain an item that was cached before
  * its map began.
  */
-function judgeMiss(ended: EndedRun, sent: Sent, call: ExpectedCall | undefined): void {
+function checkMiss(ended: EndedRun, sent: SentMessage, call: ExpectedCall | undefined): void {
   const { workflow, cases, findings } = ended;
   const ttlMs = cacheMsOf(workflow, sent.step);
   const own = ttlMs === undefined ? undefined : workflow.executions.find((each) => isSameAttempt(each, sent));
@@ -135,15 +135,15 @@ function judgeMiss(ended: EndedRun, sent: Sent, call: ExpectedCall | undefined):
   const byUnit = unitsIn({ of: workflow, execution: own }).map((unit) =>
     before.filter((other) => unitsIn(other).some((each) => each.call === unit.call)),
   );
-  const lasts = (other: Source): boolean => sent.atMs < (recordedAtMs(other) ?? -Infinity) + ttlMs - slackMs;
-  const earlier = byUnit.flatMap((sources) => sources.find(lasts) ?? []);
+  const isUnexpired = (other: Source): boolean => sent.atMs < (recordedAtMs(other) ?? -Infinity) + ttlMs - slackMs;
+  const earlier = byUnit.flatMap((sources) => sources.find(isUnexpired) ?? []);
   const beganMs = call === undefined || sent.round > 0 ? -Infinity : readyAtMs(ended, call);
   // If one entry has expired since, the other items of its batch are sent with it.
-  const wasCached = byUnit.flat().every(lasts) && earlier.some((other) => (recordedAtMs(other) ?? Infinity) < beganMs);
+  const wasCached = byUnit.flat().every(isUnexpired) && earlier.some((other) => (recordedAtMs(other) ?? Infinity) < beganMs);
   const why = (): string =>
     `${own.task} (${keyOf(sent.step, sent.member)}) was sent after an equal call or item of ${earlier[0]?.of.key}`;
-  findings.hold('P3', earlier.length < Math.max(1, byUnit.length) && !wasCached, why, {
-    CacheAfterFault: sent.isHindered || earlier.some((other) => wasEntryDisturbed(ended, other, sent.atMs)),
+  findings.assert('P3', earlier.length < Math.max(1, byUnit.length) && !wasCached, why, {
+    CacheAfterFault: sent.isAfterFault || earlier.some((other) => wasEntryDisturbed(ended, other, sent.atMs)),
   });
 }
 
@@ -156,7 +156,7 @@ function readyAtMs({ workflow, stored }: EndedRun, { after }: ExpectedCall): num
   return Math.max(workflow.begunAtMs, ...ends);
 }
 
-type Message = readonly [of: WorkflowCase, sent: Sent];
+type Message = readonly [of: WorkflowCase, sent: SentMessage];
 
 /**
  * Whether a cached call may have to wait for another one. The arguments of a task that never ran are unknown, and may
@@ -179,14 +179,14 @@ export function mayWaitFor(waiting: Message, other: Message): boolean {
 function wasDisturbed({ workflow, stored, aftermath }: EndedRun, { step, member }: ExpectedCall): boolean {
   const endedAtMs = workflow.endedAtMs.get(slotOf(workflow.plan, stored.maps, step, member)) ?? Infinity;
   const sent = workflow.sent.find((each) => each.step === step && each.member === member);
-  return aftermath.touches(hindering, Math.min(sent?.atMs ?? Infinity, endedAtMs), endedAtMs);
+  return aftermath.overlaps(operatorAffectingFaults, Math.min(sent?.atMs ?? Infinity, endedAtMs), endedAtMs);
 }
 
 /** Whether the entry of this success may have been written late or not at all, or Redis has lost data since. */
 function wasEntryDisturbed({ aftermath }: EndedRun, source: Source, untilMs = Infinity): boolean {
   const atMs = recordedAtMs(source);
   if (atMs === undefined) return false;
-  return aftermath.touches(hindering, atMs, atMs) || source.of.lossesAtMs.some((each) => each > atMs && each < untilMs);
+  return aftermath.overlaps(operatorAffectingFaults, atMs, atMs) || source.of.lossesAtMs.some((each) => each > atMs && each < untilMs);
 }
 
 /** When the success of this execution was recorded, if that is known. */
@@ -199,7 +199,7 @@ function recordedAtMs({ of, execution }: Source): number | undefined {
   return state === 'Succeeded' && attempt === execution.attempt && cached !== true ? endedAtMs.get(at) : undefined;
 }
 
-type Attempt = Pick<Sent, 'step' | 'member' | 'round' | 'attempt'>;
+type Attempt = Pick<SentMessage, 'step' | 'member' | 'round' | 'attempt'>;
 
 function isSameAttempt(one: Attempt, other: Attempt): boolean {
   return (['step', 'member', 'round', 'attempt'] as const).every((key) => one[key] === other[key]);

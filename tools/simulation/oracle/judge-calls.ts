@@ -4,32 +4,32 @@ import { slotOf } from '#core/workflow/state/layout.ts';
 import type { Element } from '../canvas/canvas.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
 import { keyOf, type ExpectedCall, type Reference } from './expectation.ts';
-import { hasTurned, isOfThisMemory } from './same-memory.ts';
-import { standsFromBefore } from './stands-from-before.ts';
+import { hasOutcomeChangedAfterLoss, isCurrentExecution } from './same-memory.ts';
+import { earlierExecutionAllowances } from './stands-from-before.ts';
 import { Violation } from './violation.ts';
 import { isHit } from './judge-cache.ts';
 
 /** Checks that exactly the expected tasks were called, each attempt by one message. */
-export function judgeCalls(ended: EndedRun, reference: Reference): void {
+export function checkCalls(ended: EndedRun, reference: Reference): void {
   const { workflow, stored, findings } = ended;
   const executed = new Set(workflow.executions.map(({ step, member }) => keyOf(step, member)));
-  const mayFollowForgotten = hasTurned(ended);
+  const mayFollowForgotten = hasOutcomeChangedAfterLoss(ended);
   for (const each of workflow.executions) {
     const key = keyOf(each.step, each.member);
-    const { HandlerStands, StepStands } = standsFromBefore(ended, each.step, each.member);
-    findings.hold('P5', reference.calls.has(key), () => `step ${key} ran and should not`, {
+    const { HandlerStands, StepStands } = earlierExecutionAllowances(ended, each.step, each.member);
+    findings.assert('P5', reference.calls.has(key), () => `step ${key} ran and should not`, {
       HandlerStands,
-      StepStands: StepStands || (mayFollowForgotten && !isOfThisMemory(each, ended)),
+      StepStands: StepStands || (mayFollowForgotten && !isCurrentExecution(each, ended)),
       NewRound: each.round < stored.head.round,
     });
   }
   for (const call of reference.calls.values())
-    judgeRan(call, executed.has(keyOf(call.step, call.member)) || isHit(ended, call));
+    checkRan(call, executed.has(keyOf(call.step, call.member)) || isHit(ended, call));
   checkSentOnce(ended);
-  judgeAllSent(ended, reference);
+  checkAllSent(ended, reference);
 }
 
-function judgeRan({ isCertain, isNever = false, task, step, member }: ExpectedCall, hasRun: boolean): void {
+function checkRan({ isCertain, isNever = false, task, step, member }: ExpectedCall, hasRun: boolean): void {
   const name = `${task} (${keyOf(step, member)})`;
   if (isCertain && !hasRun) throw new Violation('P5', `${name} should have run and did not`);
   if (isNever && hasRun) throw new Violation('P5', `${name} ran with what is no list of arguments`);
@@ -37,39 +37,39 @@ function judgeRan({ isCertain, isNever = false, task, step, member }: ExpectedCa
 
 function checkSentOnce({ workflow, findings, losses, hasOutbox }: EndedRun): void {
   const sent = new Set<string>();
-  for (const { step, member, round, attempt, isHindered } of workflow.sent) {
+  for (const { step, member, round, attempt, isAfterFault } of workflow.sent) {
     const key = `${keyOf(step, member)}.${attempt} of round ${round}`;
-    const allowed = { SentAgainAfterLoss: losses > 0, SentAgainFromOutbox: hasOutbox && isHindered };
-    findings.hold('P3', !sent.has(key), () => `attempt ${key} was sent twice`, allowed);
+    const allowed = { SentAgainAfterLoss: losses > 0, SentAgainFromOutbox: hasOutbox && isAfterFault };
+    findings.assert('P3', !sent.has(key), () => `attempt ${key} was sent twice`, allowed);
     sent.add(key);
   }
 }
 
-function judgeAllSent(ended: EndedRun, { calls }: Reference): void {
+function checkAllSent(ended: EndedRun, { calls }: Reference): void {
   const { workflow, findings, losses } = ended;
   const sent = new Set(workflow.sent.map(({ step, member, attempt }) => `${keyOf(step, member)}.${attempt}`));
   for (const [key, { isCertain, step, member }] of calls) {
     const attempt = slotAt(ended, step, member)!.attempt - Number(isHit(ended, { step, member }));
     // An attempt may have exceeded its wait limit before there was capacity to send it.
-    const allowed = { GivenUpUnsent: isBounded(workflow.elements[step]), SentAgainAfterLoss: losses > 0 };
+    const allowed = { GivenUpUnsent: hasWaitLimit(workflow.elements[step]), SentAgainAfterLoss: losses > 0 };
     for (let i = 0; isCertain && i <= attempt; i += 1)
-      findings.hold('P3', sent.has(`${key}.${i}`), () => `attempt ${key}.${i} was never sent`, allowed);
+      findings.assert('P3', sent.has(`${key}.${i}`), () => `attempt ${key}.${i} was never sent`, allowed);
   }
 }
 
-function isBounded(element: Element | undefined): boolean {
+function hasWaitLimit(element: Element | undefined): boolean {
   return element?.kind === 'task' && (element.waitLimitMs !== undefined || element.expires !== undefined);
 }
 
 /** Checks that no task was sent before the ends of all its prerequisites were recorded. */
-export function judgeOrder({ workflow, stored, findings }: EndedRun, reference: Reference): void {
+export function checkOrder({ workflow, stored, findings }: EndedRun, reference: Reference): void {
   for (const { step, member, change } of workflow.sent) {
     const call = reference.calls.get(keyOf(step, member));
     for (const before of call?.after ?? []) {
       const { step: other, member: of, isCertain } = reference.calls.get(before)!;
       const endedAt = workflow.endedAt.get(slotOf(workflow.plan, stored.maps, other, of));
       const why = (): string => `${keyOf(step, member)} was sent before ${before} had ended`;
-      findings.hold('P5', (endedAt ?? Infinity) <= change, why, {
+      findings.assert('P5', (endedAt ?? Infinity) <= change, why, {
         // The end of a task that was cancelled before it began is recorded late, or never.
         AfterCancel: !isCertain && stored.head.cancelled !== '',
         NewRound: stored.head.round > 0,

@@ -1,23 +1,23 @@
 import { slotOf } from '#core/workflow/state/layout.ts';
 import type { EndedRun } from './ended-run.ts';
 import { keyOf } from './expectation.ts';
-import type { Sent } from './workflow-case.ts';
+import type { SentMessage } from './workflow-case.ts';
 
 /**
  * Checks invariant P21 for an ended run: an attempt after a failure was sent to the queue that `escalateTo` names, and
  * every other attempt to the queue of its task.
  */
-export function judgeQueues(ended: EndedRun): void {
+export function checkQueues(ended: EndedRun): void {
   for (const sent of ended.workflow.sent) {
     const queue = queueFor(ended, sent);
     const why = (): string =>
       `attempt ${sent.attempt} of ${keyOf(sent.step, sent.member)} was sent to queue ${sent.queue} and belongs in ${queue}`;
     // After a data loss, attempts may be made again under different numbers.
-    ended.findings.hold('P21', sent.queue === queue, why, { CountsForgotten: ended.losses > 0 });
+    ended.findings.assert('P21', sent.queue === queue, why, { CountsForgotten: ended.losses > 0 });
   }
 }
 
-function queueFor({ workflow, stored }: EndedRun, sent: Sent): string {
+function queueFor({ workflow, stored }: EndedRun, sent: SentMessage): string {
   const { step, member } = sent;
   const element = workflow.elements[step];
   const escalateTo = element?.kind === 'task' ? element.retry?.escalateTo : undefined;

@@ -12,23 +12,23 @@ import { ResultLost } from '#core/workflow/state/value-errors.ts';
 import { valueOf } from '#core/workflow/values/value.ts';
 import { evaluationOf, slotAt, stateOf, type EndedRun } from './ended-run.ts';
 import { keyOf, unknownEnd, type RecordedEnd, type Reference } from './expectation.ts';
-import { standsFromBefore } from './stands-from-before.ts';
-import { judgeAllArguments } from './judge-arguments.ts';
-import { judgeBatches } from './judge-bounds.ts';
-import { judgeCalls, judgeOrder } from './judge-calls.ts';
-import { judgeQueues } from './judge-queues.ts';
-import { judgeTimes } from './judge-times.ts';
+import { earlierExecutionAllowances } from './stands-from-before.ts';
+import { checkAllArguments } from './judge-arguments.ts';
+import { checkBatches } from './judge-bounds.ts';
+import { checkCalls, checkOrder } from './judge-calls.ts';
+import { checkQueues } from './judge-queues.ts';
+import { checkTimes } from './judge-times.ts';
 import { referenceOf } from './reference.ts';
-import { same, Violation } from './violation.ts';
+import { assertSame, Violation } from './violation.ts';
 import type { Execution, WorkflowCase } from './workflow-case.ts';
-import { bodiesOfHit, isHit, judgeCache, sortedChunks } from './judge-cache.ts';
+import { executionsOfHit, isHit, checkCache, sortedChunks } from './judge-cache.ts';
 
 /** Runs all checks of an ended run, and returns the state that its status must show. */
-export function judgeRun(ended: EndedRun): string {
+export function checkRun(ended: EndedRun): string {
   const { workflow, stored } = ended;
   const isCancelled = stored.head.cancelled !== '';
   const evaluation = evaluationOf(ended);
-  same('P1', 'the stage', evaluation.stage, 'Ended');
+  assertSame('P1', 'the stage', evaluation.stage, 'Ended');
   const reference = referenceOf(workflow.canvas, {
     endOf: (step, member, isNever) => recordedEnd(ended, { step, member }, isNever),
     isCancelled,
@@ -36,17 +36,17 @@ export function judgeRun(ended: EndedRun): string {
     chunksOf: (step, member) => sortedChunks(ended, step, member),
     hasGivenUp: (step, member) => hasAborted(stored.slots, slotOf(workflow.plan, stored.maps, step, member)),
   });
-  judgeStates(ended, evaluation, reference);
-  judgeCalls(ended, reference);
-  judgeOrder(ended, reference);
-  judgeBatches(ended, reference);
-  judgeCache(ended, reference);
-  judgeQueues(ended);
-  judgeTimes(ended, reference);
-  judgeAllArguments(ended, reference);
+  checkStates(ended, evaluation, reference);
+  checkCalls(ended, reference);
+  checkOrder(ended, reference);
+  checkBatches(ended, reference);
+  checkCache(ended, reference);
+  checkQueues(ended);
+  checkTimes(ended, reference);
+  checkAllArguments(ended, reference);
   const value = evaluation.states[0] === 'Succeeded' ? valueOfRun(ended) : undefined;
-  if (value !== 'Lost') same('P4', 'the value of the run', value, reference.value);
-  return shownState(stored, reference.states.get(keyOf(0, 0)));
+  if (value !== 'Lost') assertSame('P4', 'the value of the run', value, reference.value);
+  return expectedStatusState(stored, reference.states.get(keyOf(0, 0)));
 }
 
 /**
@@ -56,28 +56,28 @@ function valueOfRun({ workflow, stored, losses, findings }: EndedRun): JsonText 
   try {
     return valueOf(workflow.plan, stateOf(stored), { step: 0, member: 0 });
   } catch (error) {
-    const isGone = error instanceof ResultLost && losses > 0 && stored.head.cancelled !== '';
-    if (findings.excuses('P4', { ResultGoneAfterCancel: isGone })) return 'Lost';
+    const isLost = error instanceof ResultLost && losses > 0 && stored.head.cancelled !== '';
+    if (findings.excuses('P4', { ResultGoneAfterCancel: isLost })) return 'Lost';
     throw error;
   }
 }
 
 /** The state that the status must show, given the state of the run's root. */
-export function shownState(stored: EndedRun['stored'], root: string | undefined): string {
+export function expectedStatusState(stored: EndedRun['stored'], root: string | undefined): string {
   if (root === 'Succeeded') return 'Succeeded';
   if (stored.head.cancelled !== '') return stored.head.cancelled;
   return root === 'Cancelled' ? 'Cancelled' : 'Failed';
 }
 
 /** The exceptions of a task whose message, worker or result is lost. */
-const lostAs = ['WorkerLost', 'NoResult', 'ResultLost'];
+const lostExceptionTypes = ['WorkerLost', 'NoResult', 'ResultLost'];
 
 /** Faults after which the result of a task may never arrive, although it ran. */
-const losing =
+const attemptLossFaults =
   /^(WorkerDies|WorkerHangs|WorkerThoughtDead|MessageVanishes|ResultVanishes|Redis|RequestLost|AnswerLost|Slow)/;
 
 /** What the stored run says about a member, and its actual executions. */
-interface Recorded {
+interface RecordedMember {
   readonly name: string;
   readonly slot: Slot;
   readonly kept: JsonText | undefined;
@@ -105,25 +105,25 @@ function recordedEnd(
     name: `${path}${member > 0 ? ` of item ${member}` : ''}`,
     slot,
     kept: stored.kept.get(at) as JsonText | undefined,
-    bodies: bodiesOf(ended, { step, member }),
-    engines: kind === 'Task' ? enginesOf(workflow, step, isNever) : 'Any',
+    bodies: executionsOf(ended, { step, member }),
+    engines: kind === 'Task' ? engineFailuresOf(workflow, step, isNever) : 'Any',
     mayBeLost: () =>
-      ended.aftermath.touches(losing, sentAtMs(), stored.head.round > 0 ? undefined : workflow.endedAtMs.get(at)),
+      ended.aftermath.overlaps(attemptLossFaults, sentAtMs(), stored.head.round > 0 ? undefined : workflow.endedAtMs.get(at)),
     ended,
   });
 }
 
 /** A task with `cache` may have a result from any Workflow. `judge-cache.ts` checks that in detail. */
-function bodiesOf(
+function executionsOf(
   ended: EndedRun,
   { step, member }: { readonly step: number; readonly member: number },
 ): readonly Execution[] {
-  if (isHit(ended, { step, member })) return bodiesOfHit(ended, { step, member });
+  if (isHit(ended, { step, member })) return executionsOfHit(ended, { step, member });
   return ended.workflow.executions.filter((each) => each.step === step && each.member === member);
 }
 
 /** The failures that the engine itself may record for a task, even if nothing was lost. */
-function enginesOf({ elements: all }: WorkflowCase, step: number, isNever: boolean): readonly string[] {
+function engineFailuresOf({ elements: all }: WorkflowCase, step: number, isNever: boolean): readonly string[] {
   const element = all[step];
   if (element?.kind !== 'task') return [];
   if (isNever) return ['NotAList'];
@@ -136,7 +136,7 @@ function enginesOf({ elements: all }: WorkflowCase, step: number, isNever: boole
   ];
 }
 
-function endOf(recorded: Recorded): RecordedEnd {
+function endOf(recorded: RecordedMember): RecordedEnd {
   const { name, slot } = recorded;
   const { state } = slot;
   if (state === 'Succeeded') return { state, text: successText(recorded) };
@@ -147,7 +147,7 @@ function endOf(recorded: Recorded): RecordedEnd {
 }
 
 /** A success is accepted from any attempt. */
-function successText({ name, slot, kept, bodies }: Recorded): string {
+function successText({ name, slot, kept, bodies }: RecordedMember): string {
   const [first, ...others] = bodies.filter(({ succeeded }) => succeeded || slot.carried).map(({ text }) => text);
   if (first === undefined) throw new Violation('P2', `${name} is recorded as succeeded and never did`);
   if (kept === undefined || kept === first || others.includes(kept)) return kept ?? first;
@@ -155,33 +155,33 @@ function successText({ name, slot, kept, bodies }: Recorded): string {
 }
 
 /** A failure counts from the newest attempt only. */
-function failureText({ name, slot, kept, bodies, engines, mayBeLost, ended }: Recorded): string {
+function failureText({ name, slot, kept, bodies, engines, mayBeLost, ended }: RecordedMember): string {
   const { exc } = decodeFailure(kept);
   const isOwn = bodies.some((each) => each.attempt === slot.attempt && !each.succeeded && each.text === exc);
-  const isEngines = (types: Recorded['engines']): boolean =>
+  const isEngineFailure = (types: RecordedMember['engines']): boolean =>
     exc.includes('"exc_module":"arpeggio"') &&
     (types === 'Any' || types.some((type) => exc.includes(`"exc_type":"${type}"`)));
   const why = (): string => `${name} is recorded as ${slot.state} and never failed so: ${exc}`;
-  ended.findings.hold('P2', isOwn || isEngines(engines), why, {
+  ended.findings.assert('P2', isOwn || isEngineFailure(engines), why, {
     FailureForgotten: ended.losses > 0 && kept === undefined,
-    LostAttempt: isEngines(lostAs) && (ended.losses > 0 || mayBeLost()),
+    LostAttempt: isEngineFailure(lostExceptionTypes) && (ended.losses > 0 || mayBeLost()),
   });
   return exc;
 }
 
-function judgeStates(ended: EndedRun, { states }: Evaluation, reference: Reference): void {
+function checkStates(ended: EndedRun, { states }: Evaluation, reference: Reference): void {
   const { workflow, stored } = ended;
   const { plan } = workflow;
   for (const [key, count] of reference.members) {
     const [step, member] = key.split('/').map(Number) as [number, number];
-    same('P4', `the members of step ${key}`, mapInstanceAt(plan, stored.maps, { step, member })?.count, count);
+    assertSame('P4', `the members of step ${key}`, mapInstanceAt(plan, stored.maps, { step, member })?.count, count);
   }
   for (const [key, expected] of reference.states) {
     const [step, member] = key.split('/').map(Number) as [number, number];
     const { map, path } = plan.steps[step]!;
     if (map !== -1 && mapInstanceAt(plan, stored.maps, { step: map, member }) === undefined) continue;
     const is = states[slotOf(plan, stored.maps, step, member)];
-    const allowed = expected === 'Skipped' ? standsFromBefore(ended, step, member) : {};
-    ended.findings.holdTo('P4', () => same('P4', `the state of ${path}, item ${member},`, is, expected), allowed);
+    const allowed = expected === 'Skipped' ? earlierExecutionAllowances(ended, step, member) : {};
+    ended.findings.assertWith('P4', () => assertSame('P4', `the state of ${path}, item ${member},`, is, expected), allowed);
   }
 }

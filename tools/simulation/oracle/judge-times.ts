@@ -5,14 +5,14 @@ import { decodeFailure } from '#core/workflow/state/failure.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
 import type { Task } from '../canvas/canvas.ts';
-import type { Spell } from '../kernel/faults.ts';
+import type { FaultWindow } from '../kernel/faults.ts';
 import { epochMs } from '../kernel/timeline.ts';
-import { hindering } from './aftermath.ts';
+import { operatorAffectingFaults } from './aftermath.ts';
 import type { Allowed } from './allowances.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
 import { keyOf, type ExpectedCall, type Reference } from './expectation.ts';
-import { reasonsToHoldBack } from './held-back.ts';
-import type { Sent } from './workflow-case.ts';
+import { delayAllowancesOf } from './held-back.ts';
+import type { SentMessage } from './workflow-case.ts';
 
 /** The delay that is allowed without faults, on top of the latency of calls. */
 const maxLateMs = 100;
@@ -32,25 +32,25 @@ interface Due {
 }
 
 /** Throws a `Violation` for the first time that is wrong. */
-export function judgeTimes(ended: EndedRun, reference: Reference): void {
+export function checkTimes(ended: EndedRun, reference: Reference): void {
   const { stored, losses, workflow, findings } = ended;
   // Restored runs and further rounds begin at their own times, from which the checker cannot compute when tasks are
   // due.
   if (findings.excuses('P15', { CountsForgotten: losses > 0, NewRound: stored.head.round > 0 })) return;
-  for (const sent of workflow.sent) judgeSent(ended, reference, sent);
+  for (const sent of workflow.sent) checkSent(ended, reference, sent);
   for (const call of reference.calls.values()) checkExpired(ended, reference, call);
-  for (const claim of workflow.claims) judgeClaim(ended, reference, claim);
+  for (const claim of workflow.claims) checkClaim(ended, reference, claim);
 }
 
-function judgeSent(ended: EndedRun, reference: Reference, sent: Sent): void {
+function checkSent(ended: EndedRun, reference: Reference, sent: SentMessage): void {
   const due = dueOf(ended, reference, sent);
   if (due === undefined) return;
   const what = (): string => `${nameOf(sent)} was sent at ${textOf(sent.atMs)}`;
-  holdToNotEarly(ended, { atMs: sent.atMs, dueMs: due.fromMs }, () => `${what()} and is due at ${textOf(due.fromMs)}`);
-  const isLate = sent.atMs > due.toMs + lateMs(ended);
-  ended.findings.hold('P32', !isLate, () => `${what()} and was due at ${textOf(due.toMs)}`, {
-    ...(isLate ? reasonsToHoldBack(ended, sent, lateMs(ended), due.toMs) : {}),
-    LateAfterFault: sent.isHindered || (isLate && sent.atMs <= due.toMs + lateMs(ended) + setLateByMs(ended, due)),
+  assertNotEarly(ended, { atMs: sent.atMs, dueMs: due.fromMs }, () => `${what()} and is due at ${textOf(due.fromMs)}`);
+  const isLate = sent.atMs > due.toMs + allowedDelayMs(ended);
+  ended.findings.assert('P32', !isLate, () => `${what()} and was due at ${textOf(due.toMs)}`, {
+    ...(isLate ? delayAllowancesOf(ended, sent, allowedDelayMs(ended), due.toMs) : {}),
+    LateAfterFault: sent.isAfterFault || (isLate && sent.atMs <= due.toMs + allowedDelayMs(ended) + setLateByMs(ended, due)),
   });
 }
 
@@ -59,26 +59,26 @@ function judgeSent(ended: EndedRun, reference: Reference, sent: Sent): void {
  */
 function setLateByMs(ended: EndedRun, { setAtMs }: Due): number {
   if (setAtMs === undefined) return 0;
-  const latestMs = setAtMs + lateMs(ended);
-  return ended.aftermath.overAtMs(hindering, latestMs) - latestMs;
+  const latestMs = setAtMs + allowedDelayMs(ended);
+  return ended.aftermath.overAtMs(operatorAffectingFaults, latestMs) - latestMs;
 }
 
 /**
  * Allows for two errors: times are stored in ticks, and are decided shortly before they are written, or seconds before
  * if a call is slow.
  */
-function holdToNotEarly(
+function assertNotEarly(
   { findings, latencyMs, slowCallsAtMs, lostCalls }: EndedRun,
   { atMs, dueMs }: { readonly atMs: number; readonly dueMs: number },
   why: () => string,
 ): void {
   const earlyMs = dueMs - atMs - tickMs - latencyMs;
-  const isHeldUp = ({ fromMs, untilMs }: Spell): boolean =>
+  const isDelayedBy = ({ fromMs, untilMs }: FaultWindow): boolean =>
     earlyMs <= untilMs - fromMs && earlyMs < atMs - fromMs && atMs - fromMs < maxCallMs;
   const followsSlowCall =
-    (earlyMs > 0 && lostCalls.some(isHeldUp)) ||
+    (earlyMs > 0 && lostCalls.some(isDelayedBy)) ||
     slowCallsAtMs.some((slowMs) => atMs - slowMs > Math.max(0, earlyMs) && atMs - slowMs < maxCallMs);
-  findings.hold('P15', earlyMs <= 0, why, { EarlyAfterSlowCall: followsSlowCall });
+  findings.assert('P15', earlyMs <= 0, why, { EarlyAfterSlowCall: followsSlowCall });
 }
 
 /** Checks that an attempt which failed for `expires` or `waitLimit` really waited that long. */
@@ -94,7 +94,7 @@ function checkExpired(ended: EndedRun, reference: Reference, call: ExpectedCall)
   if (limit === undefined) return;
   const why = (): string =>
     `${keyOf(step, member)} ended as ${type} at ${textOf(atMs)}, before ${textOf(limit.fromMs)}`;
-  holdToNotEarly(ended, { atMs, dueMs: limit.fromMs }, why);
+  assertNotEarly(ended, { atMs, dueMs: limit.fromMs }, why);
 }
 
 function exceededLimitOf(kept: RetainedText | undefined): 'expires' | 'waitLimit' | undefined {
@@ -105,7 +105,7 @@ function exceededLimitOf(kept: RetainedText | undefined): 'expires' | 'waitLimit
 }
 
 /** Checks that a message which has waited too long is withdrawn before a worker claims it. */
-function judgeClaim(ended: EndedRun, reference: Reference, claim: Sent): void {
+function checkClaim(ended: EndedRun, reference: Reference, claim: SentMessage): void {
   const { expires, waitLimit } = limitOf(ended, reference, claim) ?? {};
   const sent = ended.workflow.sent.find(
     ({ step, member, attempt }) => step === claim.step && member === claim.member && attempt === claim.attempt,
@@ -115,12 +115,12 @@ function judgeClaim(ended: EndedRun, reference: Reference, claim: Sent): void {
     if (limit === undefined || (sent?.atMs ?? 0) > limit.toMs) continue;
     const why = (): string =>
       `${nameOf(claim)} was left in its queue until ${textOf(claim.atMs)}, after ${textOf(limit.toMs)}`;
-    const allowed: Allowed<'P32'> = { LateAfterFault: claim.isHindered };
-    ended.findings.hold('P32', claim.atMs <= limit.toMs + lateMs(ended), why, allowed);
+    const allowed: Allowed<'P32'> = { LateAfterFault: claim.isAfterFault };
+    ended.findings.assert('P32', claim.atMs <= limit.toMs + allowedDelayMs(ended), why, allowed);
   }
 }
 
-type Attempt = Pick<Sent, 'step' | 'member' | 'attempt'>;
+type Attempt = Pick<SentMessage, 'step' | 'member' | 'attempt'>;
 
 /** Until when an attempt may wait for a worker. */
 function limitOf(
@@ -145,7 +145,7 @@ function dueOf(ended: EndedRun, reference: Reference, attempt: Attempt): Due | u
   const task = taskOf(ended, attempt);
   const call = reference.calls.get(keyOf(attempt.step, attempt.member));
   if (task === undefined || call === undefined) return undefined;
-  return attempt.attempt === 0 ? firstDue(ended, task, { call, reference }) : againDue(ended, task, attempt);
+  return attempt.attempt === 0 ? firstDue(ended, task, { call, reference }) : retryDue(ended, task, attempt);
 }
 
 function firstDue(
@@ -174,7 +174,7 @@ function lastEndMs({ workflow, stored }: EndedRun, reference: Reference, calls: 
 }
 
 /** After a failure, the backoff doubles each time. After a loss there is none. */
-function againDue(
+function retryDue(
   { workflow, stored }: EndedRun,
   { retry }: Task,
   { step, member, attempt }: Attempt,
@@ -199,7 +199,7 @@ function nameOf({ step, member, attempt }: Attempt): string {
 }
 
 /** The maximum delay between a cause and its effect. */
-export function lateMs({ latencyMs }: Pick<EndedRun, 'latencyMs'>): number {
+export function allowedDelayMs({ latencyMs }: Pick<EndedRun, 'latencyMs'>): number {
   return maxLateMs + maxCalls * latencyMs;
 }
 

@@ -4,41 +4,41 @@ import { decodeTaskId } from '#core/base/task-id.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { messageId } from '#io/brokers/message-text.ts';
-import type { KeyWitness } from '../actors/worker-surroundings.ts';
-import { usualQueue } from '../queues.ts';
-import type { Surroundings } from '../surroundings.ts';
+import type { KeyedQueueObserver } from '../actors/worker-surroundings.ts';
+import { defaultQueueName } from '../queues.ts';
+import type { WorldContext } from '../surroundings.ts';
 import { anyFault } from './aftermath.ts';
-import { judgeMerged, judgeAlone } from './judge-unique.ts';
-import { KeyHistory, type Take } from './key-history.ts';
-import { KeyModel, type Call } from './key-model.ts';
+import { checkDuplicateOutcome, checkNoEqualRunning } from './judge-unique.ts';
+import { KeyHistory, type ClaimRecord } from './key-history.ts';
+import { KeyModel, type KeyedCall } from './key-model.ts';
 import { KeyOrderChecker } from './key-turn-judge.ts';
-import { knownWithinMs, soonMs, togetherMs, type LimitJudge } from './limit-judge.ts';
+import { knownWithinMs, startHorizonMs, burstWindowMs, type QueueLimitChecker } from './limit-judge.ts';
 
 /** By how many tasks a key is ahead of its rate, and when that was last computed. */
-interface Pace {
+interface RateState {
   readonly ahead: number;
   readonly atMs: number;
 }
 
-export class KeyJudge implements KeyWitness {
+export class KeyedQueueChecker implements KeyedQueueObserver {
   /** The checker of the queue's limits, which knows the version of the TaskQueue that workers read. */
-  limits: LimitJudge | undefined;
-  readonly #world: Surroundings;
+  limits: QueueLimitChecker | undefined;
+  readonly #world: WorldContext;
   readonly #history: KeyHistory;
   readonly #order: KeyOrderChecker;
-  readonly #paces = new Map<string, Pace>();
+  readonly #rates = new Map<string, RateState>();
   readonly #sentWhileKeyed = new Set<string>();
   #stored: TrafficRules | undefined;
   #storedAtMs = 0;
 
-  constructor(world: Surroundings, workingTags: () => ReadonlySet<string>) {
+  constructor(world: WorldContext, workingTags: () => ReadonlySet<string>) {
     this.#world = world;
     this.#history = new KeyHistory(world, workingTags);
     this.#order = new KeyOrderChecker(world, this.#history);
   }
 
   get lastClaimAtMs(): number {
-    return this.#history.takes.at(-1)?.atMs ?? 0;
+    return this.#history.claims.at(-1)?.atMs ?? 0;
   }
 
   /**
@@ -55,37 +55,37 @@ export class KeyJudge implements KeyWitness {
   /** Detects changed rules. Call it after each event. */
   afterEvent(): void {
     const { broker, timeline } = this.#world;
-    const [stored, history] = [broker.data.broker.traffic.rulesOf(usualQueue), this.#history];
+    const [stored, history] = [broker.data.broker.traffic.rulesOf(defaultQueueName), this.#history];
     if (stored === this.#stored) return;
     const [before, model] = [history.model, new KeyModel(this.limits?.storedSpec ?? {})];
     [this.#stored, history.model] = [stored, model];
-    if (model.sorting !== before.sorting) history.sortedSinceMs = timeline.nowMs;
+    if (model.sorting !== before.sorting) history.keyedSinceMs = timeline.nowMs;
     const isSame = (['sorting', 'everyMs', 'maxInFlight'] as const).every((name) => model[name] === before[name]);
     if (!isSame) this.#storedAtMs = timeline.nowMs;
   }
 
   claimed(deliveries: readonly Delivery[]): void {
     const [{ oracle, timeline }, history] = [this.#world, this.#history];
-    if (deliveries.length > 0) this.#judgeKnown();
-    const takes = deliveries.map((each) => history.recordClaim(each));
-    for (const [nth, take] of takes.entries()) {
-      const { attempt, outcome } = take.call;
-      timeline.trace('lines', () => `${take.tag} gets ${attempt} ${outcome ?? ''}`);
-      if (outcome !== undefined) judgeMerged(take, history, oracle);
+    if (deliveries.length > 0) this.#checkRulesKnown();
+    const claims = deliveries.map((each) => history.recordClaim(each));
+    for (const [nth, claim] of claims.entries()) {
+      const { attempt, outcome } = claim.call;
+      timeline.trace('lines', () => `${claim.tag} gets ${attempt} ${outcome ?? ''}`);
+      if (outcome !== undefined) checkDuplicateOutcome(claim, history, oracle);
       if (outcome !== undefined || !history.model.hasRules) continue;
-      this.#checkConcurrency(take);
-      this.#judgeRate(take.call);
-      judgeAlone(take, history, oracle);
-      this.#order.took(take, takes.slice(nth + 1));
+      this.#checkConcurrency(claim);
+      this.#checkRate(claim.call);
+      checkNoEqualRunning(claim, history, oracle);
+      this.#order.onClaimed(claim, claims.slice(nth + 1));
     }
   }
 
   performed(tag: string, outcome: string | undefined): void {
-    this.#takeOf(tag).outcome = outcome;
+    this.#claimOf(tag).outcome = outcome;
   }
 
   storing(tag: string): void {
-    this.#takeOf(tag).storedAtMs ??= this.#world.timeline.nowMs;
+    this.#claimOf(tag).storedAtMs ??= this.#world.timeline.nowMs;
   }
 
   /**
@@ -96,61 +96,61 @@ export class KeyJudge implements KeyWitness {
     const { model, waiting, inFlight: booked } = this.#history;
     if (!model.hasRules || this.#storedAtMs > this.#world.timeline.nowMs - knownWithinMs) return undefined;
     const [byRate, atWork] = [
-      (soonMs + togetherMs) / model.everyMs + 1,
+      (startHorizonMs + burstWindowMs) / model.everyMs + 1,
       Map.groupBy(booked, (each) => model.keyOf(each)),
     ];
-    const ofKeys = [...Map.groupBy([...booked, ...waiting], (each) => model.keyOf(each))].map(([key, calls]) => {
+    const perKey = [...Map.groupBy([...booked, ...waiting], (each) => model.keyOf(each))].map(([key, calls]) => {
       const running = atWork.get(key)?.length ?? 0;
-      const starts = new Set(calls.slice(running).map((each) => model.likenessOf(each) ?? each));
+      const starts = new Set(calls.slice(running).map((each) => model.dedupKeyOf(each) ?? each));
       if (key === '') return running + starts.size;
       return Math.max(running, Math.min(model.maxInFlight, running + Math.min(starts.size, Math.floor(byRate))));
     });
     const isFree = model.maxInFlight === Infinity && model.everyMs === 0;
-    const merged = waiting.some((each) => each.outcome !== undefined || model.likenessOf(each) !== undefined) ? 1 : 0;
-    return (held) => ofKeys.reduce((sum, each) => sum + each, merged + (isFree ? held : 0));
+    const merged = waiting.some((each) => each.outcome !== undefined || model.dedupKeyOf(each) !== undefined) ? 1 : 0;
+    return (held) => perKey.reduce((sum, each) => sum + each, merged + (isFree ? held : 0));
   }
 
-  #takeOf(tag: string): Take {
-    return this.#history.takes.findLast((each) => each.tag === tag)!;
+  #claimOf(tag: string): ClaimRecord {
+    return this.#history.claims.findLast((each) => each.tag === tag)!;
   }
 
-  #judgeKnown(): void {
+  #checkRulesKnown(): void {
     const { oracle, timeline } = this.#world;
     const isKnown = this.limits?.isStoredAsOf(timeline.nowMs - knownWithinMs) === true;
     const deliveredUpToMs = oracle.aftermath.deliveredUpToMs(anyFault, knownWithinMs);
-    oracle.hold('P40', isKnown, () => 'a task was taken under rules that the queue does not have', {
+    oracle.assert('P40', isKnown, () => 'a task was taken under rules that the queue does not have', {
       LateAfterFault: this.limits?.isStoredAsOf(deliveredUpToMs) === true && deliveredUpToMs < timeline.nowMs - knownWithinMs,
       RulesForgotten: this.limits?.mayBeForgotten === true,
     });
   }
 
-  #checkConcurrency({ call }: Take): void {
+  #checkConcurrency({ call }: ClaimRecord): void {
     const [history, { model }] = [this.#history, this.#history];
     const key = model.keyOf(call);
     if (key === '' || model.maxInFlight === Infinity) return;
     const working = history.working.filter((each) => model.keyOf(each.call) === key);
     const uncounted = working
-      .map((each) => history.excusesOf(each))
+      .map((each) => history.allowancesOf(each))
       .filter((each) => Object.values(each).includes(true));
     const why = (): string => `${working.length} tasks of the key ${key} are at workers, and ${model.maxInFlight} may`;
     const allowed = working.length - uncounted.length <= model.maxInFlight ? uncounted[0] : {};
-    this.#world.oracle.hold('P40', working.length <= model.maxInFlight, why, allowed);
+    this.#world.oracle.assert('P40', working.length <= model.maxInFlight, why, allowed);
   }
 
-  #judgeRate(call: Call): void {
+  #checkRate(call: KeyedCall): void {
     const [{ oracle, timeline }, { model }] = [this.#world, this.#history];
     const [key, { everyMs }] = [model.keyOf(call), model];
     if (key === '' || everyMs === 0) return;
-    const before = this.#paces.get(key) ?? { ahead: 0, atMs: timeline.nowMs };
+    const before = this.#rates.get(key) ?? { ahead: 0, atMs: timeline.nowMs };
     const ahead = Math.max(0, before.ahead - (timeline.nowMs - before.atMs) / everyMs) + 1;
     // Times are stored as whole milliseconds.
-    const earlyMs = (ahead - Math.max(1, Math.floor(togetherMs / everyMs))) * everyMs - 2;
+    const earlyMs = (ahead - Math.max(1, Math.floor(burstWindowMs / everyMs))) * everyMs - 2;
     const allowed = {
       KeyRulesChanged: before.atMs <= this.#storedAtMs,
       CountsForgotten: this.#history.hasLostSince(before.atMs),
     };
-    this.#paces.set(key, { ahead: Object.values(allowed).includes(true) ? 1 : ahead, atMs: timeline.nowMs });
+    this.#rates.set(key, { ahead: Object.values(allowed).includes(true) ? 1 : ahead, atMs: timeline.nowMs });
     const why = (): string => `a task of the key ${key} was taken ${earlyMs.toFixed(1)} ms too early for its rate`;
-    oracle.hold('P40', earlyMs <= 0, why, allowed);
+    oracle.assert('P40', earlyMs <= 0, why, allowed);
   }
 }

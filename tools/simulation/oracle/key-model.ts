@@ -9,7 +9,7 @@ import type { KeyedSpec } from '#core/resources/key-rules-of.ts';
 import { rateIntervalMsOf } from './limit-judge.ts';
 
 /** A message as its sender and a worker see it. */
-export interface Call {
+export interface KeyedCall {
   readonly id: string;
   /** The id and the number of retries. */
   readonly attempt: string;
@@ -24,21 +24,21 @@ export interface Call {
   readonly outcome: string | undefined;
 }
 
-export function callIn(text: string): Call {
+export function decodeKeyedCall(text: string): KeyedCall {
   const decoded = decodeTaskMessage(text);
   if (!decoded.ok) throw new Error(`a message that no worker can read: ${decoded.error.message}`);
   const { id, task, retries, argsText, kwargsText, priority, headers } = decoded.value;
   return {
     ...{ id, task, attempt: `${id}.${retries}`, urgency: Math.floor(priority / 3) },
     isRepeat: retries > 0 || (decodeTaskId(id)?.attempt ?? 0) > 0,
-    args: parsePythonJson(argsText) as Call['args'],
-    kwargs: parsePythonJson(kwargsText) as Call['kwargs'],
+    args: parsePythonJson(argsText) as KeyedCall['args'],
+    kwargs: parsePythonJson(kwargsText) as KeyedCall['kwargs'],
     outcome: decodeString(headers.get(mergedHeader)),
   };
 }
 
 /** The key paths that simulated worlds use. */
-const paths: Readonly<Record<string, (call: Call) => unknown>> = {
+const paths: Readonly<Record<string, (call: KeyedCall) => unknown>> = {
   'kwargs.tenant': ({ kwargs }) => kwargs['tenant'],
   'args[0]': ({ args }) => args[0],
   task: ({ task }) => task,
@@ -62,28 +62,28 @@ export class KeyModel {
   }
 
   /** Empty for a call without a key, to which no limits apply. */
-  keyOf(call: Call): string {
+  keyOf(call: KeyedCall): string {
     const value = paths[this.#spec.perKey?.key ?? '']?.(call) ?? undefined;
     return value === undefined ? '' : JSON.stringify(value);
   }
 
   /** A text that equal calls share. Undefined for a call that is not deduplicated. */
-  likenessOf(call: Call): string | undefined {
+  dedupKeyOf(call: KeyedCall): string | undefined {
     const rule = this.#ruleOf(call);
     const value = rule?.key === undefined ? [call.args, call.kwargs] : paths[rule.key]!(call);
-    return rule && JSON.stringify([call.task, this.keyOf(call), value], sortingNames);
+    return rule && JSON.stringify([call.task, this.keyOf(call), value], withSortedKeys);
   }
 
-  keepsLast(call: Call): boolean {
+  keepsLast(call: KeyedCall): boolean {
     return this.#ruleOf(call)?.keep === 'Last';
   }
 
-  #ruleOf(call: Call) {
+  #ruleOf(call: KeyedCall) {
     return this.#spec.unique?.find(({ task }) => task === call.task);
   }
 }
 
-function sortingNames(_: string, value: unknown): unknown {
+function withSortedKeys(_: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).toSorted(([one], [other]) => (one < other ? -1 : 1)));
 }

@@ -8,7 +8,7 @@ export interface SlotRange {
 }
 
 /** The values of a number over time. */
-class Course {
+class TimeSeries {
   #values: { readonly atMs: number; readonly value: number }[] = [{ atMs: -Infinity, value: 0 }];
 
   record(atMs: number, value: number): void {
@@ -28,8 +28,8 @@ class Course {
  * Deployment. The greater number counts.
  */
 export class KnownSlots {
-  readonly #reported = new Course();
-  readonly #ready = new Course();
+  readonly #reported = new TimeSeries();
+  readonly #ready = new TimeSeries();
 
   /** Records the slots that the workers reported. */
   recordReported(atMs: number, slots: number): void {

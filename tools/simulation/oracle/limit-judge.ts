@@ -3,15 +3,15 @@
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { QueueLimits } from '../pools/queue-limits.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { anyFault, losing } from './aftermath.ts';
+import type { WorldContext } from '../surroundings.ts';
+import { anyFault, dataLossFaults } from './aftermath.ts';
 
 /** Workers know new limits within this time, unless something fails. */
 export const knownWithinMs = 2_000;
 /** After an idle time, the tasks that the rate allows within this time may start together. */
-export const togetherMs = 100;
+export const burstWindowMs = 100;
 /** Pods are started for the tasks that may start within this time. */
-export const soonMs = 10_000;
+export const startHorizonMs = 10_000;
 
 interface Limits {
   readonly paused: boolean;
@@ -31,24 +31,24 @@ interface Change {
 const unlimited: Limits = { paused: false, maxInFlight: Infinity, everyMs: 0 };
 const unitMs: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000 };
 
-export class LimitJudge {
-  readonly #world: Surroundings;
+export class QueueLimitChecker {
+  readonly #world: WorldContext;
   readonly #queue: string;
   #changes: Change[] = [{ atMs: -Infinity, spec: {}, limits: unlimited, text: undefined }];
   /** By how many tasks the queue is ahead of its rate, and when that was last computed. */
   #ahead = 0;
   #countedAtMs = -Infinity;
   /** The rules under which the last task was claimed. */
-  #takenUnder: string | undefined;
+  #claimedUnder: string | undefined;
   #losses = 0;
 
-  constructor(world: Surroundings, queue: string) {
+  constructor(world: WorldContext, queue: string) {
     this.#world = world;
     this.#queue = queue;
   }
 
   /** Called when the TaskQueue is written. */
-  changed(spec: QueueLimits): void {
+  onQueueWritten(spec: QueueLimits): void {
     const rules = trafficRulesOf(spec);
     const text = rules && encodeTrafficRules(rules);
     if (this.#changes.at(-1)?.text === text) return;
@@ -56,35 +56,35 @@ export class LimitJudge {
   }
 
   /** Called when a worker has claimed a message of the queue. */
-  claimed(): void {
+  onClaimed(): void {
     const { broker, oracle } = this.#world;
     // A rate applies from when it is stored, not from the edit. Claims between the two count towards the previous rate.
     const stored = this.#stored;
-    if (stored !== this.#takenUnder) this.#ahead = 0;
-    this.#takenUnder = stored;
+    if (stored !== this.#claimedUnder) this.#ahead = 0;
+    this.#claimedUnder = stored;
     // After a fault, operators may learn of new limits late.
     const limits = this.#limitsSince(this.#world.timeline.nowMs - knownWithinMs, this.#isStored);
-    const older = this.#limitsOfLate(this.#isStored);
+    const older = this.#recentLimits(this.#isStored);
     const atWorkers = broker.data.broker.countHeld(this.#queue);
     const mayTake = ({ paused, maxInFlight }: Limits): boolean => !paused && atWorkers <= maxInFlight;
     if (!limits.includes(unlimited)) {
       const why = (): string =>
         `a task was taken from ${this.#queue}, and ${atWorkers} are at workers, under ${JSON.stringify(limits)}`;
-      const isKept = limits.some(mayTake);
-      oracle.hold('P27', isKept, why, {
+      const isAllowed = limits.some(mayTake);
+      oracle.assert('P27', isAllowed, why, {
         LateAfterFault: older.length > limits.length && older.some(mayTake),
         RulesForgotten: this.mayBeForgotten,
       });
       oracle.coverage.add('Limited queue', 'Taken from');
     }
-    this.#judgeRate(minIntervalMs(limits), minIntervalMs(older));
+    this.#checkRate(minIntervalMs(limits), minIntervalMs(older));
   }
 
   /** How many of `all` tasks may be in flight soon. No pods may be requested for the others. */
   maxStartableSoon({ all, inFlight }: { readonly all: number; readonly inFlight: number }): number {
-    const soon = this.#limitsOfLate(false).map(({ paused, maxInFlight, everyMs }) => {
+    const soon = this.#recentLimits(false).map(({ paused, maxInFlight, everyMs }) => {
       if (paused) return inFlight;
-      const begin = everyMs === 0 ? Infinity : Math.max(1, togetherMs / everyMs) + soonMs / everyMs;
+      const begin = everyMs === 0 ? Infinity : Math.max(1, burstWindowMs / everyMs) + startHorizonMs / everyMs;
       return Math.min(all, Math.max(inFlight, maxInFlight), inFlight + Math.floor(begin));
     });
     return Math.max(...soon);
@@ -106,7 +106,7 @@ export class LimitJudge {
   get mayBeForgotten(): boolean {
     const { oracle, swarm } = this.#world;
     const hasLost = swarm.keys !== undefined && oracle.brokerLosses > 0 && !this.#isStored;
-    return hasLost && oracle.aftermath.touches(losing, oracle.aftermath.deliveredUpToMs(anyFault, 0));
+    return hasLost && oracle.aftermath.overlaps(dataLossFaults, oracle.aftermath.deliveredUpToMs(anyFault, 0));
   }
 
   /** Whether workers read what the TaskQueue had at that time, or something newer. */
@@ -117,7 +117,7 @@ export class LimitJudge {
 
   /** Whether some operator may believe that the queue has key rules. */
   get mayHaveKeys(): boolean {
-    const sinceMs = this.#world.oracle.aftermath.deliveredUpToMs(anyFault, knownWithinMs + soonMs);
+    const sinceMs = this.#world.oracle.aftermath.deliveredUpToMs(anyFault, knownWithinMs + startHorizonMs);
     const then = this.#changes.findLastIndex((change) => change.atMs <= sinceMs);
     return this.#changes.slice(then).some(({ spec }) => (spec.perKey ?? spec.unique) !== undefined);
   }
@@ -131,17 +131,17 @@ export class LimitJudge {
   }
 
   /** The limits that workers may believe to be current. Once they can read the newest, they use no others. */
-  #limitsOfLate(isStored: boolean): readonly Limits[] {
+  #recentLimits(isStored: boolean): readonly Limits[] {
     return this.#limitsSince(this.#world.oracle.aftermath.deliveredUpToMs(anyFault, knownWithinMs), isStored);
   }
 
   #limitsSince(sinceMs: number, isStored: boolean): readonly Limits[] {
     const next = this.#changes.findIndex(({ atMs }) => atMs > sinceMs);
-    const ofLate = isStored || next === -1 ? this.#changes.slice(-1) : this.#changes.slice(next - 1);
-    return ofLate.map(({ limits }) => limits);
+    const recent = isStored || next === -1 ? this.#changes.slice(-1) : this.#changes.slice(next - 1);
+    return recent.map(({ limits }) => limits);
   }
 
-  #judgeRate(newestMs: number, everyMs: number): void {
+  #checkRate(newestMs: number, everyMs: number): void {
     const { timeline, oracle } = this.#world;
     oracle.findings.excuses('P27', { LateAfterFault: everyMs < newestMs });
     if (everyMs > 0 && oracle.findings.excuses('P27', { RulesForgotten: this.mayBeForgotten })) return;
@@ -153,9 +153,9 @@ export class LimitJudge {
     this.#ahead = Math.max(0, this.#ahead - (timeline.nowMs - this.#countedAtMs) / everyMs) + 1;
     this.#countedAtMs = timeline.nowMs;
     // Times are stored as whole milliseconds.
-    const maxBurst = Math.max(1, Math.floor(togetherMs / everyMs)) + 2 / everyMs;
+    const maxBurst = Math.max(1, Math.floor(burstWindowMs / everyMs)) + 2 / everyMs;
     const earlyMs = (this.#ahead - maxBurst) * everyMs;
-    oracle.hold(
+    oracle.assert(
       'P27',
       earlyMs <= 0,
       () => `a task was taken from ${this.#queue} ${earlyMs.toFixed(1)} ms too early for its rate`,

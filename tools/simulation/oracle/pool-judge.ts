@@ -7,18 +7,18 @@ import { inFlightOf, type DepthReading } from '#operator/maintenance/depths/dept
 import type { Actor } from '../kernel/actor.ts';
 import type { SimulatedPod } from '../pools/simulated-pod.ts';
 import { poolName } from '../pools/pool-objects.ts';
-import type { PoolSwarm } from '../pools/pool-swarm.ts';
-import type { LimitJudge } from './limit-judge.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { anyFault, hindering } from './aftermath.ts';
-import { AheadJudge } from './ahead-judge.ts';
+import type { PoolSwarmConfig } from '../pools/pool-swarm.ts';
+import type { QueueLimitChecker } from './limit-judge.ts';
+import type { WorldContext } from '../surroundings.ts';
+import { anyFault, operatorAffectingFaults } from './aftermath.ts';
+import { StartAheadChecker } from './ahead-judge.ts';
 import type { Allowed } from './allowances.ts';
-import type { PromiseName } from './promises.ts';
+import type { InvariantName } from './promises.ts';
 
-type Bounds = Pick<PoolSwarm, 'minReplicas' | 'maxReplicas'>;
+type ReplicaLimits = Pick<PoolSwarmConfig, 'minReplicas' | 'maxReplicas'>;
 
 interface PoolSpec {
-  readonly autoscaling: Bounds;
+  readonly autoscaling: ReplicaLimits;
   readonly paused?: boolean;
 }
 
@@ -28,19 +28,19 @@ interface QueueRead {
   readonly inFlight: number | undefined;
 }
 
-interface Read {
+interface Reading {
   readonly atMs: number;
   readonly queues: ReadonlyMap<string, QueueRead>;
   readonly slots: number;
   readonly busy: number;
   /** Whether a worker had asked who knows some task. A pool whose image may know it gets a pod to answer. */
-  readonly isAsked: boolean;
+  readonly hasTaskInquiry: boolean;
   /** How many tasks their keys allow to be in flight soon. */
   readonly maxByKey: number;
 }
 
 /** The parts of a Kubernetes object that the checker reads. */
-interface Seen {
+interface WatchedObject {
   readonly kind?: string | undefined;
   readonly metadata: { readonly name: string; readonly generation?: number | undefined };
   readonly spec?: unknown;
@@ -51,7 +51,7 @@ interface Seen {
  * Maximum age of the reading behind a number in a status, or behind a scaling decision. A reply may take 8 s, and a
  * wait 3 s.
  */
-const freshMs = 20_000;
+const maxReadingAgeMs = 20_000;
 /** The minimum scale-down delay, whatever the spec says. */
 const minDelayMs = 1_000;
 /**
@@ -64,25 +64,25 @@ const maxReversals = 8;
  * Faults that may occur between the choice of an idle pod and its deletion. After a crash or a failed reading, an
  * operator knows that it cannot see what pods do, and leaves them alone.
  */
-const stalling =
+const stallingFaults =
   /^(OperatorPause|TwoLeaders|Api|Watch|Secret|DeploymentRefused|RequestLost|AnswerLost|Slow|Redis(?!Restart|Outage))/;
 /** An operator cordons pods only while it can read what they do. */
-const delayingPause = new RegExp(`${hindering.source}|^(DepthsRefused|TakenUnknown)`);
+const pauseDelayingFaults = new RegExp(`${operatorAffectingFaults.source}|^(DepthsRefused|TakenUnknown)`);
 /** How soon a paused pool stops claiming tasks. */
 const pausedWithinMs = 1_000;
 
-export class PoolJudge {
-  readonly #world: Surroundings;
-  readonly #swarm: PoolSwarm;
+export class PoolChecker {
+  readonly #world: WorldContext;
+  readonly #swarm: PoolSwarmConfig;
   /** The checker of the limits of each of its queues. */
-  readonly #limits: ReadonlyMap<string, LimitJudge>;
-  readonly #ahead: AheadJudge;
-  readonly #bounds: { readonly atMs: number; readonly bounds: Bounds }[] = [];
+  readonly #limits: ReadonlyMap<string, QueueLimitChecker>;
+  readonly #ahead: StartAheadChecker;
+  readonly #replicaLimits: { readonly atMs: number; readonly bounds: ReplicaLimits }[] = [];
   /** When the pool was paused, and when it was last resumed. */
   #pausedAtMs = Infinity;
   #resumedAtMs = -Infinity;
   #workedAtMs = -Infinity;
-  #reads: Read[] = [];
+  #reads: Reading[] = [];
   #replicas: number | undefined;
   #raisedAtMs = -Infinity;
   #direction = 0;
@@ -92,11 +92,11 @@ export class PoolJudge {
   #changes = 0;
   #generation = 0;
 
-  constructor(world: Surroundings, swarm: PoolSwarm, limits: ReadonlyMap<string, LimitJudge>) {
+  constructor(world: WorldContext, swarm: PoolSwarmConfig, limits: ReadonlyMap<string, QueueLimitChecker>) {
     this.#world = world;
     this.#swarm = swarm;
     this.#limits = limits;
-    this.#ahead = new AheadJudge(world, swarm);
+    this.#ahead = new StartAheadChecker(world, swarm);
   }
 
   /** How often an operator has changed the number of pods. */
@@ -108,7 +108,7 @@ export class PoolJudge {
   read(by: Actor, reading: DepthReading, maxByKey = Infinity): void {
     const { leases } = reading;
     const atMs = this.#nowMs;
-    this.#reads = this.#reads.filter((each) => each.atMs > atMs - freshMs);
+    this.#reads = this.#reads.filter((each) => each.atMs > atMs - maxReadingAgeMs);
     const queues = [...this.#limits.keys()].map((queue) => {
       const [waiting, held] = [reading.waiting.get(queue), reading.held.get(queue)];
       return [queue, { waiting, held, inFlight: inFlightOf(reading, queue) }] as const;
@@ -116,62 +116,62 @@ export class PoolJudge {
     // A late reply to an operator whose term is over shows a task that may have ended long ago, and nobody acts on it.
     const isByLeader = this.#world.operators.some(({ actor, isLeading }) => actor === by && isLeading);
     if (isByLeader && queues.some(([, { inFlight = 1 }]) => inFlight > 0)) this.#workedAtMs = atMs;
-    if (queues.some(([, queue]) => allOf(queue) > 0) || (reading.unknown ?? []).length > 0) this.#ahead.sawDemand();
+    if (queues.some(([, queue]) => totalTasksOf(queue) > 0) || (reading.unknown ?? []).length > 0) this.#ahead.onDemandRead();
     this.#reads.push({
       atMs,
       queues: new Map(queues),
       slots: leases.reduce((sum, lease) => sum + lease.slots, 0),
       busy: leases.reduce((sum, lease) => sum + lease.busy, 0),
       maxByKey,
-      isAsked: (reading.unknown ?? []).length > 0,
+      hasTaskInquiry: (reading.unknown ?? []).length > 0,
     });
   }
 
   /** Called when an object changes at the API server. */
-  changed(type: string, object: Seen): void {
+  onObjectChanged(type: string, object: WatchedObject): void {
     if (type === 'DELETED') return;
-    if (object.kind === 'Deployment') this.#judgeReplicas(object.spec as { readonly replicas: number });
+    if (object.kind === 'Deployment') this.#checkReplicas(object.spec as { readonly replicas: number });
     if (object.kind === 'TaskQueue')
-      this.#judgeQueue(object.metadata.name, object.status as TaskQueueStatus | undefined);
+      this.#checkQueueStatus(object.metadata.name, object.status as TaskQueueStatus | undefined);
     if (object.kind !== 'WorkerPool') return;
     this.#generation = object.metadata.generation ?? 0;
     const { autoscaling, paused = false } = object.spec as PoolSpec;
     this.#recordReplicaLimits(autoscaling);
     this.#recordPause(paused);
-    this.#judgePool(object.status as WorkerPoolStatus | undefined);
+    this.#checkPoolStatus(object.status as WorkerPoolStatus | undefined);
   }
 
   /** Called when one of the pool's workers has claimed a task. */
-  claimed(): void {
+  onClaimed(): void {
     const pausedForMs = this.#nowMs - this.#pausedAtMs;
-    if (pausedForMs >= 0) this.#judgePause(pausedForMs);
+    if (pausedForMs >= 0) this.#checkPause(pausedForMs);
   }
 
-  #judgePause(claimedAfterMs: number): void {
-    const isKept = claimedAfterMs <= pausedWithinMs + 2 * this.#swarm.pollIntervalMs;
-    this.#hold('P29', isKept, () => `a pod took a task ${claimedAfterMs} ms after the pool was paused`, {
+  #checkPause(claimedAfterMs: number): void {
+    const holds = claimedAfterMs <= pausedWithinMs + 2 * this.#swarm.pollIntervalMs;
+    this.#assert('P29', holds, () => `a pod took a task ${claimedAfterMs} ms after the pool was paused`, {
       OldWorkers: !this.#swarm.canRest,
-      LateAfterFault: this.#world.oracle.aftermath.lasts(delayingPause),
+      LateAfterFault: this.#world.oracle.aftermath.isActive(pauseDelayingFaults),
     });
   }
 
   /** Called when a worker that was asked to stop exits or is killed. */
-  stops({ name, busy, afterMs }: { readonly name: string; readonly busy: number; readonly afterMs: number }): void {
+  onWorkerExit({ name, busy, afterMs }: { readonly name: string; readonly busy: number; readonly afterMs: number }): void {
     if (busy === 0) return;
     // Sums of virtual time have rounding errors.
-    const isKept = afterMs >= this.#swarm.drainMs - 1;
-    this.#hold('P7', isKept, () => `${name} was killed with ${busy} tasks ${afterMs} ms after it was asked to stop`);
+    const holds = afterMs >= this.#swarm.drainMs - 1;
+    this.#assert('P7', holds, () => `${name} was killed with ${busy} tasks ${afterMs} ms after it was asked to stop`);
   }
 
   /**
    * Called when a pod is asked to stop because the pool scales down. It must be idle, unless the user has lowered the
    * limits.
    */
-  asksToGo({ name, busy }: { readonly name: string; readonly busy: number }): void {
-    this.#hold('P7', busy === 0, () => `${name} was asked to go with ${busy} tasks, since fewer pods are wanted`, {
-      PoolEdited: this.#hasNewBounds(),
+  onScaleDownStop({ name, busy }: { readonly name: string; readonly busy: number }): void {
+    this.#assert('P7', busy === 0, () => `${name} was asked to go with ${busy} tasks, since fewer pods are wanted`, {
+      PoolEdited: this.#hasNewReplicaLimits(),
       OldWorkers: !this.#swarm.canRest,
-      BusyPodAfterFault: this.#world.oracle.aftermath.lasts(stalling),
+      BusyPodAfterFault: this.#world.oracle.aftermath.isActive(stallingFaults),
     });
   }
 
@@ -196,13 +196,13 @@ export class PoolJudge {
 
   /** Whether the pool has settled: it has `minReplicas` ready pods, and the status of the newest spec says so. */
   isSettled(pods: readonly SimulatedPod[]): boolean {
-    const { minReplicas } = this.#latestBounds;
+    const { minReplicas } = this.#latestReplicaLimits;
     const pool = this.#status;
-    const there = pods.filter(({ exists, hasEnded }) => exists && !hasEnded);
+    const existing = pods.filter(({ exists, hasEnded }) => exists && !hasEnded);
     return (
       this.#replicas === minReplicas &&
-      there.length === minReplicas &&
-      there.every(({ isReady }) => isReady) &&
+      existing.length === minReplicas &&
+      existing.every(({ isReady }) => isReady) &&
       pool?.replicas === minReplicas &&
       pool.observedGeneration === this.#generation &&
       pool.ahead === undefined &&
@@ -212,23 +212,23 @@ export class PoolJudge {
 
   /** Describes the current state, for the message that the pool has not settled. */
   describe(pods: readonly SimulatedPod[]): string {
-    const there = pods.filter(({ exists, hasEnded }) => exists && !hasEnded).length;
-    const wanted = this.#latestBounds.minReplicas;
-    return `${there} pods for ${this.#replicas} replicas, ${wanted} wanted; shown ${this.shown} and ${this.#status?.replicas} replicas`;
+    const existing = pods.filter(({ exists, hasEnded }) => exists && !hasEnded).length;
+    const wanted = this.#latestReplicaLimits.minReplicas;
+    return `${existing} pods for ${this.#replicas} replicas, ${wanted} wanted; shown ${this.shown} and ${this.#status?.replicas} replicas`;
   }
 
   get #nowMs(): number {
     return this.#world.timeline.nowMs;
   }
 
-  get #latestBounds(): Bounds {
-    return this.#bounds.at(-1)!.bounds;
+  get #latestReplicaLimits(): ReplicaLimits {
+    return this.#replicaLimits.at(-1)!.bounds;
   }
 
-  #recordReplicaLimits({ minReplicas, maxReplicas }: Bounds): void {
-    const last = this.#bounds.at(-1)?.bounds;
+  #recordReplicaLimits({ minReplicas, maxReplicas }: ReplicaLimits): void {
+    const last = this.#replicaLimits.at(-1)?.bounds;
     if (last?.minReplicas === minReplicas && last.maxReplicas === maxReplicas) return;
-    this.#bounds.push({ atMs: this.#nowMs, bounds: { minReplicas, maxReplicas } });
+    this.#replicaLimits.push({ atMs: this.#nowMs, bounds: { minReplicas, maxReplicas } });
   }
 
   #recordPause(isPaused: boolean): void {
@@ -238,7 +238,7 @@ export class PoolJudge {
       const isBusy = (this.#reads.at(-1)?.busy ?? 0) > 0;
       this.#world.oracle.coverage.add('Pool', isBusy ? 'Paused while busy' : 'Paused');
       // Pods that obey the pause claim nothing, so the invariant counts as checked at the pause itself.
-      if ((this.#replicas ?? 0) > 0) this.#judgePause(0);
+      if ((this.#replicas ?? 0) > 0) this.#checkPause(0);
     }
     if (isPaused || !wasPaused) return;
     this.#pausedAtMs = Infinity;
@@ -250,19 +250,19 @@ export class PoolJudge {
     return this.#pausedAtMs !== Infinity || this.#resumedAtMs > this.#editsAppliedUpToMs;
   }
 
-  #judgeReplicas({ replicas: is }: { readonly replicas: number }): void {
+  #checkReplicas({ replicas: is }: { readonly replicas: number }): void {
     const was = this.#replicas;
     this.#replicas = is;
     if (was === is) return;
     this.#changes += 1;
     if (was !== undefined) this.#checkFlapping(Math.sign(is - was));
     this.#world.timeline.trace(poolName, () => `${was ?? 'no'} replicas become ${is}`);
-    this.#judgeBounds(was ?? 0, is);
+    this.#checkReplicaLimits(was ?? 0, is);
     if (was === undefined) return;
-    if (is > was && !this.#hasNewBounds() && this.#podsAhead === 0) this.#raisedAtMs = this.#nowMs;
-    if (is > was) this.#judgeIncrease(was, is);
-    this.#judgeKnowledge(was, is);
-    if (is < was) this.#judgeDecrease(was, is);
+    if (is > was && !this.#hasNewReplicaLimits() && this.#podsAhead === 0) this.#raisedAtMs = this.#nowMs;
+    if (is > was) this.#checkIncrease(was, is);
+    this.#checkDepthWasKnown(was, is);
+    if (is < was) this.#checkDecrease(was, is);
   }
 
   /** The pods that some operator may have for expected work. */
@@ -275,13 +275,13 @@ export class PoolJudge {
     return { PoolEdited: isEdited };
   }
 
-  #judgeKnowledge(was: number, is: number): void {
+  #checkDepthWasKnown(was: number, is: number): void {
     // A pool is raised to `minReplicas` whatever its work.
-    const isIntoBounds = was < this.#latestBounds.minReplicas && is === this.#latestBounds.minReplicas;
-    if (isIntoBounds) return;
+    const isRaisedToMinimum = was < this.#latestReplicaLimits.minReplicas && is === this.#latestReplicaLimits.minReplicas;
+    if (isRaisedToMinimum) return;
     const why = (): string =>
-      `the number of pods went from ${was} to ${is} although no depth was known for ${freshMs} ms`;
-    this.#holdToRead(() => true, why, { PoolEdited: this.#isEdited });
+      `the number of pods went from ${was} to ${is} although no depth was known for ${maxReadingAgeMs} ms`;
+    this.#assertRecentlyRead(() => true, why, { PoolEdited: this.#isEdited });
   }
 
   /**
@@ -290,31 +290,31 @@ export class PoolJudge {
    */
   get maxRecentTasks(): number {
     return Math.max(
-      ...this.#readsOfLate.map(({ queues }) => [...queues.values()].reduce((sum, queue) => sum + allOf(queue), 0)),
+      ...this.#recentReads.map(({ queues }) => [...queues.values()].reduce((sum, queue) => sum + totalTasksOf(queue), 0)),
     );
   }
 
-  get #readsOfLate(): readonly Read[] {
+  get #recentReads(): readonly Reading[] {
     return this.#reads.filter(({ atMs }) => atMs >= this.#nowMs - 2 * this.#swarm.pollIntervalMs - 1_000);
   }
 
   /** P28: pods are added only for tasks that may start soon, and for the predictions in the status. */
-  #judgeIncrease(was: number, is: number): void {
+  #checkIncrease(was: number, is: number): void {
     const { concurrency, tasksPerSlot } = this.#swarm;
-    const tasks = this.#readsOfLate.map(({ queues }) =>
+    const tasks = this.#recentReads.map(({ queues }) =>
       [...queues]
-        .map(([name, queue]) => this.#limits.get(name)!.maxStartableSoon({ all: allOf(queue), inFlight: queue.inFlight ?? 0 }))
+        .map(([name, queue]) => this.#limits.get(name)!.maxStartableSoon({ all: totalTasksOf(queue), inFlight: queue.inFlight ?? 0 }))
         .reduce((sum, each) => sum + each, 0),
     );
-    const byKey = Math.max(...this.#readsOfLate.map(({ maxByKey }) => maxByKey));
+    const byKey = Math.max(...this.#recentReads.map(({ maxByKey }) => maxByKey));
     const slots = Math.min(Math.max(...tasks) / tasksPerSlot, byKey);
-    const max = Math.max(this.#latestBounds.minReplicas, Math.ceil(slots / concurrency));
+    const max = Math.max(this.#latestReplicaLimits.minReplicas, Math.ceil(slots / concurrency));
     const why = (): string =>
       `the number of pods went from ${was} to ${is}, and ${max} suffice for all that may begin soon`;
-    this.#hold('P28', is <= Math.max(was, max) + this.#podsAhead, why, {
-      PodForUnknownTask: is === 1 && this.#readsOfLate.some(({ isAsked }) => isAsked),
-      PoolEdited: this.#hasNewBounds(),
-      UnevenAfterFault: this.#world.oracle.aftermath.lasts(anyFault),
+    this.#assert('P28', is <= Math.max(was, max) + this.#podsAhead, why, {
+      PodForUnknownTask: is === 1 && this.#recentReads.some(({ hasTaskInquiry: isAsked }) => isAsked),
+      PoolEdited: this.#hasNewReplicaLimits(),
+      UnevenAfterFault: this.#world.oracle.aftermath.isActive(anyFault),
     });
   }
 
@@ -323,58 +323,58 @@ export class PoolJudge {
     this.#direction = direction;
     this.#reversals = [...this.#reversals.filter((atMs) => atMs > this.#nowMs - flapWindowMs), this.#nowMs];
     const { length } = this.#reversals;
-    this.#hold('P8', length <= maxReversals, () => `the number of pods turned ${length} times within ${flapWindowMs} ms`, {
+    this.#assert('P8', length <= maxReversals, () => `the number of pods turned ${length} times within ${flapWindowMs} ms`, {
       // While operators may disagree about the current limits, each scales the pool into its own.
       PoolEdited: this.#isEdited,
     });
   }
 
   /** The number of pods must be within the limits of the spec, or of an earlier one that an operator may still use. */
-  #judgeBounds(was: number, is: number): void {
+  #checkReplicaLimits(was: number, is: number): void {
     // While its connection is being opened, a pool is not scaled up. But it is never scaled down below its minimum.
     const isWithin = (min: number, max: number): boolean => is <= max && (is >= min || is >= was);
-    const { minReplicas: least, maxReplicas: most } = this.#latestBounds;
-    const recentMin = this.#mayBePaused ? 0 : Math.min(...this.#boundsOfLate.map(({ minReplicas }) => minReplicas));
-    const recentMax = Math.max(...this.#boundsOfLate.map(({ maxReplicas }) => maxReplicas));
+    const { minReplicas: least, maxReplicas: most } = this.#latestReplicaLimits;
+    const recentMin = this.#mayBePaused ? 0 : Math.min(...this.#recentReplicaLimits.map(({ minReplicas }) => minReplicas));
+    const recentMax = Math.max(...this.#recentReplicaLimits.map(({ maxReplicas }) => maxReplicas));
     const why = (): string => `the number of pods went from ${was} to ${is}, and the bounds are ${least} and ${most}`;
-    this.#hold('P8', isWithin(least, most), why, { PoolEdited: this.#isEdited && isWithin(recentMin, recentMax) });
+    this.#assert('P8', isWithin(least, most), why, { PoolEdited: this.#isEdited && isWithin(recentMin, recentMax) });
   }
 
   /** Whether the limits were edited recently, or some operator may believe that the pool is paused. */
   get #isEdited(): boolean {
-    return this.#hasNewBounds() || this.#mayBePaused;
+    return this.#hasNewReplicaLimits() || this.#mayBePaused;
   }
 
   /** The limits that some operator may still use. They count until every operator must know their successors. */
-  get #boundsOfLate(): readonly Bounds[] {
+  get #recentReplicaLimits(): readonly ReplicaLimits[] {
     const since = this.#editsAppliedUpToMs;
-    return this.#bounds.filter((_, at) => (this.#bounds[at + 1]?.atMs ?? Infinity) > since).map(({ bounds }) => bounds);
+    return this.#replicaLimits.filter((_, at) => (this.#replicaLimits[at + 1]?.atMs ?? Infinity) > since).map(({ bounds }) => bounds);
   }
 
-  #hasNewBounds(): boolean {
-    return this.#bounds.length > 1 && this.#bounds.at(-1)!.atMs > this.#editsAppliedUpToMs;
+  #hasNewReplicaLimits(): boolean {
+    return this.#replicaLimits.length > 1 && this.#replicaLimits.at(-1)!.atMs > this.#editsAppliedUpToMs;
   }
 
   /** Pods that were added are kept for `scaleDownDelay`, whichever operator leads. */
-  #judgeDecrease(was: number, is: number): void {
+  #checkDecrease(was: number, is: number): void {
     const allowed = { PoolEdited: this.#isEdited };
     const delayMs = Math.max(minDelayMs, this.#swarm.scaleDownDelayMs);
     const afterMs = this.#nowMs - this.#raisedAtMs;
     const why = (): string =>
       `the number of pods went from ${was} to ${is} ${afterMs} ms after it was raised, and scaleDownDelay is ${delayMs} ms`;
     // Virtual times are exact, but their sums have rounding errors.
-    this.#hold('P8', afterMs >= delayMs - 1, why, allowed);
+    this.#assert('P8', afterMs >= delayMs - 1, why, allowed);
     if (is > 0) return;
-    this.#ahead.emptied(this.#predictionAllowances);
+    this.#ahead.onScaledToZero(this.#predictionAllowances);
     // The last pod stays for `idleTimeout` after the last task.
     const idleMs = this.#nowMs - this.#workedAtMs;
     const { idleTimeoutMs } = this.#swarm;
     const whyLast = (): string =>
       `the last pod went ${idleMs} ms after the last task, and idleTimeout is ${idleTimeoutMs} ms`;
-    this.#hold('P8', idleMs >= idleTimeoutMs - 1, whyLast, allowed);
+    this.#assert('P8', idleMs >= idleTimeoutMs - 1, whyLast, allowed);
   }
 
-  #judgeQueue(queue: string, status: TaskQueueStatus | undefined): void {
+  #checkQueueStatus(queue: string, status: TaskQueueStatus | undefined): void {
     const before = this.#queues.get(queue);
     if (status === undefined || status === before) return;
     this.#queues.set(queue, status);
@@ -383,27 +383,27 @@ export class PoolJudge {
       const shown = status[name];
       if (shown === undefined) continue;
       const why = (): string => `status.${name} of queue ${queue} is shown as ${shown}, which nobody has read of late`;
-      this.#holdToRead(({ queues }) => queues.get(queue)?.[name] === shown, why);
+      this.#assertRecentlyRead(({ queues }) => queues.get(queue)?.[name] === shown, why);
     }
   }
 
-  #judgePool(status: WorkerPoolStatus | undefined): void {
+  #checkPoolStatus(status: WorkerPoolStatus | undefined): void {
     const before = this.#status;
     if (status !== undefined) this.#status = status;
-    this.#ahead.shown(status?.ahead, this.#predictionAllowances);
+    this.#ahead.onStatusWritten(status?.ahead, this.#predictionAllowances);
     const decision = JSON.stringify(status?.lastDecision);
     if (decision !== JSON.stringify(before?.lastDecision))
       this.#world.timeline.trace(poolName, () => `decided ${decision}`);
     if (status?.slots === undefined || JSON.stringify(before) === JSON.stringify(status)) return;
     const { busy, free } = status.slots;
     const why = (): string => `status.slots of the pool shows ${busy} busy and ${free} free, which nobody has read`;
-    this.#holdToRead((read) => read.busy >= busy && read.slots >= busy + free, why);
+    this.#assertRecentlyRead((read) => read.busy >= busy && read.slots >= busy + free, why);
   }
 
   /** P14: a recent reading must match. */
-  #holdToRead(says: (read: Read) => boolean, why: () => string, allowed: Allowed<'P14'> = {}): void {
-    const ageMs = this.#nowMs - (this.#reads.findLast(says)?.atMs ?? -Infinity);
-    this.#hold('P14', ageMs <= freshMs, why, allowed);
+  #assertRecentlyRead(matches: (read: Reading) => boolean, why: () => string, allowed: Allowed<'P14'> = {}): void {
+    const ageMs = this.#nowMs - (this.#reads.findLast(matches)?.atMs ?? -Infinity);
+    this.#assert('P14', ageMs <= maxReadingAgeMs, why, allowed);
   }
 
   /**
@@ -414,12 +414,12 @@ export class PoolJudge {
     return this.#world.oracle.aftermath.deliveredUpToMs(anyFault, 1_000 + 2 * this.#swarm.pollIntervalMs);
   }
 
-  #hold<P extends PromiseName>(promise: P, isKept: boolean, why: () => string, allowed: Allowed<P> = {}): void {
-    this.#world.oracle.hold(promise, isKept, () => `${poolName}: ${why()}`, allowed);
+  #assert<P extends InvariantName>(invariant: P, holds: boolean, why: () => string, allowed: Allowed<P> = {}): void {
+    this.#world.oracle.assert(invariant, holds, () => `${poolName}: ${why()}`, allowed);
   }
 }
 
 /** All tasks of a queue: waiting, held and in flight. */
-function allOf({ waiting = 0, held = 0, inFlight = 0 }: QueueRead): number {
+function totalTasksOf({ waiting = 0, held = 0, inFlight = 0 }: QueueRead): number {
   return waiting + held + inFlight;
 }

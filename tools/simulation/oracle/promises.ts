@@ -50,12 +50,12 @@ export const minCheckedPercent = {
   P43: 0.9,
 } as const;
 
-export type PromiseName = keyof typeof minCheckedPercent;
+export type InvariantName = keyof typeof minCheckedPercent;
 
-export const promiseNames = Object.keys(minCheckedPercent) as readonly PromiseName[];
+export const invariantNames = Object.keys(minCheckedPercent) as readonly InvariantName[];
 
 /** The invariants of `perKey` and `unique`. */
-export const keyPromises: ReadonlySet<PromiseName> = new Set(['P40', 'P41', 'P42', 'P43']);
+export const keyedQueueInvariants: ReadonlySet<InvariantName> = new Set(['P40', 'P41', 'P42', 'P43']);
 
 /** The invariants of canvases that a Celery client sends. */
-export const canvasPromises: ReadonlySet<PromiseName> = new Set(['P34', 'P35', 'P36', 'P37']);
+export const sentCanvasInvariants: ReadonlySet<InvariantName> = new Set(['P34', 'P35', 'P36', 'P37']);

@@ -30,7 +30,7 @@ export interface RealPod extends PodSize {
   /**
    * Each write of its account: the time, since when that operator had watched the pods, and when it began that poll.
    */
-  readonly bookings: { readonly atMs: number; readonly watchesSinceMs: number; readonly polledAtMs: number }[];
+  readonly charges: { readonly atMs: number; readonly watchesSinceMs: number; readonly polledAtMs: number }[];
 }
 
 /** The slot milliseconds that these attempts used. */

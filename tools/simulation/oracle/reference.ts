@@ -4,7 +4,7 @@
 import { elements } from '#core/base/json-span.ts';
 import {
   everyElement,
-  innerOf,
+  childrenOf,
   type Argument,
   type Canvas,
   type Element,
@@ -20,8 +20,8 @@ import {
   type ReferenceState,
   type MapParallelWait,
 } from './expectation.ts';
-import { failedState, hasFailed, mayFail, stoppedState, type Counted } from './failure-bounds.ts';
-import { same } from './violation.ts';
+import { failedState, hasFailed, allowedFailures, stoppedState, type FailureVerdict } from './failure-bounds.ts';
+import { assertSame } from './violation.ts';
 
 export interface ReferenceOptions {
   /** Returns the recorded end of a task. `isNever` says that it cannot be called, and fails for that reason. */
@@ -35,7 +35,7 @@ export interface ReferenceOptions {
   readonly hasGivenUp?: (step: number, member: number) => boolean;
 }
 
-interface Where {
+interface Scope {
   readonly member: number;
   /** The product of the lengths of the enclosing maps. Default 1. */
   readonly stride?: number;
@@ -46,7 +46,7 @@ interface Where {
   /** Set if the input is a chunk of items. */
   readonly items?: readonly string[];
   /** Set if the element is a direct member of one with `maxFailures`. */
-  readonly counted?: Counted | undefined;
+  readonly counted?: FailureVerdict | undefined;
   /** Whether an enclosing element has aborted. */
   readonly isStopped?: boolean;
   readonly turns?: readonly MapParallelWait[] | undefined;
@@ -94,8 +94,8 @@ class Interpreter {
     const root = this.#element(this.#canvas.root, { member: 0, input: undefined, after: [] });
     const everything = [...this.#calls.keys()];
     for (const task of this.#canvas.finally) {
-      const where = { member: 0, input: undefined, after: everything };
-      this.#recordState(task, 0, this.#call(task, where, { isFinally: true }).state);
+      const scope = { member: 0, input: undefined, after: everything };
+      this.#recordState(task, 0, this.#call(task, scope, { isFinally: true }).state);
     }
     const failed = [...this.#states]
       .filter(([key, state]) => state === 'Failed' && (this.#isMemberTask(key) || this.#hasNoItems(key)))
@@ -130,25 +130,25 @@ class Interpreter {
     this.#states.set(keyOf(this.#stepOf(element), member), state);
   }
 
-  #element(element: Element, where: Where): Outcome {
-    const outcome = this.#outcomeOf(element, where);
-    this.#recordState(element, where.member, outcome.state);
+  #element(element: Element, scope: Scope): Outcome {
+    const outcome = this.#outcomeOf(element, scope);
+    this.#recordState(element, scope.member, outcome.state);
     if (element.name !== undefined) this.#named.set(element.name, outcome);
-    this.#handlers(element, where, outcome);
+    this.#handlers(element, scope, outcome);
     return outcome;
   }
 
-  #outcomeOf(element: Element, where: Where): Outcome {
-    if (where.after === undefined) return this.#skip(element, where);
-    if (element.when !== undefined && !this.#holds(element, where)) {
-      this.#skip(element, where);
-      return { state: 'PassedOver', value: where.input ?? 'null', listed: 'null', called: [] };
+  #outcomeOf(element: Element, scope: Scope): Outcome {
+    if (scope.after === undefined) return this.#skip(element, scope);
+    if (element.when !== undefined && !this.#holds(element, scope)) {
+      this.#skip(element, scope);
+      return { state: 'PassedOver', value: scope.input ?? 'null', listed: 'null', called: [] };
     }
-    const outcome = this.#inner(element, { ...where, counted: undefined });
+    const outcome = this.#inner(element, { ...scope, counted: undefined });
     if (hasFailed(outcome.state))
-      return { ...outcome, state: failedState(element, where.counted), value: 'null', listed: 'null' };
-    if (where.isStopped !== true) return outcome;
-    const within = this.#within(element, where.member).map(([inner, of]) => this.#stateOf(inner, of));
+      return { ...outcome, state: failedState(element, scope.counted), value: 'null', listed: 'null' };
+    if (scope.isStopped !== true) return outcome;
+    const within = this.#within(element, scope.member).map(([inner, of]) => this.#stateOf(inner, of));
     return { ...outcome, state: stoppedState(outcome.state, within) };
   }
 
@@ -161,19 +161,19 @@ class Interpreter {
   }
 
   /** Runs the members of a group, header or map under its `maxFailures`. */
-  #bounded(element: Element, where: Where, run: (where: Where) => readonly Outcome[]): Outcome {
-    if (element.maxFailures === undefined) return this.#combine(run(where));
-    const isStopped = this.#isAborted(element, where.member);
-    const outcomes = run({ ...where, ...(isStopped ? { isStopped, counted: 'TooMany' } : { counted: 'Allowed' }) });
-    const members = this.#within(element, where.member).slice(0, outcomes.length);
+  #withMaxFailures(element: Element, scope: Scope, run: (scope: Scope) => readonly Outcome[]): Outcome {
+    if (element.maxFailures === undefined) return this.#combine(run(scope));
+    const isStopped = this.#isAborted(element, scope.member);
+    const outcomes = run({ ...scope, ...(isStopped ? { isStopped, counted: 'TooMany' } : { counted: 'Allowed' }) });
+    const members = this.#within(element, scope.member).slice(0, outcomes.length);
     const failed = members.filter(([inner, of]) => inner.continues !== true && hasFailed(this.#stateOf(inner, of)));
-    const isTooMany = failed.length > mayFail(element, outcomes.length);
-    same('P4', `whether step ${this.#stepOf(element)} gave up after ${failed.length} failures`, isStopped, isTooMany);
+    const isTooMany = failed.length > allowedFailures(element, outcomes.length);
+    assertSame('P4', `whether step ${this.#stepOf(element)} gave up after ${failed.length} failures`, isStopped, isTooMany);
     return { ...this.#combine(outcomes), ...(isStopped ? { state: 'Failed' } : {}) };
   }
 
   /** After a cancel, conditions are no longer evaluated. The record says whether this one was evaluated before. */
-  #holds(element: Element, { member, isStopped = false }: Where): boolean {
+  #holds(element: Element, { member, isStopped = false }: Scope): boolean {
     const holds = element.when!.holds((name) => this.#namedState(name));
     if (holds || !(this.#options.isCancelled || isStopped)) return holds;
     return this.#options.endOf(this.#stepOf(element), member, true).state !== 'PassedOver';
@@ -184,68 +184,68 @@ class Interpreter {
     return state === 'Continued' ? 'Failed' : state;
   }
 
-  #inner(element: Element, where: Where): Outcome {
+  #inner(element: Element, scope: Scope): Outcome {
     switch (element.kind) {
       case 'task':
-        return this.#call(element, where, {});
+        return this.#call(element, scope, {});
       case 'group':
-        return this.#sideBySide(element, element.members, where);
+        return this.#parallel(element, element.members, scope);
       case 'chain':
-        return this.#oneByOne(element.members, where);
+        return this.#sequential(element.members, scope);
       case 'chord': {
-        const header = this.#sideBySide(element, element.header, where);
+        const header = this.#parallel(element, element.header, scope);
         const isOpen = header.state === 'Succeeded';
-        const after = isOpen ? [...(where.after ?? []), ...header.called] : undefined;
-        const body = this.#element(element.body, { ...where, input: header.value, unpacks: false, after });
+        const after = isOpen ? [...(scope.after ?? []), ...header.called] : undefined;
+        const body = this.#element(element.body, { ...scope, input: header.value, unpacks: false, after });
         if (!isOpen) return header;
         const state = isDone(body.state) ? 'Succeeded' : body.state;
         return { state, value: body.value, listed: body.value, called: [...header.called, ...body.called] };
       }
       case 'map':
-        return this.#map(element, where);
+        return this.#map(element, scope);
     }
   }
 
-  #map(map: MapElement, where: Where): Outcome {
+  #map(map: MapElement, scope: Scope): Outcome {
     const step = this.#stepOf(map);
-    const items = itemsOf(map, where.input);
-    const ended = where.isStopped === true ? 'Skipped' : this.#options.isCancelled ? 'Cancelled' : undefined;
+    const items = itemsOf(map, scope.input);
+    const ended = scope.isStopped === true ? 'Skipped' : this.#options.isCancelled ? 'Cancelled' : undefined;
     if (items === undefined) {
-      const own = this.#options.endOf(step, where.member, false).state;
+      const own = this.#options.endOf(step, scope.member, false).state;
       return { ...skipped, state: own === 'Failed' || own === 'Continued' ? 'Failed' : (ended ?? 'Failed') };
     }
-    if (ended !== undefined && !this.#options.hasMembers(step, where.member)) return { ...skipped, state: ended };
-    return this.#begun(map, items, where);
+    if (ended !== undefined && !this.#options.hasMembers(step, scope.member)) return { ...skipped, state: ended };
+    return this.#begun(map, items, scope);
   }
 
-  #begun(map: MapElement, items: readonly string[], where: Where): Outcome {
+  #begun(map: MapElement, items: readonly string[], scope: Scope): Outcome {
     const size = map.chunk ?? map.batch;
-    if (size === undefined) return this.#bounded(map, where, (within) => this.#items(map, items, within));
-    const chunks = new Chunks(items, size, this.#options.chunksOf?.(this.#stepOf(map), where.member));
+    if (size === undefined) return this.#withMaxFailures(map, scope, (within) => this.#items(map, items, within));
+    const chunks = new Chunks(items, size, this.#options.chunksOf?.(this.#stepOf(map), scope.member));
     return chunks.inOrder(
-      this.#bounded(map, where, (within) => this.#chunked(map, { where: within, chunks: chunks.items })),
+      this.#withMaxFailures(map, scope, (within) => this.#chunked(map, { where: within, chunks: chunks.items })),
     );
   }
 
-  #items(map: MapElement, items: readonly string[], where: Where): readonly Outcome[] {
+  #items(map: MapElement, items: readonly string[], scope: Scope): readonly Outcome[] {
     const { unpack = false } = map;
     return this.#runMapMembers(
       map,
-      where,
-      items.map((item) => ({ ...where, input: item, unpacks: unpack })),
+      scope,
+      items.map((item) => ({ ...scope, input: item, unpacks: unpack })),
     );
   }
 
-  #runMapMembers(map: MapElement, { member, stride = 1 }: Where, scopes: readonly Where[]): readonly Outcome[] {
+  #runMapMembers(map: MapElement, { member, stride = 1 }: Scope, scopes: readonly Scope[]): readonly Outcome[] {
     const numbers = scopes.map((_, nth) => member + nth * stride);
     this.#members.set(keyOf(this.#stepOf(map), member), numbers);
     const outcomes: Outcome[] = [];
-    for (const [nth, where] of scopes.entries()) {
+    for (const [nth, scope] of scopes.entries()) {
       const ended = nth + 1 - (map.maxParallel ?? Infinity);
       const own = ended > 0 ? [{ earlier: outcomes.map(({ called }) => called), ended }] : [];
-      const turns = [...(where.turns ?? []), ...own];
+      const turns = [...(scope.turns ?? []), ...own];
       outcomes.push(
-        this.#element(map.each, { ...where, member: numbers[nth]!, stride: stride * scopes.length, turns }),
+        this.#element(map.each, { ...scope, member: numbers[nth]!, stride: stride * scopes.length, turns }),
       );
     }
     return outcomes;
@@ -254,7 +254,7 @@ class Interpreter {
   /** Each chunk is a member whose value is a list. The value of the map is their concatenation. */
   #chunked(
     map: MapElement,
-    { where, chunks }: { where: Where; chunks: readonly (readonly string[])[] },
+    { where, chunks }: { where: Scope; chunks: readonly (readonly string[])[] },
   ): readonly Outcome[] {
     const scopes = chunks.map((items) =>
       map.batch === undefined
@@ -267,17 +267,17 @@ class Interpreter {
     });
   }
 
-  #sideBySide(element: Element, members: readonly Element[], where: Where): Outcome {
-    return this.#bounded(element, where, (within) => this.#inGraph(members, within));
+  #parallel(element: Element, members: readonly Element[], scope: Scope): Outcome {
+    return this.#withMaxFailures(element, scope, (within) => this.#inGraph(members, within));
   }
 
-  #inGraph(members: readonly Element[], where: Where): readonly Outcome[] {
+  #inGraph(members: readonly Element[], scope: Scope): readonly Outcome[] {
     const ended = new Map<Element, Outcome>();
     const outcomeOf = (member: Element): Outcome => {
       const known = ended.get(member);
       if (known !== undefined) return known;
       const parents = (member.dependsOn ?? []).map((name) => outcomeOf(members.find((each) => each.name === name)!));
-      const own = this.#element(member, parents.length === 0 ? where : whereAfter(parents, where));
+      const own = this.#element(member, parents.length === 0 ? scope : scopeAfter(parents, scope));
       // What waits for this member also comes after its parents.
       const called = [...new Set([...parents.flatMap((each) => each.called), ...own.called])];
       return ended.set(member, { ...own, called }).get(member)!;
@@ -289,44 +289,44 @@ class Interpreter {
     const list = `[${outcomes.map(({ listed }) => listed).join(', ')}]`;
     const called = outcomes.flatMap((each) => each.called);
     const worst = outcomes.reduce<ReferenceState>(
-      (so, { state }) => (weights[state] > weights[so] ? state : so),
+      (soFar, { state }) => (severity[state] > severity[soFar] ? state : soFar),
       'Succeeded',
     );
     return { state: worst, value: list, listed: list, called };
   }
 
-  #oneByOne(members: readonly Element[], where: Where): Outcome {
-    const empty = where.input ?? 'null';
-    let so: Outcome = { state: 'Succeeded', value: empty, listed: empty, called: [] };
-    let input = where.input;
+  #sequential(members: readonly Element[], scope: Scope): Outcome {
+    const empty = scope.input ?? 'null';
+    let soFar: Outcome = { state: 'Succeeded', value: empty, listed: empty, called: [] };
+    let input = scope.input;
     let verdict: ReferenceState | undefined;
     for (const [nth, member] of members.entries()) {
-      const after = verdict === undefined ? [...(where.after ?? []), ...so.called] : undefined;
-      const unpacks = where.unpacks === true && nth === 0;
-      const outcome = this.#element(member, { ...where, input, unpacks, after });
+      const after = verdict === undefined ? [...(scope.after ?? []), ...soFar.called] : undefined;
+      const unpacks = scope.unpacks === true && nth === 0;
+      const outcome = this.#element(member, { ...scope, input, unpacks, after });
       input = outcome.value;
-      so = {
+      soFar = {
         state: 'Succeeded',
         value: outcome.value,
         listed: outcome.value,
-        called: [...so.called, ...outcome.called],
+        called: [...soFar.called, ...outcome.called],
       };
       if (!isDone(outcome.state)) verdict ??= outcome.state;
     }
-    return verdict === undefined ? so : { ...so, state: verdict };
+    return verdict === undefined ? soFar : { ...soFar, state: verdict };
   }
 
   /** Skips an element. Nothing within it runs, nor do its handlers. */
-  #skip(element: Element, where: Where): Outcome {
+  #skip(element: Element, scope: Scope): Outcome {
     if (element.kind !== 'map') {
-      for (const inner of innerOf(element)) this.#element(inner, { ...where, after: undefined });
+      for (const inner of childrenOf(element)) this.#element(inner, { ...scope, after: undefined });
     }
     return skipped;
   }
 
-  #handlers(element: Element, where: Where, outcome: Outcome): void {
-    const { member, after = [], isStopped: mayFollowStop } = where;
-    const base = { member, after: [...after, ...outcome.called], turns: where.turns };
+  #handlers(element: Element, scope: Scope, outcome: Outcome): void {
+    const { member, after = [], isStopped: mayFollowStop } = scope;
+    const base = { member, after: [...after, ...outcome.called], turns: scope.turns };
     for (const task of element.link) {
       if (outcome.state !== 'Succeeded') this.#recordState(task, member, 'Skipped');
       else {
@@ -342,26 +342,26 @@ class Interpreter {
     }
   }
 
-  #call(task: Task, where: Where, as: Partial<Pick<ExpectedCall, 'failed' | 'isFinally' | 'mayFollowStop'>>): Outcome {
+  #call(task: Task, scope: Scope, as: Partial<Pick<ExpectedCall, 'failed' | 'isFinally' | 'mayFollowStop'>>): Outcome {
     const step = this.#stepOf(task);
-    const incoming = incomingArgs(task, where);
-    const own = this.#options.endOf(step, where.member, incoming === undefined);
-    const key = keyOf(step, where.member);
+    const incoming = incomingArgs(task, scope);
+    const own = this.#options.endOf(step, scope.member, incoming === undefined);
+    const key = keyOf(step, scope.member);
     const isCertain = hasRun(own);
-    const isUnsent = where.isStopped === true && own.state === 'Open';
+    const isUnsent = scope.isStopped === true && own.state === 'Open';
     if (isUnsent && own.wasTried !== true) return skipped;
     this.#calls.set(key, {
-      ...{ task: task.task, step, member: where.member, after: where.after ?? [], isCertain, isFinally: false },
-      ...(incoming === undefined ? uncallable : this.#arguments(task, where, incoming)),
+      ...{ task: task.task, step, member: scope.member, after: scope.after ?? [], isCertain, isFinally: false },
+      ...(incoming === undefined ? uncallable : this.#arguments(task, scope, incoming)),
       ...as,
-      turns: where.turns,
+      turns: scope.turns,
     });
     return isUnsent ? { ...skipped, state: 'Cancelled' } : outcomeOfCall(key, own, incoming !== undefined);
   }
 
   #arguments(
     task: Task,
-    { items }: Where,
+    { items }: Scope,
     incoming: readonly string[],
   ): Pick<ExpectedCall, 'args' | 'kwargs' | 'items'> {
     const args = task.args.map((argument) => this.#argument(argument));
@@ -413,13 +413,13 @@ class Interpreter {
 
   /** The direct children of an element. The child of a map occurs once for each item. */
   #within(element: Element, member: number): readonly (readonly [Element, number])[] {
-    if (element.kind !== 'map') return innerOf(element).map((inner) => [inner, member] as const);
+    if (element.kind !== 'map') return childrenOf(element).map((inner) => [inner, member] as const);
     return (this.#members.get(keyOf(this.#stepOf(element), member)) ?? []).map((of) => [element.each, of] as const);
   }
 }
 
 /** One parent gives its value, and several give a list. A parent whose failure is counted gives null. */
-function whereAfter(parents: readonly Outcome[], { after, ...where }: Where): Where {
+function scopeAfter(parents: readonly Outcome[], { after, ...where }: Scope): Scope {
   const input = parents.length === 1 ? parents[0]!.value : `[${parents.map(({ listed }) => listed).join(', ')}]`;
   const gives = ({ state }: Outcome): boolean => isDone(state) || (state === 'Failed' && where.counted === 'TooMany');
   const isOpen = after !== undefined && parents.every(gives);
@@ -440,7 +440,7 @@ function itemsOf({ over }: MapElement, input: string | undefined): readonly stri
 }
 
 /** The input as arguments. Undefined if it must be unpacked and is not a list. */
-function incomingArgs({ immutable }: Task, { input, unpacks }: Where): readonly string[] | undefined {
+function incomingArgs({ immutable }: Task, { input, unpacks }: Scope): readonly string[] | undefined {
   if (input === undefined || immutable) return [];
   return unpacks === true ? elements(input) : [input];
 }
@@ -448,7 +448,7 @@ function incomingArgs({ immutable }: Task, { input, unpacks }: Where): readonly 
 /** A task that cannot be called. Its errback gets a call without arguments. */
 const uncallable = { args: [], kwargs: '{}', isCertain: false, isNever: true } as const;
 
-const weights: Readonly<Record<ReferenceState, number>> = {
+const severity: Readonly<Record<ReferenceState, number>> = {
   Succeeded: 0,
   PassedOver: 0,
   Continued: 0,

@@ -1,13 +1,13 @@
 // Checks invariant P26: during a rollout, an old worker must not fail a task as unknown if the new image has it.
-import type { Surroundings } from '../surroundings.ts';
+import type { WorldContext } from '../surroundings.ts';
 
 /** Faults that keep a worker from learning which workers know a task, or an operator from knowing it. */
-const hindering = /^(Operator|TwoLeaders|Api|Watch|Redis|Secret|Depths|Request|Answer|Slow|Clock)/;
+const discoveryFaults = /^(Operator|TwoLeaders|Api|Watch|Redis|Secret|Depths|Request|Answer|Slow|Clock)/;
 
 /** Call it whenever a worker starts or refuses a task. */
-export function judgeRefusal({ oracle, swarm }: Surroundings, task: string, isRefused: boolean): void {
+export function checkRefusal({ oracle, swarm }: WorldContext, task: string, isRefused: boolean): void {
   if (isRefused) oracle.coverage.add('New task', 'Refused');
-  else if (swarm.pool?.releasesAtMs === undefined) return;
-  const allowed = { RefusedAfterFault: oracle.aftermath.lasts(hindering) };
-  oracle.hold('P26', !isRefused, () => `${task} was refused though a new image brings it`, allowed);
+  else if (swarm.pool?.rolloutAtMs === undefined) return;
+  const allowed = { RefusedAfterFault: oracle.aftermath.isActive(discoveryFaults) };
+  oracle.assert('P26', !isRefused, () => `${task} was refused though a new image brings it`, allowed);
 }

@@ -1,22 +1,22 @@
 import { limits } from '#core/base/limits.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { hindering } from './aftermath.ts';
+import type { WorldContext } from '../surroundings.ts';
+import { operatorAffectingFaults } from './aftermath.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
 /** How long a status that is due may take to reach the API server. */
-const writtenMs = 2_000;
+const writeDelayMs = 2_000;
 
 /** Checks invariant P22: the progress that running tasks report appears in their Workflow's status within 30 s. */
-export class ReportJudge {
-  readonly #world: Surroundings;
+export class ProgressChecker {
+  readonly #world: WorldContext;
   /**
    * By the UID of a Workflow: the number of writes of its status, and when one of its tasks first reported progress
    * after the last of them.
    */
   readonly #unshown = new Map<string, { readonly writes: number; readonly sinceMs: number }>();
 
-  constructor(world: Surroundings) {
+  constructor(world: WorldContext) {
     this.#world = world;
   }
 
@@ -30,15 +30,15 @@ export class ReportJudge {
       const known = this.#unshown.get(uid);
       if (!reporting.has(workflow)) this.#unshown.delete(uid);
       else if (known?.writes !== writes) this.#unshown.set(uid, { writes, sinceMs: timeline.nowMs });
-      else this.#judge(workflow, known.sinceMs);
+      else this.#check(workflow, known.sinceMs);
     }
   }
 
-  #judge({ key }: WorkflowCase, sinceMs: number): void {
+  #check({ key }: WorkflowCase, sinceMs: number): void {
     const { oracle, timeline } = this.#world;
-    const isKept = timeline.nowMs - sinceMs <= limits.reportSeconds * 1_000 + writtenMs;
+    const isInTime = timeline.nowMs - sinceMs <= limits.reportSeconds * 1_000 + writeDelayMs;
     const why = (): string => `${key}: what its tasks told at ${sinceMs} ms is not shown yet`;
-    oracle.hold('P22', isKept, why, { LateAfterFault: oracle.aftermath.lasts(hindering) });
+    oracle.assert('P22', isInTime, why, { LateAfterFault: oracle.aftermath.isActive(operatorAffectingFaults) });
   }
 
   /** Ignores handlers, because the status shows only their state. */

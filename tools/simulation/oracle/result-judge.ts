@@ -3,15 +3,15 @@
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { isFinalResult } from '#core/celery/result-meta.ts';
 import { memberSlotOf } from '#core/workflow/state/layout.ts';
-import { hindering, type Aftermath } from './aftermath.ts';
+import { operatorAffectingFaults, type Aftermath } from './aftermath.ts';
 import type { Findings } from './findings.ts';
-import { lateMs } from './judge-times.ts';
+import { allowedDelayMs } from './judge-times.ts';
 import { attemptKey, type WorkflowCase } from './workflow-case.ts';
 
 /** Faults that may delay a result. If its notification does not arrive in time, only the sweep finds it. */
-export const delaying = new RegExp(`${hindering.source}|^(HintLost|HintLate|SubscriberCut)`);
+export const resultDelayingFaults = new RegExp(`${operatorAffectingFaults.source}|^(HintLost|HintLate|SubscriberCut)`);
 
-interface ResultSurroundings {
+interface ResultLatencyContext {
   readonly nowMs: () => number;
   readonly latencyMs: number;
   /** Whether Redis has a result under this id now. */
@@ -20,12 +20,12 @@ interface ResultSurroundings {
   readonly findings: Findings;
 }
 
-export class ResultJudge {
-  readonly #world: ResultSurroundings;
+export class ResultLatencyChecker {
+  readonly #world: ResultLatencyContext;
   /** The stored results, by the UID of their run and `attemptKey`. */
   readonly #stored = new Map<string, { readonly id: string; readonly atMs: number }>();
 
-  constructor(world: ResultSurroundings) {
+  constructor(world: ResultLatencyContext) {
     this.#world = world;
   }
 
@@ -42,7 +42,7 @@ export class ResultJudge {
   }
 
   /** Called when the operator has recorded the end of an attempt. Throws a `Violation` if that was late. */
-  recorded({ uid, key }: WorkflowCase, attempt: string): void {
+  onRecorded({ uid, key }: WorkflowCase, attempt: string): void {
     const { nowMs, hasResult, aftermath, findings } = this.#world;
     const stored = this.#stored.get(`${uid}/${attempt}`);
     // If the result is lost, the operator can only find out that it is missing.
@@ -50,6 +50,6 @@ export class ResultJudge {
     const afterMs = nowMs() - stored.atMs;
     const why = (): string =>
       `${key}: the result of ${attempt} was recorded ${afterMs.toFixed(1)} ms after it was stored`;
-    findings.hold('P39', afterMs <= lateMs(this.#world), why, { LateAfterFault: aftermath.lasts(delaying) });
+    findings.assert('P39', afterMs <= allowedDelayMs(this.#world), why, { LateAfterFault: aftermath.isActive(resultDelayingFaults) });
   }
 }

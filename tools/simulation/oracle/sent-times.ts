@@ -2,31 +2,31 @@
 // compares the times at which tasks end with those at which the next messages reach their queue.
 import { isFinalResult } from '#core/celery/result-meta.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
-import type { CanvasCase, Pushed } from '../sent/canvas-case.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { lateMs } from './judge-times.ts';
-import { delaying } from './result-judge.ts';
+import type { CanvasCase, PublishedMessage } from '../sent/canvas-case.ts';
+import type { WorldContext } from '../surroundings.ts';
+import { allowedDelayMs } from './judge-times.ts';
+import { resultDelayingFaults } from './result-judge.ts';
 import { baseBackpressureLimit } from './window-size.ts';
 
 /** In a worker-driven run a worker sends the next step, so its faults delay that too. */
-const delayingWorkers = new RegExp(`${delaying.source}|^(WorkerDies|PodDrained)`);
+const drivenRunDelayingFaults = new RegExp(`${resultDelayingFaults.source}|^(WorkerDies|PodDrained)`);
 
-export class SentTimes {
-  readonly #world: Surroundings;
+export class SentTimingChecker {
+  readonly #world: WorldContext;
   readonly #cases: readonly CanvasCase[];
   /** By the id of a message: when a final result was first stored under it. */
   readonly #endedAtMs = new Map<string, number>();
 
-  constructor(world: Surroundings, cases: readonly CanvasCase[]) {
+  constructor(world: WorldContext, cases: readonly CanvasCase[]) {
     [this.#world, this.#cases] = [world, cases];
   }
 
-  stored(id: string, text: string): void {
+  onStored(id: string, text: string): void {
     if (isFinalResult(text) && !this.#endedAtMs.has(id)) this.#endedAtMs.set(id, this.#world.timeline.nowMs);
   }
 
   /** Call it with the first message of a task. */
-  judge(sent: CanvasCase, { task: name, round, atMs, dueAtMs }: Pushed): void {
+  check(sent: CanvasCase, { task: name, round, atMs, dueAtMs }: PublishedMessage): void {
     const { oracle, swarm } = this.#world;
     const task = sent.canvas.tasks.find((each) => each.task === name);
     // P34 says when an errback is due. After a cancel, workers leave the callbacks to the engine.
@@ -35,18 +35,18 @@ export class SentTimes {
     const needed = task.needs.map((need) => sent.executionsOf(need).map((each) => each.atMs));
     const waitMs = (task.countdownSeconds ?? 0) * 1_000;
     const fromMs = Math.max(sent.sentAtMs, ...needed.map((ends) => Math.min(...ends)));
-    oracle.hold('P5', fromMs <= atMs, () => `${name} was sent before all that it needs had ended`);
+    oracle.assert('P5', fromMs <= atMs, () => `${name} was sent before all that it needs had ended`);
     const earlyMs = fromMs + waitMs - dueAtMs;
-    oracle.hold('P15', earlyMs <= tickMs + swarm.latencyMs, () => `${name} was sent ${earlyMs} ms too early`, {
-      EarlyAfterSlowCall: oracle.aftermath.touches(/^(Slow|AnswerLost|OperatorPause)/, sent.sentAtMs),
+    oracle.assert('P15', earlyMs <= tickMs + swarm.latencyMs, () => `${name} was sent ${earlyMs} ms too early`, {
+      EarlyAfterSlowCall: oracle.aftermath.overlaps(/^(Slow|AnswerLost|OperatorPause)/, sent.sentAtMs),
     });
     // First tasks and retries are not timed: the limits of its queue decide when a canvas starts, and the user decides
     // when it is retried.
     if (needed.length === 0 || round > 0) return;
     const readyMs = Math.max(...needed.flat(), ...task.needs.flatMap((need) => this.#endsOf(sent, need)));
     const overMs = dueAtMs - readyMs - waitMs;
-    oracle.hold('P32', overMs <= 2 * lateMs(swarm), () => `${name} was sent ${overMs} ms after its time`, {
-      LateAfterFault: oracle.aftermath.touches(sent.recordStates.size > 0 ? delayingWorkers : delaying, readyMs),
+    oracle.assert('P32', overMs <= 2 * allowedDelayMs(swarm), () => `${name} was sent ${overMs} ms after its time`, {
+      LateAfterFault: oracle.aftermath.overlaps(sent.recordStates.size > 0 ? drivenRunDelayingFaults : resultDelayingFaults, readyMs),
       QueueFull: this.#inFlightSince(readyMs + waitMs) >= baseBackpressureLimit(1),
     });
   }

@@ -6,10 +6,10 @@ import type { StepMember } from '#core/workflow/state/expanded-map.ts';
 import { hasEnded, type SlotState } from '#core/workflow/state/slots.ts';
 import type { Allowed } from './allowances.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
-import type { Sent } from './workflow-case.ts';
+import type { SentMessage } from './workflow-case.ts';
 
 /** Returns which of these allowances apply to one element. */
-export function standsFromBefore(
+export function earlierExecutionAllowances(
   ended: EndedRun,
   step: number,
   member: number,
@@ -30,7 +30,7 @@ function isHandlerOfEarlierRound(
   step: number,
   member: number,
 ): boolean {
-  const isEarlier = (each: Sent): boolean =>
+  const isEarlier = (each: SentMessage): boolean =>
     each.step === step && each.member === member && each.round < stored.head.round;
   return stored.head.round > 0 && isHandler(plan.steps[step]!.role) && sent.some(isEarlier);
 }
@@ -54,15 +54,15 @@ function isHandlerFromBefore(ended: EndedRun, step: number, member: number): boo
   // Only the number of a member of an inner map contains that of the outer one.
   const outerOf = (each: StepMember): number =>
     plan.steps[each.step]!.map === map ? each.member : each.member % (stride * count);
-  const isOfElement = (each: StepMember): boolean =>
+  const belongsToElement = (each: StepMember): boolean =>
     isWithin(plan, each.step, parent) && (map === -1 || outerOf(each) === member);
-  const ofElement = sent.filter(isOfElement);
+  const sentForElement = sent.filter(belongsToElement);
   // The element had run, but the record has nothing of that.
   const isForgotten = executions.some(
-    (each) => isOfElement(each) && isOpen(slotAt(ended, each.step, each.member)?.state),
+    (each) => belongsToElement(each) && isOpen(slotAt(ended, each.step, each.member)?.state),
   );
   return own.some(
-    (before) => (isForgotten && losses > before.losses) || ofElement.some((again) => again.losses > before.losses),
+    (before) => (isForgotten && losses > before.losses) || sentForElement.some((again) => again.losses > before.losses),
   );
 }
 

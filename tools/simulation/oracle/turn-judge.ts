@@ -19,7 +19,7 @@ export interface FairnessSample {
   readonly nowMs: number;
   readonly latencyMs: number;
   /** Whether the aftermath of all faults is over. */
-  readonly isCalm: boolean;
+  readonly isFaultFree: boolean;
 }
 
 interface QueueSample extends FairnessSample {
@@ -28,7 +28,7 @@ interface QueueSample extends FairnessSample {
 }
 
 /** An interval in which two runs both have held tasks. */
-interface Stretch {
+interface Contention {
   readonly sinceMs: number;
   /** The number of messages that were sent in it, by the UID of their run. */
   readonly sent: Map<string, number>;
@@ -49,7 +49,7 @@ interface Stretch {
  */
 const maxLead = 72;
 /** How long permits are reserved for a run until it uses them. */
-const keptForMs = 250;
+const permitReservedMs = 250;
 /** Maximum number of calls between finding a task due and its message reaching the queue. */
 const maxCalls = 4;
 
@@ -59,8 +59,8 @@ export class FairnessChecker {
   readonly #coverage: Coverage;
   readonly #findings: Findings;
   readonly #waiting = new Map<string, WorkflowCase>();
-  readonly #stretches = new Map<string, Stretch>();
-  #wasCalm = true;
+  readonly #contentions = new Map<string, Contention>();
+  #wasFaultFree = true;
 
   constructor(queue: string, { coverage, findings }: { readonly coverage: Coverage; readonly findings: Findings }) {
     this.#queue = queue;
@@ -69,37 +69,37 @@ export class FairnessChecker {
   }
 
   /** Throws a `Violation` if the change is unfair. */
-  took(taken: FairnessSample): void {
+  onRunChanged(sample: FairnessSample): void {
     // A lead that a run gained after a fault does not count once the allowance has ended.
-    if (taken.isCalm && !this.#wasCalm)
-      for (const pair of this.#stretches.keys()) this.#beginStretch(pair, taken.nowMs);
-    this.#wasCalm = taken.isCalm;
-    this.#trackWaiting(taken);
+    if (sample.isFaultFree && !this.#wasFaultFree)
+      for (const pair of this.#contentions.keys()) this.#beginContention(pair, sample.nowMs);
+    this.#wasFaultFree = sample.isFaultFree;
+    this.#trackWaiting(sample);
     if (this.#waiting.size === 0) return;
-    const { workflow } = taken;
+    const { workflow } = sample;
     for (const other of this.#waiting.values()) {
-      const stretch = other === workflow || other.isDeleted ? undefined : this.#stretches.get(pairOf(workflow, other));
-      if (stretch !== undefined) checkPair({ ...taken, queue: this.#queue, findings: this.#findings }, other, stretch);
+      const contention = other === workflow || other.isDeleted ? undefined : this.#contentions.get(pairOf(workflow, other));
+      if (contention !== undefined) checkPair({ ...sample, queue: this.#queue, findings: this.#findings }, other, contention);
     }
   }
 
-  #trackWaiting({ workflow, after, nowMs, isCalm }: FairnessSample): void {
+  #trackWaiting({ workflow, after, nowMs, isFaultFree }: FairnessSample): void {
     if (!isHeld(workflow, after, this.#queue)) {
       this.#waiting.delete(workflow.uid);
-      for (const other of this.#waiting.values()) this.#stretches.delete(pairOf(workflow, other));
+      for (const other of this.#waiting.values()) this.#contentions.delete(pairOf(workflow, other));
       return;
     }
     if (this.#waiting.has(workflow.uid)) return;
     for (const other of this.#waiting.values()) {
-      this.#beginStretch(pairOf(workflow, other), nowMs);
+      this.#beginContention(pairOf(workflow, other), nowMs);
       const isAlike = priorityOf(workflow) === priorityOf(other);
-      if (isCalm) this.#coverage.add('Held back', isAlike ? 'Beside one as urgent' : 'Beside a more urgent one');
+      if (isFaultFree) this.#coverage.add('Held back', isAlike ? 'Beside one as urgent' : 'Beside a more urgent one');
     }
     this.#waiting.set(workflow.uid, workflow);
   }
 
-  #beginStretch(pair: string, sinceMs: number): void {
-    this.#stretches.set(pair, { sinceMs, sent: new Map(), sentAtMs: new Map(), expired: new Map() });
+  #beginContention(pair: string, sinceMs: number): void {
+    this.#contentions.set(pair, { sinceMs, sent: new Map(), sentAtMs: new Map(), expired: new Map() });
   }
 }
 
@@ -108,25 +108,25 @@ function isHeld({ isDeleted }: WorkflowCase, { backlogCounts: ledger, head }: St
   return !isDeleted && head.cancelled === '' && ledger.has(queue);
 }
 
-function checkPair(taken: QueueSample, other: WorkflowCase, stretch: Stretch): void {
-  const { workflow, request, queue } = taken;
-  const { sent } = stretch;
+function checkPair(sample: QueueSample, other: WorkflowCase, contention: Contention): void {
+  const { workflow, request, queue } = sample;
+  const { sent } = contention;
   const publishes = request.publishes.filter((each) => !each.isCleanUp && queueOf(each) === queue);
   const count = publishes.length;
   sent.set(workflow.uid, (sent.get(workflow.uid) ?? 0) + count);
-  recordExpired(stretch, taken);
-  for (const { at } of publishes) stretch.sentAtMs.set(`${workflow.uid} ${at}`, taken.nowMs);
+  recordExpired(contention, sample);
+  for (const { at } of publishes) contention.sentAtMs.set(`${workflow.uid} ${at}`, sample.nowMs);
   const urgency = priorityOf(workflow) - priorityOf(other);
-  if (urgency === 0) judgeAlike(taken, other, stretch);
-  else if (urgency > 0) judgeUrgent(taken, other, stretch);
-  else if (count > 0 && taken.nowMs > stretch.sinceMs + keptForMs + maxCalls * taken.latencyMs) {
-    stretch.overtookAtMs ??= taken.nowMs;
+  if (urgency === 0) checkEqualPriority(sample, other, contention);
+  else if (urgency > 0) checkHigherPriority(sample, other, contention);
+  else if (count > 0 && sample.nowMs > contention.sinceMs + permitReservedMs + maxCalls * sample.latencyMs) {
+    contention.overtookAtMs ??= sample.nowMs;
   }
 }
 
 /** Counts the messages that this change records as expired right after they were sent. */
 function recordExpired(
-  { sentAtMs, expired }: Stretch,
+  { sentAtMs, expired }: Contention,
   { workflow: { uid }, request, nowMs, latencyMs }: FairnessSample,
 ): void {
   const sinceMs = nowMs - tickMs - maxCalls * latencyMs;
@@ -142,15 +142,15 @@ function queueOf({ dispatch }: AdvanceRequest['publishes'][number]): string {
   return (destination as Destination).queue;
 }
 
-function judgeAlike(taken: QueueSample, other: WorkflowCase, stretch: Stretch): void {
-  const { workflow, findings } = taken;
-  const ahead = (stretch.sent.get(workflow.uid) ?? 0) - (stretch.sent.get(other.uid) ?? 0);
-  const expired = stretch.expired.get(workflow.uid) ?? 0;
+function checkEqualPriority(sample: QueueSample, other: WorkflowCase, contention: Contention): void {
+  const { workflow, findings } = sample;
+  const ahead = (contention.sent.get(workflow.uid) ?? 0) - (contention.sent.get(other.uid) ?? 0);
+  const expired = contention.expired.get(workflow.uid) ?? 0;
   const why = (): string =>
     `${workflow.key} is ${ahead} messages ahead of ${other.key} while tasks of both are held back, which are as urgent`;
-  findings.hold('P19', ahead <= maxLead, why, {
+  findings.assert('P19', ahead <= maxLead, why, {
     ExpiredAtOnce: ahead > maxLead && ahead - expired <= maxLead,
-    ...allowedIn(taken, other, stretch),
+    ...allowedIn(sample, other, contention),
   });
 }
 
@@ -158,18 +158,18 @@ function judgeAlike(taken: QueueSample, other: WorkflowCase, stretch: Stretch): 
  * There may have been capacity for all tasks of the more urgent run and some of the other. Then the first has no held
  * tasks any more.
  */
-function judgeUrgent(taken: QueueSample, other: WorkflowCase, stretch: Stretch): void {
-  const { workflow, nowMs, latencyMs, findings } = taken;
-  const afterMs = nowMs - (stretch.overtookAtMs ?? Infinity);
+function checkHigherPriority(sample: QueueSample, other: WorkflowCase, contention: Contention): void {
+  const { workflow, nowMs, latencyMs, findings } = sample;
+  const afterMs = nowMs - (contention.overtookAtMs ?? Infinity);
   const why = (): string =>
     `tasks of ${other.key} were sent and ${afterMs.toFixed(1)} ms later tasks of ${workflow.key} are held back, which are more urgent`;
-  findings.hold('P19', afterMs <= maxCalls * latencyMs, why, allowedIn(taken, other, stretch));
+  findings.assert('P19', afterMs <= maxCalls * latencyMs, why, allowedIn(sample, other, contention));
 }
 
-function allowedIn({ workflow, isCalm }: FairnessSample, other: WorkflowCase, { sinceMs }: Stretch): Allowed<'P19'> {
+function allowedIn({ workflow, isFaultFree }: FairnessSample, other: WorkflowCase, { sinceMs }: Contention): Allowed<'P19'> {
   return {
-    Suspended: Math.max(workflow.resumedAtMs, other.resumedAtMs) + keptForMs >= sinceMs,
-    UnevenAfterFault: !isCalm,
+    Suspended: Math.max(workflow.resumedAtMs, other.resumedAtMs) + permitReservedMs >= sinceMs,
+    UnevenAfterFault: !isFaultFree,
   };
 }
 

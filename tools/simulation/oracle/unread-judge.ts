@@ -1,9 +1,9 @@
 // Checks invariant P14 periodically: when the operator can no longer read the queue depths and slots, it must remove
 // those numbers from the statuses. It applies only while a single operator leads.
 import { Actor } from '../kernel/actor.ts';
-import type { Surroundings } from '../surroundings.ts';
+import type { WorldContext } from '../surroundings.ts';
 
-export interface UnreadOptions {
+export interface StaleStatusOptions {
   readonly lastReadAtMs: () => number;
   /** The numbers that the statuses show now, or an empty string if there are none. */
   readonly shown: () => string;
@@ -11,19 +11,19 @@ export interface UnreadOptions {
 
 const checkIntervalMs = 5_000;
 /** Allows for a poll, a reply that never arrives, and a status write that waits for the rate limiter. */
-const unreadMs = 20_000;
+const maxUnreadMs = 20_000;
 
 /** Faults that may delay the write of a status itself. */
-const delaying = /^(RequestLost|AnswerLost|Slow|Api(Conflict|Fails|Throttles|Outage)|Watch)/;
+const statusDelayingFaults = /^(RequestLost|AnswerLost|Slow|Api(Conflict|Fails|Throttles|Outage)|Watch)/;
 
-export class UnreadJudge {
-  readonly #world: Surroundings;
-  readonly #options: UnreadOptions;
+export class StaleStatusChecker {
+  readonly #world: WorldContext;
+  readonly #options: StaleStatusOptions;
   readonly #actor = new Actor('judge');
   #leader = '';
   #sinceMs = 0;
 
-  constructor(world: Surroundings, options: UnreadOptions) {
+  constructor(world: WorldContext, options: StaleStatusOptions) {
     this.#world = world;
     this.#options = options;
   }
@@ -44,9 +44,9 @@ export class UnreadJudge {
     if (leader !== this.#leader) this.#sinceMs = nowMs;
     this.#leader = leader;
     const unread = nowMs - Math.max(this.#sinceMs, this.#options.lastReadAtMs());
-    if (leader === '' || unread < unreadMs) return;
+    if (leader === '' || unread < maxUnreadMs) return;
     const shown = this.#options.shown();
     const why = (): string => `${shown} stands in a status, and nobody has read it for ${unread} ms`;
-    oracle.hold('P14', shown === '', why, { LateAfterFault: oracle.aftermath.lasts(delaying) });
+    oracle.assert('P14', shown === '', why, { LateAfterFault: oracle.aftermath.isActive(statusDelayingFaults) });
   }
 }

@@ -1,4 +1,4 @@
-import type { PromiseName } from './promises.ts';
+import type { InvariantName } from './promises.ts';
 
 /**
  * The error that a checker of the simulation throws for a broken invariant. docs/contribute/simulation.md lists the
@@ -7,13 +7,13 @@ import type { PromiseName } from './promises.ts';
 export class Violation extends Error {
   override readonly name = 'Violation';
 
-  constructor(promise: PromiseName, message: string) {
-    super(`${promise}: ${message}`);
+  constructor(invariant: InvariantName, message: string) {
+    super(`${invariant}: ${message}`);
   }
 }
 
 /** Throws a `Violation` unless the two values are equal as JSON. */
-export function same(promise: PromiseName, what: string, is: unknown, expected: unknown): void {
-  const [one, other] = [JSON.stringify(is), JSON.stringify(expected)];
-  if (one !== other) throw new Violation(promise, `${what} is ${one} and should be ${other}`);
+export function assertSame(invariant: InvariantName, what: string, actual: unknown, expected: unknown): void {
+  const [one, other] = [JSON.stringify(actual), JSON.stringify(expected)];
+  if (one !== other) throw new Violation(invariant, `${what} is ${one} and should be ${other}`);
 }

@@ -1,7 +1,7 @@
 // Checks invariant P31 statistically: while several queues of a pool have work, workers serve each in proportion to its
 // `weight`. Only the first task that a worker claims in each poll counts.
 import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
-import type { Surroundings } from '../surroundings.ts';
+import type { WorldContext } from '../surroundings.ts';
 
 /** The tasks that started in a queue while other queues also had work. */
 interface QueueStatistics {
@@ -13,8 +13,8 @@ interface QueueStatistics {
 /** The limit below is exceeded by chance with a probability of e to the power of minus this: one in 60 million. */
 const certainty = 18;
 
-export class WeightJudge {
-  readonly #world: Surroundings;
+export class WeightChecker {
+  readonly #world: WorldContext;
   readonly #weights: ReadonlyMap<string, number>;
   readonly #statistics: ReadonlyMap<string, QueueStatistics>;
   readonly #areKnown: () => boolean;
@@ -22,7 +22,7 @@ export class WeightJudge {
   #open: readonly string[] = [];
 
   /** `areKnown` says whether workers read the current weights of the queues. */
-  constructor(world: Surroundings, weights: ReadonlyMap<string, number>, areKnown: () => boolean) {
+  constructor(world: WorldContext, weights: ReadonlyMap<string, number>, areKnown: () => boolean) {
     this.#world = world;
     this.#weights = weights;
     this.#areKnown = areKnown;
@@ -45,29 +45,29 @@ export class WeightJudge {
   }
 
   /** Called for each message that the worker has claimed. */
-  claimed(queue: string): void {
+  onClaimed(queue: string): void {
     const open = this.#open;
     this.#open = [];
     if (open.length < 2) return;
     this.#world.oracle.coverage.add('Weighted queues', 'Taken from');
     const all = open.reduce((sum, each) => sum + this.#weightOf(each), 0);
-    for (const each of open) this.#judge(each, this.#weightOf(each) / all, each === queue);
+    for (const each of open) this.#check(each, this.#weightOf(each) / all, each === queue);
   }
 
   #weightOf(queue: string): number {
     return this.#weights.get(queue) ?? 1;
   }
 
-  #judge(queue: string, chance: number, isTaken: boolean): void {
+  #check(queue: string, probability: number, isTaken: boolean): void {
     const statistics = this.#statistics.get(queue)!;
     statistics.began += Number(isTaken);
-    statistics.expected += chance;
-    statistics.variance += chance * (1 - chance);
+    statistics.expected += probability;
+    statistics.variance += probability * (1 - probability);
     const { began, expected, variance } = statistics;
     // Freedman's inequality holds at all times, however often it is checked.
     const maxDeviation = certainty / 3 + Math.sqrt((certainty / 3) ** 2 + 2 * certainty * variance);
     const why = (): string =>
       `${began} tasks of queue ${queue} began where its weight lets ${expected.toFixed(0)} begin, beside other queues`;
-    this.#world.oracle.hold('P31', Math.abs(began - expected) <= maxDeviation, why);
+    this.#world.oracle.assert('P31', Math.abs(began - expected) <= maxDeviation, why);
   }
 }

@@ -9,7 +9,7 @@ import { decodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { everyElement, tasksOf, type Canvas, type Element, type Task } from '../canvas/canvas.ts';
-import { usualQueue } from '../queues.ts';
+import { defaultQueueName } from '../queues.ts';
 import { specText } from '../canvas/spec-text.ts';
 
 /** The failed task, as a carrier describes it to an unmodified Celery worker. */
@@ -42,7 +42,7 @@ export interface Execution {
 }
 
 /** A message that reached a queue. */
-export interface Sent {
+export interface SentMessage {
   readonly step: number;
   readonly member: number;
   readonly round: number;
@@ -57,11 +57,11 @@ export interface Sent {
   /** Virtual time. */
   readonly atMs: number;
   /** Whether an operator, or a server that it needs, had a fault at that time or shortly before. */
-  readonly isHindered: boolean;
+  readonly isAfterFault: boolean;
 }
 
 /** The end of an attempt that made a further one due. */
-export interface Again {
+export interface AttemptCause {
   readonly atMs: number;
   /** Whether it was lost with its worker. Otherwise it failed. */
   readonly isLost: boolean;
@@ -78,23 +78,23 @@ export class WorkflowCase {
   /** By the number of their step. */
   readonly elements: readonly Element[];
   readonly executions: Execution[] = [];
-  readonly sent: Sent[] = [];
+  readonly sent: SentMessage[] = [];
   /** The messages that workers claimed. */
-  readonly claims: Sent[] = [];
+  readonly claims: SentMessage[] = [];
   /** By slot: the change that recorded its end. */
   readonly endedAt = new Map<number, number>();
   /** By slot: when that was, in virtual time. */
   readonly endedAtMs = new Map<number, number>();
   /** By `attemptKey`: why that attempt became due. */
-  readonly again = new Map<string, Again>();
+  readonly again = new Map<string, AttemptCause>();
   /** By slot: the last result that was recorded, even if Redis no longer has it. */
-  readonly keptEver = new Map<number, JsonText>();
+  readonly lastRetained = new Map<number, JsonText>();
   /** Measured from the beginning of the run. */
   deadlineMs: number | undefined;
   /** Until when it was suspended: Infinity while it is, and -Infinity if it never was. */
   resumedAtMs = -Infinity;
   /** The queue of its tasks. */
-  queue = usualQueue;
+  queue = defaultQueueName;
   /** Whether it takes nothing from the cache. */
   noCache = false;
   uid = '';
@@ -102,7 +102,7 @@ export class WorkflowCase {
   /** When the user deleted it. */
   deletedAtMs = -Infinity;
   /** When the user requested its cancel. */
-  cancelAskedAtMs = Infinity;
+  cancelRequestedAtMs = Infinity;
   /** The `retryFailed` that the user has set. */
   retryFailed = 0;
   /** The generation of the spec that set it. */
@@ -144,8 +144,8 @@ export class WorkflowCase {
 
   /** Records the results that a change retains or discards. */
   recordRetained({ records, publishes }: Pick<AdvanceRequest, 'records' | 'publishes'>): void {
-    for (const { at } of [...records, ...publishes]) this.keptEver.delete(at);
-    for (const { at, keep } of records) if (keep !== undefined) this.keptEver.set(at, keep);
+    for (const { at } of [...records, ...publishes]) this.lastRetained.delete(at);
+    for (const { at, keep } of records) if (keep !== undefined) this.lastRetained.set(at, keep);
   }
 
   get losses(): number {
@@ -157,13 +157,13 @@ export class WorkflowCase {
     const slots = decodeCheckpoint(this.checkpoint ?? '', this.uid)?.slots ?? new Uint8Array();
     // Members of maps are left out: they begin anew when their list is computed again.
     for (const [at, step] of this.plan.steps.entries()) {
-      const isUnneeded = step.kind === 'Task' && step.map === -1 && !step.valueWanted;
+      const isUnneeded = step.kind === 'Task' && step.map === -1 && !step.isValueNeeded;
       if (isUnneeded && slotStateAt(slots, at) === 'Succeeded') this.doneBeforeLoss.add(at);
     }
   }
 
   /** Why each attempt of a round became due, from the second one up to `attempt`. */
-  causesOf({ round, attempt }: Pick<Sent, 'round' | 'attempt'>, slot: number): readonly (Again | undefined)[] {
+  causesOf({ round, attempt }: Pick<SentMessage, 'round' | 'attempt'>, slot: number): readonly (AttemptCause | undefined)[] {
     return Array.from({ length: attempt }, (_, nth) => this.again.get(attemptKey(round, slot, nth + 1)));
   }
 

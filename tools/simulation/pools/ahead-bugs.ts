@@ -1,7 +1,7 @@
 import { PoolAutoscaler } from '#operator/controllers/worker-pool/pool-autoscaler.ts';
 import type { PlantedBug } from '../planted-bug.ts';
-import type { Swarm } from '../swarm.ts';
-import { replaced } from '../replaced.ts';
+import type { SwarmConfig } from '../swarm.ts';
+import { patchMethod } from '../replaced.ts';
 import { oneTimer, withStartAhead } from './ahead-worlds.ts';
 import { clientWith } from './pool-bugs.ts';
 
@@ -11,7 +11,7 @@ const canvases = [oneTimer];
  * Planted bugs, which the simulation must detect, that keep a pod for too long after `startAhead` has started it for
  * expected work.
  */
-export const aheadBugs: Readonly<Record<string, PlantedBug>> = {
+export const startAheadBugs: Readonly<Record<string, PlantedBug>> = {
   endlessGuess: {
     what: 'a pod waits for expected work as long as it takes, whatever startAhead says',
     within: 10,
@@ -27,7 +27,7 @@ export const aheadBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       ...{ kinds: [], pools: true, canvases, swarm: (drawn) => ({ ...ahead(drawn, 60_000), cancels: 1 }) },
       spoil: () =>
-        replaced(
+        patchMethod(
           PoolAutoscaler.prototype,
           'decide',
           (decide) =>
@@ -39,10 +39,10 @@ export const aheadBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-function ahead(drawn: Swarm, startAheadMs: number): Swarm {
+function ahead(drawn: SwarmConfig, startAheadMs: number): SwarmConfig {
   const quiet = { edits: 0, limits: undefined, pause: undefined, pollIntervalMs: 250 };
   const delays = { scaleDownDelayMs: 0, idleTimeoutMs: 40_000 };
   const pool = drawn.pool && { ...drawn.pool, ...quiet, ...delays };
-  const calm = { queueComesLate: false, latencyMs: 1, deletes: 0, deadlines: 0, retries: 0 };
-  return withStartAhead({ ...drawn, ...calm, pool }, startAheadMs);
+  const undisturbed = { queueComesLate: false, latencyMs: 1, deletes: 0, deadlines: 0, retries: 0 };
+  return withStartAhead({ ...drawn, ...undisturbed, pool }, startAheadMs);
 }

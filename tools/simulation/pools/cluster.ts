@@ -10,16 +10,16 @@ import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import type { SimulatedWorker } from '../actors/simulated-worker.ts';
 import type { WorkerFleet } from '../actors/worker-fleet.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import { epochMs } from '../kernel/timeline.ts';
-import { namespace, type Surroundings } from '../surroundings.ts';
-import { busyPod, finished, handedBack } from '../oracle/coverage.ts';
-import type { PoolJudge } from '../oracle/pool-judge.ts';
+import { namespace, type WorldContext } from '../surroundings.ts';
+import { busyPod, finishedItsTasks, requeuedItsTasks } from '../oracle/coverage.ts';
+import type { PoolChecker } from '../oracle/pool-judge.ts';
 import { collectionPaths, poolName } from './pool-objects.ts';
-import type { PoolSwarm } from './pool-swarm.ts';
+import type { PoolSwarmConfig } from './pool-swarm.ts';
 import { queuesOf } from './queue-weights.ts';
 import { plannedPods } from './rollout.ts';
-import { SimulatedPod, type PodEnd, type PodTemplate } from './simulated-pod.ts';
+import { SimulatedPod, type PodStopReason, type PodTemplate } from './simulated-pod.ts';
 
 interface DeploymentObject {
   readonly metadata: { readonly generation: number };
@@ -28,14 +28,14 @@ interface DeploymentObject {
 }
 
 export interface ClusterOptions {
-  readonly world: Surroundings;
-  readonly swarm: PoolSwarm;
+  readonly world: WorldContext;
+  readonly swarm: PoolSwarmConfig;
   readonly fleet: WorkerFleet;
-  readonly judge: PoolJudge;
+  readonly judge: PoolChecker;
   /** The pool whose Deployment it manages. Default: the pool under test. */
   readonly name?: string;
   /** Whether no node has capacity for its pods. */
-  readonly isHomeless?: boolean;
+  readonly isUnschedulable?: boolean;
 }
 
 /** The image of a pool that names none. */
@@ -43,12 +43,12 @@ const firstImage = 'worker';
 const deletionCostAnnotation = 'controller.kubernetes.io/pod-deletion-cost';
 /** How long a lease outlives its worker. */
 const leaseMs = 10_000;
-const apiAgainMs = 500;
+const apiRetryMs = 500;
 
 export class SimulatedCluster {
   readonly #options: ClusterOptions;
   readonly #actor = new Actor('kubelet');
-  readonly #chance: Chance;
+  readonly #chance: SeededRandom;
   readonly #pods = new Map<string, SimulatedPod>();
   #made = 0;
   #isPlanned = false;
@@ -66,7 +66,7 @@ export class SimulatedCluster {
     this.#options.world.timeline.in(afterMs, this.#actor, 'deployment controller', () => {
       this.#isPlanned = false;
       if (this.#options.world.apiServer.isUp) this.#reconcile();
-      else this.wake(apiAgainMs);
+      else this.wake(apiRetryMs);
     });
   }
 
@@ -88,7 +88,7 @@ export class SimulatedCluster {
 
   isRemoved(podUid: string): boolean {
     const pod = this.#pods.get(podUid);
-    return pod !== undefined && (pod.askedAtMs !== undefined || pod.isTaken);
+    return pod !== undefined && (pod.requestedAtMs !== undefined || pod.isDeletedByCluster);
   }
 
   /** The leases that the workers in these pods hold. */
@@ -119,7 +119,7 @@ export class SimulatedCluster {
     const pod = this.#pods.get(podUid);
     if (pod === undefined || !pod.exists) return;
     this.#recordStopReason(pod, 'on a node that vanished');
-    this.#take(pod, () => {
+    this.#deleteObject(pod, () => {
       this.#later(this.#chance.between(1_000, 20_000), 'the lost node is off', () => this.#kill(pod));
     });
   }
@@ -156,10 +156,10 @@ export class SimulatedCluster {
   /** Called when a pod's object is deleted. If somebody else deleted it, its worker is killed immediately. */
   deleted(podUid: string): void {
     const pod = this.#pods.get(podUid);
-    if (pod === undefined || pod.isTaken) return;
-    pod.askedAtMs ??= this.#options.world.timeline.nowMs;
+    if (pod === undefined || pod.isDeletedByCluster) return;
+    pod.requestedAtMs ??= this.#options.world.timeline.nowMs;
     pod.exists = false;
-    this.#judgeEnd(pod);
+    this.#checkExit(pod);
     this.#kill(pod);
     this.wake();
   }
@@ -172,7 +172,7 @@ export class SimulatedCluster {
     pod.worker = undefined;
     pod.readyAtMs = undefined;
     this.#count(pod, worker);
-    const wasAskedToStop = pod.askedAtMs !== undefined;
+    const wasAskedToStop = pod.requestedAtMs !== undefined;
     pod.lease = wasAskedToStop ? undefined : { busy: worker.busy, n: worker.n, untilMs: nowMs + leaseMs };
     if (!pod.exists) return;
     if (wasAskedToStop) this.#remove(pod);
@@ -199,7 +199,7 @@ export class SimulatedCluster {
     const isRollout = active.some((pod) => pod.hash !== hash);
     if (isRollout && plan.leaving.length > 0) this.#options.world.oracle.coverage.add('Pool', 'Rolled out');
     for (const pod of plan.leaving) {
-      if (!isRollout) this.#options.judge.asksToGo({ name: pod.name, busy: pod.worker?.busy ?? 0 });
+      if (!isRollout) this.#options.judge.onScaleDownStop({ name: pod.name, busy: pod.worker?.busy ?? 0 });
       this.#stop(pod, isRollout ? 'replaced by a rollout' : 'scaled in');
     }
     for (let i = 0; i < plan.coming; i += 1) this.#create(template, hash);
@@ -228,35 +228,35 @@ export class SimulatedCluster {
     const path = collectionPath(resources.pods, namespace);
     const { containers } = template.spec;
     const body = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels }, spec: { containers } });
-    const answer = api.handle({ method: 'POST', path, body });
-    if (answer.status !== 201) throw new Error(`the pod was refused: ${answer.body}`);
-    const { uid } = (JSON.parse(answer.body) as { metadata: { uid: string } }).metadata;
+    const response = api.handle({ method: 'POST', path, body });
+    if (response.status !== 201) throw new Error(`the pod was refused: ${response.body}`);
+    const { uid } = (JSON.parse(response.body) as { metadata: { uid: string } }).metadata;
     const pod = new SimulatedPod({ name, uid }, template, { hash, createdAtMs: timeline.nowMs });
     this.#pods.set(uid, pod);
-    if (this.#options.isHomeless === true) {
-      this.#call(pod.homelessPatch(this.#nowText));
+    if (this.#options.isUnschedulable === true) {
+      this.#call(pod.unschedulablePatch(this.#nowText));
       return;
     }
-    const late = faults.strike('PodStartsLate', name);
-    const usualMs = this.#options.swarm.startMs * (0.5 + this.#chance.next());
-    const startMs = late === undefined ? usualMs : faults.duration(late, 1_000, 40_000);
+    const late = faults.maybeInject('PodStartsLate', name);
+    const typicalMs = this.#options.swarm.startMs * (0.5 + this.#chance.next());
+    const startMs = late === undefined ? typicalMs : faults.duration(late, 1_000, 40_000);
     this.#later(startMs, `${name} starts`, () => this.#run(pod));
-    this.#planFate(pod);
+    this.#scheduleFaults(pod);
   }
 
   /** Schedules the faults that may end a new pod. */
-  #planFate(pod: SimulatedPod): void {
+  #scheduleFaults(pod: SimulatedPod): void {
     const { faults } = this.#options.world;
-    const evicted = faults.strike('PodEvicted', pod.name);
+    const evicted = faults.maybeInject('PodEvicted', pod.name);
     if (evicted !== undefined)
       this.#later(faults.duration(evicted, 0, 20_000), 'a pod is evicted', () => this.#evict(pod));
-    const vanishes = faults.strike('PodVanishes', pod.name);
+    const vanishes = faults.maybeInject('PodVanishes', pod.name);
     if (vanishes !== undefined)
       this.#later(faults.duration(vanishes, 0, 20_000), 'a node is lost', () => this.lose(pod.uid));
-    const preempted = faults.strike('PodPreempted', pod.name);
+    const preempted = faults.maybeInject('PodPreempted', pod.name);
     if (preempted !== undefined)
       this.#later(faults.duration(preempted, 0, 20_000), 'a more urgent pod needs the node', () => this.#preempt(pod));
-    const spot = faults.strike('SpotNodeLost', pod.name);
+    const spot = faults.maybeInject('SpotNodeLost', pod.name);
     if (spot !== undefined)
       this.#later(faults.duration(spot, 0, 20_000), 'a spot node is taken back', () => this.#takeSpotNode(pod, spot));
   }
@@ -288,8 +288,8 @@ export class SimulatedCluster {
   #run(pod: SimulatedPod): void {
     if (!pod.isActive || pod.worker !== undefined) return;
     const { fleet, swarm, world } = this.#options;
-    const { concurrency: slots, canRest, releasesAtMs } = swarm;
-    const isOld = releasesAtMs !== undefined && pod.image === firstImage;
+    const { concurrency: slots, canRest, rolloutAtMs } = swarm;
+    const isOld = rolloutAtMs !== undefined && pod.image === firstImage;
     const queues = [...queuesOf(swarm).keys()];
     pod.worker = fleet.startWorker({ podUid: pod.uid, queues, slots, prefetch: slots, canRest, isOld }, this);
     pod.readyAtMs = world.timeline.nowMs;
@@ -297,10 +297,10 @@ export class SimulatedCluster {
   }
 
   /** Stops a pod as a ReplicaSet and a kubelet do: it is asked first, and killed after its grace period. */
-  #stop(pod: SimulatedPod, why: PodEnd): void {
+  #stop(pod: SimulatedPod, why: PodStopReason): void {
     this.#recordStopReason(pod, why);
     const { timeline, oracle } = this.#options.world;
-    pod.askedAtMs = timeline.nowMs;
+    pod.requestedAtMs = timeline.nowMs;
     this.#call(pod.deletionPatch(this.#nowText));
     if (pod.worker === undefined) {
       this.#remove(pod);
@@ -308,33 +308,33 @@ export class SimulatedCluster {
     }
     oracle.coverage.add(pod.worker.busy > 0 ? 'Busy pod' : 'Idle pod', 'Asked to stop');
     timeline.trace('kubelet', () => `asks ${pod.name} to stop, which has ${pod.worker?.busy ?? 0} tasks`);
-    pod.worker.drain(pod.drainMs, () => this.#judgeEnd(pod));
+    pod.worker.drain(pod.drainMs, () => this.#checkExit(pod));
     this.#later(pod.graceMs, `the grace of ${pod.name} is over`, () => {
-      this.#judgeEnd(pod);
+      this.#checkExit(pod);
       this.#kill(pod);
     });
   }
 
-  #recordStopReason(pod: SimulatedPod, why: PodEnd): void {
-    if ((pod.worker?.busy ?? 0) > 0) pod.wentBusy ??= why;
+  #recordStopReason(pod: SimulatedPod, why: PodStopReason): void {
+    if ((pod.worker?.busy ?? 0) > 0) pod.busyStopReason ??= why;
   }
 
   /**
    * Adds to the coverage whether a busy pod finished its tasks. Unfinished ones are requeued by the worker or an
    * operator, or else their run would never end.
    */
-  #count({ wentBusy }: SimulatedPod, { unfinishedTexts }: SimulatedWorker): void {
+  #count({ busyStopReason: wentBusy }: SimulatedPod, { unfinishedTexts }: SimulatedWorker): void {
     if (wentBusy === undefined) return;
     this.#options.world.oracle.coverage.add(
       `${busyPod} ${wentBusy}`,
-      unfinishedTexts.length > 0 ? handedBack : finished,
+      unfinishedTexts.length > 0 ? requeuedItsTasks : finishedItsTasks,
     );
   }
 
-  #judgeEnd({ worker, askedAtMs, name }: SimulatedPod): void {
+  #checkExit({ worker, requestedAtMs, name }: SimulatedPod): void {
     const { judge, world } = this.#options;
-    if (worker === undefined || askedAtMs === undefined) return;
-    judge.stops({ name, busy: worker.busy, afterMs: world.timeline.nowMs - askedAtMs });
+    if (worker === undefined || requestedAtMs === undefined) return;
+    judge.onWorkerExit({ name, busy: worker.busy, afterMs: world.timeline.nowMs - requestedAtMs });
   }
 
   #kill(pod: SimulatedPod): void {
@@ -342,12 +342,12 @@ export class SimulatedCluster {
   }
 
   #remove(pod: SimulatedPod): void {
-    if (pod.exists) this.#take(pod, () => undefined);
+    if (pod.exists) this.#deleteObject(pod, () => undefined);
   }
 
   /** Deletes the pod's object. */
-  #take(pod: SimulatedPod, then: () => void): void {
-    pod.isTaken = true;
+  #deleteObject(pod: SimulatedPod, then: () => void): void {
+    pod.isDeletedByCluster = true;
     this.#call(pod.deletion, () => {
       pod.exists = false;
       this.wake();
@@ -363,7 +363,7 @@ export class SimulatedCluster {
   #writePodStatus(pod: SimulatedPod): void {
     const { apiServer } = this.#options.world;
     if (apiServer.isUp) this.#call(pod.statusPatch, () => this.wake());
-    else this.#later(apiAgainMs, 'calls the API server again', () => this.#writePodStatus(pod));
+    else this.#later(apiRetryMs, 'calls the API server again', () => this.#writePodStatus(pod));
   }
 
   /**
@@ -372,7 +372,7 @@ export class SimulatedCluster {
   #call(request: KubeRequest, then: () => void = () => undefined): void {
     const { api, apiServer } = this.#options.world;
     if (!apiServer.isUp) {
-      this.#later(apiAgainMs, 'calls the API server again', () => this.#call(request, then));
+      this.#later(apiRetryMs, 'calls the API server again', () => this.#call(request, then));
       return;
     }
     const { status, body } = api.handle(request);

@@ -1,10 +1,10 @@
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { PoolScaleIn } from '#operator/controllers/worker-pool/pool-scale-in.ts';
 import type { PlantedBug } from '../planted-bug.ts';
-import type { Swarm } from '../swarm.ts';
-import { replaced } from '../replaced.ts';
+import type { SwarmConfig } from '../swarm.ts';
+import { patchMethod } from '../replaced.ts';
 import { clientWith } from './pool-bugs.ts';
-import { withPoolBeside } from './pool-swarm.ts';
+import { withCompetingPool } from './pool-swarm.ts';
 
 /**
  * Planted bugs, which the simulation must detect, in three settings of a pool: `paused`, `preference` and
@@ -16,7 +16,7 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
     within: 50,
     options: {
       ...{ kinds: [], pools: true, swarm: pausedWhileBusy },
-      spoil: () => replaced(MemoryBroker.prototype, 'rest', () => () => Promise.resolve()),
+      spoil: () => patchMethod(MemoryBroker.prototype, 'rest', () => () => Promise.resolve()),
     },
   },
   pauseCutsOff: {
@@ -25,7 +25,7 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       ...{ kinds: [], pools: true, swarm: pausedWhileBusy },
       spoil: () =>
-        replaced(
+        patchMethod(
           PoolScaleIn.prototype,
           'prepare',
           () => (_seen, replicas) => Promise.resolve({ resting: [], costs: new Map(), replicas }),
@@ -38,7 +38,7 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       ...{ kinds: ['OperatorCrash'], pools: true, swarm: pausedWhileBusy },
       spoil: () =>
-        replaced(
+        patchMethod(
           PoolScaleIn.prototype,
           'prepare',
           (prepare) =>
@@ -53,7 +53,7 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'the older pool gets the work first, whatever preference says',
     within: 50,
     options: {
-      ...{ kinds: [], pools: true, swarm: besideAPreferred },
+      ...{ kinds: [], pools: true, swarm: withPreferredPool },
       kube: (client) => clientWith(client, { told: (text) => text.replaceAll(/"preference":\d+/g, '"preference":1') }),
     },
   },
@@ -68,36 +68,36 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
   },
 };
 
-const calm = { deletes: 0, cancels: 0, deadlines: 0, queueComesLate: false };
+const undisturbed = { deletes: 0, cancels: 0, deadlines: 0, queueComesLate: false };
 
-function pausedWhileBusy(drawn: Swarm): Swarm {
+function pausedWhileBusy(drawn: SwarmConfig): SwarmConfig {
   const changes = {
     canRest: true,
     edits: 0,
     limits: undefined,
-    releasesAtMs: undefined,
+    rolloutAtMs: undefined,
     startMs: 50,
     pollIntervalMs: 250,
   };
   const pool = drawn.pool && { ...drawn.pool, ...changes, pause: { fromMs: 4_000, toMs: 30_000 } };
-  return { ...drawn, ...calm, pool, taskMs: 3_000, size: { ...drawn.size, wide: 20, timers: 0 } };
+  return { ...drawn, ...undisturbed, pool, taskMs: 3_000, size: { ...drawn.size, wide: 20, timers: 0 } };
 }
 
 /** The preferred pool serves no fewer queues than the other and is not older, so only `preference` favours it. */
-function besideAPreferred(drawn: Swarm): Swarm {
+function withPreferredPool(drawn: SwarmConfig): SwarmConfig {
   const changes = { minReplicas: 0, maxReplicas: 4, concurrency: 3, edits: 0, limits: undefined, pause: undefined };
-  const pool = drawn.pool && withPoolBeside({ ...drawn.pool, ...changes, releasesAtMs: undefined }, 'After');
-  return { ...drawn, ...calm, pool };
+  const pool = drawn.pool && withCompetingPool({ ...drawn.pool, ...changes, rolloutAtMs: undefined }, 'After');
+  return { ...drawn, ...undisturbed, pool };
 }
 
-function withIdleTimeout(drawn: Swarm): Swarm {
+function withIdleTimeout(drawn: SwarmConfig): SwarmConfig {
   const changes = { minReplicas: 0, edits: 0, idleTimeoutMs: 40_000, scaleDownDelayMs: 0 };
   const pool = drawn.pool && {
     ...drawn.pool,
     ...changes,
     limits: undefined,
     pause: undefined,
-    releasesAtMs: undefined,
+    rolloutAtMs: undefined,
   };
-  return { ...drawn, ...calm, pool };
+  return { ...drawn, ...undisturbed, pool };
 }

@@ -6,9 +6,9 @@ import { StuckPools } from '#operator/observed/stuck-pools.ts';
 import { UnknownTasks } from '#worker/runtime/unknown-tasks.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import { namespace } from '../surroundings.ts';
-import type { Swarm } from '../swarm.ts';
-import { replaced } from '../replaced.ts';
-import { withRelease } from './pool-swarm.ts';
+import type { SwarmConfig } from '../swarm.ts';
+import { patchMethod } from '../replaced.ts';
+import { withNewTasksRollout } from './pool-swarm.ts';
 
 /** Planted bugs, which the simulation must detect, in how the operator scales worker pools. */
 export const poolBugs: Readonly<Record<string, PlantedBug>> = {
@@ -35,7 +35,7 @@ export const poolBugs: Readonly<Record<string, PlantedBug>> = {
   unboundedScaleOut: {
     what: 'the upper bound is ten times what the spec says',
     within: 200,
-    options: { kinds: [], pools: true, swarm: withBurst, kube: withoutBound },
+    options: { kinds: [], pools: true, swarm: withBurst, kube: withoutMaxReplicas },
   },
   zeroDepths: {
     what: 'depths that could not be read are zero',
@@ -48,8 +48,8 @@ export const poolBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       kinds: ['PoolHomeless'],
       pools: true,
-      swarm: besideHomeless,
-      spoil: () => replaced(StuckPools.prototype, 'get', () => () => undefined),
+      swarm: withUnschedulablePool,
+      spoil: () => patchMethod(StuckPools.prototype, 'get', () => () => undefined),
     },
   },
   newTasksFail: {
@@ -58,8 +58,8 @@ export const poolBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       kinds: [],
       pools: true,
-      swarm: besideRelease,
-      spoil: () => replaced(UnknownTasks.prototype, 'availabilityOf', () => () => 'Nowhere'),
+      swarm: withRolloutOfNewTasks,
+      spoil: () => patchMethod(UnknownTasks.prototype, 'availabilityOf', () => () => 'Nowhere'),
     },
   },
   oldDepths: {
@@ -70,12 +70,12 @@ export const poolBugs: Readonly<Record<string, PlantedBug>> = {
 };
 
 /** Pods of the old image claim the tasks that only the new one has. */
-function besideRelease(drawn: Swarm): Swarm {
-  return { ...drawn, pool: drawn.pool && withRelease(drawn.pool), deadlines: 0, cancels: 0, deletes: 0 };
+function withRolloutOfNewTasks(drawn: SwarmConfig): SwarmConfig {
+  return { ...drawn, pool: drawn.pool && withNewTasksRollout(drawn.pool), deadlines: 0, cancels: 0, deletes: 0 };
 }
 
 /** All work fits into the pool that gets it first. */
-function besideHomeless(drawn: Swarm): Swarm {
+function withUnschedulablePool(drawn: SwarmConfig): SwarmConfig {
   const pool = drawn.pool && {
     ...drawn.pool,
     concurrency: 3,
@@ -88,36 +88,36 @@ function besideHomeless(drawn: Swarm): Swarm {
 }
 
 /** More tasks than the pods can take, which finish long before a pod may be removed. */
-function withBurst(drawn: Swarm): Swarm {
+function withBurst(drawn: SwarmConfig): SwarmConfig {
   const pool = drawn.pool && { ...drawn.pool, minReplicas: 0, maxReplicas: 2, scaleDownDelayMs: 30_000, edits: 0 };
   return { ...drawn, taskMs: 300, pool, size: { ...drawn.size, wide: 20 } };
 }
 
 /** Pods are removed soon and tasks are long, so that some scale-downs hit busy pods. */
-function withLongTasks(drawn: Swarm): Swarm {
+function withLongTasks(drawn: SwarmConfig): SwarmConfig {
   const pool = drawn.pool && { ...drawn.pool, concurrency: 1, tasksPerSlot: 1, scaleDownDelayMs: 0, drainMs: 30_000 };
   return { ...drawn, taskMs: 5_000, pool };
 }
 
 /** Some pods are done long before others. */
-function withMixedTasks(drawn: Swarm): Swarm {
+function withMixedTasks(drawn: SwarmConfig): SwarmConfig {
   const pool = drawn.pool && { ...drawn.pool, concurrency: 1, tasksPerSlot: 1, scaleDownDelayMs: 0, maxReplicas: 4 };
   return { ...drawn, taskMs: 5_000, pool };
 }
 
 /** Faults last long enough that the operator must notice them. */
-function withLongFaults(drawn: Swarm): Swarm {
+function withLongFaults(drawn: SwarmConfig): SwarmConfig {
   return { ...drawn, taskMs: 20_000, faultsEndMs: 60_000 };
 }
 
-interface Changes {
+interface ClientInterceptors {
   /** Changes a request before it is sent. */
   readonly asked?: (request: KubeRequest) => KubeRequest | Promise<KubeRequest>;
   /** Changes a response or a watch event of the API server. */
   readonly told?: (text: string) => string;
 }
 
-export function clientWith(client: KubeClient, { asked = (same) => same, told = (same) => same }: Changes): KubeClient {
+export function clientWith(client: KubeClient, { asked = (same) => same, told = (same) => same }: ClientInterceptors): KubeClient {
   async function* watch(...args: Parameters<KubeClient['watch']>): AsyncGenerator<string, void, undefined> {
     for await (const line of client.watch(...args)) yield told(line);
   }
@@ -171,16 +171,16 @@ function withoutDelay(client: KubeClient): KubeClient {
   return clientWith(client, { told: (text) => text.replaceAll(/"scaleDownDelay":"[^"]*"/g, '"scaleDownDelay":"0s"') });
 }
 
-function withoutBound(client: KubeClient): KubeClient {
+function withoutMaxReplicas(client: KubeClient): KubeClient {
   return clientWith(client, { told: (text) => text.replaceAll(/"maxReplicas":(\d+)/g, '"maxReplicas":$10') });
 }
 
 function zeroWhenUnknown(read: DepthReader): DepthReader {
-  return async (connection, question) => {
+  return async (connection, request) => {
     try {
-      return await read(connection, question);
+      return await read(connection, request);
     } catch {
-      const none = new Map(question.queues.map((queue) => [queue, 0]));
+      const none = new Map(request.queues.map((queue) => [queue, 0]));
       return { waiting: none, held: none, taken: [], leases: [] };
     }
   };
@@ -188,9 +188,9 @@ function zeroWhenUnknown(read: DepthReader): DepthReader {
 
 function oldWhenUnknown(read: DepthReader): DepthReader {
   let last: DepthReading | undefined;
-  return async (connection, question) => {
+  return async (connection, request) => {
     try {
-      last = await read(connection, question);
+      last = await read(connection, request);
     } catch (error) {
       if (last === undefined) throw error;
     }

@@ -2,17 +2,17 @@
 import { apiVersion } from '#core/resources/api-group.ts';
 import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
-import { usualQueue } from '../queues.ts';
+import { defaultQueueName } from '../queues.ts';
 import { namespace } from '../surroundings.ts';
-import type { PoolSwarm } from './pool-swarm.ts';
+import type { PoolSwarmConfig } from './pool-swarm.ts';
 import type { QueueLimits } from './queue-limits.ts';
 import { queuesOf } from './queue-weights.ts';
 
 export const poolName = 'pool';
 /** Another pool of the same queue. It gets the work first, but no node accepts its pods. */
-export const homelessName = 'homeless';
+export const unschedulablePoolName = 'homeless';
 /** Another pool of the same queue that does run pods. */
-export const besideName = 'beside';
+export const secondPoolName = 'beside';
 
 /** The API paths of the objects that belong to a pool. */
 export const collectionPaths = {
@@ -29,7 +29,7 @@ export function queueCreation(name: string, connection: string, limits: QueueLim
 }
 
 /** Creates a pool, with the defaults that the API server would fill in. */
-export function poolCreation(pool: PoolSwarm, name = poolName, preference = 0): KubeRequest {
+export function poolCreation(pool: PoolSwarmConfig, name = poolName, preference = 0): KubeRequest {
   const { concurrency, tasksPerSlot, minReplicas, maxReplicas, scaleDownDelayMs, drainMs, idleTimeoutMs } = pool;
   const idle = idleTimeoutMs === 0 ? {} : { idleTimeout: seconds(idleTimeoutMs) };
   const ahead = pool.startAheadMs === undefined ? {} : { startAhead: seconds(pool.startAheadMs) };
@@ -56,12 +56,12 @@ export function queueEdit(limits: QueueLimits): KubeRequest {
   const none = { maxInFlight: null, rateLimit: null };
   const perKey = limits.perKey === undefined ? null : { ...none, ...limits.perKey };
   const spec = { ...none, paused: null, unique: null, ...limits, perKey };
-  return edit('taskQueues', usualQueue, spec);
+  return edit('taskQueues', defaultQueueName, spec);
 }
 
 /** The fields of a pool that the user edits. */
 interface PoolChange {
-  readonly autoscaling?: Pick<PoolSwarm, 'minReplicas' | 'maxReplicas'>;
+  readonly autoscaling?: Pick<PoolSwarmConfig, 'minReplicas' | 'maxReplicas'>;
   readonly image?: string | undefined;
   readonly paused?: boolean;
 }

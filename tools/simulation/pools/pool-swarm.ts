@@ -1,11 +1,11 @@
 // Draws the random configuration of the WorkerPool in a simulated world: its size and delays, the user's edits, and the
 // faults that affect pods.
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import { drawLimits, type LimitChange } from './queue-limits.ts';
 
 /** Times are in milliseconds. */
-export interface PoolSwarm {
+export interface PoolSwarmConfig {
   /** Slots of one pod. */
   readonly concurrency: number;
   readonly tasksPerSlot: number;
@@ -26,7 +26,7 @@ export interface PoolSwarm {
    * When the user applies an image with new tasks, and submits the Workflows that use them. If absent, all images have
    * all tasks.
    */
-  readonly releasesAtMs?: number | undefined;
+  readonly rolloutAtMs?: number | undefined;
   /** The virtual times at which the user pauses and resumes the pool. If absent, it is never paused. */
   readonly pause?: { readonly fromMs: number; readonly toMs: number } | undefined;
   /** How long one pod stays after the last task. With 0, only the scale-down delay applies. */
@@ -42,7 +42,7 @@ export interface PoolSwarm {
 }
 
 /** The faults that affect only pods and depth readings, with the maximum probability of each per occasion. */
-export const poolOccasions: Readonly<Partial<Record<FaultKind, number>>> = {
+export const poolFaultProbabilities: Readonly<Partial<Record<FaultKind, number>>> = {
   DepthsRefused: 1,
   TakenUnknown: 1,
   PodStartsLate: 0.5,
@@ -62,7 +62,7 @@ const fractionWithSecondPool = 0.15;
 /** The fraction whose queue has limits. */
 const fractionWithLimits = 0.3;
 
-export function drawPool(chance: Chance): PoolSwarm {
+export function drawPool(chance: SeededRandom): PoolSwarmConfig {
   const minReplicas = chance.pick([0, 0, 0, 1, 2]);
   const ofLimits = chance.split('limits');
   const drawn = {
@@ -81,12 +81,12 @@ export function drawPool(chance: Chance): PoolSwarm {
     idleTimeoutMs: chance.split('idle').pick([0, 0, 0, 3_000, 40_000]),
     limits: ofLimits.happens(fractionWithLimits) ? drawLimits(ofLimits) : undefined,
   };
-  if (chance.split('release').happens(fractionWithNewTasks)) return withRelease(drawn);
+  if (chance.split('release').happens(fractionWithNewTasks)) return withNewTasksRollout(drawn);
   const ofTwo = chance.split('beside');
-  return ofTwo.happens(fractionWithSecondPool) ? withPoolBeside(drawn, ofTwo.pick(['Before', 'After'])) : drawn;
+  return ofTwo.happens(fractionWithSecondPool) ? withCompetingPool(drawn, ofTwo.pick(['Before', 'After'])) : drawn;
 }
 
-function drawPause(chance: Chance): PoolSwarm['pause'] {
+function drawPause(chance: SeededRandom): PoolSwarmConfig['pause'] {
   if (!chance.happens(fractionWithPause)) return undefined;
   const fromMs = chance.between(0, chance.pick([1_000, 10_000]));
   return { fromMs, toMs: fromMs + chance.between(100, 40_000) };
@@ -95,13 +95,13 @@ function drawPause(chance: Chance): PoolSwarm['pause'] {
 /**
  * Adds a second pool. It disables `idleTimeout`, because the checker cannot see when each of the two last had a task.
  */
-export function withPoolBeside(pool: PoolSwarm, beside: 'Before' | 'After'): PoolSwarm {
+export function withCompetingPool(pool: PoolSwarmConfig, beside: 'Before' | 'After'): PoolSwarmConfig {
   return { ...pool, beside, idleTimeoutMs: 0 };
 }
 
 /** Adds a rollout of new tasks, and makes sure that pods of the first image are running when it begins. */
-export function withRelease(pool: PoolSwarm): PoolSwarm {
+export function withNewTasksRollout(pool: PoolSwarmConfig): PoolSwarmConfig {
   const minReplicas = Math.max(1, pool.minReplicas);
   const maxReplicas = Math.max(minReplicas, pool.maxReplicas);
-  return { ...pool, minReplicas, maxReplicas, releasesAtMs: 1_000 + 2 * pool.startMs };
+  return { ...pool, minReplicas, maxReplicas, rolloutAtMs: 1_000 + 2 * pool.startMs };
 }

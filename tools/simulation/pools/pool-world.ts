@@ -11,23 +11,23 @@ import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts
 import type { TermPorts } from '#operator/term-ports.ts';
 import type { WorkerFleet } from '../actors/worker-fleet.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import type { Link } from '../kernel/link.ts';
 import { KnownSlots, type SlotRange } from '../oracle/known-slots.ts';
-import type { KeyJudge } from '../oracle/key-judge.ts';
-import { LimitJudge } from '../oracle/limit-judge.ts';
-import { PoolJudge } from '../oracle/pool-judge.ts';
-import { PreferenceJudge } from '../oracle/preference-judge.ts';
-import { UnreadJudge } from '../oracle/unread-judge.ts';
+import type { KeyedQueueChecker } from '../oracle/key-judge.ts';
+import { QueueLimitChecker } from '../oracle/limit-judge.ts';
+import { PoolChecker } from '../oracle/pool-judge.ts';
+import { PreferenceChecker } from '../oracle/preference-judge.ts';
+import { StaleStatusChecker } from '../oracle/unread-judge.ts';
 import { Violation } from '../oracle/violation.ts';
-import { WeightJudge } from '../oracle/weight-judge.ts';
-import { lateQueueMs, usualQueue } from '../queues.ts';
+import { WeightChecker } from '../oracle/weight-judge.ts';
+import { lateQueueMs, defaultQueueName } from '../queues.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
-import type { Surroundings } from '../surroundings.ts';
+import type { WorldContext } from '../surroundings.ts';
 import { SimulatedCluster } from './cluster.ts';
 import {
-  besideName,
-  homelessName,
+  secondPoolName,
+  unschedulablePoolName,
   poolCreation,
   poolName,
   poolEdit,
@@ -35,7 +35,7 @@ import {
   queueEdit,
 } from './pool-objects.ts';
 import type { PoolBroker, PoolPorts } from './pool-ports.ts';
-import type { PoolSwarm } from './pool-swarm.ts';
+import type { PoolSwarmConfig } from './pool-swarm.ts';
 import type { QueueLimits } from './queue-limits.ts';
 import { queuesOf } from './queue-weights.ts';
 
@@ -47,7 +47,7 @@ const rolloutFraction = 0.4;
  * of `callsUnderWay` calls is added to that.
  */
 const slotsKnownForMs = 450;
-const callsUnderWay = 10;
+const callsInFlight = 10;
 
 interface DeploymentObject extends KubeObject {
   readonly spec: { readonly replicas: number };
@@ -55,93 +55,93 @@ interface DeploymentObject extends KubeObject {
 }
 
 /** Wraps the reader of queue depths, to plant a bug. */
-export type ReaderPlant = (read: DepthReader) => DepthReader;
+export type DepthReaderWrapper = (read: DepthReader) => DepthReader;
 
 interface PoolParts {
   readonly fleet: WorkerFleet;
-  readonly plant: ReaderPlant;
+  readonly plant: DepthReaderWrapper;
   /** Undefined in a world without a keyed queue. */
-  readonly keys: KeyJudge | undefined;
+  readonly keys: KeyedQueueChecker | undefined;
 }
 
 export class PoolWorld implements PoolPorts {
-  readonly judge: PoolJudge;
+  readonly checker: PoolChecker;
   readonly cluster: SimulatedCluster;
   /** Manages a second pool whose pods never run. */
-  readonly #homeless: SimulatedCluster | undefined;
+  readonly #unschedulable: SimulatedCluster | undefined;
   /** Manages a second pool that serves the same queue. */
-  readonly #beside: SimulatedCluster | undefined;
-  readonly #preference: PreferenceJudge;
-  readonly #world: Surroundings;
-  readonly #swarm: PoolSwarm;
-  readonly #chance: Chance;
-  readonly #images: Chance;
+  readonly #secondCluster: SimulatedCluster | undefined;
+  readonly #preference: PreferenceChecker;
+  readonly #world: WorldContext;
+  readonly #swarm: PoolSwarmConfig;
+  readonly #chance: SeededRandom;
+  readonly #images: SeededRandom;
   readonly #author = new Actor('author');
-  readonly #plant: ReaderPlant;
+  readonly #wrapReader: DepthReaderWrapper;
   readonly #slots = new KnownSlots();
   readonly #ready = new Map<string, number>();
   /** The checker of each queue's limits. */
-  readonly #limits: ReadonlyMap<string, LimitJudge>;
+  readonly #limits: ReadonlyMap<string, QueueLimitChecker>;
   readonly #weights: ReadonlyMap<string, number>;
-  readonly #keys: KeyJudge | undefined;
+  readonly #keys: KeyedQueueChecker | undefined;
   #editsLeft: number;
 
-  constructor(world: Surroundings, swarm: PoolSwarm, { fleet, plant, keys }: PoolParts) {
+  constructor(world: WorldContext, swarm: PoolSwarmConfig, { fleet, plant, keys }: PoolParts) {
     this.#world = world;
     this.#swarm = swarm;
     this.#chance = world.chance.split('pool');
     this.#images = world.chance.split('images');
-    this.#plant = plant;
+    this.#wrapReader = plant;
     this.#editsLeft = swarm.edits;
     this.#weights = queuesOf(swarm);
-    this.#limits = new Map([...this.#weights.keys()].map((queue) => [queue, new LimitJudge(world, queue)]));
+    this.#limits = new Map([...this.#weights.keys()].map((queue) => [queue, new QueueLimitChecker(world, queue)]));
     this.#keys = keys;
-    if (keys !== undefined) keys.limits = this.#limits.get(usualQueue);
-    this.judge = new PoolJudge(world, swarm, this.#limits);
-    const options = { world, swarm, fleet, judge: this.judge };
+    if (keys !== undefined) keys.limits = this.#limits.get(defaultQueueName);
+    this.checker = new PoolChecker(world, swarm, this.#limits);
+    const options = { world, swarm, fleet, judge: this.checker };
     this.cluster = new SimulatedCluster(options);
-    const isHomeless = world.faults.strike('PoolHomeless', homelessName) !== undefined;
-    this.#homeless = isHomeless ? new SimulatedCluster({ ...options, name: homelessName, isHomeless }) : undefined;
-    const isAlone = isHomeless || swarm.beside === undefined;
-    this.#beside = isAlone ? undefined : new SimulatedCluster({ ...options, name: besideName });
-    const second = swarm.beside === 'Before' ? poolName : besideName;
-    this.#preference = new PreferenceJudge(world, { swarm, judge: this.judge, second: isAlone ? '' : second });
+    const isUnschedulable = world.faults.maybeInject('PoolHomeless', unschedulablePoolName) !== undefined;
+    this.#unschedulable = isUnschedulable ? new SimulatedCluster({ ...options, name: unschedulablePoolName, isUnschedulable }) : undefined;
+    const isAlone = isUnschedulable || swarm.beside === undefined;
+    this.#secondCluster = isAlone ? undefined : new SimulatedCluster({ ...options, name: secondPoolName });
+    const second = swarm.beside === 'Before' ? poolName : secondPoolName;
+    this.#preference = new PreferenceChecker(world, { swarm, judge: this.checker, second: isAlone ? '' : second });
   }
 
   /** Creates the objects, and connects the checkers to all changes of them. */
   begin(connection: string): void {
     const { api, oracle } = this.#world;
     const { onChanged } = api;
-    const weights = new WeightJudge(this.#world, this.#weights, () => this.#areLimitsKnown);
+    const weights = new WeightChecker(this.#world, this.#weights, () => this.#areLimitsKnown);
     oracle.onPoll = () => weights.onPoll();
     oracle.onClaimed = (podUid, queue, isMerged) => {
-      if (!isMerged) this.#limits.get(queue)?.claimed();
-      weights.claimed(queue);
-      if (this.cluster.hasPod(podUid)) this.judge.claimed();
+      if (!isMerged) this.#limits.get(queue)?.onClaimed();
+      weights.onClaimed(queue);
+      if (this.cluster.hasPod(podUid)) this.checker.onClaimed();
     };
     api.onChanged = (type, object, before) => {
       onChanged(type, object, before);
       if (object.kind === 'Deployment') this.#clusterOf(object).wake();
       if (object.kind === 'Pod') this.#podChanged(type, object);
-      if (object.metadata.name === homelessName) return;
+      if (object.metadata.name === unschedulablePoolName) return;
       if (object.kind === 'Deployment') this.#deploymentChanged(object as DeploymentObject);
-      if (object.metadata.name === besideName) return;
+      if (object.metadata.name === secondPoolName) return;
       if (object.kind === 'TaskQueue')
-        this.#limits.get(object.metadata.name)?.changed((object as { readonly spec: QueueLimits }).spec);
-      this.judge.changed(type, object);
+        this.#limits.get(object.metadata.name)?.onQueueWritten((object as { readonly spec: QueueLimits }).spec);
+      this.checker.onObjectChanged(type, object);
     };
-    if (this.#homeless !== undefined) this.#handle(poolCreation({ ...this.#swarm, minReplicas: 0 }, homelessName));
-    if (this.#beside !== undefined) {
+    if (this.#unschedulable !== undefined) this.#handle(poolCreation({ ...this.#swarm, minReplicas: 0 }, unschedulablePoolName));
+    if (this.#secondCluster !== undefined) {
       const preference = this.#swarm.beside === 'Before' ? 20 : 5;
-      this.#handle(poolCreation({ ...this.#swarm, minReplicas: 0 }, besideName, preference));
+      this.#handle(poolCreation({ ...this.#swarm, minReplicas: 0 }, secondPoolName, preference));
     }
-    this.#handle(poolCreation(this.#swarm, poolName, this.#beside === undefined ? 0 : 10));
+    this.#handle(poolCreation(this.#swarm, poolName, this.#secondCluster === undefined ? 0 : 10));
     this.#createQueues(connection);
     for (let i = 0; i < this.#swarm.edits; i += 1) this.#editLater();
-    if (this.#swarm.releasesAtMs !== undefined) this.#releaseAt(this.#swarm.releasesAtMs);
+    if (this.#swarm.rolloutAtMs !== undefined) this.#rollOutAt(this.#swarm.rolloutAtMs);
     this.#pause();
-    const { judge } = this;
-    new UnreadJudge(this.#world, { lastReadAtMs: () => judge.lastReadAtMs, shown: () => judge.shown }).begin();
+    const { checker: judge } = this;
+    new StaleStatusChecker(this.#world, { lastReadAtMs: () => judge.lastReadAtMs, shown: () => judge.shown }).begin();
   }
 
   /** Creates the queues, in some worlds late, and schedules the edits of the default queue's limits. */
@@ -151,7 +151,7 @@ export class PoolWorld implements PoolPorts {
     const createdAtMs = swarm.queueComesLate ? lateQueueMs : 0;
     timeline.at(createdAtMs, this.#author, 'creates the queue', () => {
       for (const [queue, weight] of this.#weights) {
-        const limits = queue === usualQueue ? first?.limits : undefined;
+        const limits = queue === defaultQueueName ? first?.limits : undefined;
         this.#handle(queueCreation(queue, connection, { ...limits, ...(weight === 1 ? {} : { weight }) }));
       }
     });
@@ -165,12 +165,12 @@ export class PoolWorld implements PoolPorts {
   }
 
   #clusterOf({ metadata }: KubeObject): SimulatedCluster {
-    const other = metadata.name === homelessName ? this.#homeless : undefined;
-    return (metadata.name === besideName ? this.#beside : other) ?? this.cluster;
+    const other = metadata.name === unschedulablePoolName ? this.#unschedulable : undefined;
+    return (metadata.name === secondPoolName ? this.#secondCluster : other) ?? this.cluster;
   }
 
   #podChanged(type: string, object: KubeObject): void {
-    for (const cluster of [this.cluster, this.#homeless, this.#beside]) {
+    for (const cluster of [this.cluster, this.#unschedulable, this.#secondCluster]) {
       if (type === 'DELETED') cluster?.deleted(object.metadata.uid ?? '');
       else cluster?.changed(object);
     }
@@ -180,7 +180,7 @@ export class PoolWorld implements PoolPorts {
     this.#ready.set(metadata.name, status?.readyReplicas ?? 0);
     const ready = [...this.#ready.values()].reduce((sum, count) => sum + count, 0);
     this.#slots.recordReady(this.#world.timeline.nowMs, ready * this.#swarm.concurrency);
-    this.#preference.changed(metadata.name, spec.replicas);
+    this.#preference.onDeploymentWritten(metadata.name, spec.replicas);
   }
 
   /**
@@ -188,16 +188,16 @@ export class PoolWorld implements PoolPorts {
    */
   knowledgeOf(queue: string): { readonly slots: SlotRange; readonly handedBack: number } {
     const { timeline, swarm, broker } = this.#world;
-    const ageMs = slotsKnownForMs + callsUnderWay * swarm.latencyMs;
-    const handedBack = broker.data.broker.handedBackWithin(queue, ageMs);
+    const ageMs = slotsKnownForMs + callsInFlight * swarm.latencyMs;
+    const handedBack = broker.data.broker.countRequeuedWithin(queue, ageMs);
     return { slots: this.#slots.since(timeline.nowMs - ageMs), handedBack };
   }
 
   get isSettled(): boolean {
     const leading = this.#world.operators.filter(({ isLeading }) => isLeading);
     const isAuthorDone = this.#editsLeft === 0 && leading.length === 1;
-    const isLeft = this.#beside?.pods.some(({ exists, hasEnded }) => exists && !hasEnded) ?? false;
-    return isAuthorDone && !isLeft && this.#areLimitsKnown && this.judge.isSettled(this.cluster.pods);
+    const hasSecondPoolPods = this.#secondCluster?.pods.some(({ exists, hasEnded }) => exists && !hasEnded) ?? false;
+    return isAuthorDone && !hasSecondPoolPods && this.#areLimitsKnown && this.checker.isSettled(this.cluster.pods);
   }
 
   /** Whether workers read the current limits and weights of the queues. */
@@ -208,7 +208,7 @@ export class PoolWorld implements PoolPorts {
   /** The violation to report if the pool does not settle. */
   get unsettled(): Violation {
     if (!this.#areLimitsKnown) return new Violation('P27', 'workers never read the limits that a queue has');
-    return new Violation('P8', `the pool does not come to rest: ${this.judge.describe(this.cluster.pods)}`);
+    return new Violation('P8', `the pool does not come to rest: ${this.checker.describe(this.cluster.pods)}`);
   }
 
   termPorts(client: Actor, linkTo: (server: FakeRedis) => Link): Pick<TermPorts, 'readDepths' | 'pollIntervalMs'> {
@@ -217,7 +217,7 @@ export class PoolWorld implements PoolPorts {
     const toHome = broker === home ? toBroker : linkTo(home);
     return {
       pollIntervalMs: this.#swarm.pollIntervalMs,
-      readDepths: this.#plant((_, question) => this.#read(question, { client, toBroker, toHome })),
+      readDepths: this.#wrapReader((_, request) => this.#read(request, { client, toBroker, toHome })),
     };
   }
 
@@ -227,7 +227,7 @@ export class PoolWorld implements PoolPorts {
       records: {
       hasLease: (incarnation) =>
         toBroker.call('look for a lease', () =>
-          [this.cluster, this.#beside].some((each) => each?.hasLease(incarnation) === true),
+          [this.cluster, this.#secondCluster].some((each) => each?.hasLease(incarnation) === true),
         ),
       // No decision depends on the cause of a death.
       recordContainerEnds: () => Promise.resolve(),
@@ -240,7 +240,7 @@ export class PoolWorld implements PoolPorts {
         ),
       cordon: (podUids, forMs) =>
         toBroker.call('rest', () => broker.change(({ broker: queues }) => queues.cordon(podUids, forMs))),
-      resume: (podUids) => toBroker.call('resume', () => broker.change(({ broker: queues }) => queues.resume(podUids))),
+      uncordon: (podUids) => toBroker.call('resume', () => broker.change(({ broker: queues }) => queues.uncordon(podUids))),
       setRules: (rules) =>
         toBroker.call('set rules', () => broker.change(({ broker: queues }) => queues.setRules(rules))),
       storeTaskLocations: (answers) =>
@@ -252,22 +252,22 @@ export class PoolWorld implements PoolPorts {
         toBroker.call('take back', () => broker.change(({ broker: queues }) => queues.requeueFromUnresponsive(podUid))),
       maintainKeyQueues: (queue) =>
         toBroker.call('tend lines', () => {
-          const lines = broker.change(({ broker: queues }) => queues.tend(queue));
+          const lines = broker.change(({ broker: queues }) => queues.maintain(queue));
           return { ...lines?.reading(SOON_MS), hasWorkLeft: false };
         }),
     };
   }
 
   async #read(
-    question: DepthRequest,
+    request: DepthRequest,
     { client, toBroker, toHome }: { client: Actor; toBroker: Link; toHome: Link },
   ): Promise<DepthReading> {
     const [{ maxByKey, ...depths }, held] = await Promise.all([
-      toBroker.call('read depths', () => this.#depths(question, client)),
-      question.held === undefined ? toHome.call('read the ledger', () => this.#backlogCounts()) : question.held,
+      toBroker.call('read depths', () => this.#depths(request, client)),
+      request.held === undefined ? toHome.call('read the ledger', () => this.#backlogCounts()) : request.held,
     ]);
-    const reading = { ...depths, held: new Map(question.queues.map((queue) => [queue, held.get(queue) ?? 0])) };
-    this.judge.read(client, reading, maxByKey?.(held.get(usualQueue) ?? 0));
+    const reading = { ...depths, held: new Map(request.queues.map((queue) => [queue, held.get(queue) ?? 0])) };
+    this.checker.read(client, reading, maxByKey?.(held.get(defaultQueueName) ?? 0));
     const reportedSlots = reading.leases.reduce((sum, { slots }) => sum + slots, 0);
     this.#slots.recordReported(this.#world.timeline.nowMs, reportedSlots);
     return reading;
@@ -275,18 +275,18 @@ export class PoolWorld implements PoolPorts {
 
   async #depths({ queues, podUids }: DepthRequest, client: Actor) {
     const { faults, broker } = this.#world;
-    if (faults.strike('DepthsRefused', client.name) !== undefined) throw new Error('OOM command not allowed');
-    const isUnknown = faults.strike('TakenUnknown', client.name) !== undefined;
+    if (faults.maybeInject('DepthsRefused', client.name) !== undefined) throw new Error('OOM command not allowed');
+    const isUnknown = faults.maybeInject('TakenUnknown', client.name) !== undefined;
     const waiting = new Map(queues.map((queue) => [queue, broker.data.broker.count(queue)]));
-    const leases = [this.cluster, this.#beside].flatMap((each) => each?.leases(podUids) ?? []);
+    const leases = [this.cluster, this.#secondCluster].flatMap((each) => each?.leases(podUids) ?? []);
     const { broker: memoryBroker } = broker.data;
     const resting = new Map(podUids.map((uid) => [uid, memoryBroker.cordonMsOf(uid)] as const).filter(([, ms]) => ms > 0));
-    const taken = takenOf(await memoryBroker.heldTags());
+    const taken = inFlightCountsOf(await memoryBroker.heldTags());
     const unknown = broker.data.inquiries.asked;
     const rules = memoryBroker.traffic.stored();
     const lines = memoryBroker.depths(SOON_MS);
-    const ofKeys = { lines, linedQueues: new Set(lines.keys()), maxByKey: this.#keys?.maxStartableSoon() };
-    return { waiting, leases, resting, unknown, rules, ...ofKeys, ...(isUnknown ? {} : { taken }) };
+    const keyedDepths = { lines, linedQueues: new Set(lines.keys()), maxByKey: this.#keys?.maxStartableSoon() };
+    return { waiting, leases, resting, unknown, rules, ...keyedDepths, ...(isUnknown ? {} : { taken }) };
   }
 
   #backlogCounts(): ReadonlyMap<string, number> {
@@ -322,7 +322,7 @@ export class PoolWorld implements PoolPorts {
   }
 
   /** Schedules the new image, which is applied together with the Workflows or a little after them. */
-  #releaseAt(atMs: number): void {
+  #rollOutAt(atMs: number): void {
     const lateMs = this.#images.split('release').pick([0, 0, 1_500]);
     this.#editsLeft += 1;
     this.#world.timeline.at(atMs + lateMs, this.#author, 'releases new tasks', () => {
@@ -337,7 +337,7 @@ export class PoolWorld implements PoolPorts {
   }
 }
 
-function takenOf(tags: readonly string[]): readonly InFlightCount[] {
+function inFlightCountsOf(tags: readonly string[]): readonly InFlightCount[] {
   const counts = new Map<string, InFlightCount>();
   for (const { podUid, n, queue } of tags.flatMap((tag) => parseTag(tag) ?? [])) {
     const key = `${podUid}.${n}:${queue}`;

@@ -2,15 +2,15 @@ import { MemoryTraffic } from '#io/brokers/memory/memory-traffic.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { DepthReader } from '#operator/maintenance/depths/depth-reader.ts';
 import type { PlantedBug } from '../planted-bug.ts';
-import type { Swarm } from '../swarm.ts';
-import { replaced } from '../replaced.ts';
+import type { SwarmConfig } from '../swarm.ts';
+import { patchMethod } from '../replaced.ts';
 import type { QueueLimits } from './queue-limits.ts';
 
 /**
  * Planted bugs, which the simulation must detect, in the limits of a TaskQueue (`paused`, `maxInFlight`, `rateLimit`)
  * and in how pools scale for them.
  */
-export const queueBugs: Readonly<Record<string, PlantedBug>> = {
+export const queueLimitBugs: Readonly<Record<string, PlantedBug>> = {
   pauseUnheard: {
     what: 'workers are not told that a queue is paused',
     within: 50,
@@ -32,7 +32,7 @@ export const queueBugs: Readonly<Record<string, PlantedBug>> = {
     within: 50,
     options: {
       ...{ kinds: [], pools: true, swarm: limitedBy({ rateLimit: '1/s' }) },
-      spoil: () => replaced(MemoryTraffic.prototype, 'recordStart', () => () => undefined),
+      spoil: () => patchMethod(MemoryTraffic.prototype, 'recordStart', () => () => undefined),
     },
   },
   podsForThrottled: {
@@ -51,21 +51,21 @@ export const queueBugs: Readonly<Record<string, PlantedBug>> = {
 };
 
 /** Many tasks, enough pods for all of them, and a queue that has these limits for half a minute. */
-function limitedBy(limits: QueueLimits, minReplicas = 4): (drawn: Swarm) => Swarm {
+function limitedBy(limits: QueueLimits, minReplicas = 4): (drawn: SwarmConfig) => SwarmConfig {
   return (drawn) => {
     const steps = [
       { atMs: 0, limits },
       { atMs: 30_000, limits: { maxInFlight: 3 } },
     ];
     const sizing = { concurrency: 2, tasksPerSlot: 1, minReplicas, maxReplicas: 4, edits: 0, pause: undefined };
-    const pool = drawn.pool && { ...drawn.pool, ...sizing, limits: steps, releasesAtMs: undefined };
-    const calm = { deletes: 0, cancels: 0, deadlines: 0, queueComesLate: false };
-    return { ...drawn, ...calm, pool, taskMs: 3_000, size: { ...drawn.size, wide: 8, timers: 0 } };
+    const pool = drawn.pool && { ...drawn.pool, ...sizing, limits: steps, rolloutAtMs: undefined };
+    const undisturbed = { deletes: 0, cancels: 0, deadlines: 0, queueComesLate: false };
+    return { ...drawn, ...undisturbed, pool, taskMs: 3_000, size: { ...drawn.size, wide: 8, timers: 0 } };
   };
 }
 
 function storing(change: (rules: TrafficRules) => TrafficRules): () => void {
-  return replaced(
+  return patchMethod(
     MemoryTraffic.prototype,
     'setRules',
     (setRules) =>
@@ -77,7 +77,7 @@ function storing(change: (rules: TrafficRules) => TrafficRules): () => void {
 
 function storedOnce(): () => void {
   const stored = new Set<string>();
-  return replaced(
+  return patchMethod(
     MemoryTraffic.prototype,
     'setRules',
     (setRules) =>
@@ -89,8 +89,8 @@ function storedOnce(): () => void {
 }
 
 function withoutRules(read: DepthReader): DepthReader {
-  return async (connection, question) => {
-    const reading = await read(connection, question);
+  return async (connection, request) => {
+    const reading = await read(connection, request);
     const rules = [...(reading.rules ?? [])].map(([queue, each]) => [queue, { ...each, text: '0 0 0' }] as const);
     return { ...reading, rules: new Map(rules) };
   };

@@ -1,7 +1,7 @@
 // Draws the random limits of a simulated TaskQueue (`paused`, `maxInFlight`, `rateLimit`), and the times at which the
 // user changes them.
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 
 export type QueueLimits = Pick<TaskQueueSpec, 'paused' | 'maxInFlight' | 'rateLimit' | 'weight' | 'perKey' | 'unique'>;
 
@@ -12,7 +12,7 @@ export interface LimitChange {
 }
 
 /** Draws the initial limits and up to two changes. The last one never pauses the queue. */
-export function drawLimits(chance: Chance): readonly LimitChange[] {
+export function drawLimits(chance: SeededRandom): readonly LimitChange[] {
   const changes = chance.pick([0, 1, 1, 2]);
   const times = Array.from({ length: changes }, () => chance.between(100, chance.pick([2_000, 30_000])));
   return [0, ...times.toSorted((one, other) => one - other)].map((atMs, nth) => {

@@ -1,15 +1,15 @@
 // Configures the simulated worlds in which a pool serves several queues with random weights.
 import type { CanvasSize } from '../canvas/random-canvas.ts';
-import type { Chance } from '../kernel/chance.ts';
-import { furtherQueues, usualQueue } from '../queues.ts';
-import type { PoolSwarm } from './pool-swarm.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
+import { extraQueues, defaultQueueName } from '../queues.ts';
+import type { PoolSwarmConfig } from './pool-swarm.ts';
 
 /** The part of a world's configuration that these functions read. */
-interface Drawn {
+interface BaseConfig {
   readonly workflows: number;
   readonly taskMs: number;
   readonly size: CanvasSize;
-  readonly pool?: PoolSwarm | undefined;
+  readonly pool?: PoolSwarmConfig | undefined;
 }
 
 /** The fraction of the worlds with a pool that have several queues. */
@@ -18,23 +18,23 @@ const weightedFraction = 0.15;
 const wideFraction = 0.6;
 
 /** The queues of a pool and their weights. */
-export function queuesOf({ weights = [1] }: Pick<PoolSwarm, 'weights'>): ReadonlyMap<string, number> {
-  const names = [usualQueue, ...furtherQueues];
+export function queuesOf({ weights = [1] }: Pick<PoolSwarmConfig, 'weights'>): ReadonlyMap<string, number> {
+  const names = [defaultQueueName, ...extraQueues];
   return new Map(weights.map((weight, at) => [names[at] ?? '', weight]));
 }
 
 /** In some worlds, gives the pool several queues, each with the tasks of different Workflows. */
-export function withWeights<World extends Drawn>(chance: Chance, drawn: World): World {
+export function maybeWithWeights<World extends BaseConfig>(chance: SeededRandom, drawn: World): World {
   if (drawn.pool === undefined || !chance.happens(weightedFraction)) return drawn;
   const weights = Array.from({ length: chance.between(2, 3) }, () => chance.pick([1, 1, 2, 5]));
   weights[chance.between(0, weights.length - 1)] = chance.pick([2, 3, 9]);
-  const weighted = weighing(drawn, weights);
+  const weighted = withQueueWeights(drawn, weights);
   if (!chance.happens(wideFraction)) return weighted;
   return { ...weighted, taskMs: chance.pick([20, 300]), size: { ...drawn.size, wide: 40 + chance.between(0, 40) } };
 }
 
 /** Gives the pool of a world queues with these weights. */
-export function weighing<World extends Drawn>(drawn: World, weights: readonly number[]): World {
+export function withQueueWeights<World extends BaseConfig>(drawn: World, weights: readonly number[]): World {
   const pool = drawn.pool && { ...drawn.pool, weights };
   return { ...drawn, pool, workflows: Math.max(drawn.workflows, weights.length) };
 }

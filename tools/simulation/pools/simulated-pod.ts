@@ -19,7 +19,7 @@ export interface PodTemplate {
 }
 
 /** Why a pod has to stop. */
-export type PodEnd =
+export type PodStopReason =
   | 'scaled in'
   | 'replaced by a rollout'
   | 'drained'
@@ -43,11 +43,11 @@ export class SimulatedPod {
   /** Whether its object exists. It may be terminating. */
   exists = true;
   /** Whether the cluster itself deletes its object. */
-  isTaken = false;
+  isDeletedByCluster = false;
   /** When it was asked to stop. */
-  askedAtMs: number | undefined;
+  requestedAtMs: number | undefined;
   /** Why it had to stop, if it was running tasks at that time. */
-  wentBusy: PodEnd | undefined;
+  busyStopReason: PodStopReason | undefined;
   /** Whether its containers have ended permanently. */
   hasEnded = false;
   /** The last lease of its worker, which remains for a while after the worker has died. */
@@ -67,7 +67,7 @@ export class SimulatedPod {
 
   /** Whether it counts among the replicas. */
   get isActive(): boolean {
-    return this.exists && !this.hasEnded && this.askedAtMs === undefined;
+    return this.exists && !this.hasEnded && this.requestedAtMs === undefined;
   }
 
   get isReady(): boolean {
@@ -128,7 +128,7 @@ export class SimulatedPod {
   }
 
   /** The status when the scheduler finds no node for it. */
-  homelessPatch(nowText: string): KubeRequest {
+  unschedulablePatch(nowText: string): KubeRequest {
     const why = { reason: 'Unschedulable', message: '0/3 nodes are available', lastTransitionTime: nowText };
     const conditions = [{ type: 'PodScheduled', status: 'False', ...why }];
     return this.#patch({ status: { phase: 'Pending', conditions } }, 'status');

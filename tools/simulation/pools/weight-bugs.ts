@@ -1,8 +1,8 @@
 import { MemoryTraffic } from '#io/brokers/memory/memory-traffic.ts';
 import type { PlantedBug } from '../planted-bug.ts';
-import type { Swarm } from '../swarm.ts';
-import { replaced } from '../replaced.ts';
-import { weighing } from './queue-weights.ts';
+import type { SwarmConfig } from '../swarm.ts';
+import { patchMethod } from '../replaced.ts';
+import { withQueueWeights } from './queue-weights.ts';
 
 /** Planted bugs, which the simulation must detect, in how workers choose among their queues by `weight`. */
 export const weightBugs: Readonly<Record<string, PlantedBug>> = {
@@ -11,7 +11,7 @@ export const weightBugs: Readonly<Record<string, PlantedBug>> = {
     within: 10,
     options: {
       ...{ kinds: [], pools: true, swarm: withWork([1, 3]) },
-      spoil: () => replaced(MemoryTraffic.prototype, 'inOrder', () => (queues) => queues),
+      spoil: () => patchMethod(MemoryTraffic.prototype, 'inOrder', () => (queues) => queues),
     },
   },
   lightestFirst: {
@@ -20,7 +20,7 @@ export const weightBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       ...{ kinds: [], pools: true, swarm: withWork([3, 1]) },
       spoil: () =>
-        replaced(
+        patchMethod(
           MemoryTraffic.prototype,
           'inOrder',
           (inOrder) =>
@@ -33,12 +33,12 @@ export const weightBugs: Readonly<Record<string, PlantedBug>> = {
 };
 
 /** All queues have work for a long time, and a single pod does it. */
-function withWork(weights: readonly number[]): (drawn: Swarm) => Swarm {
+function withWork(weights: readonly number[]): (drawn: SwarmConfig) => SwarmConfig {
   return (drawn) => {
     const few = { concurrency: 1, minReplicas: 1, maxReplicas: 1, edits: 0, pause: undefined, limits: undefined };
-    const pool = drawn.pool && { ...drawn.pool, ...few, releasesAtMs: undefined };
-    const calm = { deletes: 0, cancels: 0, suspends: 0, deadlines: 0, queueComesLate: false };
+    const pool = drawn.pool && { ...drawn.pool, ...few, rolloutAtMs: undefined };
+    const undisturbed = { deletes: 0, cancels: 0, suspends: 0, deadlines: 0, queueComesLate: false };
     const size = { ...drawn.size, wide: 80, timers: 0, failing: 0 };
-    return weighing({ ...drawn, ...calm, pool, taskMs: 100, size }, weights);
+    return withQueueWeights({ ...drawn, ...undisturbed, pool, taskMs: 100, size }, weights);
   };
 }

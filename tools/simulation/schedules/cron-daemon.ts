@@ -25,7 +25,7 @@ export const clockChangesMs: readonly number[] = Object.values(zones).flatMap(([
   changes.map(([at]) => Date.parse(at)),
 );
 
-export interface ClockFace {
+export interface LocalTime {
   /** Such as 230 for half past two. */
   readonly time: number;
   readonly day: number;
@@ -37,7 +37,7 @@ export interface ModelRule {
   readonly zone: ModelZone;
   /** Whether it runs once across a clock change: it catches up on skipped times, and ignores repeated ones. */
   readonly isOnce: boolean;
-  readonly matches: (face: ClockFace) => boolean;
+  readonly matches: (local: LocalTime) => boolean;
 }
 
 /** The times after `fromMs` at which a daemon would run the rule. Its times must be multiples of five minutes. */
@@ -51,14 +51,14 @@ export function daemonTimes({ zone, isOnce, matches }: ModelRule, fromMs: number
     const clock = clockAt(ms);
     let isDue = false;
     for (let shown = isOnce ? latest + stepMs : clock; shown <= clock; shown += stepMs)
-      isDue ||= matches(faceOf(shown));
+      isDue ||= matches(localTimeOf(shown));
     latest = Math.max(latest, clock);
     if (isDue) times.push(ms);
   }
   return times;
 }
 
-function faceOf(clockMs: number): ClockFace {
+function localTimeOf(clockMs: number): LocalTime {
   const date = new Date(clockMs);
   const time = date.getUTCHours() * 100 + date.getUTCMinutes();
   return { time, day: date.getUTCDate(), month: date.getUTCMonth() + 1, weekday: date.getUTCDay() };

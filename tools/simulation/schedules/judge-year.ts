@@ -4,7 +4,7 @@ import { parseDurationMs } from '#core/base/duration.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import { dayMs, yearEndMs, type YearCase } from './year-cases.ts';
-import type { Span } from './year-fate.ts';
+import type { TimeSpan } from './year-fate.ts';
 
 /** A Workflow that began, as the API server saw it. */
 export interface SeenRun {
@@ -19,7 +19,7 @@ export interface SeenRun {
 export interface YearRecord {
   readonly runs: readonly SeenRun[];
   readonly status: CronWorkflowStatus;
-  readonly outages: readonly Span[];
+  readonly outages: readonly TimeSpan[];
 }
 
 /** Lost responses, lagging watches and retry delays take less than this. */
@@ -27,36 +27,36 @@ const slackMs = 5 * 60_000;
 /** The clock of an operator is skewed by less than this. */
 export const maxSkewMs = 2_000;
 
-const shown = (ms: number): string => new Date(ms).toISOString();
+const formatTime = (ms: number): string => new Date(ms).toISOString();
 
 /** Returns one sentence for each way in which the schedule broke its rule. */
-export function judgeYear(each: YearCase, record: YearRecord): readonly string[] {
+export function checkYear(each: YearCase, record: YearRecord): readonly string[] {
   const runs = record.runs.filter(({ isBackfill }) => !isBackfill);
   const times = each.times();
   const ran = new Set(runs.map(({ timeMs }) => timeMs));
   const unrun = times.filter((ms) => !ran.has(ms));
   const { started, skipped, cursor = '' } = record.status;
   // Only a run that waits for its predecessor may be left at the end.
-  const owed = each.spec.overlap === 'Wait' ? unrun.filter((ms) => ms > Date.parse(cursor)) : [];
-  const lost = unrun.filter((ms) => !owed.includes(ms));
+  const pending = each.spec.overlap === 'Wait' ? unrun.filter((ms) => ms > Date.parse(cursor)) : [];
+  const lost = unrun.filter((ms) => !pending.includes(ms));
   return [
-    ...judgeRuns(each, runs, times),
-    ...lost.filter((ms) => !isExcused(ms, each, { ...record, times })).map((ms) => `${shown(ms)} did not run`),
+    ...checkRuns(each, runs, times),
+    ...lost.filter((ms) => !isExcused(ms, each, { ...record, times })).map((ms) => `${formatTime(ms)} did not run`),
     ...runs
       .filter((run) => isLate(run, each, record))
-      .map((run) => `${shown(run.timeMs)} began at ${shown(run.begunMs)}`),
-    ...(owed.length > 0 && runs.at(-1)?.endedMs !== Infinity ? [`${owed.length} runs wait for nothing`] : []),
+      .map((run) => `${formatTime(run.timeMs)} began at ${formatTime(run.begunMs)}`),
+    ...(pending.length > 0 && runs.at(-1)?.endedMs !== Infinity ? [`${pending.length} runs wait for nothing`] : []),
     ...(started === runs.length ? [] : [`status counts ${started} runs, and there were ${runs.length}`]),
     ...(skipped === lost.length ? [] : [`status counts ${skipped} skipped times, and there were ${lost.length}`]),
-    ...judgeBackfill(each, record),
+    ...checkBackfill(each, record),
   ].map((sentence) => `${each.name}: ${sentence}`);
 }
 
-function judgeRuns({ spec, suspended }: YearCase, runs: readonly SeenRun[], times: readonly number[]): string[] {
+function checkRuns({ spec, suspended }: YearCase, runs: readonly SeenRun[], times: readonly number[]): string[] {
   const inOrder = runs.toSorted((one, other) => one.timeMs - other.timeMs);
   return inOrder.flatMap(({ timeMs, previousMs, begunMs }, at) => {
     const before = inOrder[at - 1];
-    const faults = {
+    const problems = {
       'ran twice': before?.timeMs === timeMs,
       'is no time of the rule': !times.includes(timeMs),
       'began early': begunMs < timeMs - maxSkewMs,
@@ -64,7 +64,7 @@ function judgeRuns({ spec, suspended }: YearCase, runs: readonly SeenRun[], time
       'overlaps the run before': (spec.overlap ?? 'Allow') !== 'Allow' && begunMs < (before?.endedMs ?? 0),
       'ran while suspended': isWithin(timeMs, suspended),
     };
-    return Object.entries(faults).flatMap(([what, isSo]) => (isSo ? [`${shown(timeMs)} ${what}`] : []));
+    return Object.entries(problems).flatMap(([what, isSo]) => (isSo ? [`${formatTime(timeMs)} ${what}`] : []));
   });
 }
 
@@ -73,7 +73,7 @@ function isWithin(ms: number, days: YearCase['suspended']): boolean {
 }
 
 /** The time by which an operator must have seen what was due at `ms`. */
-function seenAtMs(ms: number, outages: readonly Span[]): number {
+function seenAtMs(ms: number, outages: readonly TimeSpan[]): number {
   return outages.reduce(
     (at, { fromMs, untilMs }) => (fromMs <= at ? Math.max(at, untilMs + slackMs) : at),
     ms + slackMs,
@@ -101,14 +101,14 @@ function isLate({ timeMs, begunMs }: SeenRun, { spec }: YearCase, { runs, outage
   return begunMs > (spec.overlap === 'Replace' ? seenAtMs(seenMs, outages) : seenMs);
 }
 
-function judgeBackfill({ backfilled = [], spec }: YearCase, { runs, status }: YearRecord): readonly string[] {
+function checkBackfill({ backfilled = [], spec }: YearCase, { runs, status }: YearRecord): readonly string[] {
   const own = runs.filter(({ isBackfill }) => isBackfill);
   const times = own.map(({ timeMs }) => timeMs).toSorted((one, other) => one - other);
   const concurrent = own.map(({ begunMs }) => own.filter((run) => run.begunMs <= begunMs && run.endedMs > begunMs).length);
   const maxConcurrent = Math.max(0, ...concurrent);
   const isDone = own.every(({ endedMs }) => endedMs < yearEndMs) === (status.backfill?.state !== 'Running');
   return [
-    ...(times.join() === backfilled.join() ? [] : [`the backfill ran ${times.map(shown).join(', ')}`]),
+    ...(times.join() === backfilled.join() ? [] : [`the backfill ran ${times.map(formatTime).join(', ')}`]),
     ...(maxConcurrent === (spec.backfill?.maxRunning ?? 0) ? [] : [`${maxConcurrent} runs of the backfill ran at once`]),
     ...(isDone ? [] : [`the backfill is shown as ${status.backfill?.state ?? ''}`]),
   ];

@@ -4,14 +4,14 @@ import { apiVersion } from '#core/resources/api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { collectionPath, objectPath, resources, type Resource } from '#io/kube/resource.ts';
 import { Actor } from '../kernel/actor.ts';
-import { Chance } from '../kernel/chance.ts';
+import { SeededRandom } from '../kernel/chance.ts';
 import { Faults, type FaultKind } from '../kernel/faults.ts';
 import { epochMs, Timeline } from '../kernel/timeline.ts';
 import { FakeApiServer } from '../servers/fake-api-server.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
-import { judgeYear, maxSkewMs, type SeenRun } from './judge-year.ts';
+import { checkYear, maxSkewMs, type SeenRun } from './judge-year.ts';
 import { dayMs, yearCases, yearEndMs, type YearCase } from './year-cases.ts';
-import { YearFate } from './year-fate.ts';
+import { YearFaults } from './year-fate.ts';
 import { startYearOperator } from './year-operator.ts';
 
 export interface YearResult {
@@ -41,10 +41,10 @@ export async function runScheduleYear(seed: number, cases = yearCases): Promise<
 }
 
 class ScheduleYear {
-  readonly #chance: Chance;
+  readonly #chance: SeededRandom;
   readonly #timeline: Timeline;
   readonly #api: FakeApiServer;
-  readonly #fate: YearFate;
+  readonly #operatorFaults: YearFaults;
   readonly #server = { actor: new Actor('api'), isUp: true, incarnation: 0 };
   readonly #runs: ReadonlyMap<YearCase, SeenRun[]>;
   readonly #running = new Map<string, SeenRun>();
@@ -54,19 +54,19 @@ class ScheduleYear {
 
   constructor(seed: number, cases: readonly YearCase[]) {
     this.#runs = new Map(cases.map((each) => [each, []]));
-    const chance = new Chance(seed, 'year');
+    const chance = new SeededRandom(seed, 'year');
     const timeline = new Timeline({ chance: chance.split('order'), maxEvents: 5_000_000 });
     const faults = new Faults({ seed, strengths, nowMs: () => timeline.nowMs });
     let uids = 0;
     const api = new FakeApiServer({ nowText: () => this.#nowText(), newUid: () => `uid-${seed}-${(uids += 1)}` });
     api.onChanged = (type, object, before) => {
-      if (object.kind === 'Workflow' && type !== 'DELETED') this.#see(object, before);
+      if (object.kind === 'Workflow' && type !== 'DELETED') this.#onWorkflowChanged(object, before);
     };
-    this.#fate = new YearFate(timeline, chance.split('fate'), (client) =>
+    this.#operatorFaults = new YearFaults(timeline, chance.split('fate'), (client) =>
       startYearOperator({
         ...{ timeline, faults, chance, api, client, server: this.#server, latencyMs: 10, lagMs: 20 },
         clockOffsetMs: chance.between(1 - maxSkewMs, maxSkewMs - 1),
-        witness: (_, actor) => this.#fate.meet(actor),
+        witness: (_, actor) => this.#operatorFaults.onCall(actor),
         failed: (error) => this.#errors.add(`an operator failed: ${String(error)}`),
       }),
     );
@@ -82,23 +82,23 @@ class ScheduleYear {
       for (const [at, day] of suspended.entries())
         this.#later(day * dayMs, () => this.#patch(resources.cronWorkflows, name, { spec: { suspend: at === 0 } }));
     }
-    this.#fate.begin();
+    this.#operatorFaults.begin();
     // A little longer, for the runs that are due at the very end of the year.
     await this.#timeline.run(() => false, yearEndMs - epochMs + 240_000);
   }
 
   result(): YearResult {
-    const { outages, struck } = this.#fate;
+    const { outages, counts: struck } = this.#operatorFaults;
     const schedules = this.#api.objects(
       collectionPath(resources.cronWorkflows),
     ) as readonly unknown[] as CronWorkflow[];
     const violations = [...this.#runs].flatMap(([each, runs]) => {
       const { status = {} } = schedules.find(({ metadata }) => metadata.name === each.name) ?? {};
-      return judgeYear(each, { runs, status, outages });
+      return checkYear(each, { runs, status, outages });
     });
-    const left = this.#api.objects(collectionPath(resources.workflows)).filter(({ status }) => status === undefined);
+    const unstarted = this.#api.objects(collectionPath(resources.workflows)).filter(({ status }) => status === undefined);
     return {
-      violations: [...this.#errors, ...violations, ...left.map(({ metadata }) => `${metadata.name} never began`)],
+      violations: [...this.#errors, ...violations, ...unstarted.map(({ metadata }) => `${metadata.name} never began`)],
       runs: [...this.#runs.values()].flat().length,
       skipped: schedules.reduce((sum, { status }) => sum + (status?.skipped ?? 0), 0),
       ...{ doubles: this.#doubles, outages: outages.length, ...struck },
@@ -109,7 +109,7 @@ class ScheduleYear {
    * Stands in for the engine and the workers: a Workflow that has begun ends after a while, or soon after it is
    * cancelled.
    */
-  #see(workflow: StoredObject, before: StoredObject | undefined): void {
+  #onWorkflowChanged(workflow: StoredObject, before: StoredObject | undefined): void {
     const { metadata, spec, status } = workflow;
     const each = yearCases.find(({ name }) => metadata.name.startsWith(`${name}-2`))!;
     if (before === undefined && this.#begunNames.has(metadata.name)) this.#doubles += 1;
@@ -129,13 +129,13 @@ class ScheduleYear {
     this.#later(this.#chance.between(1, each.runsForMs ?? 60_000), () => this.#end(each, workflow, state));
   }
 
-  #end({ isFleeting }: YearCase, { metadata: { name, uid = '' } }: StoredObject, state: string): void {
+  #end({ isDeletedOnEnd }: YearCase, { metadata: { name, uid = '' } }: StoredObject, state: string): void {
     const run = this.#running.get(uid);
     if (run === undefined) return;
     this.#running.delete(uid);
     run.endedMs = this.#nowMs();
     this.#patch(resources.workflows, name, { status: { state, finishedAt: this.#nowText() } });
-    if (isFleeting) this.#api.handle({ method: 'DELETE', path: objectPath(resources.workflows, { namespace, name }) });
+    if (isDeletedOnEnd) this.#api.handle({ method: 'DELETE', path: objectPath(resources.workflows, { namespace, name }) });
   }
 
   #patch(resource: Resource, name: string, patch: object): void {

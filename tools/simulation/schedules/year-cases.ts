@@ -2,7 +2,7 @@
 // clock changes, missed times, overlap policies and backfills.
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
 import { epochMs } from '../kernel/timeline.ts';
-import { daemonTimes, type ClockFace, type ModelZone } from './cron-daemon.ts';
+import { daemonTimes, type LocalTime, type ModelZone } from './cron-daemon.ts';
 
 export const hourMs = 3_600_000;
 export const dayMs = 24 * hourMs;
@@ -16,17 +16,17 @@ export interface YearCase {
   /** The maximum duration of a run. Default: a minute. */
   readonly runsForMs?: number;
   /** Whether each Workflow is deleted when it ends. */
-  readonly isFleeting?: true;
+  readonly isDeletedOnEnd?: true;
   /** The first and last day of the year for which a user suspends it. */
   readonly suspended?: readonly [number, number];
   /** The times of its backfill. */
   readonly backfilled?: readonly number[];
 }
 
-const timesOf = (zone: ModelZone, isOnce: boolean, matches: (face: ClockFace) => boolean) => () =>
+const timesOf = (zone: ModelZone, isOnce: boolean, matches: (local: LocalTime) => boolean) => () =>
   daemonTimes({ zone, isOnce, matches }, epochMs, yearEndMs);
-const once = (zone: ModelZone, matches: (face: ClockFace) => boolean) => timesOf(zone, true, matches);
-const following = (zone: ModelZone, matches: (face: ClockFace) => boolean) => timesOf(zone, false, matches);
+const once = (zone: ModelZone, matches: (local: LocalTime) => boolean) => timesOf(zone, true, matches);
+const following = (zone: ModelZone, matches: (local: LocalTime) => boolean) => timesOf(zone, false, matches);
 
 const interval = (everyHours: number, offsetHours: number) => () =>
   Array.from({ length: 365 * 24 }, (_, hour) => epochMs + (hour + 1) * hourMs).filter(
@@ -49,7 +49,7 @@ export const yearCases: readonly YearCase[] = [
     name: 'half-hourly',
     spec: { cron: ['*/30 2 * mar,oct sun'], ...berlin, ...all },
     times: following('Europe/Berlin', (at) => [200, 230].includes(at.time) && at.month % 7 === 3 && at.weekday === 0),
-    isFleeting: true,
+    isDeletedOnEnd: true,
   },
   {
     name: 'two-lines',
@@ -63,7 +63,7 @@ export const yearCases: readonly YearCase[] = [
     name: 'lord-howe',
     spec: { cron: ['45 1 * * 0', '15 2 * * 0'], timeZone: 'Australia/Lord_Howe', ...all, jitter: '2h' },
     times: once('Australia/Lord_Howe', ({ time, weekday }) => weekday === 0 && (time === 145 || time === 215)),
-    isFleeting: true,
+    isDeletedOnEnd: true,
   },
   {
     name: 'santiago',
@@ -86,7 +86,7 @@ export const yearCases: readonly YearCase[] = [
     runsForMs: 4 * dayMs,
   },
   { name: 'latest', spec: { every: '61h' }, times: interval(61, 0), suspended: [100.3, 120.3] },
-  { name: 'punctual', spec: { ...everyThirdDay, missed: 'None' }, times: interval(72, 7), isFleeting: true },
+  { name: 'punctual', spec: { ...everyThirdDay, missed: 'None' }, times: interval(72, 7), isDeletedOnEnd: true },
   { name: 'skipping', spec: { ...everyThirdDay, overlap: 'Skip' }, times: interval(72, 7), runsForMs: 5 * dayMs },
   { name: 'replacing', spec: { ...everyThirdDay, overlap: 'Replace' }, times: interval(72, 7), runsForMs: 5 * dayMs },
   {

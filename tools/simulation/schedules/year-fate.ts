@@ -1,27 +1,27 @@
 // Injects the faults of a simulated year of CronWorkflows. It kills and freezes the two operators: singly between any
 // two of their calls, and both together for up to four days.
 import { Actor } from '../kernel/actor.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import { epochMs, type Timeline } from '../kernel/timeline.ts';
 import { clockChangesMs } from './cron-daemon.ts';
 import { dayMs, hourMs, yearEndMs } from './year-cases.ts';
 
-export interface Span {
+export interface TimeSpan {
   readonly fromMs: number;
   untilMs: number;
 }
 
-export class YearFate {
+export class YearFaults {
   /** The intervals in which no operator was running. */
-  readonly outages: Span[] = [];
-  readonly struck = { restarts: 0, freezes: 0 };
+  readonly outages: TimeSpan[] = [];
+  readonly counts = { restarts: 0, freezes: 0 };
   readonly #timeline: Timeline;
-  readonly #chance: Chance;
+  readonly #chance: SeededRandom;
   readonly #start: (actor: Actor) => void;
   readonly #self = new Actor('fate');
   readonly #awake = new Set<Actor>();
 
-  constructor(timeline: Timeline, chance: Chance, start: (actor: Actor) => void) {
+  constructor(timeline: Timeline, chance: SeededRandom, start: (actor: Actor) => void) {
     this.#timeline = timeline;
     this.#chance = chance;
     this.#start = start;
@@ -35,18 +35,18 @@ export class YearFate {
     for (const ms of [...anyTime, ...atChanges])
       this.#timeline.at(ms - epochMs, this.#self, 'outage', () => {
         const forMs = chance.between(hourMs, 4 * dayMs);
-        for (const actor of this.#awake) this.#strike(actor, forMs);
+        for (const actor of this.#awake) this.#killOrFreeze(actor, forMs);
       });
   }
 
   /** Called before and after each call of an operator. */
-  meet(actor: Actor): void {
+  onCall(actor: Actor): void {
     const chance = this.#chance;
     if (this.#awake.has(actor) && chance.happens(0.004))
-      this.#strike(actor, chance.pick([5_000, 90_000, hourMs, 30 * hourMs]));
+      this.#killOrFreeze(actor, chance.pick([5_000, 90_000, hourMs, 30 * hourMs]));
   }
 
-  #strike(actor: Actor, forMs: number): void {
+  #killOrFreeze(actor: Actor, forMs: number): void {
     const timeline = this.#timeline;
     const nowMs = epochMs + timeline.nowMs;
     // The year ends without faults, so that every pending run can happen.
@@ -54,12 +54,12 @@ export class YearFate {
     this.#awake.delete(actor);
     if (this.#awake.size === 0) this.outages.push({ fromMs: nowMs, untilMs: Infinity });
     if (this.#chance.happens(0.5)) {
-      this.struck.restarts += 1;
+      this.counts.restarts += 1;
       actor.kill();
       timeline.in(forMs, this.#self, 'restart', () => this.#boot(actor.name));
       return;
     }
-    this.struck.freezes += 1;
+    this.counts.freezes += 1;
     actor.pause();
     timeline.in(forMs, this.#self, 'thaw', () => {
       timeline.resume(actor);

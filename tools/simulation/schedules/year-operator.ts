@@ -33,16 +33,16 @@ export function startYearOperator(options: YearOperatorOptions): void {
   };
   const log: Log = { debug: () => undefined, info: () => undefined, warn: checkLogEntry, error: checkLogEntry };
   const client = Object.assign(linkedKubeClient(options), { watch: (request: KubeRequest) => watch(request, options) });
-  const copyOf = <T extends KubeObject>(resource: Resource) =>
+  const reflectorOf = <T extends KubeObject>(resource: Resource) =>
     new Reflector<T>({ client, scope: { resource }, namespaces: [], log, timers, inactivityMs: 1e11 });
   const reflectors = {
-    cronWorkflows: copyOf<CronWorkflow>(resources.cronWorkflows),
-    workflows: copyOf<Workflow>(resources.workflows),
-    workflowTemplates: copyOf<WorkflowTemplate>(resources.workflowTemplates),
+    cronWorkflows: reflectorOf<CronWorkflow>(resources.cronWorkflows),
+    workflows: reflectorOf<Workflow>(resources.workflows),
+    workflowTemplates: reflectorOf<WorkflowTemplate>(resources.workflowTemplates),
   };
-  const copies = Object.values(reflectors);
-  for (const copy of copies) void copy.run(signal);
-  void Promise.all(copies.map(({ synced }) => synced)).then(() => {
+  const caches = Object.values(reflectors);
+  for (const cache of caches) void cache.run(signal);
+  void Promise.all(caches.map(({ synced }) => synced)).then(() => {
     const clock = timeline.clockOf(actor, clockOffsetMs);
     const events = { recordEvent: () => undefined };
     const setup = createCronWorkflowController({
@@ -56,13 +56,13 @@ export function startYearOperator(options: YearOperatorOptions): void {
     });
     const loop = { concurrency: setup.concurrency, log, signal, timers };
     setup.wire(runController(setup.controller, loop));
-    const beginning = runController(beginner(client, reflectors), loop);
+    const beginning = runController(startingController(client, reflectors), loop);
     reflectors.workflows.subscribe(({ key }) => beginning.enqueue(key));
     onListed(reflectors, (key) => beginning.enqueue(key));
   });
 }
 
-function beginner(client: KubeClient, reflectors: ScheduleDeps['reflectors']): Controller {
+function startingController(client: KubeClient, reflectors: ScheduleDeps['reflectors']): Controller {
   return {
     name: 'workflow',
     reconcile: async (key) => {
@@ -84,7 +84,7 @@ async function* watch(request: KubeRequest, { api, timeline, client, faults, lag
       stop();
       return;
     }
-    const late = faults.strike('WatchLag', client.name);
+    const late = faults.maybeInject('WatchLag', client.name);
     arrivesAtMs = Math.max(
       timeline.nowMs + (late === undefined ? lagMs : faults.size(late, 50, 15_000)),
       arrivesAtMs + 1,

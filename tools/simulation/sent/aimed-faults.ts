@@ -1,9 +1,9 @@
 // Concentrates a few kinds of faults in the seconds in which a Celery client's canvases run. A worker-driven run is so
 // short that faults at random times would rarely hit one.
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import type { FaultKind } from '../kernel/faults.ts';
-import type { Swarm } from '../swarm.ts';
-import { neverMs, type SentSwarm } from './sent-swarm.ts';
+import type { SwarmConfig } from '../swarm.ts';
+import { neverMs, type SentSwarmConfig } from './sent-swarm.ts';
 
 /** The fraction of the worlds with sent canvases that get such faults. */
 export const targetedFraction = 0.4;
@@ -18,27 +18,27 @@ const strengths = {
   MessageRepeated: 0.3,
 } as const satisfies Partial<Record<FaultKind, number>>;
 
-export type AimedKind = keyof typeof strengths;
+export type TargetedFaultKind = keyof typeof strengths;
 
-export function drawAimed(chance: Chance): readonly AimedKind[] {
-  return Array.from({ length: chance.between(1, 3) }, () => chance.pick(Object.keys(strengths) as AimedKind[]));
+export function drawTargetedKinds(chance: SeededRandom): readonly TargetedFaultKind[] {
+  return Array.from({ length: chance.between(1, 3) }, () => chance.pick(Object.keys(strengths) as TargetedFaultKind[]));
 }
 
 /** Replaces all faults of a world by these. */
-export function withAimedFaults(drawn: Swarm, kinds: readonly AimedKind[]): Swarm {
+export function withTargetedFaults(drawn: SwarmConfig, kinds: readonly TargetedFaultKind[]): SwarmConfig {
   return {
     ...drawn,
     strengths: new Map(kinds.map((kind) => [kind, strengths[kind]])),
-    ...{ disastersFromMs: 700, faultsEndMs: 6_000, taskMs: 300, operators: 2 },
+    ...{ scheduledFaultsFromMs: 700, faultsEndMs: 6_000, taskMs: 300, operators: 2 },
   };
 }
 
 /** Options for worlds in which workers drive four canvases under these faults. */
-export function drivenWorlds(kinds: readonly AimedKind[], change: Partial<SentSwarm> = {}) {
+export function drivenWorlds(kinds: readonly TargetedFaultKind[], change: Partial<SentSwarmConfig> = {}) {
   const driven = { canvases: 4, workflowAfterMs: neverMs, maxRunning: undefined, hasOldWorkers: false, ...change };
   return {
     canvasesSent: true,
     kinds: [],
-    swarm: (drawn: Swarm) => withAimedFaults({ ...drawn, isCelery: false, sent: { ...drawn.sent!, ...driven } }, kinds),
+    swarm: (drawn: SwarmConfig) => withTargetedFaults({ ...drawn, isCelery: false, sent: { ...drawn.sent!, ...driven } }, kinds),
   };
 }

@@ -2,7 +2,7 @@ import { CanvasRunRegistry } from '#operator/sent-canvases/canvas-runs/canvas-ru
 import { RunningTimes } from '#operator/sent-canvases/canvas-runs/running-times.ts';
 import { ClientIdResults } from '#operator/engine/client-ids/client-id-results.ts';
 import type { PlantedBug } from '../planted-bug.ts';
-import { replaced } from '../replaced.ts';
+import { patchMethod } from '../replaced.ts';
 import { drivenWorlds } from './aimed-faults.ts';
 
 /**
@@ -21,7 +21,7 @@ export const canvasBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       canvasesSent: true,
       kinds: [],
-      spoil: () => replaced(RunningTimes.prototype, 'sample', () => (runs) => [...runs]),
+      spoil: () => patchMethod(RunningTimes.prototype, 'sample', () => (runs) => [...runs]),
     },
   },
   givenIdsStayOpen: {
@@ -29,13 +29,13 @@ export const canvasBugs: Readonly<Record<string, PlantedBug>> = {
     within: 20,
     options: {
       ...drivenWorlds([], { clientIds: 1, cancels: 1 }),
-      spoil: () => replaced(ClientIdResults.prototype, 'store', () => () => Promise.resolve(true)),
+      spoil: () => patchMethod(ClientIdResults.prototype, 'store', () => () => Promise.resolve(true)),
     },
   },
 };
 
 function removedBeforeStored(): () => void {
-  return replaced(
+  return patchMethod(
     CanvasRunRegistry.prototype,
     'add',
     (add) =>

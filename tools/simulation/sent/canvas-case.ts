@@ -4,7 +4,7 @@ import type { Publisher } from '../servers/fake-redis.ts';
 import type { SentCanvas } from './sent-canvas.ts';
 
 /** What is planned for a canvas after it is sent: a failure, and the user's requests. */
-export interface CanvasFate {
+export interface CanvasScenario {
   /** The task that fails until the user retries the run. */
   readonly failing: string | undefined;
   readonly isRetried: boolean;
@@ -13,7 +13,7 @@ export interface CanvasFate {
 }
 
 /** A message of a task, as it reached its queue. */
-export interface Pushed {
+export interface PublishedMessage {
   readonly task: string;
   /** The task id in the message. */
   readonly id: string;
@@ -29,7 +29,7 @@ export interface Pushed {
 }
 
 /** An execution of a task's body that ran to its end. */
-export interface Executed {
+export interface CompletedExecution {
   readonly task: string;
   readonly hasSucceeded: boolean;
   /** Whether Redis had the result of an earlier execution. */
@@ -40,11 +40,11 @@ export interface Executed {
 export class CanvasCase {
   readonly id: string;
   readonly canvas: SentCanvas;
-  readonly fate: CanvasFate;
-  readonly pushed: Pushed[] = [];
+  readonly fate: CanvasScenario;
+  readonly pushed: PublishedMessage[] = [];
   /** The last result that Redis published, as a waiting client receives it, by the canvas's id and by client ids. */
   readonly heard = new Map<string, string>();
-  readonly executed: Executed[] = [];
+  readonly executed: CompletedExecution[] = [];
   /** The user's requests that were accepted. Each is made once. */
   readonly asked = new Set<'Workflow' | 'Cancel' | 'Retry'>();
   /** Virtual time. */
@@ -64,7 +64,7 @@ export class CanvasCase {
   /** The number of writes at the API server: of its Workflow, and of Events about it. */
   writes = 0;
 
-  constructor(id: string, canvas: SentCanvas, fate: CanvasFate) {
+  constructor(id: string, canvas: SentCanvas, fate: CanvasScenario) {
     this.id = id;
     this.canvas = canvas;
     this.fate = fate;
@@ -86,7 +86,7 @@ export class CanvasCase {
     return header.length > 1 ? [...needs, ...header] : needs;
   }
 
-  executionsOf(task: string): readonly Executed[] {
+  executionsOf(task: string): readonly CompletedExecution[] {
     return this.executed.filter((each) => each.task === task);
   }
 

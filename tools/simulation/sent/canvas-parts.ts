@@ -32,7 +32,7 @@ export function linkedCanvases(redis: FakeRedis, link: Link, tasks: readonly str
   };
 }
 
-const changing = /^(write|trim|ask|remove|add|poll|freeze|defer|finish|request|set)/;
+const writingMethods = /^(write|trim|ask|remove|add|poll|freeze|defer|finish|request|set)/;
 
 /** The store of CanvasRuns and of the records of worker-driven runs. It forwards every method of both. */
 export function linkedCanvasRunStore(redis: FakeRedis, link: Link): CanvasRunStore {
@@ -41,7 +41,7 @@ export function linkedCanvasRunStore(redis: FakeRedis, link: Link): CanvasRunSto
     const call = (method: string, args: unknown[]): Promise<unknown> => {
       const operate = (data: RedisData): unknown =>
         (storeIn(data) as Record<string, (...args: unknown[]) => unknown>)[method]!(...args);
-      return changing.test(method)
+      return writingMethods.test(method)
         ? link.call(`${method} objectless`, () => redis.change(operate))
         : link.call('read objectless', () => operate(redis.data));
     };

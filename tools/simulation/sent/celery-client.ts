@@ -7,15 +7,15 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import type { CanvasRunRequest } from '#io/canvas-runs/run-queries.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import { canvasQueue } from '../queues.ts';
-import { namespace, type Surroundings } from '../surroundings.ts';
+import { namespace, type WorldContext } from '../surroundings.ts';
 import { CanvasCase } from './canvas-case.ts';
-import { CanvasJudge } from '../oracle/canvas-judge.ts';
+import { SentCanvasChecker } from '../oracle/canvas-judge.ts';
 import { sendDirectly } from './direct-sending.ts';
-import { drawSentCanvas, uuidBy } from './sent-canvas.ts';
-import type { SentSwarm } from './sent-swarm.ts';
-import type { WrittenCanvas } from './written-canvases.ts';
+import { drawSentCanvas, drawUuid } from './sent-canvas.ts';
+import type { SentSwarmConfig } from './sent-swarm.ts';
+import type { FixedCanvas } from './written-canvases.ts';
 
 const changes: Readonly<Record<CanvasRunRequest, object>> = {
   Workflow: {},
@@ -24,28 +24,28 @@ const changes: Readonly<Record<CanvasRunRequest, object>> = {
 };
 
 /** How long to wait before repeating a request that found no run, or a send that failed. */
-const againMs = 700;
+const retryDelayMs = 700;
 
 export class CeleryClient {
-  readonly judge: CanvasJudge;
+  readonly checker: SentCanvasChecker;
   readonly #actor = new Actor('client');
-  readonly #world: Surroundings;
-  readonly #sent: SentSwarm;
-  readonly #chance: Chance;
+  readonly #world: WorldContext;
+  readonly #sent: SentSwarmConfig;
+  readonly #chance: SeededRandom;
 
-  constructor(world: Surroundings, sent: SentSwarm) {
+  constructor(world: WorldContext, sent: SentSwarmConfig) {
     this.#world = world;
     this.#sent = sent;
     this.#chance = world.chance.split('client');
     const cases =
       sent.written?.map((each) => this.#caseOf(each)) ??
       Array.from({ length: sent.canvases }, (_, nth) => this.#draw(`c${nth}`));
-    this.judge = new CanvasJudge(world, sent, cases);
+    this.checker = new SentCanvasChecker(world, sent, cases);
   }
 
   begin(): void {
-    this.judge.begin();
-    for (const each of this.judge.cases)
+    this.checker.begin();
+    for (const each of this.checker.cases)
       this.#world.timeline.in(
         this.#chance.between(1, this.#sent.isBurst ? 50 : 2_000),
         this.#actor,
@@ -54,8 +54,8 @@ export class CeleryClient {
       );
   }
 
-  #caseOf({ canvas, failing }: WrittenCanvas): CanvasCase {
-    return new CanvasCase(uuidBy(this.#chance), canvas, {
+  #caseOf({ canvas, failing }: FixedCanvas): CanvasCase {
+    return new CanvasCase(drawUuid(this.#chance), canvas, {
       failing,
       isRetried: false,
       isCancelled: false,
@@ -69,7 +69,7 @@ export class CeleryClient {
     const isCancelled = chance.happens(cancels);
     const canvas = drawSentCanvas(chance, {
       name,
-      givesIds: chance.happens(clientIds),
+      hasClientTaskIds: chance.happens(clientIds),
       isEndless: isCancelled,
       isWide: isBurst && !isCancelled,
       retries,
@@ -78,7 +78,7 @@ export class CeleryClient {
     const steps = canvas.tasks.filter(({ handler }) => handler === undefined);
     const failing = !isCancelled && chance.happens(failures) ? chance.pick(steps).task : undefined;
     const isRetried = failing !== undefined && chance.happens(0.6);
-    return new CanvasCase(uuidBy(chance), canvas, {
+    return new CanvasCase(drawUuid(chance), canvas, {
       failing,
       isRetried,
       isCancelled,
@@ -101,24 +101,24 @@ export class CeleryClient {
     const sender = { world: this.#world, client: this.#actor, chance };
     if (!chance.happens(this.#sent.direct) || !(await sendDirectly(draft, sender))) await this.#enqueue(draft);
     const soonMs = (): number => this.#chance.next() * (swarm.taskMs * 6 + 1_500);
-    if (fate.isCancelled) this.#askLater(sent, 'Cancel', soonMs());
-    if (fate.isPromoted) this.#askLater(sent, 'Workflow', soonMs());
-    if (fate.isRetried) this.#askLater(sent, 'Retry', soonMs());
+    if (fate.isCancelled) this.#requestLater(sent, 'Cancel', soonMs());
+    if (fate.isPromoted) this.#requestLater(sent, 'Workflow', soonMs());
+    if (fate.isRetried) this.#requestLater(sent, 'Retry', soonMs());
   }
 
   async #enqueue(draft: TaskMessageDraft): Promise<void> {
     const { broker, timeline } = this.#world;
-    const isAway = (): boolean => !broker.isUp || broker.refused !== undefined;
-    while (isAway())
-      await new Promise<void>((resolve) => void timeline.in(againMs, this.#actor, 'sends again', resolve));
+    const isUnavailable = (): boolean => !broker.isUp || broker.refused !== undefined;
+    while (isUnavailable())
+      await new Promise<void>((resolve) => void timeline.in(retryDelayMs, this.#actor, 'sends again', resolve));
     broker.change(({ canvases }) => canvases.push(encodeTaskMessage(draft)));
   }
 
-  #askLater(sent: CanvasCase, request: CanvasRunRequest, afterMs: number): void {
+  #requestLater(sent: CanvasCase, request: CanvasRunRequest, afterMs: number): void {
     this.#world.timeline.in(afterMs, this.#actor, `asks ${request} of ${sent.name}`, () => {
-      void this.#ask(sent, request).then((isAccepted) => {
+      void this.#request(sent, request).then((isAccepted) => {
         if (isAccepted) sent.asked.add(request);
-        else if (!this.judge.isAbandoned(sent)) this.#askLater(sent, request, againMs);
+        else if (!this.checker.isAbandoned(sent)) this.#requestLater(sent, request, retryDelayMs);
       });
     });
   }
@@ -127,17 +127,17 @@ export class CeleryClient {
    * Like the dashboard, it tries the run in Redis before the Workflow. Only a run that the engine has ended as failed
    * is retried.
    */
-  async #ask({ name }: CanvasCase, request: CanvasRunRequest): Promise<boolean> {
+  async #request({ name }: CanvasCase, request: CanvasRunRequest): Promise<boolean> {
     const { home, api, apiServer } = this.#world;
     if (!home.isUp || home.refused !== undefined || !apiServer.isUp) return false;
-    const mayAsk = ({ status }: Workflow): boolean => request !== 'Retry' || status?.state === 'Failed';
+    const mayRequest = ({ status }: Workflow): boolean => request !== 'Retry' || status?.state === 'Failed';
     if (home.data.objectless.data.records.entries.has(name))
       return request !== 'Retry' && home.change(({ objectless }) => objectless.records.request(name, request));
     const inRedis = await home.data.objectless.read(name);
-    if (inRedis !== undefined) return mayAsk(inRedis) && home.change(({ objectless }) => objectless.ask(name, request));
+    if (inRedis !== undefined) return mayRequest(inRedis) && home.change(({ objectless }) => objectless.requestChange(name, request));
     const path = objectPath(resources.workflows, { namespace, name });
     const found = api.handle({ method: 'GET', path });
-    if (found.status !== 200 || !mayAsk(JSON.parse(found.body) as Workflow)) return false;
+    if (found.status !== 200 || !mayRequest(JSON.parse(found.body) as Workflow)) return false;
     const body = JSON.stringify({ spec: changes[request] });
     return api.handle({ method: 'PATCH', path, body, contentType: 'application/merge-patch+json' }).status === 200;
   }

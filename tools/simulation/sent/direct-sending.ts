@@ -5,13 +5,13 @@ import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { DirectPlanner } from '#core/sent-canvases/direct-run.ts';
 import { canvasRunUidOf, workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import type { Actor } from '../kernel/actor.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import { Link } from '../kernel/link.ts';
 import { canvasQueue } from '../queues.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
-import { failures, publishAs } from '../servers/redis-ports.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { uuidBy } from './sent-canvas.ts';
+import { linkErrors, publishAs } from '../servers/redis-ports.ts';
+import type { WorldContext } from '../surroundings.ts';
+import { drawUuid } from './sent-canvas.ts';
 
 /**
  * Resolves to false if the canvas has to go to the operator. A failed publish simulates a client that dies after it has
@@ -19,13 +19,13 @@ import { uuidBy } from './sent-canvas.ts';
  */
 export async function sendDirectly(
   draft: TaskMessageDraft,
-  { world, client, chance }: { readonly world: Surroundings; readonly client: Actor; readonly chance: Chance },
+  { world, client, chance }: { readonly world: WorldContext; readonly client: Actor; readonly chance: SeededRandom },
 ): Promise<boolean> {
   const { home, broker, timeline, faults, swarm } = world;
   const stored = home.data.objectless.data.records.rules.get(canvasQueue);
   if (stored === undefined) return false;
   const planner = new DirectPlanner({ ...stored.rule, prefix: '', indexPrefix: '' }, stored.routes);
-  const newId = (): string => uuidBy(chance);
+  const newId = (): string => drawUuid(chance);
   const uid = canvasRunUidOf(stored.rule.uidTag, newId());
   const run = planner.plan(draft, { uid, servesHighestFirst: false, nowMs: home.clockMs, newId, origin: 'client' });
   if (run === undefined) return false;
@@ -33,7 +33,7 @@ export async function sendDirectly(
   const reusedIds = meta.steps.flatMap(({ id }) => id ?? []);
   const record = { name: workflowNameOf(draft.id), meta, message: encodeTaskMessage(draft), reusedIds, chords };
   const linkTo = (server: FakeRedis): Link =>
-    new Link({ timeline, faults, chance, client, server, latencyMs: swarm.latencyMs, failure: failures.broker });
+    new Link({ timeline, faults, chance, client, server, latencyMs: swarm.latencyMs, failure: linkErrors.broker });
   const verdict = await linkTo(home)
     .call('add record', () => home.change(({ objectless }) => objectless.records.add(record, canvasQueue)))
     .catch(() => undefined);

@@ -3,18 +3,18 @@
 import type { Workflow } from '#core/resources/workflow.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { RunAudit } from '#operator/sent-canvases/run-audit.ts';
-import { calmSwarm } from '../exhaustive.ts';
+import { faultFreeConfig } from '../exhaustive.ts';
 import { Actor } from '../kernel/actor.ts';
-import { usualQueue } from '../queues.ts';
-import { replaced } from '../replaced.ts';
+import { defaultQueueName } from '../queues.ts';
+import { patchMethod } from '../replaced.ts';
 import { runSeed, type SeedOptions } from '../seed-run.ts';
 import { namespace } from '../surroundings.ts';
-import type { Swarm } from '../swarm.ts';
+import type { SwarmConfig } from '../swarm.ts';
 import type { World } from '../world.ts';
-import { neverMs, type SentSwarm } from './sent-swarm.ts';
-import { writtenCanvas, type Writing } from './written-canvases.ts';
+import { neverMs, type SentSwarmConfig } from './sent-swarm.ts';
+import { fixedCanvas, type FixedCanvasOptions } from './written-canvases.ts';
 
-export interface Setting extends Writing, Partial<Pick<Swarm, 'isElsewhere' | 'reportsStarted'>> {
+export interface TakeoverSetting extends FixedCanvasOptions, Partial<Pick<SwarmConfig, 'isElsewhere' | 'reportsStarted'>> {
   /** `Client` sends directly. The operator starts the canvases of the others. */
   readonly sender: 'Client' | 'SendTask' | 'ArpeggioCelery';
 }
@@ -27,7 +27,7 @@ const crashes = {
 };
 
 /** With `NoOperator`, nothing is taken over: the operator dies, and stays down for `OPERATOR_AWAY_MS`. */
-export type Fault =
+export type TakeoverFault =
   | 'None'
   | 'WorkersDie'
   | 'WorkersStall'
@@ -39,13 +39,13 @@ export type Fault =
 export const OPERATOR_AWAY_MS = 20_000;
 const STALL_MS = 10_000;
 
-export interface Forcing {
-  readonly fault: Fault;
+export interface ForcedTakeover {
+  readonly fault: TakeoverFault;
   /** An index into the `points` of the result. */
   readonly at: number;
 }
 
-export interface Course {
+export interface TakeoverResult {
   readonly violation: string | undefined;
   /** The progress of the run after each change, for as long as its record was live. */
   readonly points: readonly string[];
@@ -59,18 +59,18 @@ export interface Course {
   readonly tookMs: number;
 }
 
-export async function courseOf(setting: Setting, forcing?: Forcing): Promise<Course> {
-  const watch = new Watch(forcing);
+export async function runTakeover(setting: TakeoverSetting, forcing?: ForcedTakeover): Promise<TakeoverResult> {
+  const trigger = new TakeoverTrigger(forcing);
   const { violation } = await runSeed(1, {
     ...worldOf(setting, forcing?.fault === 'TwoLeaders' ? 2 : 1),
-    afterEach: (world) => watch.afterEvent(world),
+    afterEach: (world) => trigger.afterEvent(world),
     effects: (when, _client, what, crash) => {
-      if (when === 'After' && watch.diesAfter(what)) crash();
+      if (when === 'After' && trigger.diesAfter(what)) crash();
     },
-    spoil: () => watch.captureAudits(),
+    spoil: () => trigger.captureAudits(),
   });
-  const { home, api, faults, client } = watch.world!;
-  const { name, sentAtMs, endedAtMs } = client!.judge.cases[0]!;
+  const { home, api, faults, client } = trigger.world!;
+  const { name, sentAtMs, endedAtMs } = client!.checker.cases[0]!;
   const { objectless, results } = home.data;
   const [record] = await objectless.records.read([name]);
   const { body } = api.handle({ method: 'GET', path: objectPath(resources.workflows, { namespace, name }) });
@@ -79,20 +79,20 @@ export async function courseOf(setting: Setting, forcing?: Forcing): Promise<Cou
     violation,
     state: record?.owner === 'Finished' ? 'Succeeded' : run.status?.state,
     results: results.texts.size,
-    points: watch.points,
+    points: trigger.points,
     wasTakenOver: objectless.data.records.adopted.size > 0,
-    struck: faults.spells.map(({ kind }) => kind),
+    struck: faults.windows.map(({ kind }) => kind),
     tookMs: endedAtMs - sentAtMs,
   };
 }
 
 function worldOf(
-  { isElsewhere = false, reportsStarted = false, sender, ...writing }: Setting,
+  { isElsewhere = false, reportsStarted = false, sender, ...writing }: TakeoverSetting,
   operators: number,
 ): SeedOptions {
-  const sent: Partial<SentSwarm> = {
+  const sent: Partial<SentSwarmConfig> = {
     canvases: 1,
-    written: [writtenCanvas({ ...writing, ...(sender === 'ArpeggioCelery' && { givesIds: true }) })],
+    written: [fixedCanvas({ ...writing, ...(sender === 'ArpeggioCelery' && { hasClientTaskIds: true }) })],
     workflowAfterMs: neverMs,
     maxRunning: undefined,
     engineFullUntilMs: 0,
@@ -101,7 +101,7 @@ function worldOf(
     direct: Number(sender === 'Client'),
     isBurst: false,
   };
-  const change = { ...calmSwarm, isElsewhere, reportsStarted, operators, workflows: 0 };
+  const change = { ...faultFreeConfig, isElsewhere, reportsStarted, operators, workflows: 0 };
   return {
     kinds: [],
     canvasesSent: true,
@@ -110,21 +110,21 @@ function worldOf(
 }
 
 /** Follows the only run of a world, and forces the takeover at the chosen point. */
-class Watch {
+class TakeoverTrigger {
   readonly points: string[] = [];
   world: World | undefined;
-  readonly #forcing: Forcing | undefined;
+  readonly #forcing: ForcedTakeover | undefined;
   readonly #audits = new Set<RunAudit>();
   #lastMessage: string | undefined;
   #fatalCall: string | undefined;
 
-  constructor(forcing: Forcing | undefined) {
+  constructor(forcing: ForcedTakeover | undefined) {
     this.#forcing = forcing;
   }
 
   captureAudits(): () => void {
     const audits = this.#audits;
-    return replaced(
+    return patchMethod(
       RunAudit.prototype,
       'scan',
       (scan) =>
@@ -145,7 +145,7 @@ class Watch {
   afterEvent(world: World): void {
     if (this.world === undefined) this.#begin(world);
     const { objectless, results } = world.home.data;
-    const { name, pushed, executed } = world.client!.judge.cases[0]!;
+    const { name, pushed, executed } = world.client!.checker.cases[0]!;
     const { record, pin, finished } = objectless.data.records.entries.get(name) ?? {};
     if (record === undefined || (pin ?? finished) !== undefined) return;
     const point = `${pushed.length} sent, ${executed.length} ran, ${record.claims.size} claimed, ${results.texts.size} stored`;
@@ -160,11 +160,11 @@ class Watch {
     if (this.#forcing?.fault !== 'TwoLeaders') return;
     timeline.in(100, new Actor('fate'), 'a second leader', () => {
       faults.record('TwoLeaders!forced');
-      leadership.second(faults.lasts('TwoLeaders!forced', 5_000));
+      leadership.causeTwoLeaders(faults.lasts('TwoLeaders!forced', 5_000));
     });
   }
 
-  #force(fault: Fault, name: string, { broker, timeline, faults, fleet, leadership, operators }: World): void {
+  #force(fault: TakeoverFault, name: string, { broker, timeline, faults, fleet, leadership, operators }: World): void {
     const recordFault = (kind: string, ms = 0): number => {
       faults.record(`${kind}!forced`);
       return faults.lasts(`${kind}!forced`, ms);
@@ -183,8 +183,8 @@ class Watch {
       timeline.in(recordFault('Slow', STALL_MS), new Actor('fate'), 'workers go on', resume);
     } else if (fault === 'Duplicate' && text !== undefined) {
       recordFault('MessageRepeated');
-      broker.change(({ broker: queues }) => void queues.publish([{ queue: usualQueue, priority: 0, text }]));
-      for (const worker of workers) worker.ring();
+      broker.change(({ broker: queues }) => void queues.publish([{ queue: defaultQueueName, priority: 0, text }]));
+      for (const worker of workers) worker.wakeUp();
     }
     this.#fatalCall = crashes[fault as keyof typeof crashes];
     for (const audit of this.#audits) audit.takeOver(name).catch(() => undefined);

@@ -1,6 +1,6 @@
 // Generates canvases in the JSON form in which a Celery client sends them, together with the arguments that each task
 // must get and the value that the canvas must return.
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import { canary } from '../canvas/random-canvas.ts';
 
 /** One call. Its task has a name that is unique in the world, and returns that name with its arguments. */
@@ -29,7 +29,7 @@ export interface SentCanvas {
 export interface SentCanvasOptions {
   /** The prefix of each task's name. */
   readonly name: string;
-  readonly givesIds: boolean;
+  readonly hasClientTaskIds: boolean;
   /** Whether it ends with a task that waits for days, so that only a cancel ends it. */
   readonly isEndless: boolean;
   /** Whether it is a group or a chord of many tasks. */
@@ -40,7 +40,7 @@ export interface SentCanvasOptions {
   readonly handlers: number;
 }
 
-export interface Part extends Pick<SentCanvas, 'text' | 'value'> {
+export interface CanvasPart extends Pick<SentCanvas, 'text' | 'value'> {
   /** The tasks with which it ends. */
   readonly last: readonly string[];
 }
@@ -54,34 +54,34 @@ export function valueOf({ task, args }: Pick<SentTask, 'task' | 'args'>): string
   return `[${[`"${task}"`, ...args].join(',')}]`;
 }
 
-export function uuidBy(chance: Chance): string {
+export function drawUuid(chance: SeededRandom): string {
   const hex = (digits: number): string =>
     Array.from({ length: digits }, () => chance.between(0, 15).toString(16)).join('');
   return `${hex(8)}-${hex(4)}-4${hex(3)}-8${hex(3)}-${hex(12)}`;
 }
 
 /** Generates chains, groups and chords, only in shapes for which Celery and Arpeggio give the same value. */
-export function drawSentCanvas(chance: Chance, options: SentCanvasOptions): SentCanvas {
-  const draft = new Draft(chance, options);
-  const { text, value } = draft.root();
-  return { text, value, tasks: draft.tasks };
+export function drawSentCanvas(chance: SeededRandom, options: SentCanvasOptions): SentCanvas {
+  const generator = new SentCanvasGenerator(chance, options);
+  const { text, value } = generator.root();
+  return { text, value, tasks: generator.tasks };
 }
 
-class Draft {
+class SentCanvasGenerator {
   readonly tasks: SentTask[] = [];
-  readonly #chance: Chance;
+  readonly #chance: SeededRandom;
   readonly #options: SentCanvasOptions;
 
-  constructor(chance: Chance, options: SentCanvasOptions) {
+  constructor(chance: SeededRandom, options: SentCanvasOptions) {
     this.#chance = chance;
     this.#options = options;
   }
 
-  root(): Part {
+  root(): CanvasPart {
     const { isEndless, isWide } = this.#options;
     const kind = isEndless
       ? 'chain'
-      : this.#chance.weighed(
+      : this.#chance.pickWeighted(
           isWide ? { task: 0, chain: 0, group: 1, chord: 2 } : { task: 1, chain: 5, group: 1, chord: 2 },
         );
     if (kind === 'task') return this.#task(undefined);
@@ -90,30 +90,30 @@ class Draft {
     return groupOf(this.#members(undefined));
   }
 
-  #chain(): Part {
+  #chain(): CanvasPart {
     const parts = [this.#task(undefined)];
-    const last = (): Part => parts.at(-1)!;
+    const last = (): CanvasPart => parts.at(-1)!;
     for (let left = this.#chance.between(1, 2); left > 0; left -= 1)
       parts.push(this.#chance.happens(0.25) ? this.#chord(last()) : this.#task(last()));
     if (this.#options.isEndless) parts.push(this.#task(last(), 3 * 86_400));
     return chainOf(parts);
   }
 
-  #chord(input: Part | undefined): Part {
+  #chord(input: CanvasPart | undefined): CanvasPart {
     const header = this.#members(input);
     return chordOf(header, this.#task(header));
   }
 
-  #members(input: Part | undefined): Part {
+  #members(input: CanvasPart | undefined): CanvasPart {
     const length = this.#options.isWide ? this.#chance.between(7, 10) : this.#chance.between(2, 3);
     return listOf(Array.from({ length }, () => this.#task(input)));
   }
 
-  #task(input: Part | undefined, waitSeconds?: number): Part {
+  #task(input: CanvasPart | undefined, waitSeconds?: number): CanvasPart {
     const chance = this.#chance;
     const own = chance.pick(values);
     const task = `${this.#options.name}.t${this.tasks.length}`;
-    const id = this.#options.givesIds ? uuidBy(chance) : undefined;
+    const id = this.#options.hasClientTaskIds ? drawUuid(chance) : undefined;
     const countdownSeconds = waitSeconds ?? (chance.happens(0.1) ? 2 : undefined);
     const retries = this.#options.retries > 0 && chance.happens(this.#options.retries) ? chance.between(1, 2) : 0;
     const args = input === undefined ? [own] : [input.value, own];
@@ -124,7 +124,7 @@ class Draft {
 }
 
 /** Adds a call and its handlers to `tasks`. Its own argument is its last one. */
-export function addTask(tasks: SentTask[], call: SentTask, handlers: readonly HandlerKind[] = []): Part {
+export function addTask(tasks: SentTask[], call: SentTask, handlers: readonly HandlerKind[] = []): CanvasPart {
   const { task, id, args, countdownSeconds } = call;
   const isImmutable = call.handler === 'link_error';
   tasks.push(call);
@@ -138,15 +138,15 @@ export function addTask(tasks: SentTask[], call: SentTask, handlers: readonly Ha
   return { text, value: valueOf(call), last: [task] };
 }
 
-export function chainOf(parts: readonly Part[]): Part {
+export function chainOf(parts: readonly CanvasPart[]): CanvasPart {
   return { ...parts.at(-1)!, text: signature('celery.chain', 'chain', `{"tasks":${listOf(parts).text}}`) };
 }
 
-export function groupOf(members: Part): Part {
+export function groupOf(members: CanvasPart): CanvasPart {
   return { ...members, text: signature('celery.group', 'group', `{"tasks":${members.text}}`) };
 }
 
-export function chordOf(header: Part, body: Part): Part {
+export function chordOf(header: CanvasPart, body: CanvasPart): CanvasPart {
   const kwargs = `{"kwargs":{},"header":${header.text},"body":${body.text}}`;
   return { ...body, text: signature('celery.chord', 'chord', kwargs) };
 }
@@ -155,7 +155,7 @@ function signature(task: string, type: string, kwargs: string): string {
   return `{"task":"${task}","args":[],"kwargs":${kwargs},"options":{},"subtask_type":"${type}","immutable":false}`;
 }
 
-export function listOf(parts: readonly Part[]): Part {
+export function listOf(parts: readonly CanvasPart[]): CanvasPart {
   return {
     text: `[${parts.map(({ text }) => text).join(',')}]`,
     value: `[${parts.map(({ value }) => value).join(',')}]`,

@@ -2,13 +2,13 @@
 // Workflows.
 import { canvasDefaults } from '#core/resources/queue-canvases.ts';
 import { EngineCapacity } from '#operator/sent-canvases/engine-capacity.ts';
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import { epochMs } from '../kernel/timeline.ts';
-import { replaced } from '../replaced.ts';
-import type { WrittenCanvas } from './written-canvases.ts';
+import { patchMethod } from '../replaced.ts';
+import type { FixedCanvas } from './written-canvases.ts';
 
-export interface SentSwarm {
+export interface SentSwarmConfig {
   readonly canvases: number;
   /** `canvases.workflowAfter` of the TaskQueue. If undefined, each canvas gets its Workflow immediately. */
   readonly workflowAfterMs: number | undefined;
@@ -26,7 +26,7 @@ export interface SentSwarm {
   /** The probability that a task raises Celery's Retry. */
   readonly retries: number;
   /** If set, the client sends these instead of random canvases. */
-  readonly written?: readonly WrittenCanvas[];
+  readonly written?: readonly FixedCanvas[];
   /** Whether canvases with client ids come from `arpeggio_celery`. Default: half of them do. */
   readonly asCelery?: boolean;
   /** This and the following fields are probabilities for each canvas. */
@@ -37,7 +37,7 @@ export interface SentSwarm {
   readonly promotions: number;
 }
 
-interface Drawn {
+interface BaseConfig {
   readonly strengths: Map<FaultKind, number>;
   readonly faultsEndMs: number;
 }
@@ -46,10 +46,10 @@ interface Drawn {
 export const neverMs = 24 * 3_600_000;
 
 /** Lowers limits of the product that no world would reach. The function that it returns restores them. */
-export function withLowBounds(sent: SentSwarm | undefined): () => void {
+export function lowerProductLimits(sent: SentSwarmConfig | undefined): () => void {
   const { defaultMaxRunning, engineFullUntilMs = 0 } = sent ?? {};
-  const restoreMaxRunning = replaced(canvasDefaults as { maxRunning: number }, 'maxRunning', (real) => defaultMaxRunning ?? real);
-  const restoreCapacity = replaced(
+  const restoreMaxRunning = patchMethod(canvasDefaults as { maxRunning: number }, 'maxRunning', (real) => defaultMaxRunning ?? real);
+  const restoreCapacity = patchMethod(
     EngineCapacity.prototype,
     'admit',
     (admit) =>
@@ -66,8 +66,8 @@ export function withLowBounds(sent: SentSwarm | undefined): () => void {
 /**
  * Keeps the faults, workers and servers of a world, and replaces the user's Workflows by a Celery client's canvases.
  */
-export function withSentCanvases<Swarm extends Drawn>(chance: Chance, drawn: Swarm): Swarm {
-  const sent: SentSwarm = {
+export function withSentCanvases<Config extends BaseConfig>(chance: SeededRandom, drawn: Config): Config {
+  const sent: SentSwarmConfig = {
     canvases: chance.between(1, 4),
     workflowAfterMs: chance.happens(0.15) ? undefined : chance.pick([1_000, 1_000, 5_000, neverMs, neverMs]),
     maxRunning: chance.pick([1, 100, 100]),

@@ -15,14 +15,14 @@ import { canvasHeader, type ClaimVerdict, type StepClaim } from '#core/sent-canv
 import type { Delivery, Settlement } from '#io/brokers/broker.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
 import { applyEffects, type ApplyEffectsPorts } from '#worker/runtime/apply-effects.ts';
-import type { Performed } from '../actors/run-message.ts';
-import type { WorkerSurroundings } from '../actors/worker-surroundings.ts';
+import type { StoredOutcome } from '../actors/run-message.ts';
+import type { WorkerContext } from '../actors/worker-surroundings.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 import type { RedisData } from '../servers/redis-data.ts';
 import { publishAs } from '../servers/redis-ports.ts';
-import { uuidBy } from './sent-canvas.ts';
+import { drawUuid } from './sent-canvas.ts';
 
 const CLAIMED_CHORD_POLL_MS = 1_000;
 
@@ -41,15 +41,15 @@ export function isDriven({ headers }: TaskMessage): boolean {
 
 export class StepSettler {
   readonly #worker: SettlingWorker;
-  readonly #around: Omit<WorkerSurroundings<unknown>, 'died' | 'thoughtDead'>;
+  readonly #context: Omit<WorkerContext<unknown>, 'died' | 'onDeclaredDead'>;
 
-  constructor(worker: SettlingWorker, around: Omit<WorkerSurroundings<unknown>, 'died' | 'thoughtDead'>) {
-    [this.#worker, this.#around] = [worker, around];
+  constructor(worker: SettlingWorker, context: Omit<WorkerContext<unknown>, 'died' | 'onDeclaredDead'>) {
+    [this.#worker, this.#context] = [worker, context];
   }
 
   /** Reports to the operator that a long task is still running. Call the returned function when it has ended. */
   reportRunning(message: TaskMessage, queue: string): () => void {
-    const { timeline, results: redis } = this.#around;
+    const { timeline, results: redis } = this.#context;
     const [{ actor }, { task, retries }, id] = [this.#worker, message, latestAttemptEventIdOf(stepIdOf(message)) ?? ''];
     const beganAtMs = Math.floor(epochMs + timeline.nowMs);
     const event: AttemptEvent = {
@@ -63,43 +63,43 @@ export class StepSettler {
     };
     const expireIn = (ms: number): (() => void) =>
       timeline.in(ms, redis.actor, 'a note expires', () => redis.change(({ results }) => results.texts.delete(id)));
-    let keep: (() => void) | undefined;
+    let cancelExpiry: (() => void) | undefined;
     const storeEvent = (): void => {
-      keep?.();
-      keep = expireIn(eventTtlMs.Begun);
+      cancelExpiry?.();
+      cancelExpiry = expireIn(eventTtlMs.Begun);
       if (redis.isUp) redis.change(({ results }) => void results.store([{ id, text: JSON.stringify(event) }]));
       stop = timeline.timer(eventTimes.repeatBegunMs, actor, 'notes an attempt', storeEvent);
     };
     let stop = timeline.timer(eventTimes.reportBegunAfterMs, actor, 'notes an attempt', storeEvent);
     return () => {
       stop();
-      keep?.();
-      if (keep !== undefined) expireIn(eventTimes.batchMs);
+      cancelExpiry?.();
+      if (cancelExpiry !== undefined) expireIn(eventTimes.batchMs);
     };
   }
 
   /** Does everything except acknowledge the message. */
-  async settle(delivery: Delivery, message: TaskMessage, performed: Performed): Promise<void> {
-    const { timeline, chance } = this.#around;
+  async settle(delivery: Delivery, message: TaskMessage, performed: StoredOutcome): Promise<void> {
+    const { timeline, chance } = this.#context;
     const [nowMs, origin] = [Math.floor(epochMs + timeline.nowMs), this.#worker.actor.name];
-    const context = { nowMs, origin, newId: () => uuidBy(chance), arityOf: () => undefined };
+    const context = { nowMs, origin, newId: () => drawUuid(chance), arityOf: () => undefined };
     const outcome = outcomeOf(performed);
     const native = settle(message, outcome, context);
     const step = stepEndOf(message, outcome, native, context);
-    const leavings = step === undefined ? native : step.settled(await this.#claim(step.claim));
+    const effects = step === undefined ? native : step.settled(await this.#claim(step.claim));
     const settler = { settle: (settlement: Settlement) => this.#settle(settlement) };
     const ports = { settler, chords: this.#chords() } as unknown as ApplyEffectsPorts;
-    await applyEffects(delivery, message, leavings, { ports, context });
+    await applyEffects(delivery, message, effects, { ports, context });
   }
 
   async #claim(claim: StepClaim): Promise<ClaimVerdict> {
     const verdict = await this.#change('claim step', ({ objectless }) => objectless.records.claim(claim));
-    this.#around.sent?.claimed(verdict);
+    this.#context.sent?.claimed(verdict);
     return verdict;
   }
 
   async #settle({ publications, results: writes }: Settlement): Promise<void> {
-    const [{ broker }, { call, mayDie }] = [this.#around, this.#worker];
+    const [{ broker }, { call, mayDie }] = [this.#context, this.#worker];
     if (publications.length > 0) {
       await mayDie();
       await call(broker, 'publish next', () => publishAs('Worker', broker, publications));
@@ -110,11 +110,11 @@ export class StepSettler {
   }
 
   #chords(): ChordCounter {
-    const { timeline } = this.#around;
+    const { timeline } = this.#context;
     const report: ChordCounter['report'] = async (part) => {
       await this.#worker.mayDie();
-      const answer = await this.#change('report to chord', ({ chords }) => chords.report(part));
-      if (answer !== 'Claimed') return answer === 'Last' ? part.taskId : undefined;
+      const reply = await this.#change('report to chord', ({ chords }) => chords.report(part));
+      if (reply !== 'Claimed') return reply === 'Last' ? part.taskId : undefined;
       await new Promise<void>(
         (resolve) => void timeline.timer(CLAIMED_CHORD_POLL_MS, this.#worker.actor, 'again', resolve),
       );
@@ -130,12 +130,12 @@ export class StepSettler {
   }
 
   #change<T>(what: string, operate: (data: RedisData) => T | Promise<T>): Promise<T> {
-    const { results: redis } = this.#around;
+    const { results: redis } = this.#context;
     return this.#worker.call(redis, what, () => redis.change(operate));
   }
 }
 
-function outcomeOf({ status, text }: Performed): EndOutcome {
+function outcomeOf({ status, text }: StoredOutcome): EndOutcome {
   if (status === 'SUCCESS') return { kind: 'Succeeded', resultText: text as JsonText };
   if (status === 'REVOKED') return { kind: 'Revoked', reason: 'revoked' };
   const fields = entries(text) ?? new Map<string, JsonText>();

@@ -4,7 +4,7 @@ import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { RunInspector } from '#operator/sent-canvases/run-inspector.ts';
 import { MemoryRecordStore } from '../stores/memory-record-store.ts';
 import type { PlantedBug } from '../planted-bug.ts';
-import { replaced } from '../replaced.ts';
+import { patchMethod } from '../replaced.ts';
 import { drivenWorlds } from './aimed-faults.ts';
 
 const promoted = drivenWorlds([], { promotions: 1 });
@@ -36,25 +36,25 @@ export const takeoverBugs: Readonly<Record<string, PlantedBug>> = {
     within: 20,
     options: {
       ...drivenWorlds(['MessageVanishes']),
-      spoil: () => replaced(RunInspector.prototype, 'search', () => () => Promise.resolve()),
+      spoil: () => patchMethod(RunInspector.prototype, 'search', () => () => Promise.resolve()),
     },
   },
 };
 
 function grantedInsteadOf(refusal: 'TakenOver' | 'Duplicate'): () => void {
-  return replaced(
+  return patchMethod(
     store,
     'claim',
     (claim) =>
-      async function (this: MemoryRecordStore, asked) {
-        const verdict = await claim.call(this, asked);
+      async function (this: MemoryRecordStore, request) {
+        const verdict = await claim.call(this, request);
         return verdict === refusal ? 'Granted' : verdict;
       },
   );
 }
 
 function withoutFreeze(): () => void {
-  return replaced(
+  return patchMethod(
     store,
     'freeze',
     () =>

@@ -1,7 +1,7 @@
 // The responses of the simulation's fake Kubernetes API server, and its errors in the form of a `Status` object.
 
 /** An HTTP response. */
-export interface ApiAnswer {
+export interface ApiResponse {
   readonly status: number;
   readonly body: string;
   readonly retryAfter?: string;
@@ -12,15 +12,15 @@ export interface ApiAnswer {
  */
 export class ApiRefusal extends Error {
   override readonly name = 'ApiRefusal';
-  readonly answer: ApiAnswer;
+  readonly answer: ApiResponse;
 
   constructor(status: number, reason: string, message: string) {
     super(message);
-    this.answer = refusal(status, reason, message);
+    this.answer = errorResponse(status, reason, message);
   }
 }
 
-export function refusal(status: number, reason: string, message: string, retryAfter?: string): ApiAnswer {
+export function errorResponse(status: number, reason: string, message: string, retryAfter?: string): ApiResponse {
   const body = JSON.stringify(statusOf(status, reason, message));
   return retryAfter === undefined ? { status, body } : { status, body, retryAfter };
 }
@@ -32,6 +32,6 @@ export function errorLine(status: number, reason: string, message: string): stri
 
 /** Like the real server, it omits an empty reason. */
 function statusOf(code: number, reason: string, message: string): object {
-  const word = reason === '' ? {} : { reason };
-  return { kind: 'Status', apiVersion: 'v1', status: 'Failure', code, ...word, message };
+  const reasonField = reason === '' ? {} : { reason };
+  return { kind: 'Status', apiVersion: 'v1', status: 'Failure', code, ...reasonField, message };
 }

@@ -8,7 +8,7 @@ import type { StoredObject } from './object-rules.ts';
 export type ChangeType = 'ADDED' | 'MODIFIED' | 'DELETED';
 
 /** One write, as watches receive it. */
-export interface Past {
+export interface RecordedWrite {
   readonly version: number;
   readonly at: ApiPath;
   readonly type: ChangeType;
@@ -19,7 +19,7 @@ export interface Past {
 }
 
 /** An open watch. */
-export interface Watching {
+export interface WatchSubscription {
   readonly at: ApiPath;
   readonly labelSelector: string;
   /** Called with each line: an event, or the error that the version has expired. */
@@ -29,27 +29,27 @@ export interface Watching {
 }
 
 export class ApiHistory {
-  readonly #watches = new Set<Watching>();
-  #past: Past[] = [];
+  readonly #watches = new Set<WatchSubscription>();
+  #writes: RecordedWrite[] = [];
   /** A watch cannot start before this version. */
-  #forgotten = 0;
+  #compactedVersion = 0;
 
   /** Records a write, and sends it to all watches. */
-  publish(past: Past): void {
-    this.#past.push(past);
-    for (const watch of [...this.#watches]) send(watch, past);
+  publish(write: RecordedWrite): void {
+    this.#writes.push(write);
+    for (const watch of [...this.#watches]) send(watch, write);
   }
 
   /**
    * Replays the writes after a version, and then sends new ones. Returns a function that ends the watch. An expired
    * version yields a single error line.
    */
-  watch(from: number, watch: Watching): () => void {
-    if (from < this.#forgotten) {
-      watch.listener(errorLine(410, 'Expired', `too old resource version: ${from} (${this.#forgotten})`));
+  watch(from: number, watch: WatchSubscription): () => void {
+    if (from < this.#compactedVersion) {
+      watch.listener(errorLine(410, 'Expired', `too old resource version: ${from} (${this.#compactedVersion})`));
       return () => undefined;
     }
-    for (const past of this.#past) if (past.version > from) send(watch, past);
+    for (const write of this.#writes) if (write.version > from) send(watch, write);
     this.#watches.add(watch);
     return () => void this.#watches.delete(watch);
   }
@@ -66,13 +66,13 @@ export class ApiHistory {
 
   /** Compacts the history up to a version. */
   forget(version: number): void {
-    this.#forgotten = version;
-    this.#past = [];
+    this.#compactedVersion = version;
+    this.#writes = [];
   }
 }
 
 /** An object that starts to match the selector is `ADDED` for the watch, and one that stops matching is `DELETED`. */
-function send({ at, labelSelector, listener }: Watching, { type, object, before, text, at: where }: Past): void {
+function send({ at, labelSelector, listener }: WatchSubscription, { type, object, before, text, at: where }: RecordedWrite): void {
   if (!isWithin(where, at)) return;
   const was = type !== 'ADDED' && isSelected(before?.metadata.labels, labelSelector);
   const is = type !== 'DELETED' && isSelected(object.metadata.labels, labelSelector);

@@ -4,8 +4,8 @@
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { isSameJson } from '#core/base/same-json.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
-import { ApiRefusal, refusal, type ApiAnswer } from './api-answer.ts';
-import { ApiHistory, type ChangeType, type Past, type Watching } from './api-history.ts';
+import { ApiRefusal, errorResponse, type ApiResponse } from './api-answer.ts';
+import { ApiHistory, type ChangeType, type RecordedWrite, type WatchSubscription } from './api-history.ts';
 import { keyAt, parseApiPath, type ApiPath } from './api-place.ts';
 import { isSelected } from './label-selector.ts';
 import { changedObject, checkObject, hasGeneration, newNameOf, type StoredObject } from './object-rules.ts';
@@ -48,28 +48,28 @@ export class FakeApiServer {
     return [...(this.#collections.get(collection)?.values() ?? [])];
   }
 
-  handle(request: KubeRequest): ApiAnswer {
+  handle(request: KubeRequest): ApiResponse {
     try {
       const { body = '' } = request;
       if (body.length > maxRequestBytes) throw new ApiRefusal(413, 'RequestEntityTooLarge', `limit is ${maxRequestBytes}`);
       const at = parseApiPath(request.path);
-      const answer = this.#answer(at, request);
-      return request.accept?.includes('as=PartialObjectMetadata') === true ? this.#metadataAlone(at, answer) : answer;
+      const response = this.#respond(at, request);
+      return request.accept?.includes('as=PartialObjectMetadata') === true ? this.#metadataOnly(at, response) : response;
     } catch (error) {
       if (error instanceof ApiRefusal) return error.answer;
-      if (error instanceof PatchRefused) return refusal(422, 'Invalid', error.message);
-      if (error instanceof SyntaxError) return refusal(400, 'BadRequest', error.message);
+      if (error instanceof PatchRefused) return errorResponse(422, 'Invalid', error.message);
+      if (error instanceof SyntaxError) return errorResponse(400, 'BadRequest', error.message);
       throw error;
     }
   }
 
-  #metadataAlone(at: ApiPath, { status }: ApiAnswer): ApiAnswer {
+  #metadataOnly(at: ApiPath, { status }: ApiResponse): ApiResponse {
     const { metadata } = this.#find(at);
     const object = { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
     return { status, body: stringifyJson(object) };
   }
 
-  #answer(at: ApiPath, request: KubeRequest): ApiAnswer {
+  #respond(at: ApiPath, request: KubeRequest): ApiResponse {
     const { method, query = {}, body = '{}' } = request;
     switch (method) {
       case 'GET':
@@ -89,7 +89,7 @@ export class FakeApiServer {
    * Replays the writes after a version, and then sends new ones. Returns a function that ends the watch. A compacted
    * version yields a single error line.
    */
-  watch(request: Pick<KubeRequest, 'path' | 'query'>, watching: Omit<Watching, 'at' | 'labelSelector'>): () => void {
+  watch(request: Pick<KubeRequest, 'path' | 'query'>, watching: Omit<WatchSubscription, 'at' | 'labelSelector'>): () => void {
     const { resourceVersion = '', labelSelector = '' } = request.query ?? {};
     const watch = { ...watching, at: parseApiPath(request.path), labelSelector: String(labelSelector) };
     return this.#history.watch(Number(resourceVersion), watch);
@@ -116,13 +116,13 @@ export class FakeApiServer {
     this.#history.cut();
   }
 
-  #list(at: ApiPath, query: NonNullable<KubeRequest['query']>): ApiAnswer {
+  #list(at: ApiPath, query: NonNullable<KubeRequest['query']>): ApiResponse {
     const token = String(query['continue'] ?? '');
     const begun = token === '' ? this.#begunList(at, String(query['labelSelector'] ?? '')) : this.#pages.get(token);
-    if (begun === undefined) return refusal(410, 'Expired', 'The provided continue parameter is too old');
+    if (begun === undefined) return errorResponse(410, 'Expired', 'The provided continue parameter is too old');
     const { version, rest } = begun;
     const limit = Number(query['limit'] ?? rest.length);
-    const metadata = { resourceVersion: String(version), ...this.#further(version, rest.slice(limit)) };
+    const metadata = { resourceVersion: String(version), ...this.#continueToken(version, rest.slice(limit)) };
     return { status: 200, body: stringifyJson({ metadata, items: rest.slice(0, limit) }) };
   }
 
@@ -135,18 +135,18 @@ export class FakeApiServer {
   }
 
   /** Later pages come from the snapshot of the first. */
-  #further(version: number, rest: readonly StoredObject[]): { continue?: string } {
+  #continueToken(version: number, rest: readonly StoredObject[]): { continue?: string } {
     if (rest.length === 0) return {};
     const token = `${version}-${rest.length}-${keyOf(rest[0]!)}`;
     this.#pages.set(token, { version, rest });
     return { continue: token };
   }
 
-  #create(at: ApiPath, submitted: StoredObject): ApiAnswer {
+  #create(at: ApiPath, submitted: StoredObject): ApiResponse {
     const { newUid, nowText } = this.#options;
     const name = newNameOf(submitted, at, () => newUid(at.collection).slice(-5));
     const target = { ...at, name };
-    if (this.#known(target) !== undefined) return refusal(409, 'AlreadyExists', `"${name}" already exists`);
+    if (this.#known(target) !== undefined) return errorResponse(409, 'AlreadyExists', `"${name}" already exists`);
     const { status: _status, ...rest } = submitted;
     const counted = hasGeneration(at) ? { generation: 1 } : {};
     const metadata = {
@@ -156,7 +156,7 @@ export class FakeApiServer {
     return { status: 201, body: this.#write(target, { ...rest, metadata }, undefined) };
   }
 
-  #patch(at: ApiPath, { body = '[]', contentType }: KubeRequest): ApiAnswer {
+  #patch(at: ApiPath, { body = '[]', contentType }: KubeRequest): ApiResponse {
     if (contentType === 'application/apply-patch+yaml') return this.#apply(at, parseJson(body) as StoredObject);
     const known = this.#find(at);
     const patch = parseJson(body);
@@ -165,20 +165,20 @@ export class FakeApiServer {
     return this.#change(at, known, wanted as StoredObject);
   }
 
-  #apply(at: ApiPath, stated: StoredObject): ApiAnswer {
+  #apply(at: ApiPath, applied: StoredObject): ApiResponse {
     const known = this.#known(at);
     // A deleted object is created anew, whatever version the request names.
-    const { resourceVersion: _meant, ...metadata } = stated.metadata;
-    const answer =
+    const { resourceVersion: _meant, ...metadata } = applied.metadata;
+    const response =
       known === undefined
-        ? this.#create(at, { ...stated, metadata })
-        : this.#change(at, known, this.#applies.appliedTo(known, stated));
+        ? this.#create(at, { ...applied, metadata })
+        : this.#change(at, known, this.#applies.appliedTo(known, applied));
     const { uid = '' } = this.#find(at).metadata;
-    this.#applies.recordApplied(uid, stated);
-    return answer;
+    this.#applies.recordApplied(uid, applied);
+    return response;
   }
 
-  #replace(at: ApiPath, wanted: StoredObject): ApiAnswer {
+  #replace(at: ApiPath, wanted: StoredObject): ApiResponse {
     const known = this.#known(at);
     const { resourceVersion = '', uid } = wanted.metadata;
     // A request with a UID means exactly that object, even if it no longer exists.
@@ -188,7 +188,7 @@ export class FakeApiServer {
     return this.#change(at, known, { ...wanted, metadata: { ...wanted.metadata, uid: known.metadata.uid ?? '' } });
   }
 
-  #change(at: ApiPath, known: StoredObject, wanted: StoredObject): ApiAnswer {
+  #change(at: ApiPath, known: StoredObject, wanted: StoredObject): ApiResponse {
     const next = changedObject(known, wanted, at);
     if (at.subresource === '') this.#options.admission?.(known, next, at);
     // A write that changes nothing creates no new version and no watch event.
@@ -196,7 +196,7 @@ export class FakeApiServer {
     return { status: 200, body: isSame ? stringifyJson(known) : this.#write(at, next, known) };
   }
 
-  #delete(at: ApiPath, { preconditions = {} }: DeleteOptions): ApiAnswer {
+  #delete(at: ApiPath, { preconditions = {} }: DeleteOptions): ApiResponse {
     const known = this.#find(at);
     const { uid, resourceVersion } = known.metadata;
     const isOther = (preconditions.uid ?? uid) !== uid;
@@ -223,7 +223,7 @@ export class FakeApiServer {
     return text;
   }
 
-  #publish(type: ChangeType, change: Omit<Past, 'type' | 'version'>): void {
+  #publish(type: ChangeType, change: Omit<RecordedWrite, 'type' | 'version'>): void {
     this.onChanged(type, change.object, change.before);
     this.#history.publish({ ...change, type, version: this.#version });
   }

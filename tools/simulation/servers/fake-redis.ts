@@ -1,13 +1,13 @@
 // A simulated Redis server, built on the product's in-memory stores. It can go down, hang, refuse writes, and lose
 // data. It logs every write, so a data loss is simulated by replaying the log up to an earlier time.
-import { RecordRedis } from '../cost/record-redis.ts';
+import { FakeAttemptRedis } from '../cost/record-redis.ts';
 import type { Server } from '../kernel/link.ts';
 import { Actor } from '../kernel/actor.ts';
 import { epochMs, type Timeline } from '../kernel/timeline.ts';
 import { emptyData, type RedisData } from './redis-data.ts';
 
 /** Which data a Redis still has after it was down. */
-export type Remains =
+export type SurvivingData =
   /** Everything: it was stopped and started cleanly. */
   | 'All'
   /** What was on disk. The append-only file is synced once a second. */
@@ -23,13 +23,13 @@ export type Publisher = 'Engine' | 'Starter' | 'Client' | 'Worker';
 type Refused = 'NewWork' | 'Growth' | 'Writes';
 
 /** Calls that change no data. */
-const reading: ReadonlySet<string> = new Set([
+const readOnlyCalls: ReadonlySet<string> = new Set([
   ...['connect', 'ping', 'nowMs', 'read', 'registered', 'revisions', 'read results', 'glance at results'],
   ...['find messages', 'ask', 'revoke', 'read depths', 'read the ledger', 'look for a lease'],
   ...['read canvases', 'read objectless', 'read held ids', 'read past runs', 'read chord'],
 ]);
 /** Calls that a full Redis never refuses: they free memory, or their writes are bounded (`bounded-writes.lua`). */
-const bounded: ReadonlySet<string> = new Set([
+const neverRefusedCalls: ReadonlySet<string> = new Set([
   ...[
     'withdraw',
     'clearOutbox',
@@ -45,7 +45,7 @@ const bounded: ReadonlySet<string> = new Set([
   ...['trim', 'poll', 'finish', 'defer', 'ask', 'request', 'remove'].map((method) => `${method} objectless`),
 ]);
 /** Calls that a full Redis accepts until its reserve is used up (`reserve.lua`). */
-const withinReserve: ReadonlySet<string> = new Set([
+const reserveCalls: ReadonlySet<string> = new Set([
   ...['begin', 'advance', 'restore', 'publish', 'publish again', 'store result', 'store results', 'probe the reserve'],
   ...['publish next', 'expect chord', 'report to chord', 'find in cache'],
   ...['write', 'add', 'freeze'].map((method) => `${method} objectless`),
@@ -59,17 +59,17 @@ interface Operation {
 /** How often writes reach the disk. */
 const syncIntervalMs = 1_000;
 /** How soon after a start a client reconnects and sees the new server. */
-const noticeMs = 20;
+const reconnectMs = 20;
 
 /** Every operation is atomic. In a data loss all keys lose the same final interval, as with an append-only file. */
 export class FakeRedis implements Server {
   readonly actor: Actor;
   /** The data of attempts, costs and trends. This part replies immediately, and loses nothing. */
-  readonly record = new RecordRedis();
+  readonly record = new FakeAttemptRedis();
   /** Called for every message that reaches a queue, except during the replay of the log. */
   onPushed: (message: string, queue: string, by: Publisher) => void = () => undefined;
   onAnnounced: (id: string, text: string) => void = () => undefined;
-  onLost: (remains: Remains) => void = () => undefined;
+  onLost: (surviving: SurvivingData) => void = () => undefined;
   incarnation = 1;
   isUp = true;
   isHanging = false;
@@ -118,10 +118,10 @@ export class FakeRedis implements Server {
   }
 
   refusalOf(what: string): string | undefined {
-    if (this.refused === undefined || reading.has(what)) return undefined;
+    if (this.refused === undefined || readOnlyCalls.has(what)) return undefined;
     if (this.refused === 'Writes') return "READONLY You can't write against a read only replica.";
-    const isTaken = bounded.has(what) || (this.refused === 'NewWork' && withinReserve.has(what));
-    return isTaken ? undefined : "OOM command not allowed when used memory > 'maxmemory'.";
+    const isAccepted = neverRefusedCalls.has(what) || (this.refused === 'NewWork' && reserveCalls.has(what));
+    return isAccepted ? undefined : "OOM command not allowed when used memory > 'maxmemory'.";
   }
 
   /** Goes down immediately, and breaks every connection. `start` decides which data survives. */
@@ -131,23 +131,23 @@ export class FakeRedis implements Server {
   }
 
   /** Comes back up with the surviving data. Returns whether anything was lost. */
-  start(remains: Remains, lagMs = 0): boolean {
-    const sinceMs = this.#lostSince(remains, lagMs);
+  start(surviving: SurvivingData, lagMs = 0): boolean {
+    const sinceMs = this.#lostSince(surviving, lagMs);
     const before = this.#log.length;
     this.#log = this.#log.filter(({ atMs }) => atMs < sinceMs);
     if (this.#log.length < before) this.#replay();
     this.isUp = true;
-    if (this.#log.length < before) this.onLost(remains);
+    if (this.#log.length < before) this.onLost(surviving);
     for (const { client, onStarted } of this.#watchers) {
       if (client.isDead) continue;
-      this.#timeline.in(noticeMs, client, 'sees another server', onStarted);
+      this.#timeline.in(reconnectMs, client, 'sees another server', onStarted);
     }
     return this.#log.length < before;
   }
 
-  #lostSince(remains: Remains, lagMs: number): number {
+  #lostSince(surviving: SurvivingData, lagMs: number): number {
     const { nowMs } = this.#timeline;
-    switch (remains) {
+    switch (surviving) {
       case 'All':
         return Infinity;
       case 'Synced':

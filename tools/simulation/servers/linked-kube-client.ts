@@ -5,7 +5,7 @@ import { errorOfResponse, KubeError } from '#io/kube/kube-error.ts';
 import type { PoolName } from '#io/kube/connection-pools.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import { Link, type LinkOptions } from '../kernel/link.ts';
-import { refusal, type ApiAnswer } from './api-answer.ts';
+import { errorResponse, type ApiResponse } from './api-answer.ts';
 import type { FakeApiServer } from './fake-api-server.ts';
 import { WatchStream } from './watch-stream.ts';
 
@@ -35,18 +35,18 @@ class LinkedKubeClient {
     const { lane = 'calls' } = request;
     const what = `${request.method} ${request.path.replace(/.*\/namespaces\//, '')}`;
     const { api } = this.#options;
-    const calling = this.#within(what, lane, () => this.#disturb(request) ?? api.handle(request));
-    const answer = await unlessAborted(calling, request.signal);
-    if (answer.status < 300) return answer.body;
-    throw errorOfResponse(what, answer.status, answer.body, answer.retryAfter);
+    const calling = this.#callWithTimeout(what, lane, () => this.#injectFault(request) ?? api.handle(request));
+    const response = await unlessAborted(calling, request.signal);
+    if (response.status < 300) return response.body;
+    throw errorOfResponse(what, response.status, response.body, response.retryAfter);
   }
 
   async *watch(request: Omit<KubeRequest, 'method' | 'lane'>): AsyncGenerator<string, void, undefined> {
     const stream = new WatchStream(this.#options, request);
     const opening = this.#link().call('watch', () => {
-      const answer = this.#disturb({ ...request, method: 'GET' });
-      if (answer === undefined && request.signal?.aborted !== true) stream.begin();
-      return answer;
+      const response = this.#injectFault({ ...request, method: 'GET' });
+      if (response === undefined && request.signal?.aborted !== true) stream.begin();
+      return response;
     });
     const refused = await unlessAborted(opening, request.signal);
     if (refused !== undefined) throw errorOfResponse('watch', refused.status, refused.body, refused.retryAfter);
@@ -54,7 +54,7 @@ class LinkedKubeClient {
   }
 
   /** Only calls about the Lease time out here. Other calls may take as long as they need. */
-  async #within<T>(what: string, lane: PoolName, perform: () => T): Promise<T> {
+  async #callWithTimeout<T>(what: string, lane: PoolName, perform: () => T): Promise<T> {
     if (lane !== 'lease') return this.#link().call(what, perform);
     const { timeline, client } = this.#options;
     const { promise, resolve, reject } = Promise.withResolvers<T>();
@@ -78,28 +78,28 @@ class LinkedKubeClient {
   }
 
   /** May answer the request with an error, or make a conflicting write first. */
-  #disturb({ method, path, body, contentType = '' }: KubeRequest): ApiAnswer | undefined {
+  #injectFault({ method, path, body, contentType = '' }: KubeRequest): ApiResponse | undefined {
     const { api, faults, client, timeline } = this.#options;
     const site = client.name;
-    if (faults.strike('ApiFails', site) !== undefined) return refusal(500, 'InternalError', 'etcd is away');
-    const throttled = faults.strike('ApiThrottles', site);
+    if (faults.maybeInject('ApiFails', site) !== undefined) return errorResponse(500, 'InternalError', 'etcd is away');
+    const throttled = faults.maybeInject('ApiThrottles', site);
     if (throttled !== undefined) {
       const seconds = faults.size(throttled, 1, 8);
       faults.lasts(throttled, seconds * 1_000);
-      return refusal(429, 'TooManyRequests', 'too many requests', String(seconds));
+      return errorResponse(429, 'TooManyRequests', 'too many requests', String(seconds));
     }
     if (method !== 'PATCH') return undefined;
-    if (faults.strike('ApiConflict', site) !== undefined) touch(api, path, timeline.nowMs);
+    if (faults.maybeInject('ApiConflict', site) !== undefined) touch(api, path, timeline.nowMs);
     return this.#refuseWrite(path, { body, contentType });
   }
 
   /** May reject a write, as a policy or quota of the cluster would. */
   #refuseWrite(path: string, { body = '', contentType }: { body?: string | undefined; contentType: string }) {
     const { faults, client } = this.#options;
-    const strikes = (kind: FaultKind): boolean => faults.strike(kind, client.name) !== undefined;
-    if (body.includes('/status/result"') && strikes('ApiRefuses')) return refusal(422, 'Invalid', 'not this');
+    const isInjected = (kind: FaultKind): boolean => faults.maybeInject(kind, client.name) !== undefined;
+    if (body.includes('/status/result"') && isInjected('ApiRefuses')) return errorResponse(422, 'Invalid', 'not this');
     const isDeployment = contentType.startsWith('application/apply-patch') && path.includes('/deployments/');
-    return isDeployment && strikes('DeploymentRefused') ? refusal(403, 'Forbidden', 'exceeded quota') : undefined;
+    return isDeployment && isInjected('DeploymentRefused') ? errorResponse(403, 'Forbidden', 'exceeded quota') : undefined;
   }
 }
 

@@ -33,9 +33,9 @@ export function newNameOf(submitted: StoredObject, at: ApiPath, suffix: () => st
   }
   // A parsed object may lack fields that its type declares.
   const own = (name as string | undefined) ?? '';
-  const whole = own === '' && generateName !== undefined ? `${generateName}${suffix()}` : own;
-  if (!namePattern.test(whole)) throw new ApiRefusal(422, 'Invalid', `metadata.name: Invalid value: "${whole}"`);
-  return whole;
+  const fullName = own === '' && generateName !== undefined ? `${generateName}${suffix()}` : own;
+  if (!namePattern.test(fullName)) throw new ApiRefusal(422, 'Invalid', `metadata.name: Invalid value: "${fullName}"`);
+  return fullName;
 }
 
 /** Throws `ApiRefusal` if the object is invalid for its kind. */

@@ -17,9 +17,9 @@ type Json = Record<string, unknown>;
 
 /** Returns the object after all operations. Unchanged parts are shared with the original. */
 export function patched(object: object, operations: readonly PatchOperation[]): object {
-  return operations.reduce<object>((so, operation) => {
+  return operations.reduce<object>((result, operation) => {
     const keys = operation.path.split('/').slice(1);
-    return withChange(so as Json, keys, operation);
+    return withChange(result as Json, keys, operation);
   }, object);
 }
 

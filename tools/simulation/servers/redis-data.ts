@@ -10,11 +10,11 @@ import { MemoryInquiries } from '../stores/memory-inquiries.ts';
 import { MemoryCanvasRunStore } from '../stores/memory-objectless-store.ts';
 import { FakeChords } from './fake-chords.ts';
 import { FakeResults } from './fake-results.ts';
-import { WatchedBroker } from './watched-broker.ts';
+import { RecordingBroker } from './watched-broker.ts';
 
 export interface RedisData {
   readonly runs: MemoryRunStore;
-  readonly broker: WatchedBroker;
+  readonly broker: RecordingBroker;
   readonly results: FakeResults;
   readonly chords: FakeChords;
   readonly cache: MemoryCacheStore;
@@ -29,7 +29,7 @@ export interface RedisData {
 
 /** `pushed` is called for every message that the run store puts into a queue, with the name of that queue. */
 export function emptyData(nowMs: () => number, pushed: (message: string, queue: string) => void): RedisData {
-  const broker = new WatchedBroker(nowMs);
+  const broker = new RecordingBroker(nowMs);
   const push = (destination: Destination, message: string): void => {
     void broker.publish([publicationOf(destination, message)]);
     pushed(message, destination.queue);

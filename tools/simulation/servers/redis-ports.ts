@@ -24,18 +24,18 @@ import { publicationOf } from './redis-data.ts';
 const methods = Object.getOwnPropertyNames(MemoryRunStore.prototype).filter((name) => name !== 'constructor');
 
 /** The methods of the run store that change nothing, apart from `registered`. */
-const reading: ReadonlySet<string> = new Set(['read', 'nowMs', 'revisions']);
+const readOnlyMethods: ReadonlySet<string> = new Set(['read', 'nowMs', 'revisions']);
 
 /** Observes every change of the run store, at the server and at the time at which it is made. */
-export interface StoreWitness {
-  took(shard: number, fence: number, client: string): void;
+export interface RunStoreObserver {
+  onShardTaken(shard: number, fence: number, client: string): void;
   /** Called when an operator has asked for the run of this Workflow, to begin or resume it. */
-  began(uid: string, answer: BeginResponse): void;
+  onBegan(uid: string, answer: BeginResponse): void;
   /** Called when a run has been restored. `after` is the stored run. */
-  restored(run: RunKey, request: RestoreRequest, after: StoredRun | undefined): void;
+  onRestored(run: RunKey, request: RestoreRequest, after: StoredRun | undefined): void;
   /** Called before a change. Returns its sequence number. */
-  advancing(): number;
-  advanced(change: {
+  beforeAdvance(): number;
+  onAdvanced(change: {
     readonly number: number;
     /** The operator that makes it. */
     readonly client: string;
@@ -51,7 +51,7 @@ export interface StoreWitness {
 export function linkedRunStore(
   redis: FakeRedis,
   link: Link,
-  { client, witness }: { readonly client: Actor; readonly witness: StoreWitness },
+  { client, witness }: { readonly client: Actor; readonly witness: RunStoreObserver },
 ): RunStore {
   const perform = (method: string, args: unknown[]): Promise<unknown> => {
     const operate = (data: FakeRedis['data']): Promise<unknown> =>
@@ -59,21 +59,21 @@ export function linkedRunStore(
     // It is called for each shard, and its response shares no memory with the store.
     if (method === 'registered') return redis.data.runs.registered(args[0] as number);
     if (method === 'takeShard') return takeShard(args[0] as number);
-    if (reading.has(method)) return operate(redis.data).then(detached);
-    if (method === 'advance') return witnessed(redis, args as [RunKey, AdvanceRequest], { operate, witness, client });
+    if (readOnlyMethods.has(method)) return operate(redis.data).then(detached);
+    if (method === 'advance') return observedAdvance(redis, args as [RunKey, AdvanceRequest], { operate, witness, client });
     return changed(method, args, redis.change(operate));
   };
   const takeShard = (shard: number): Promise<number> => {
     const taking = redis.change(({ runs }) => runs.takeShard(shard));
-    void taking.then((fence) => witness.took(shard, fence, client.name));
+    void taking.then((fence) => witness.onShardTaken(shard, fence, client.name));
     return taking;
   };
-  const changed = async (method: string, args: unknown[], answering: Promise<unknown>): Promise<unknown> => {
+  const changed = async (method: string, args: unknown[], responding: Promise<unknown>): Promise<unknown> => {
     const holding = method === 'restore' ? redis.data.runs.read(args[0] as RunKey) : undefined;
-    const [answer, after] = await Promise.all([answering, holding]);
+    const [answer, after] = await Promise.all([responding, holding]);
     if (method === 'restore' && (answer as RestoreResponse).ok)
-      witness.restored(...(args as [RunKey, RestoreRequest]), after);
-    if (method === 'begin') witness.began((args[0] as { readonly uid: string }).uid, answer as BeginResponse);
+      witness.onRestored(...(args as [RunKey, RestoreRequest]), after);
+    if (method === 'begin') witness.onBegan((args[0] as { readonly uid: string }).uid, answer as BeginResponse);
     return detached(answer);
   };
   const store: Record<string, unknown> = { watchServer: (onChanged: () => void) => redis.watch(client, onChanged) };
@@ -82,19 +82,19 @@ export function linkedRunStore(
   return store as unknown as RunStore;
 }
 
-async function witnessed(
+async function observedAdvance(
   redis: FakeRedis,
   [run, request]: [RunKey, AdvanceRequest],
-  { operate, witness, client }: { operate: (data: FakeRedis['data']) => unknown; witness: StoreWitness; client: Actor },
+  { operate, witness, client }: { operate: (data: FakeRedis['data']) => unknown; witness: RunStoreObserver; client: Actor },
 ): Promise<unknown> {
   // The store replaces what it changes, so the earlier value stays intact.
   const { runs } = redis.data;
-  const number = witness.advancing();
+  const number = witness.beforeAdvance();
   const held = runs.read(run);
-  const answering = redis.change(operate) as Promise<AdvanceResponse>;
+  const responding = redis.change(operate) as Promise<AdvanceResponse>;
   const holding = runs.read(run);
-  const [before, answer, after] = await Promise.all([held, answering, holding]);
-  witness.advanced({ number, client: client.name, run, request, answer, before, after });
+  const [before, answer, after] = await Promise.all([held, responding, holding]);
+  witness.onAdvanced({ number, client: client.name, run, request, answer, before, after });
   return detached(answer);
 }
 
@@ -130,8 +130,8 @@ export function linkedResults(redis: FakeRedis, link: Link, subscription: Subscr
 export function linkedCache(redis: FakeRedis, link: Link): RunsCache {
   return {
     store: {
-      find: (questions) => link.call('find in cache', () => redis.change(({ cache }) => cache.find(questions))),
-      peek: (questions) => link.call('peek at cache', () => redis.change(({ cache }) => cache.peek(questions))),
+      find: (lookups) => link.call('find in cache', () => redis.change(({ cache }) => cache.find(lookups))),
+      peek: (lookups) => link.call('peek at cache', () => redis.change(({ cache }) => cache.peek(lookups))),
       put: (entries) =>
         link.call('keep in cache', () =>
           redis.refused === undefined
@@ -159,7 +159,7 @@ export function linkedPastRuns(redis: FakeRedis, link: Link): TermPorts['pastRun
 }
 
 /** The workers, as remote control reaches them. */
-export interface AskedWorkers {
+export interface RemoteControlWorkers {
   readonly revoke: (ids: ReadonlySet<string>) => void;
   readonly ask: (ids: ReadonlySet<string>) => TaskHolders;
 }
@@ -168,14 +168,14 @@ export interface AskedWorkers {
 export function linkedRunBroker(
   redis: FakeRedis,
   link: Link,
-  { revoke, ask }: AskedWorkers,
+  { revoke, ask }: RemoteControlWorkers,
   by: Publisher = 'Engine',
 ): RunBroker {
   return {
     find: (queue, ids) => link.call('find messages', () => redis.data.broker.find(queue, ids)),
     withdraw: (queue, ids) => link.call('withdraw', () => redis.change(({ broker }) => broker.withdraw(queue, ids))),
     revoke: (ids) => link.call('revoke', () => revoke(ids)),
-    ask: (ids) => link.call('ask', () => ask(ids)),
+    queryWorkers: (ids) => link.call('ask', () => ask(ids)),
     // Simulated workers do not announce their shutdown.
     subscribeToShutdowns: () => () => undefined,
     publish: (entries) =>
@@ -191,17 +191,17 @@ export function publishAs(by: Publisher, redis: FakeRedis, publications: readonl
   for (const { text, queue } of publications) redis.onPushed(text, queue, by);
 }
 
-export const failures = {
-  runs: shared((why) => new RunStoreUnavailable(why)),
-  results: shared((why) => new ResultStoreUnavailable(why)),
-  broker: shared((why) => new BrokerUnavailable(why)),
+export const linkErrors = {
+  runs: memoized((why) => new RunStoreUnavailable(why)),
+  results: memoized((why) => new ResultStoreUnavailable(why)),
+  broker: memoized((why) => new BrokerUnavailable(why)),
 } as const;
 
 /**
  * Creates only one error for each reason. Calls for all shards fail together, and each new error would capture a stack
  * trace.
  */
-function shared(make: (why: string) => Error): (why: string) => Error {
+function memoized(make: (why: string) => Error): (why: string) => Error {
   const made = new Map<string, Error>();
   return (why) => made.get(why) ?? made.set(why, make(why)).get(why)!;
 }

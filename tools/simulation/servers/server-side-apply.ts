@@ -9,30 +9,30 @@ type Json = Record<string, unknown>;
  */
 export class ServerSideApply {
   /** The last applied configuration of each object, by UID. */
-  readonly #stated = new Map<string, Json>();
+  readonly #lastApplied = new Map<string, Json>();
 
   /** Returns the object after the apply. */
-  appliedTo(known: StoredObject, stated: StoredObject): StoredObject {
-    const before = this.#stated.get(known.metadata.uid ?? '') ?? {};
-    return merged(known, stated, before) as unknown as StoredObject;
+  appliedTo(known: StoredObject, applied: StoredObject): StoredObject {
+    const before = this.#lastApplied.get(known.metadata.uid ?? '') ?? {};
+    return merged(known, applied, before) as unknown as StoredObject;
   }
 
   /** Records the last applied configuration. */
-  recordApplied(uid: string, stated: StoredObject): void {
-    this.#stated.set(uid, stated);
+  recordApplied(uid: string, applied: StoredObject): void {
+    this.#lastApplied.set(uid, applied);
   }
 }
 
-function merged(known: Json, stated: Json, before: Json): Json {
+function merged(known: Json, applied: Json, before: Json): Json {
   const result = { ...known };
   for (const [key, was] of Object.entries(before)) {
-    if (key in stated) continue;
+    if (key in applied) continue;
     const inner = known[key];
-    const left = isMap(was) && isMap(inner) ? merged(inner, {}, was) : {};
-    if (Object.keys(left).length > 0) result[key] = left;
+    const remaining = isMap(was) && isMap(inner) ? merged(inner, {}, was) : {};
+    if (Object.keys(remaining).length > 0) result[key] = remaining;
     else Reflect.deleteProperty(result, key);
   }
-  for (const [key, value] of Object.entries(stated)) {
+  for (const [key, value] of Object.entries(applied)) {
     const inner = known[key];
     const was = before[key];
     result[key] = isMap(value) && isMap(inner) ? merged(inner, value, isMap(was) ? was : {}) : value;

@@ -31,7 +31,7 @@ export class WatchStream {
   readonly #request: Omit<KubeRequest, 'method' | 'lane'>;
   #arrived: string[] = [];
   #arrivesAtMs = 0;
-  #isMute = false;
+  #isSilent = false;
   #failure: unknown;
   #isOver = false;
   #wake: (() => void) | undefined;
@@ -80,9 +80,9 @@ export class WatchStream {
   }
 
   #send(line: string): void {
-    if (this.#isMute || this.#isOver) return;
+    if (this.#isSilent || this.#isOver) return;
     const { faults, client, timeline, lagMs } = this.#options;
-    const late = faults.strike('WatchLag', client.name);
+    const late = faults.maybeInject('WatchLag', client.name);
     const lag = lagMs + (late === undefined ? 0 : faults.duration(late, 50, 15_000));
     this.#arrivesAtMs = Math.max(timeline.nowMs + lag, this.#arrivesAtMs + 0.001);
     timeline.at(this.#arrivesAtMs, client, 'watch line', () => this.#arrive(line));
@@ -91,18 +91,18 @@ export class WatchStream {
   #arrive(line: string): void {
     const { faults, client } = this.#options;
     const site = client.name;
-    if (this.#isMute || this.#isOver || this.#failure !== undefined) return;
-    if (faults.strike('WatchCut', site) !== undefined) {
+    if (this.#isSilent || this.#isOver || this.#failure !== undefined) return;
+    if (faults.maybeInject('WatchCut', site) !== undefined) {
       this.#fail(new KubeError('Unreachable', 'the watch was cut'));
       return;
     }
-    const silent = faults.strike('WatchSilent', site);
+    const silent = faults.maybeInject('WatchSilent', site);
     if (silent !== undefined) {
-      this.#isMute = true;
+      this.#isSilent = true;
       faults.lasts(silent, silenceNoticedMs);
-    } else if (faults.strike('WatchExpired', site) !== undefined) {
-      this.#take(errorLine(410, 'Expired', 'too old resource version'));
-    } else this.#take(line);
+    } else if (faults.maybeInject('WatchExpired', site) !== undefined) {
+      this.#deliver(errorLine(410, 'Expired', 'too old resource version'));
+    } else this.#deliver(line);
   }
 
   #bookmarkLater(): void {
@@ -115,7 +115,7 @@ export class WatchStream {
     timeline.timer(bookmarkIntervalMs, server.actor, 'bookmark', send);
   }
 
-  #take(line: string): void {
+  #deliver(line: string): void {
     this.#arrived.push(line);
     this.#wake?.();
   }

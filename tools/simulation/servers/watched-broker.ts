@@ -7,13 +7,13 @@ import { KeyedMemoryBroker } from '../lines/lined-broker.ts';
  * The broker of a simulated Redis. It extends the in-memory broker to record every message that is published or
  * requeued, for the checkers.
  */
-export class WatchedBroker extends KeyedMemoryBroker {
+export class RecordingBroker extends KeyedMemoryBroker {
   /** All published messages, with their virtual times. */
   readonly published: { readonly text: string; readonly atMs: number }[] = [];
   /** How many times a fault has removed a message. */
   vanished = 0;
   readonly #nowMs: () => number;
-  readonly #handedBack: { readonly queue: string; readonly atMs: number }[] = [];
+  readonly #requeued: { readonly queue: string; readonly atMs: number }[] = [];
 
   constructor(nowMs: () => number) {
     super(nowMs);
@@ -21,9 +21,9 @@ export class WatchedBroker extends KeyedMemoryBroker {
   }
 
   /** How many messages were requeued to a queue in the last `withinMs`. */
-  handedBackWithin(queue: string, withinMs: number): number {
+  countRequeuedWithin(queue: string, withinMs: number): number {
     const sinceMs = this.#nowMs() - withinMs;
-    return this.#handedBack.filter((each) => each.queue === queue && each.atMs >= sinceMs).length;
+    return this.#requeued.filter((each) => each.queue === queue && each.atMs >= sinceMs).length;
   }
 
   /** How many steps of worker-driven runs wait in a queue. */
@@ -55,10 +55,10 @@ export class WatchedBroker extends KeyedMemoryBroker {
 
   #recordingRequeues<T>(requeue: () => T): T {
     const before = this.heldWithTagPrefix('');
-    const answer = requeue();
+    const result = requeue();
     const after = new Set(this.heldWithTagPrefix(''));
     const atMs = this.#nowMs();
-    for (const each of before) if (!after.has(each)) this.#handedBack.push({ queue: each.queue, atMs });
-    return answer;
+    for (const each of before) if (!after.has(each)) this.#requeued.push({ queue: each.queue, atMs });
+    return result;
   }
 }

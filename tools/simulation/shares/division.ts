@@ -1,8 +1,8 @@
 // Draws the configuration of a simulated world in which several operators partition the namespaces among them: when
 // they start, when they are rolled out, and which namespaces exist.
-import type { Chance } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/chance.ts';
 
-export interface Division {
+export interface PartitionConfig {
   /** When each operator starts. The first starts at 0. */
   readonly startsAtMs: readonly number[];
   /** When a rollout replaces the oldest operator. */
@@ -14,19 +14,19 @@ export interface Division {
   readonly busy: readonly string[];
 }
 
-interface Drawn {
+interface BaseConfig {
   readonly taskMs: number;
   readonly faultsEndMs: number;
   readonly pool?: unknown;
 }
 
 /** Keeps the faults, workers and servers of a world, and gives it this number of partitioning operators. */
-export function withDivision<Swarm extends Drawn>(chance: Chance, drawn: Swarm, operators: number): Swarm {
+export function withPartitions<Config extends BaseConfig>(chance: SeededRandom, drawn: Config, operators: number): Config {
   // Log-uniform, like the times of scheduled faults.
   const sometime = (): number => Math.round(5 * (drawn.faultsEndMs / 5) ** chance.next());
   const hasReleased = chance.happens(0.4);
   const fromMs = chance.pick([0, sometime()]);
-  const division: Division = {
+  const division: PartitionConfig = {
     startsAtMs: Array.from({ length: operators }, (_, at) => (at === 0 || chance.happens(0.5) ? 0 : sometime())),
     rolloutsAtMs: Array.from({ length: chance.pick([0, 1, operators]) }, sometime),
     ...(hasReleased ? { released: { fromMs, toMs: fromMs + sometime() } } : {}),

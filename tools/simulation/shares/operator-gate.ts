@@ -9,11 +9,11 @@ import { leaseTimes, runLeaderElection } from '#operator/control/leader-election
 import { runPartitioned } from '#operator/partitions/run-partitioned.ts';
 import { LocalPartition, type WatchCache } from '#operator/partitions/local-partition.ts';
 import { allNamespaces, type Partition } from '#operator/partitions/partition.ts';
-import { ObjectCopy } from '../actors/object-copy.ts';
-import type { Division } from './division.ts';
+import { FakeWatchCache } from '../actors/object-copy.ts';
+import type { PartitionConfig } from './division.ts';
 
 /** What a simulated operator provides to its leader election. */
-export interface GateParts {
+export interface ElectionDeps {
   readonly client: KubeClient;
   readonly log: Log;
   readonly timers: Timers;
@@ -27,9 +27,9 @@ export interface GateParts {
 }
 
 /** Runs the product's leader election until the signal aborts. */
-export type Gate = (parts: GateParts, signal: AbortSignal) => Promise<void>;
+export type Election = (parts: ElectionDeps, signal: AbortSignal) => Promise<void>;
 
-export function plainGate(name: ObjectName, identity: string): Gate {
+export function singleLeaderElection(name: ObjectName, identity: string): Election {
   return ({ client, log, timers, nowMs, planted, lead }, signal) => {
     const { durationSeconds } = leaseTimes;
     const lease = planted(new Lease({ client, name, identity, durationSeconds, nowMs, timers }));
@@ -37,11 +37,11 @@ export function plainGate(name: ObjectName, identity: string): Gate {
   };
 }
 
-export function dividingGate(name: ObjectName, unique: string, { neighbours, busy }: Division): Gate {
+export function partitionedElection(name: ObjectName, unique: string, { neighbours, busy }: PartitionConfig): Election {
   return ({ client, log, timers, nowMs, pod, copies, connected, lead }, signal) => {
-    const ofNeighbours = new ObjectCopy(() => []);
-    for (const namespace of neighbours) ofNeighbours.put({ metadata: { namespace, name: 'queue' } });
-    const share = new LocalPartition([...copies, ofNeighbours], timers);
+    const neighbourCache = new FakeWatchCache(() => []);
+    for (const namespace of neighbours) neighbourCache.put({ metadata: { namespace, name: 'queue' } });
+    const share = new LocalPartition([...copies, neighbourCache], timers);
     const config = { sharedConnections: [], busyNamespaces: busy };
     const options = { lease: { client, name, pod, unique, nowMs }, share, config, log, timers, connected };
     return runPartitioned({ ...options, lead: (term, is) => lead(term, is, share) }, signal);

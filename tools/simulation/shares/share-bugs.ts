@@ -31,9 +31,9 @@ function movingImmediately(): () => void {
 }
 
 function neverSpreading(): () => void {
-  const usual = { ...partitionTimes };
+  const original = { ...partitionTimes };
   Object.assign(partitionTimes, { rebalanceAfterMs: Infinity });
-  return () => Object.assign(partitionTimes, usual);
+  return () => Object.assign(partitionTimes, original);
 }
 
 function freeing(): () => void {

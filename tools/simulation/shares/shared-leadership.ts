@@ -4,9 +4,9 @@ import { partitionTimes } from '#operator/partitions/hold-partition.ts';
 import { LeaseLeadership, leaseName } from '../actors/lease-leadership.ts';
 import type { SimulatedOperator } from '../actors/simulated-operator.ts';
 import { Actor } from '../kernel/actor.ts';
-import { namespace, type Surroundings } from '../surroundings.ts';
-import type { Division } from './division.ts';
-import { dividingGate } from './operator-gate.ts';
+import { namespace, type WorldContext } from '../surroundings.ts';
+import type { PartitionConfig } from './division.ts';
+import { partitionedElection } from './operator-gate.ts';
 
 const releasedName = 'operator-released';
 
@@ -14,9 +14,9 @@ const releasedName = 'operator-released';
 const evenWithinMs = 8_000 + 15_000 + partitionTimes.rebalanceAfterMs;
 
 /** An operator without partitioning holds the Lease as the released versions do. */
-export class SharedLeadership extends LeaseLeadership {
-  readonly #world: Surroundings;
-  readonly #division: Division;
+export class PartitionedLeadership extends LeaseLeadership {
+  readonly #world: WorldContext;
+  readonly #config: PartitionConfig;
   readonly #actor = new Actor('deployment');
   #replicas = 0;
   #pods = 0;
@@ -24,10 +24,10 @@ export class SharedLeadership extends LeaseLeadership {
   #handOvers = 0;
   #isReleasedGone = false;
 
-  constructor(world: Surroundings, division: Division) {
+  constructor(world: WorldContext, config: PartitionConfig) {
     super(world);
     this.#world = world;
-    this.#division = division;
+    this.#config = config;
   }
 
   override get settlesInMs(): number {
@@ -35,7 +35,7 @@ export class SharedLeadership extends LeaseLeadership {
   }
 
   override begin(): void {
-    const { startsAtMs, rolloutsAtMs, released } = this.#division;
+    const { startsAtMs, rolloutsAtMs, released } = this.#config;
     if (released !== undefined) {
       this.#at(released.fromMs, 'a released operator starts', () => this.#world.addOperator(releasedName));
       this.#at(released.toMs, 'the released operator stops', () => this.#stopReleased());
@@ -44,22 +44,22 @@ export class SharedLeadership extends LeaseLeadership {
     for (const atMs of rolloutsAtMs) this.#at(atMs, 'a rollout', () => this.#replaceOldest());
   }
 
-  override joined(operator: SimulatedOperator): void {
+  override onOperatorStarted(operator: SimulatedOperator): void {
     const { name } = operator.actor;
     this.#processes += 1;
-    if (name !== releasedName) operator.contend(dividingGate(leaseName, String(this.#processes), this.#division));
+    if (name !== releasedName) operator.contend(partitionedElection(leaseName, String(this.#processes), this.#config));
     else if (this.#isReleasedGone) this.#stop(operator);
-    else super.joined(operator);
+    else super.onOperatorStarted(operator);
   }
 
-  override began(operator: SimulatedOperator): void {
-    if (operator.isLeading) super.began(operator);
+  override onTermBegan(operator: SimulatedOperator): void {
+    if (operator.isLeading) super.onTermBegan(operator);
     const { operators, oracle } = this.#world;
     // Deleting the Lease also deletes the assignment of namespaces.
-    if (oracle.aftermath.lasts(/^TwoLeaders/)) return;
-    for (const each of [namespace, ...this.#division.neighbours]) {
+    if (oracle.aftermath.isActive(/^TwoLeaders/)) return;
+    for (const each of [namespace, ...this.#config.neighbours]) {
       const names = operators.filter((one) => one.worksIn(each) && one.isCertain).map(({ actor }) => actor.name);
-      oracle.hold('P9', names.length <= 1, () => `${names.join(' and ')} are each certain to lead alone in ${each}`);
+      oracle.assert('P9', names.length <= 1, () => `${names.join(' and ')} are each certain to lead alone in ${each}`);
     }
   }
 
@@ -69,24 +69,24 @@ export class SharedLeadership extends LeaseLeadership {
     if (operator.isLeading) this.#world.faults.record(`OperatorHandsOver!${this.#handOvers}`);
   }
 
-  override calm(): void {
-    super.calm();
+  override stopFaults(): void {
+    super.stopFaults();
     this.#stopReleased();
-    while (this.#replicas < this.#division.startsAtMs.length) this.#scaleUp();
+    while (this.#replicas < this.#config.startsAtMs.length) this.#scaleUp();
     this.#world.timeline.in(evenWithinMs, this.#actor, 'the work is divided', () => this.#checkPartitions());
   }
 
   #checkPartitions(): void {
     const { operators, oracle } = this.#world;
-    const { neighbours, busy } = this.#division;
+    const { neighbours, busy } = this.#config;
     for (const each of neighbours) {
       const { length } = operators.filter((one) => one.worksIn(each));
-      oracle.hold('P9', length === 1, () => `${length} operators work in ${each} long after the last fault`);
+      oracle.assert('P9', length === 1, () => `${length} operators work in ${each} long after the last fault`);
     }
     // The namespace with the runs may or may not count, because an operator may not have seen its objects.
     const sizes = operators.map((one) => neighbours.filter((each) => one.worksIn(each)).length);
     const isEven = busy.length > 0 || Math.max(...sizes) - Math.min(...sizes) <= 2;
-    oracle.hold('P9', isEven, () => `the operators have ${sizes.join(', ')} namespaces long after the last fault`);
+    oracle.assert('P9', isEven, () => `the operators have ${sizes.join(', ')} namespaces long after the last fault`);
   }
 
   #at(atMs: number, what: string, act: () => unknown): void {

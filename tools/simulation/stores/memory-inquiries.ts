@@ -3,7 +3,7 @@
 import type { TaskLocationStatus, TaskLocationReply, UnknownTask } from '#io/brokers/task-locations.ts';
 
 /** How long an inquiry is retained. */
-const ASKED_MS = 30_000;
+const INQUIRY_TTL_MS = 30_000;
 
 export class MemoryInquiries {
   readonly #nowMs: () => number;
@@ -17,7 +17,7 @@ export class MemoryInquiries {
   /** The recent inquiries and their times. */
   get asked(): readonly (UnknownTask & { readonly atMs: number })[] {
     return [...this.#askedAtMs]
-      .filter(([, atMs]) => atMs >= this.#nowMs() - ASKED_MS)
+      .filter(([, atMs]) => atMs >= this.#nowMs() - INQUIRY_TTL_MS)
       .map(([question, atMs]) => {
         const [queue, task, podUid] = JSON.parse(question) as [string, string, string];
         return { queue, task, podUid, atMs };
@@ -25,10 +25,10 @@ export class MemoryInquiries {
   }
 
   ask({ queue, task, podUid }: UnknownTask): TaskLocationStatus {
-    const askedAtMs = this.#nowMs();
-    this.#askedAtMs.set(JSON.stringify([queue, task, podUid]), askedAtMs);
+    const requestedAtMs = this.#nowMs();
+    this.#askedAtMs.set(JSON.stringify([queue, task, podUid]), requestedAtMs);
     const known = this.#answers.get(JSON.stringify([queue, task]));
-    return known === undefined ? { askedAtMs } : { askedAtMs, known };
+    return known === undefined ? { requestedAtMs } : { requestedAtMs, known };
   }
 
   answer(answers: readonly TaskLocationReply[]): void {

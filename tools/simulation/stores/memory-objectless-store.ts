@@ -17,9 +17,9 @@ import {
 } from '#io/canvas-runs/canvas-run-store.ts';
 import { oldestFirst, type CanvasRunRequest, type RunListQuery } from '#io/canvas-runs/run-queries.ts';
 import { headText, parseCanvasRun, specText } from '#io/canvas-runs/canvas-run-codec.ts';
-import { MemoryRecordStore, type RecordSurroundings } from './memory-record-store.ts';
+import { MemoryRecordStore, type RecordStoreContext } from './memory-record-store.ts';
 import { findEntry, removeEntry } from './record-data.ts';
-import { emptyCanvasRunData, type Entry } from './objectless-data.ts';
+import { emptyCanvasRunData, type CanvasRunEntry } from './objectless-data.ts';
 
 /** To simulate a data loss, replace `data`. */
 export class MemoryCanvasRunStore implements CanvasRunStore {
@@ -27,12 +27,12 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
   readonly records: MemoryRecordStore;
 
   /** Only the records of worker-driven runs need the other contents of their Redis. */
-  constructor(around?: Partial<RecordSurroundings>) {
-    this.records = new MemoryRecordStore(this, around);
+  constructor(context?: Partial<RecordStoreContext>) {
+    this.records = new MemoryRecordStore(this, context);
   }
 
   list(runList: CanvasRunList, { after, limit: most }: RunListQuery): Promise<readonly ListedCanvasRun[]> {
-    const older = this.#on(runList).filter((entry) => after === undefined || oldestFirst(entry, after) < 0);
+    const older = this.#entriesIn(runList).filter((entry) => after === undefined || oldestFirst(entry, after) < 0);
     const page = older.toReversed().slice(0, most);
     return Promise.resolve(
       page.flatMap(({ atMs, head }) => [parseCanvasRun(head) ?? []].flat().map((run) => ({ atMs, run }))),
@@ -40,7 +40,7 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
   }
 
   counts(): Promise<Readonly<Record<CanvasRunList, number>>> {
-    const count = (list: CanvasRunList): number => this.#on(list).length;
+    const count = (list: CanvasRunList): number => this.#entriesIn(list).length;
     return Promise.resolve({ Live: count('Live'), Succeeded: count('Succeeded'), Failed: count('Failed') });
   }
 
@@ -49,11 +49,11 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
     return Promise.resolve(entry && parseCanvasRun(entry.head, entry.spec));
   }
 
-  apart(uid: string): Promise<string | undefined> {
+  readOffloadedCanvas(uid: string): Promise<string | undefined> {
     return Promise.resolve(this.data.apart.get(uid));
   }
 
-  ask(name: string, request: CanvasRunRequest): Promise<boolean> {
+  requestChange(name: string, request: CanvasRunRequest): Promise<boolean> {
     const { entries, asked } = this.data;
     if (!entries.has(name)) return Promise.resolve(false);
     asked.delete(`${request} ${name}`);
@@ -62,7 +62,7 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
   }
 
   load(): ReturnType<CanvasRunStore['load']> {
-    const runs = this.#on('Live').flatMap(({ head, spec }) => parseCanvasRun(head, spec) ?? []);
+    const runs = this.#entriesIn('Live').flatMap(({ head, spec }) => parseCanvasRun(head, spec) ?? []);
     return Promise.resolve({ revision: this.data.revision, runs });
   }
 
@@ -71,7 +71,7 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
     if (revision !== from) return Promise.resolve('Outdated');
     this.data.revision = to;
     for (const [name, atMs] of taken) if (atMs < nowMs - recentNameTtlMs) taken.delete(name);
-    const refused = writes.flatMap((write, at) => (this.#make(write, nowMs) ? [] : [at]));
+    const refused = writes.flatMap((write, at) => (this.#applyWrite(write, nowMs) ? [] : [at]));
     for (const name of [...taken.keys()].slice(0, -maxRecentNames)) taken.delete(name);
     return Promise.resolve({ refused });
   }
@@ -81,8 +81,8 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
     const finished = [...records.entries.values()].flatMap(({ record: { name, isOwed }, finished: end }) =>
       end === undefined ? [] : [{ name, isOwed, atMs: end.atMs }],
     );
-    const unpaid = [...entries.values(), ...finished].filter(({ isOwed }) => isOwed === true).sort(oldestFirst);
-    const owed = unpaid.slice(0, promisedBatchSize).map(({ name }) => name);
+    const promised = [...entries.values(), ...finished].filter(({ isOwed }) => isOwed === true).sort(oldestFirst);
+    const owed = promised.slice(0, promisedBatchSize).map(({ name }) => name);
     const hasRecords = records.entries.size > 0;
     return Promise.resolve({ revision, hasRecords, hasReleased: false, asked: [...asked.values()], owed });
   }
@@ -90,16 +90,16 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
   trim({ nowMs, succeeded, failed, bytes }: CanvasRunRetention): Promise<number> {
     const { entries, apart } = this.data;
     const before = entries.size;
-    const drop = ({ name }: Entry): boolean => before - entries.size < trimBatchSize && entries.delete(name);
+    const drop = ({ name }: CanvasRunEntry): boolean => before - entries.size < trimBatchSize && entries.delete(name);
     const size = (): number =>
       [...entries.values()].reduce(
         (sum, { uid, head, spec }) => sum + head.length + spec.length + (apart.get(uid)?.length ?? 0),
         0,
       );
     for (const entry of entries.values()) if (entry.expiresAtMs <= nowMs) drop(entry);
-    for (const entry of this.#on('Succeeded').toReversed().slice(succeeded).toReversed()) drop(entry);
-    for (const entry of this.#on('Failed').toReversed().slice(failed).toReversed()) drop(entry);
-    for (const entry of [...this.#on('Succeeded'), ...this.#on('Failed')]) if (size() <= bytes || !drop(entry)) break;
+    for (const entry of this.#entriesIn('Succeeded').toReversed().slice(succeeded).toReversed()) drop(entry);
+    for (const entry of this.#entriesIn('Failed').toReversed().slice(failed).toReversed()) drop(entry);
+    for (const entry of [...this.#entriesIn('Succeeded'), ...this.#entriesIn('Failed')]) if (size() <= bytes || !drop(entry)) break;
     return Promise.resolve(before - entries.size);
   }
 
@@ -117,7 +117,7 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
   }
 
   /** Returns whether the write was applied. This store never has a small run of 0.4.0 to take over. */
-  #make(write: CanvasRunWrite, nowMs: number): boolean {
+  #applyWrite(write: CanvasRunWrite, nowMs: number): boolean {
     const { entries, taken, asked } = this.data;
     if (write.is === 'Answer') asked.delete(`${write.request} ${write.name}`);
     else if (write.is === 'Remove') for (const each of [entries, taken]) each.delete(write.name);
@@ -151,7 +151,7 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
   }
 
   /** The entries of a list, oldest first. */
-  #on(runList: CanvasRunList): readonly Entry[] {
+  #entriesIn(runList: CanvasRunList): readonly CanvasRunEntry[] {
     return [...this.data.entries.values()].filter((entry) => entry.shelf === runList).sort(oldestFirst);
   }
 }

@@ -20,7 +20,7 @@ import type { CanvasRunData } from './objectless-data.ts';
 import { findEntry, removeEntry, type RecordData, type RecordEntry } from './record-data.ts';
 
 /** The other contents of the same Redis. */
-export interface RecordSurroundings {
+export interface RecordStoreContext {
   readonly nowMs: () => number;
   /** The texts of results, by id. */
   readonly results: Map<string, string>;
@@ -31,12 +31,12 @@ export interface RecordSurroundings {
 
 export class MemoryRecordStore implements RecordStore, StepClaims {
   readonly #store: { readonly data: CanvasRunData };
-  readonly #around: RecordSurroundings;
+  readonly #context: RecordStoreContext;
 
   /** Records share names and requests with the runs of `store`. */
-  constructor(store: { readonly data: CanvasRunData }, around: Partial<RecordSurroundings> = {}) {
+  constructor(store: { readonly data: CanvasRunData }, context: Partial<RecordStoreContext> = {}) {
     this.#store = store;
-    this.#around = { nowMs: () => 0, results: new Map(), hasRun: () => false, expectChord: () => undefined, ...around };
+    this.#context = { nowMs: () => 0, results: new Map(), hasRun: () => false, expectChord: () => undefined, ...context };
   }
 
   read(runs: readonly string[], parts?: 'WithMessage'): Promise<readonly (RunRecord | undefined)[]> {
@@ -45,8 +45,8 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
   }
 
   list(...[order, { after, limit: most }]: Parameters<RecordStore['list']>): Promise<readonly RunListCursor[]> {
-    const marks = this.#in(order).map(markOf);
-    const older = marks.filter((mark) => after === undefined || oldestFirst(mark, after) < 0);
+    const cursors = this.#in(order).map(cursorOf);
+    const older = cursors.filter((cursor) => after === undefined || oldestFirst(cursor, after) < 0);
     return Promise.resolve(older.toReversed().slice(0, most));
   }
 
@@ -74,7 +74,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
     const verdict = this.#refusalOf(added, ruleOf);
     if (verdict === undefined) this.#add(added);
     const isAdded = verdict === undefined || verdict === 'Added';
-    for (const [id, { reports }] of (isAdded && added.chords) || []) this.#around.expectChord(id, reports);
+    for (const [id, { reports }] of (isAdded && added.chords) || []) this.#context.expectChord(id, reports);
     return Promise.resolve(verdict ?? 'Added');
   }
 
@@ -102,10 +102,10 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
     const visited = new Set([...named, ...live.slice(scan.offset, scan.offset + scan.count)]);
     const records = live.map(({ record }) => record);
     const outcomes = records.flatMap(({ claims }) => [...claims.values()].map(({ outcome }) => outcome));
-    const owedBy = (queue: string): readonly string[] =>
+    const promisedIn = (queue: string): readonly string[] =>
       records.flatMap(({ isOwed, taskQueue, name }) => (isOwed && taskQueue === queue ? [name] : []));
     return Promise.resolve({
-      nowMs: this.#around.nowMs(),
+      nowMs: this.#context.nowMs(),
       records: [...visited].flatMap(({ record, finished }) => (finished === undefined ? [withoutMessage(record)] : [])),
       hasMore: asking.length === ATTENTION_BATCH_SIZE,
       counts: {
@@ -114,7 +114,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
         done: outcomes.filter((outcome) => outcome === 'Succeeded').length,
       },
       backlog: headsOf(live.flatMap(({ backlog }) => backlog ?? [])),
-      owed: new Map(taskQueues.map((queue) => [queue, owedBy(queue).slice(0, HEADS_BATCH_SIZE)])),
+      owed: new Map(taskQueues.map((queue) => [queue, promisedIn(queue).slice(0, HEADS_BATCH_SIZE)])),
     });
   }
 
@@ -133,11 +133,11 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
   }
 
   finish(runs: readonly FinishedRun[], maxFinished: number): Promise<readonly string[]> {
-    const atMs = this.#around.nowMs();
+    const atMs = this.#context.nowMs();
     const names = runs.flatMap(({ name, ttlMs, surplusIds }) => {
       const entry = this.#find(name);
       if (entry === undefined || entry.pin !== undefined) return [];
-      for (const id of surplusIds) this.#around.results.delete(id);
+      for (const id of surplusIds) this.#context.results.delete(id);
       if (entry.finished !== undefined) return [];
       entry.finished = { atMs, expiresAtMs: atMs + ttlMs };
       entry.record = { ...entry.record, owner: 'Finished' };
@@ -176,7 +176,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
   }
 
   #add({ name, meta, message, isOwed = false, backlog, reusedIds = [] }: NewRecord): void {
-    const { nowMs, results } = this.#around;
+    const { nowMs, results } = this.#context;
     const start = { sentAtMs: nowMs(), owner: 'Workers', isCancelled: false, claims: new Map() } as const;
     const record = { ...meta, ...start, name, isOwed, message };
     this.#data.entries.set(name, { record, ...(backlog && { backlog }) });
@@ -186,7 +186,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
   #claim(claim: StepClaim): ClaimVerdict {
     const run48 = run48Of(claim.uid);
     const entry = this.#find(run48);
-    if (entry === undefined) return this.#knows(run48) || this.#around.hasRun(claim.uid) ? 'TakenOver' : 'Unrecorded';
+    if (entry === undefined) return this.#knows(run48) || this.#context.hasRun(claim.uid) ? 'TakenOver' : 'Unrecorded';
     const [{ owner }, step] = [entry.record, decodeTaskId(claim.stepId)?.step ?? NaN];
     if (owner === 'Workers') return this.#claimIn(entry, step, claim);
     return owner === 'Operator' ? this.#claimInFrozen(entry, step, claim) : 'Duplicate';
@@ -201,7 +201,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
     const { record } = entry;
     const earlier = record.claims.get(step);
     if (earlier === undefined) {
-      entry.record = { ...record, claims: new Map(record.claims).set(step, { outcome, atMs: this.#around.nowMs() }) };
+      entry.record = { ...record, claims: new Map(record.claims).set(step, { outcome, atMs: this.#context.nowMs() }) };
       if (outcome !== 'Succeeded' || isRecordComplete(entry.record)) this.#data.attention.add(record.name);
       return 'Granted';
     }
@@ -214,20 +214,20 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
   }
 
   #hasResult(id: string, states: readonly (string | undefined)[]): boolean {
-    return states.includes(statusOf(this.#around.results.get(id) ?? ''));
+    return states.includes(statusOf(this.#context.results.get(id) ?? ''));
   }
 
   /** An expired record cannot be read, and stays in the indexes until the next `finish`. */
   #find(run: string): RecordEntry | undefined {
     const entry = findEntry(this.#data, run);
-    return (entry?.finished?.expiresAtMs ?? Infinity) > this.#around.nowMs() ? entry : undefined;
+    return (entry?.finished?.expiresAtMs ?? Infinity) > this.#context.nowMs() ? entry : undefined;
   }
 
   /** The live or succeeded entries, oldest first. */
   #in(order: 'Live' | 'Succeeded'): readonly RecordEntry[] {
     return [...this.#data.entries.values()]
       .filter(({ finished }) => (finished === undefined) === (order === 'Live'))
-      .sort((one, other) => oldestFirst(markOf(one), markOf(other)));
+      .sort((one, other) => oldestFirst(cursorOf(one), cursorOf(other)));
   }
 }
 
@@ -235,14 +235,14 @@ function withoutMessage(record: RunRecord): RunRecord {
   return { ...record, message: '' };
 }
 
-function markOf({ record, finished }: RecordEntry): RunListCursor {
+function cursorOf({ record, finished }: RecordEntry): RunListCursor {
   return { name: record.name, atMs: finished?.atMs ?? record.sentAtMs };
 }
 
 /** The first entries of each queue. */
 function headsOf(backlog: readonly BacklogEntry[]): readonly BacklogEntry[] {
-  const mark = ({ name, dueAtMs }: BacklogEntry): RunListCursor => ({ name, atMs: Math.floor(dueAtMs) });
-  const inOrder = backlog.toSorted((one, other) => oldestFirst(mark(one), mark(other)));
+  const cursor = ({ name, dueAtMs }: BacklogEntry): RunListCursor => ({ name, atMs: Math.floor(dueAtMs) });
+  const inOrder = backlog.toSorted((one, other) => oldestFirst(cursor(one), cursor(other)));
   const queues = [...new Set(backlog.map(({ queue }) => queue))].sort();
   return queues.flatMap((queue) => inOrder.filter((each) => each.queue === queue).slice(0, HEADS_BATCH_SIZE));
 }

@@ -1,8 +1,8 @@
 // The data of the in-memory store of CanvasRuns (runs of sent canvases that have no Workflow object).
 import type { PendingRunRequest, CanvasRunList } from '#io/canvas-runs/canvas-run-store.ts';
-import { noRecordData, type RecordData } from './record-data.ts';
+import { emptyRecordData, type RecordData } from './record-data.ts';
 
-export interface Entry {
+export interface CanvasRunEntry {
   readonly name: string;
   readonly uid: string;
   readonly head: string;
@@ -17,7 +17,7 @@ export interface Entry {
 /** All contents of the store. It is plain data, so `structuredClone` copies it. */
 export interface CanvasRunData {
   revision: string;
-  readonly entries: Map<string, Entry>;
+  readonly entries: Map<string, CanvasRunEntry>;
   readonly taken: Map<string, number>;
   readonly asked: Map<string, PendingRunRequest>;
   readonly apart: Map<string, string>;
@@ -26,5 +26,5 @@ export interface CanvasRunData {
 
 export function emptyCanvasRunData(): CanvasRunData {
   const maps = { entries: new Map(), taken: new Map(), asked: new Map(), apart: new Map() };
-  return { revision: '', records: noRecordData(), ...maps };
+  return { revision: '', records: emptyRecordData(), ...maps };
 }

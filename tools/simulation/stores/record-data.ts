@@ -25,7 +25,7 @@ export interface RecordData {
   showsResults: boolean;
 }
 
-export function noRecordData(): RecordData {
+export function emptyRecordData(): RecordData {
   return { entries: new Map(), adopted: new Set(), attention: new Set(), rules: new Map(), showsResults: false };
 }
 

@@ -145,7 +145,7 @@ export class RedisClaims {
       return weightedShuffle(
         queues,
         (queue) => weights.get(queue) ?? 1,
-        () => processTimers.chance(),
+        () => processTimers.random(),
       );
     return [...queues.slice(this.#firstQueueIndex), ...queues.slice(0, this.#firstQueueIndex)];
   }

@@ -4,7 +4,7 @@ import type { RowChange } from '../../../../dashboard/server/changes/cluster-row
 import { RowStream, type RowStreamOptions } from '../../../../dashboard/server/changes/row-stream.ts';
 import type { CachedRow } from '../../../../dashboard/server/rows/topic-reflectors.ts';
 import type { Change } from '../../../../dashboard/messages.ts';
-import { HandClock, settle } from '../../../support/hand-clock.ts';
+import { ManualClock, settle } from '../../../support/hand-clock.ts';
 
 /** The Workflows of a cluster, as the server holds them. */
 class Workflows {
@@ -39,7 +39,7 @@ afterEach(() => settle());
 
 /** Opens a stream of a user who may see the namespaces in `allowed`. */
 function open(workflows: Workflows, options: Partial<RowStreamOptions> = {}, allowed = ['shop']) {
-  const clock = new HandClock();
+  const clock = new ManualClock();
   const events: Change<'workflows'>[] = [];
   const stop = new AbortController();
   const stream = new RowStream({
@@ -53,7 +53,7 @@ function open(workflows: Workflows, options: Partial<RowStreamOptions> = {}, all
     namespace: undefined,
     isTokenStillValid: () => Promise.resolve(true),
     send: (event) => Promise.resolve(void events.push(JSON.parse(event) as Change<'workflows'>)),
-    timers: { nowMs: () => clock.nowMs(), after: (ms, call) => clock.after(ms, call), chance: () => 0 },
+    timers: { nowMs: () => clock.nowMs(), after: (ms, call) => clock.after(ms, call), random: () => 0 },
     signal: stop.signal,
     ...options,
   });

@@ -4,7 +4,7 @@ import { appendFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { current, task } from 'arpeggio';
 
-interface Named {
+interface TaskKwargs {
   readonly key: string;
   readonly hold?: number;
 }
@@ -15,25 +15,25 @@ function appendToJournal(what: string, key: string): void {
   appendFileSync(ENDURANCE_JOURNAL, `${what} ${key} ${ENDURANCE_START} ${Date.now()}\n`);
 }
 
-async function run(args: readonly unknown[], { key, hold = 0 }: Named): Promise<string> {
-  const whole = key.endsWith('/') ? `${key}${String(args.at(-1))}` : key;
-  appendToJournal('began', whole);
+async function run(args: readonly unknown[], { key, hold = 0 }: TaskKwargs): Promise<string> {
+  const fullKey = key.endsWith('/') ? `${key}${String(args.at(-1))}` : key;
+  appendToJournal('began', fullKey);
   await sleep(hold);
-  appendToJournal('ended', whole);
-  return whole;
+  appendToJournal('ended', fullKey);
+  return fullKey;
 }
 
 export function work(...args: readonly unknown[]): Promise<string> {
-  return run(args.slice(0, -1), args.at(-1) as Named);
+  return run(args.slice(0, -1), args.at(-1) as TaskKwargs);
 }
 
-export async function gather(keys: readonly unknown[], named: Named): Promise<number> {
+export async function gather(keys: readonly unknown[], named: TaskKwargs): Promise<number> {
   await run([], named);
   return new Set(keys.map(String)).size;
 }
 
 export const insist = task({ name: 'insist', maxRetries: 10 }, async (...args: readonly unknown[]) => {
-  const { retryAfterMs, ...named } = args.at(-1) as Named & { readonly retryAfterMs: readonly number[] };
+  const { retryAfterMs, ...named } = args.at(-1) as TaskKwargs & { readonly retryAfterMs: readonly number[] };
   const { request, retry } = current();
   await run([], request.retries === 0 ? named : { ...named, key: `${named.key}~${String(request.retries)}` });
   const afterMs = retryAfterMs[request.retries];
