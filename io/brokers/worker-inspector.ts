@@ -2,7 +2,7 @@
 // broker and collecting their replies. It is implemented for Redis and for RabbitMQ.
 import type { ControlReply, ControlRequest } from '#core/celery/control-message.ts';
 
-/** The replies to each command, in the order of the commands. `heard` is the number of workers that received them. */
+/** The replies to each command, in the order of the commands. `recipients` is the number of workers that received them. */
 export interface WorkerReplies {
   readonly recipients: number;
   readonly replies: readonly (readonly ControlReply[])[];

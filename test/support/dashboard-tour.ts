@@ -24,7 +24,7 @@ type TourPage = readonly [address: string, title: string, shown?: Locator];
 
 /**
  * Visits the pages, and fails unless each shows its object and no error. The signed-in user needs the role `edit`.
- * `look` is called on each page when it has loaded.
+ * `onPage` is called on each page when it has loaded.
  */
 export async function tourDashboard(
   page: Page,

@@ -10,7 +10,7 @@ import { fixedCredentials, type CredentialSource } from '#io/kube/credentials.ts
 export type FaultyApi = {
   /** Connects to the real API server through this proxy. */
   readonly kubeConfig: CredentialSource;
-  /** The paths and queries of all requests since the last `forget`. */
+  /** The paths and queries of all requests since the last `clearRequests`. */
   readonly requests: readonly string[];
   clearRequests(): void;
   /** Responds to each request for which the function returns a response, instead of forwarding it. */

@@ -1,5 +1,5 @@
 // Starts a dedicated RabbitMQ server as a child process, for tests that kill, restart, freeze or reconfigure it. Other
-// tests share one server through `rabbitOfFile`.
+// tests share one server through `rabbitFixture`.
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -13,7 +13,7 @@ export interface StubApi {
   stop(): void;
 }
 
-/** Starts the stub. `answerOf` returns the response body for a path, or undefined for 404. */
+/** Starts the stub. `respond` returns the response body for a path, or undefined for 404. */
 export async function startStubApi(respond: (path: string) => string | undefined): Promise<StubApi> {
   const server = createServer((request, response) => {
     const body = respond(request.url ?? '');

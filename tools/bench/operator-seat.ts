@@ -46,7 +46,7 @@ export class OperatorReplicas {
     this.#standby = undefined;
   }
 
-  /** Starts a new leader after `end`. Resolves when it has read the cluster's objects. */
+  /** Starts a new leader after `stopLeader`. Resolves when it has read the cluster's objects. */
   async startLeader(): Promise<void> {
     this.#leader = await this.#start();
   }

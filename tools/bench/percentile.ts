@@ -1,6 +1,6 @@
 // Percentile and median of the benchmark's samples.
 
-/** The nearest-rank percentile, for a `share` from 0 to 1. NaN without samples. */
+/** The nearest-rank percentile, for a `fraction` from 0 to 1. NaN without samples. */
 export function percentile(samples: readonly number[], fraction: number): number {
   const sorted = [...samples].sort((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil(sorted.length * fraction) - 1)] ?? Number.NaN;

@@ -8,7 +8,7 @@ import { rowTimeoutMs } from './size.ts';
 /** Below this fraction of a core, the operator counts as steady. */
 const STEADY_CORE_FRACTION = 0.1;
 
-/** Resolves when the operator has been steady for `forMs`. */
+/** Resolves when the operator has been steady for `windowMs`. */
 export async function untilSteady({ operators, options }: Bench, windowMs: number): Promise<void> {
   await until('the operator is steady', rowTimeoutMs(options), async () => {
     const before = cpuSeconds(operators.pid);

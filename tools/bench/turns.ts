@@ -6,12 +6,12 @@ import { median } from './percentile.ts';
 export type Values = Readonly<Record<string, number>>;
 
 /**
- * Runs `round` repeatedly, alternating with the other sides, at most `most` times. Resolves to the median of each
+ * Runs `round` repeatedly, alternating with the other sides, at most `maxRounds` times. Resolves to the median of each
  * value.
  */
 export type MeasureRounds = (round: () => Promise<Values>, maxRounds?: number) => Promise<Values>;
 
-/** Arpeggio or a peer in one row. It prepares, calls `inTurns` or measures only once, and cleans up. */
+/** Arpeggio or a peer in one row. It prepares, calls `measureRounds` or measures only once, and cleans up. */
 export interface Side {
   readonly name: string;
   readonly measure: (measureRounds: MeasureRounds) => Promise<Values>;

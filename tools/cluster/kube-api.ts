@@ -83,7 +83,7 @@ export function openKubeApi(kubeconfigPath: string): KubeApi {
   return { server: cluster.server, call, expect, close };
 }
 
-/** Polls until `holds` returns true; an error counts as false. On timeout, rejects with `what` and the last error. */
+/** Polls until `condition` returns true; an error counts as false. On timeout, rejects with `what` and the last error. */
 export async function until(what: string, timeoutMs: number, condition: () => Promise<boolean>): Promise<void> {
   const endMs = Date.now() + timeoutMs;
   let last = 'it is not so yet';

@@ -30,7 +30,7 @@ export function nodeCertificate(slot: ClusterSlot, node: NodeName): CertificateR
 
 export interface StartedKubelet {
   readonly node: NodeName;
-  /** Restarts the kubelet if it has exited, until it has been started `MOST_STARTS` times. */
+  /** Restarts the kubelet if it has exited, until it has been started `MAX_STARTS` times. */
   readonly restartIfEnded: () => 'Runs' | 'Restarted' | 'GivenUp';
 }
 

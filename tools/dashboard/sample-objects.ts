@@ -34,7 +34,7 @@ const failed: StatusFactory = (n) => ({
 });
 const cases: readonly StatusFactory[] = [succeeded, succeeded, succeeded, running, running, failed];
 
-/** The status of sample number `n`. A different `turn` gives a different status. */
+/** The status of sample number `n`. A different `revision` gives a different status. */
 export function sampleStatus(n: number, revision = 0): WorkflowStatus {
   const make = cases[(n + revision) % cases.length] ?? succeeded;
   return make(n + revision);

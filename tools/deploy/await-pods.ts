@@ -81,7 +81,7 @@ interface KubeEvent extends KubeObject {
 }
 
 /**
- * The warning Events about pods that cannot be created, scheduled or given a volume. `Failed` is left to `troubleOf`.
+ * The warning Events about pods that cannot be created, scheduled or given a volume. `Failed` is left to `podFailureOf`.
  * `Unhealthy` is ignored, because a probe that fails while its pod is still pending has only run too early.
  */
 async function warningsOf(client: KubeClient, namespace: string, unfinished: readonly Rollout[]): Promise<readonly string[]> {

@@ -11,7 +11,7 @@ export interface Changes {
   readonly sources: Sources;
 }
 
-/** The files that differ, committed or not, from the merge base with `given`, by default main. */
+/** The files that differ, committed or not, from the merge base with `base`, by default main. */
 export function changesIn(clone: string, base: string | undefined): Changes {
   const git = (...args: readonly string[]): string[] | undefined => {
     const { status, stdout } = spawnSync('git', args, { cwd: clone, encoding: 'utf8', maxBuffer: 2 ** 26 });

@@ -16,7 +16,7 @@ export class InlineRunner implements CallRunner {
   #running = 0;
 
   /**
-   * `leave` receives uncaught errors that come after their call has ended. This works only after `routeUncaughtErrors` was
+   * `reportBackgroundError` receives uncaught errors that come after their call has ended. This works only after `routeUncaughtErrors` was
    * called.
    */
   constructor(

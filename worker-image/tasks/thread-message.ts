@@ -58,7 +58,7 @@ export type FromTaskThread =
       readonly outcome: CallOutcome;
       /** True if the call's code may still run, or other code wanted to exit. The thread must then run no other call. */
       readonly goesOn: boolean;
-      /** The memory of the thread's objects and buffers. 0 unless `tellsMemory` is set. */
+      /** The memory of the thread's objects and buffers. 0 unless `reportsMemory` is set. */
       readonly kibibytes: number;
       readonly tookMs: number;
     }

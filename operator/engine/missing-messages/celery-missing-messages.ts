@@ -63,7 +63,7 @@ export class CeleryMissingMessages {
     this.#shutdownNotices = new ShutdownNotices(ports);
   }
 
-  /** Subscribes to workers' shutdown notices. Call it before the first task is published to a queue with `isAsked`. */
+  /** Subscribes to workers' shutdown notices. Call it before the first task is published to a queue with `queriesWorkers`. */
   listen(): void {
     this.#shutdownNotices.listen();
   }

@@ -29,7 +29,7 @@ export class MissingMessages {
     this.#replacements = new StalledReplacements(ports);
   }
 
-  /** Subscribes to workers' shutdown notices. Call it before the first task is published to a queue with `isAsked`. */
+  /** Subscribes to workers' shutdown notices. Call it before the first task is published to a queue with `queriesWorkers`. */
   listen(): void {
     this.#celery.listen();
   }

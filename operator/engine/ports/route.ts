@@ -66,7 +66,7 @@ export function isRoute(found: Route | NoRoute): found is Route {
   return 'queue' in found;
 }
 
-/** Wraps a router, so that `onAskedRoute` is called for each route with `isAsked`. */
+/** Wraps a router, so that `onQueryingRoute` is called for each route with `queriesWorkers`. */
 export function withQueryingRouteListener(router: Router, onQueryingRoute: () => void): Router {
   return (task, queue) => {
     const found = router(task, queue);

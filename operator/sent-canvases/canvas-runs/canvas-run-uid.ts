@@ -12,7 +12,7 @@ export function connectionTagOf(ref: ConnectionRef): string {
   return createHash('sha256').update(connectionKeyOf(ref)).digest('hex').slice(0, 8);
 }
 
-/** Generates the UID of a new CanvasRun. `chance` returns a random number in [0, 1). */
+/** Generates the UID of a new CanvasRun. `random` returns a random number in [0, 1). */
 export function newCanvasRunUid(tag: string, random: () => number): string {
   const digits = (count: number): string =>
     Math.floor(random() * 16 ** count)

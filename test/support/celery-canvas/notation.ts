@@ -19,7 +19,7 @@ export function formatCanvas(canvas: Canvas): string {
   return `${kwargs.at}${task === 'fail' ? '✗' : ''}${immutable === true ? '!' : ''}${handlers}`;
 }
 
-/** Inverse of `shown`. Throws an Error that says where parsing stopped. */
+/** Inverse of `formatCanvas`. Throws an Error that says where parsing stopped. */
 export function parseCanvas(text: string): Canvas {
   const parser: ParserState = { text: text.replaceAll(/[\s,]/g, ' '), at: 0 };
   const canvas = readElement(parser);

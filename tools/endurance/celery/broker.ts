@@ -13,7 +13,7 @@ export interface InterruptibleBroker {
   /** Whether an operator that is killed may leave a message that the next one sends again. */
   readonly isSentTwice: boolean;
   /**
-   * Kills the server and restarts it after `forMs`. Resolves when it is ready again, with the time span of the outage.
+   * Kills the server and restarts it after `downMs`. Resolves when it is ready again, with the time span of the outage.
    */
   interrupt(server: ServerName, downMs: number): Promise<TimeSpan>;
   /** Breaks all connections to the broker at once. Absent where no test needs it. */

@@ -43,7 +43,7 @@ export interface EnvironmentOptions {
   readonly pods: PoolSizes;
   /** Omits countdowns, retries, replacements, and the pools that scale to zero. */
   readonly isPlain?: boolean;
-  /** A folder for all observations, and for the output of every process. It must exist before `openPlace` is called. */
+  /** A folder for all observations, and for the output of every process. It must exist before `openEnvironment` is called. */
   readonly evidence?: string | undefined;
   /** The program of the TypeScript pool. Default: Arpeggio's worker from the sources. */
   readonly worker?: string | undefined;

@@ -79,7 +79,7 @@ const expected: Readonly<Record<string, readonly string[]>> = {
   Retrying: ['Running', 'Succeeded', 'Failed', 'Continued', 'Cancelled'],
 };
 
-/** A run with this many seeds covers all expected pairs. In a smaller one, `rarelyMet` may be missing. */
+/** A run with this many seeds covers all expected pairs. In a smaller one, `rarelyCovered` may be missing. */
 export const SEEDS_FOR_FULL_COVERAGE = 50_000;
 
 /** The pairs that occur in fewer than one of 500 seeds. */

@@ -47,7 +47,7 @@ export function isHit(ended: EndedRun, { step, member }: Pick<SentMessage, 'step
 }
 
 /**
- * The executions from which a hit may come. The list of a chunk or batch is reassembled, so `judgeHit` checks each
+ * The executions from which a hit may come. The list of a chunk or batch is reassembled, so `checkHit` checks each
  * item.
  */
 export function executionsOfHit(

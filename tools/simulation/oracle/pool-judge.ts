@@ -55,7 +55,7 @@ const maxReadingAgeMs = 20_000;
 /** The minimum scale-down delay, whatever the spec says. */
 const minDelayMs = 1_000;
 /**
- * The number of pods may reverse its direction at most `mostTurns` times within this time. Two simultaneous leaders may
+ * The number of pods may reverse its direction at most `maxReversals` times within this time. Two simultaneous leaders may
  * disagree.
  */
 const flapWindowMs = 1_000;

@@ -44,7 +44,7 @@ const rolloutFraction = 0.4;
 
 /**
  * How stale an operator's count of slots may be: it recounts after 200 ms, and reserves permits for 250 ms. The latency
- * of `callsUnderWay` calls is added to that.
+ * of `callsInFlight` calls is added to that.
  */
 const slotsKnownForMs = 450;
 const callsInFlight = 10;
