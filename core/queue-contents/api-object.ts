@@ -29,15 +29,15 @@ const labelValue = /^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 
 export function apiObject<Kind extends string>(
   kind: Kind,
-  { namespace, entryRef: place, labels, createdAt }: ApiObjectOptions,
+  { namespace, entryRef: entryRef, labels, createdAt }: ApiObjectOptions,
 ): ApiObject<Kind> {
   return {
     apiVersion: dataApiGroupVersion,
     kind,
     metadata: {
-      name: entryNameOf(place),
+      name: entryNameOf(entryRef),
       namespace,
-      uid: entryUidOf(place),
+      uid: entryUidOf(entryRef),
       creationTimestamp: metadataTimeOf(createdAt),
       labels: validLabels(labels),
     },

@@ -23,14 +23,14 @@ export function whyWaitingTask(task: QueuedTaskFields, context: WhyContext, name
 
 function withQueue(
   { parked, scheduled, queue }: QueuedTaskFields,
-  { position: place, namespace }: { readonly position: string; readonly namespace: string },
+  { position: position, namespace }: { readonly position: string; readonly namespace: string },
   why: Why | undefined,
 ): Why {
-  if (why !== undefined && isBlockingCause(why)) return { ...why, sentence: `${place}; ${why.sentence}` };
+  if (why !== undefined && isBlockingCause(why)) return { ...why, sentence: `${position}; ${why.sentence}` };
   // More pods do not help a task that is blocked by its key.
   const keyCause = parked && parkedCauseOf(parked, { namespace, name: queue });
-  if (keyCause !== undefined) return { ...keyCause, sentence: place };
+  if (keyCause !== undefined) return { ...keyCause, sentence: position };
   const waitsForNoWorker = scheduled === true || parked?.reason === 'Suspended';
-  if (why?.cause === undefined || waitsForNoWorker) return { sentence: place };
-  return { ...why, sentence: `${place}; ${why.sentence}` };
+  if (why?.cause === undefined || waitsForNoWorker) return { sentence: position };
+  return { ...why, sentence: `${position}; ${why.sentence}` };
 }

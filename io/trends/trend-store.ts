@@ -71,9 +71,9 @@ export class TrendStore {
     return new Map((await Promise.all(pages)).flat().filter(([each]) => each >= since));
   }
 
-  #append({ page, minuteInPage: place, isWhole, entries }: PageAddition): Promise<unknown> {
-    const ttlSeconds = 60 * (retainedMinutes + pageMinutes - place);
-    const args = [place, isWhole ? '!' : '', ttlSeconds, ...[...entries].flat()];
+  #append({ page, minuteInPage: minuteInPage, isWhole, entries }: PageAddition): Promise<unknown> {
+    const ttlSeconds = 60 * (retainedMinutes + pageMinutes - minuteInPage);
+    const args = [minuteInPage, isWhole ? '!' : '', ttlSeconds, ...[...entries].flat()];
     return append.run(this.#client, [`${this.#base}${page}`], args);
   }
 }

@@ -58,12 +58,12 @@ interface BlockRequest {
 function blockAt(
   walk: EvaluationWalk,
   blocks: EvaluationCache,
-  { row, first, admission, permits: places }: BlockRequest,
+  { row, first, admission, permits: permits }: BlockRequest,
 ): EvaluatedBlock {
   const end = Math.min(row.count, first + blocks.members);
   const [from, to] = [row.slotOf(first), row.slotOf(end)];
   const known = blocks.evaluated.find(from, to);
-  if (known !== undefined && isBlockValid(walk, known, admission) && admitsSameMembers(known, places)) return known;
+  if (known !== undefined && isBlockValid(walk, known, admission) && admitsSameMembers(known, permits)) return known;
   const blockWalk: EvaluationWalk = {
     ...walk,
     due: new DueTasks(),
@@ -72,11 +72,11 @@ function blockAt(
     stopping: 0,
   };
   const unfinished = pendingWorkOf(walk);
-  const summary = row.evaluateRange(blockWalk, first, end, places);
+  const summary = row.evaluateRange(blockWalk, first, end, permits);
   const block: EvaluatedBlock = {
     ...{ summary, admission, isCancelled: walk.state.cancelled !== '', sinceTicks: walk.nowTicks },
     ...{ openHandlers: blockWalk.openHandlers, nextDueTicks: blockWalk.nextDueTicks },
-    ...{ abortedStep: walk.abortedStep, stopping: blockWalk.stopping, permits: places },
+    ...{ abortedStep: walk.abortedStep, stopping: blockWalk.stopping, permits: permits },
     ...(blockWalk.due.slots.length === 0 ? {} : { due: blockWalk.due }),
   };
   if (pendingWorkOf(walk) === unfinished && !hasReachedLimit(walk)) blocks.evaluated.store(from, to, block);

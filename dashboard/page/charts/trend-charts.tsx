@@ -68,22 +68,22 @@ const rangeChoices = [
 const REFRESH_MS = 20_000;
 
 /** The charts for the queue or pool in the route, with a selector for the time range. */
-export function TrendCharts({ route: place }: { readonly route: RouteOf<'queue' | 'pool'> }) {
-  const { namespace, name } = place.parameters;
-  const path = dataPath(`${place.page}trends`, namespace, name);
+export function TrendCharts({ route: route }: { readonly route: RouteOf<'queue' | 'pool'> }) {
+  const { namespace, name } = route.parameters;
+  const path = dataPath(`${route.page}trends`, namespace, name);
   const { value, problem } = useRemote(path, (signal) => readJson<{ points: readonly Point[] }>(path, signal), {
     everyMs: REFRESH_MS,
   });
-  const [hours] = rangeChoices.find(([each]) => each === place.query['hours']) ?? rangeChoices[0];
+  const [hours] = rangeChoices.find(([each]) => each === route.query['hours']) ?? rangeChoices[0];
   return (
     <>
       <div className="section-head">
         <h2>The last hours</h2>
-        <ChoiceChips label="Time range of the charts" route={place} name="hours" choices={rangeChoices} chosen={hours} />
+        <ChoiceChips label="Time range of the charts" route={route} name="hours" choices={rangeChoices} chosen={hours} />
       </div>
       {problem === undefined ? null : <p className="faint">The charts cannot be read: {problem.message}</p>}
       {value !== undefined ? (
-        <Charts charts={charts[place.page]} points={value.points} hours={Number(hours)} />
+        <Charts charts={charts[route.page]} points={value.points} hours={Number(hours)} />
       ) : problem === undefined ? (
         <Loading what="the charts" />
       ) : null}

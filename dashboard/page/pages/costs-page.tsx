@@ -24,8 +24,8 @@ const units = [
   ['slotSeconds', 'Slots'],
 ] as const;
 
-export function CostsPage({ route: place }: { readonly route: Route }) {
-  const { since = '720h' } = place.query;
+export function CostsPage({ route: route }: { readonly route: Route }) {
+  const { since = '720h' } = route.query;
   const list = useTaskList('poolcosts', { selector: fieldSelectorOf({ since }), everyMs: REFRESH_MS });
   return (
     <section className="page" aria-labelledby="title">
@@ -33,7 +33,7 @@ export function CostsPage({ route: place }: { readonly route: Route }) {
         <h1 id="title">Costs</h1>
       </header>
       <div className="filters">
-        <ChoiceChips label="Since when" route={place} name="since" choices={periodChoices} chosen={since} />
+        <ChoiceChips label="Since when" route={route} name="since" choices={periodChoices} chosen={since} />
       </div>
       <ListState list={list} what="costs" command="kubectl get poolcosts -A -o wide">
         {({ items }) => <Costs pools={items} />}

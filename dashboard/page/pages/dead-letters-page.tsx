@@ -24,9 +24,9 @@ import { SearchField } from '../parts/search-field.tsx';
 const MAX_CARDS = 200;
 const REFRESH_MS = 10_000;
 
-export function DeadLettersPage({ route: place }: { readonly route: Route }) {
+export function DeadLettersPage({ route: route }: { readonly route: Route }) {
   const { queues } = useObservable(lists);
-  const { q = '' } = place.query;
+  const { q = '' } = route.query;
   // Query only the namespaces whose queues have dead letters.
   const queuesWithDeadLetters = (queues ?? []).filter(({ dead = 0 }) => dead > 0);
   const namespaces = [...new Set(queuesWithDeadLetters.map(({ namespace }) => namespace))];
@@ -47,7 +47,7 @@ export function DeadLettersPage({ route: place }: { readonly route: Route }) {
           hint="Queue, task, id, error…"
           value={q}
           onChange={(text) => {
-            replaceQuery(place, { q: text });
+            replaceQuery(route, { q: text });
           }}
         />
       </header>

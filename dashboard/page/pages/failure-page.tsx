@@ -14,8 +14,8 @@ import { formatCount } from '../text/counts.ts';
 import { AttemptOutput } from '../workflow/attempt-output.tsx';
 
 /** Loads the group once and does not poll, so that a traceback does not change while the user reads it. */
-export function FailurePage({ route: place }: { readonly route: RouteOf<'failure'> }) {
-  const { namespace, name } = place.parameters;
+export function FailurePage({ route: route }: { readonly route: RouteOf<'failure'> }) {
+  const { namespace, name } = route.parameters;
   const path = dataPath('taskfailures', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readJson<TaskFailure>(path, signal));
   if (value === undefined)

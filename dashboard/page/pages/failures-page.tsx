@@ -18,8 +18,8 @@ import { formatCount } from '../text/counts.ts';
 
 const REFRESH_MS = 5_000;
 
-export function FailuresPage({ route: place }: { readonly route: Route }) {
-  const { q = '', since = '24h' } = place.query;
+export function FailuresPage({ route: route }: { readonly route: Route }) {
+  const { q = '', since = '24h' } = route.query;
   const { isHeld, handlers } = useInteractionPause();
   const list = useTaskList('taskfailures', {
     selector: fieldSelectorOf({ since: since === 'all' ? '' : since, q: useDebounced(q) }),
@@ -33,10 +33,10 @@ export function FailuresPage({ route: place }: { readonly route: Route }) {
           label="Filter failures"
           hint="Task, error…"
           value={q}
-          onChange={(text) => replaceQuery(place, { q: text })}
+          onChange={(text) => replaceQuery(route, { q: text })}
         />
       </header>
-      <ChoiceChips label="Since when" name="since" {...{ route: place, choices }} chosen={since} />
+      <ChoiceChips label="Since when" name="since" {...{ route: route, choices }} chosen={since} />
       <ListState list={list} what="failures" command="kubectl get taskfailures -A">
         {({ items }) =>
           items.length === 0 ? (

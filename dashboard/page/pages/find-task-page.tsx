@@ -20,15 +20,15 @@ interface FoundResult {
   readonly result: TaskResultFields;
 }
 
-export function FindTaskPage({ route: place }: { readonly route: Route }) {
-  const id = place.query['id'] ?? '';
+export function FindTaskPage({ route: route }: { readonly route: Route }) {
+  const id = route.query['id'] ?? '';
   const [text, setText] = useState(id);
   const [searchCount, setSearchCount] = useState(0);
   const search = (event: SyntheticEvent): void => {
     event.preventDefault();
     // Searching for the same id does not change the URL, so force a reload: the task may have progressed.
     if (text.trim() === id) setSearchCount(searchCount + 1);
-    if (text.trim() !== '') location.hash = hrefWithQuery(place, { id: text.trim() });
+    if (text.trim() !== '') location.hash = hrefWithQuery(route, { id: text.trim() });
   };
   return (
     <section className="page" aria-labelledby="title">

@@ -13,8 +13,8 @@ import { Durations } from '../workflow/durations.tsx';
 import { RunFailures } from '../workflow/failures.tsx';
 import type { PastRun } from '../workflow/past-runs.ts';
 
-export function PastRunPage({ route: place }: { readonly route: RouteOf<'pastRun'> }) {
-  const { namespace, name } = place.parameters;
+export function PastRunPage({ route: route }: { readonly route: RouteOf<'pastRun'> }) {
+  const { namespace, name } = route.parameters;
   const path = dataPath('pastworkflows', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readJson<PastRun>(path, signal));
   if (value === undefined)

@@ -18,9 +18,9 @@ const periodLabels = { '24h': 'A day', '168h': 'A week', '': 'All that are kept'
 const DEFAULT_PERIOD = '168h';
 const OLDER_RUNS_HINT = 'There may be older runs. To find them, add words to the filter, or a time such as until=48h.';
 
-export function PastRunsPage({ route: place }: { readonly route: Route }) {
+export function PastRunsPage({ route: route }: { readonly route: Route }) {
   const namespaces = useNamespaces();
-  const { q = '', since = DEFAULT_PERIOD } = place.query;
+  const { q = '', since = DEFAULT_PERIOD } = route.query;
   const period = since === 'all' ? '' : since;
   const selector = pastRunSelectorOf(useDebounced(q), period);
   const { value, problem, reload } = useRemote(`past ${selector} ${namespaces.join(' ')}`, (signal) =>
@@ -35,7 +35,7 @@ export function PastRunsPage({ route: place }: { readonly route: Route }) {
           hint="Name, state, task, queue, error…"
           value={q}
           onChange={(text) => {
-            replaceQuery(place, { q: text });
+            replaceQuery(route, { q: text });
           }}
         />
       </header>
@@ -44,7 +44,7 @@ export function PastRunsPage({ route: place }: { readonly route: Route }) {
           <a
             key={key}
             className="chip"
-            href={hrefWithQuery(place, { since: key === '' ? 'all' : key })}
+            href={hrefWithQuery(route, { since: key === '' ? 'all' : key })}
             aria-current={period === key ? 'true' : undefined}
           >
             {label}

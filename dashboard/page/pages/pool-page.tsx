@@ -25,8 +25,8 @@ import { PoolBeat } from '../pool/pool-beat.tsx';
 import { PoolHistory } from '../pool/pool-history.tsx';
 import { PoolWorkers } from '../pool/pool-workers.tsx';
 
-export function PoolPage({ route: place }: { readonly route: RouteOf<'pool'> }) {
-  const { namespace, name } = place.parameters;
+export function PoolPage({ route: route }: { readonly route: RouteOf<'pool'> }) {
+  const { namespace, name } = route.parameters;
   const liveLists = useObservable(lists);
   const { pools, queues = [] } = liveLists;
   const row = pools?.find((pool) => pool.name === name && pool.namespace === namespace);
@@ -56,7 +56,7 @@ export function PoolPage({ route: place }: { readonly route: RouteOf<'pool'> }) 
           ['Queues', <QueueLinks namespace={namespace} names={row.queues} />],
         ]}
       />
-      <TrendCharts route={place} />
+      <TrendCharts route={route} />
       <PoolPredictions pool={value} />
       <PoolBeat pool={value} />
       <PoolHistory pool={value} />

@@ -23,8 +23,8 @@ import { formatCount, formatRate } from '../text/counts.ts';
 import { BusiestKeys } from '../waiting/busiest-keys.tsx';
 import { BacklogByTask } from '../waiting/backlog-by-task.tsx';
 
-export function QueuePage({ route: place }: { readonly route: RouteOf<'queue'> }) {
-  const { namespace, name } = place.parameters;
+export function QueuePage({ route: route }: { readonly route: RouteOf<'queue'> }) {
+  const { namespace, name } = route.parameters;
   const { queues, pools } = useObservable(lists);
   const mayChange = useMayChange('queues', namespace);
   const row = queues?.find((queue) => queue.name === name && queue.namespace === namespace);
@@ -59,7 +59,7 @@ export function QueuePage({ route: place }: { readonly route: RouteOf<'queue'> }
           ['Dead letters', <a href={pageHref('letters', {}, { q: name })}>{formatCount(row.dead)}</a>],
         ]}
       />
-      <TrendCharts route={place} />
+      <TrendCharts route={route} />
       <ServingPools {...row} />
       <BusiestKeys {...row} />
       <BacklogByTask {...row} />

@@ -18,9 +18,9 @@ const REFRESH_MS = 10_000;
 const periodChoices = timeRangeChoices('10m', '1h', '24h', '168h');
 const orders = Object.entries(summaryOrders).map(([order, { words }]) => [order as SummaryOrder, words] as const);
 
-export function StatisticsPage({ route: place }: { readonly route: Route }) {
-  const { q = '', since = '24h' } = place.query;
-  const order = orders.find(([each]) => each === place.query['order'])?.[0] ?? 'busiest';
+export function StatisticsPage({ route: route }: { readonly route: Route }) {
+  const { q = '', since = '24h' } = route.query;
+  const order = orders.find(([each]) => each === route.query['order'])?.[0] ?? 'busiest';
   const list = useTaskList('tasksummaries', { selector: fieldSelectorOf({ since }), everyMs: REFRESH_MS });
   const matching = (list.value?.items ?? []).filter(({ task }) => task.toLowerCase().includes(q.trim().toLowerCase()));
   return (
@@ -31,12 +31,12 @@ export function StatisticsPage({ route: place }: { readonly route: Route }) {
           label="Filter statistics"
           hint="Task…"
           value={q}
-          onChange={(text) => replaceQuery(place, { q: text })}
+          onChange={(text) => replaceQuery(route, { q: text })}
         />
       </header>
       <div className="filters">
-        <ChoiceChips label="Order" route={place} name="order" choices={orders} chosen={order} />
-        <ChoiceChips label="Since when" route={place} name="since" choices={periodChoices} chosen={since} />
+        <ChoiceChips label="Order" route={route} name="order" choices={orders} chosen={order} />
+        <ChoiceChips label="Since when" route={route} name="since" choices={periodChoices} chosen={since} />
       </div>
       <ListState list={list} what="statistics" command="kubectl get tasksummaries -A">
         {() =>

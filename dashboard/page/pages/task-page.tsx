@@ -24,8 +24,8 @@ import { AttemptOutput } from '../workflow/attempt-output.tsx';
 
 const REFRESH_MS = 3_000;
 
-export function TaskPage({ route: place }: { readonly route: RouteOf<'task'> }) {
-  const { namespace, name } = place.parameters;
+export function TaskPage({ route: route }: { readonly route: RouteOf<'task'> }) {
+  const { namespace, name } = route.parameters;
   const path = dataPath('taskattempts', namespace, name);
   const [endedPath, setEndedPath] = useState<string>();
   const { value, problem, reload } = useRemote(path, (signal) => readJson<TaskAttempt>(path, signal), {

@@ -16,9 +16,9 @@ import { formatCount } from '../text/counts.ts';
 const REFRESH_MS = 10_000;
 const choices = timeRangeChoices('10m', '1h', '24h', '168h');
 
-export function TaskStatisticsPage({ route: place }: { readonly route: RouteOf<'taskName'> }) {
-  const { namespace, task } = place.parameters;
-  const { since = '24h' } = place.query;
+export function TaskStatisticsPage({ route: route }: { readonly route: RouteOf<'taskName'> }) {
+  const { namespace, task } = route.parameters;
+  const { since = '24h' } = route.query;
   const list = useTaskList('tasksummaries', {
     namespace,
     selector: fieldSelectorOf({ task, since }),
@@ -33,7 +33,7 @@ export function TaskStatisticsPage({ route: place }: { readonly route: RouteOf<'
           </p>
           <h1 id="title">{task}</h1>
         </div>
-        <ChoiceChips label="Since when" name="since" {...{ route: place, choices }} chosen={since} />
+        <ChoiceChips label="Since when" name="since" {...{ route: route, choices }} chosen={since} />
       </div>
       <ListState list={list} what={task} command={`kubectl get tasksummaries -n ${namespace}`}>
         {({ items: [summary] }) =>

@@ -19,16 +19,16 @@ import { FindTaskPage, StoredResultOrFallback } from './find-task-page.tsx';
 const REFRESH_MS = 3_000;
 
 /** Shows the list, or looks up one task in the result stores if the URL has an `id`. */
-export function TasksPage({ route: place }: { readonly route: Route }) {
-  return place.query['id'] === undefined ? <TaskList route={place} /> : <FindTaskPage route={place} />;
+export function TasksPage({ route: route }: { readonly route: Route }) {
+  return route.query['id'] === undefined ? <TaskList route={route} /> : <FindTaskPage route={route} />;
 }
 
-function TaskList({ route: place }: { readonly route: Route }) {
-  const { q = '', until = '' } = place.query;
+function TaskList({ route: route }: { readonly route: Route }) {
+  const { q = '', until = '' } = route.query;
   const { isHeld, handlers } = useInteractionPause();
   const debouncedSearch = useDebounced(q);
   const list = useTaskList('taskattempts', {
-    selector: attemptSelectorOf({ ...place.query, q: debouncedSearch }),
+    selector: attemptSelectorOf({ ...route.query, q: debouncedSearch }),
     everyMs: isHeld || until !== '' ? undefined : REFRESH_MS,
   });
   const { items, cutShort } = list.value ?? {};
@@ -42,15 +42,15 @@ function TaskList({ route: place }: { readonly route: Route }) {
           label="Filter tasks"
           hint="Name, id, error…"
           value={q}
-          onChange={(text) => replaceQuery(place, { q: text })}
+          onChange={(text) => replaceQuery(route, { q: text })}
         />
       </header>
-      <AttemptFilters route={place} attempts={attempts} />
-      <WaitingTaskSearch query={{ ...place.query, q: debouncedSearch }} />
+      <AttemptFilters route={route} attempts={attempts} />
+      <WaitingTaskSearch query={{ ...route.query, q: debouncedSearch }} />
       <ListState list={list} what="tasks" command="kubectl arpeggio tasks -A">
         {() =>
           attempts.length === 0 ? (
-            <NoTasks query={{ ...place.query, q: debouncedSearch }} />
+            <NoTasks query={{ ...route.query, q: debouncedSearch }} />
           ) : (
             <div className="held-list" {...handlers}>
               <AttemptTable attempts={attempts} />
@@ -58,7 +58,7 @@ function TaskList({ route: place }: { readonly route: Route }) {
           )
         }
       </ListState>
-      {hasMore || until !== '' ? <Paging route={place} attempts={attempts} hasMore={hasMore} /> : null}
+      {hasMore || until !== '' ? <Paging route={route} attempts={attempts} hasMore={hasMore} /> : null}
     </section>
   );
 }
@@ -92,8 +92,8 @@ interface PagingProps {
   readonly hasMore: boolean;
 }
 
-function Paging({ route: place, attempts, hasMore }: PagingProps) {
-  const { until = '' } = place.query;
+function Paging({ route: route, attempts, hasMore }: PagingProps) {
+  const { until = '' } = route.query;
   const oldest = attempts.at(-1)?.endTime;
   return (
     <p className="list-foot">
@@ -101,8 +101,8 @@ function Paging({ route: place, attempts, hasMore }: PagingProps) {
         {until === '' ? '' : `Until ${new Date(until).toLocaleString('en-GB')}. `}
         {hasMore ? `These are the first ${attempts.length.toLocaleString('en')}.` : ''}
       </span>
-      {until === '' ? null : <a href={hrefWithQuery(place, { until: '' })}>Newest</a>}
-      {hasMore && oldest !== undefined ? <a href={hrefWithQuery(place, { until: oldest })}>Older</a> : null}
+      {until === '' ? null : <a href={hrefWithQuery(route, { until: '' })}>Newest</a>}
+      {hasMore && oldest !== undefined ? <a href={hrefWithQuery(route, { until: oldest })}>Older</a> : null}
     </p>
   );
 }

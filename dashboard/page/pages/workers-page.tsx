@@ -15,9 +15,9 @@ import { DataWarnings } from '../tasks/list-state.tsx';
 import { RunningTasksCell, useWorkerActivity, type WorkerActivity } from '../tasks/worker-activity.tsx';
 import { formatCount } from '../text/counts.ts';
 
-export function WorkersPage({ route: place }: { readonly route: Route }) {
+export function WorkersPage({ route: route }: { readonly route: Route }) {
   const { workers } = useObservable(lists);
-  const searchText = place.query['q'] ?? '';
+  const searchText = route.query['q'] ?? '';
   const namespaces = [...new Set((workers ?? []).map(({ namespace }) => namespace))];
   const { workOf, warnings } = useWorkerActivity(namespaces);
   const shown = (workers ?? []).filter(({ name, pool, node = '' }) => `${name} ${pool} ${node}`.includes(searchText));
@@ -30,7 +30,7 @@ export function WorkersPage({ route: place }: { readonly route: Route }) {
           hint="Pod, pool, node…"
           value={searchText}
           onChange={(q) => {
-            replaceQuery(place, { q });
+            replaceQuery(route, { q });
           }}
         />
       </header>

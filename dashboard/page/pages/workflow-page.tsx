@@ -22,8 +22,8 @@ const REFRESH_MS = 3_000;
 /** The polling interval of a CanvasRun. It is shorter because the live list does not report changes of CanvasRuns. */
 const CANVAS_RUN_REFRESH_MS = 1_500;
 
-export function WorkflowPage({ route: place }: { readonly route: RouteOf<'workflow'> }) {
-  const { namespace, name } = place.parameters;
+export function WorkflowPage({ route: route }: { readonly route: RouteOf<'workflow'> }) {
+  const { namespace, name } = route.parameters;
   const row = useObservable(lists).workflows?.find((one) => one.name === name && one.namespace === namespace);
   const mayBeCanvasRun = row === undefined && name.startsWith('canvas-');
   const { value, problem, reload } = useRemote(
@@ -48,9 +48,9 @@ export function WorkflowPage({ route: place }: { readonly route: RouteOf<'workfl
         count={failed}
         about={{ workflow: name, from: startedAt, to: finishedAt }}
         steps={steps}
-        isBrief={place.query['view'] !== undefined || state === 'Succeeded'}
+        isBrief={route.query['view'] !== undefined || state === 'Succeeded'}
       />
-      <RunTabs route={place} workflow={workflow} />
+      <RunTabs route={route} workflow={workflow} />
     </section>
   );
 }

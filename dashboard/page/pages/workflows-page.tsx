@@ -35,8 +35,8 @@ const columns: readonly Column<WorkflowRow>[] = [
 ];
 
 /** The filter is stored in the URL, so that it can be shared. */
-export function WorkflowsPage({ route: place }: { readonly route: Route }) {
-  const filter = workflowFilterOf(place.query);
+export function WorkflowsPage({ route: route }: { readonly route: Route }) {
+  const filter = workflowFilterOf(route.query);
   const { rows: workflows, ...inRedis } = useRunRows(filter.searchText);
   const searchText = useDeferredValue(filter.searchText);
   const { standing } = filter;
@@ -52,15 +52,15 @@ export function WorkflowsPage({ route: place }: { readonly route: Route }) {
           hint="Name, state, label, cause…"
           value={filter.searchText}
           onChange={(q) => {
-            replaceQuery(place, { q });
+            replaceQuery(route, { q });
           }}
         />
       </header>
-      <CategoryTabs route={place} standing={standing} counts={found.counts} />
+      <CategoryTabs route={route} standing={standing} counts={found.counts} />
       {workflows === undefined ? (
         <Loading what="workflows" />
       ) : found.rows.length === 0 ? (
-        <NoWorkflows isFiltered={workflows.length > 0 || searchText !== '' || standing !== undefined} route={place} />
+        <NoWorkflows isFiltered={workflows.length > 0 || searchText !== '' || standing !== undefined} route={route} />
       ) : (
         <VirtualTable
           label="Workflows"
@@ -96,7 +96,7 @@ interface CategoryTabsProps {
   readonly counts: Readonly<Record<RunCategory, number>>;
 }
 
-function CategoryTabs({ route: place, standing, counts }: CategoryTabsProps) {
+function CategoryTabs({ route: route, standing, counts }: CategoryTabsProps) {
   const all = runCategories.reduce((sum, name) => sum + counts[name], 0);
   const tabs = [
     { name: '', word: 'All', count: all },
@@ -107,7 +107,7 @@ function CategoryTabs({ route: place, standing, counts }: CategoryTabsProps) {
       {tabs.map(({ name, word, count }) => (
         <a
           key={name}
-          href={hrefWithQuery(place, { show: name })}
+          href={hrefWithQuery(route, { show: name })}
           aria-current={(standing ?? '') === name ? 'true' : undefined}
           className={`chip chip-${name === '' ? 'all' : name}`}
         >
@@ -148,12 +148,12 @@ function Progress(row: WorkflowRow) {
   );
 }
 
-function NoWorkflows({ isFiltered, route: place }: { readonly isFiltered: boolean; readonly route: Route }) {
+function NoWorkflows({ isFiltered, route: route }: { readonly isFiltered: boolean; readonly route: Route }) {
   if (isFiltered)
     return (
       <Notice title="No workflow matches">
         <p>
-          <a href={hrefWithQuery(place, { q: '', show: '' })}>Show all workflows</a>
+          <a href={hrefWithQuery(route, { q: '', show: '' })}>Show all workflows</a>
         </p>
       </Notice>
     );

@@ -12,14 +12,14 @@ interface ChoiceChipsProps {
 /**
  * A row of chips that selects one of a few values. Each chip is a link, so the selection is stored in the URL's query.
  */
-export function ChoiceChips({ label, route: place, name, choices, chosen }: ChoiceChipsProps) {
+export function ChoiceChips({ label, route: route, name, choices, chosen }: ChoiceChipsProps) {
   return (
     <nav className="chips choices" aria-label={label}>
       {choices.map(([value, text]) => (
         <a
           key={value}
           className="chip"
-          href={hrefWithQuery(place, { [name]: value })}
+          href={hrefWithQuery(route, { [name]: value })}
           aria-current={value === chosen ? 'true' : undefined}
         >
           {text}

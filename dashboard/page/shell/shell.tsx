@@ -19,9 +19,9 @@ interface ShellProps {
   readonly children: ReactNode;
 }
 
-export function Shell({ session, route: place, namespace, choose, children }: ShellProps) {
+export function Shell({ session, route: route, namespace, choose, children }: ShellProps) {
   const main = useRef<HTMLElement>(null);
-  const { page } = place;
+  const { page } = route;
   useEffect(() => {
     document.title = `${pageTitleOf(page)} · Arpeggio`;
   }, [page]);
@@ -34,7 +34,7 @@ export function Shell({ session, route: place, namespace, choose, children }: Sh
         <a className="brand" href={pageHref('overview', {}, { namespace })}>
           <Logo /> <span>Arpeggio</span>
         </a>
-        <NamespaceSelect session={session} route={place} namespace={namespace} choose={choose} />
+        <NamespaceSelect session={session} route={route} namespace={namespace} choose={choose} />
         <Menu page={page} namespace={namespace} />
         <footer className="side-foot">
           <ConnectionState />
@@ -50,7 +50,7 @@ export function Shell({ session, route: place, namespace, choose, children }: Sh
   );
 }
 
-function NamespaceSelect({ session, route: place, namespace, choose }: Omit<ShellProps, 'children'>) {
+function NamespaceSelect({ session, route: route, namespace, choose }: Omit<ShellProps, 'children'>) {
   if (session.namespaces.length < 2) return <p className="one-namespace">{session.namespaces[0] ?? 'no namespace'}</p>;
   return (
     <label className="namespace">
@@ -59,7 +59,7 @@ function NamespaceSelect({ session, route: place, namespace, choose }: Omit<Shel
         value={namespace}
         onChange={(event) => {
           choose(event.target.value);
-          replaceQuery(place, { namespace: event.target.value });
+          replaceQuery(route, { namespace: event.target.value });
         }}
       >
         <option value="">All namespaces</option>

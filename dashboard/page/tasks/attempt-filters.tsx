@@ -33,31 +33,31 @@ interface AttemptFiltersProps {
   readonly attempts: readonly TaskAttempt[];
 }
 
-export function AttemptFilters({ route: place, attempts }: AttemptFiltersProps) {
+export function AttemptFilters({ route: route, attempts }: AttemptFiltersProps) {
   const { queues = [], workers = [], pools = [] } = useObservable(lists);
   const { value: summaries } = useTaskList('tasksummaries', { selector: 'since=24h' });
-  const { state = '' } = place.query;
+  const { state = '' } = route.query;
   const names = (rows: readonly { readonly name: string }[]) => rows.map(({ name }) => name);
   const tasks = [...(summaries?.items ?? []), ...attempts].map(({ task }) => task).filter((task) => task !== '(other)');
   const pods = [...names(workers), ...attempts.flatMap(({ pod }) => pod ?? [])];
   const isCommon = commonStates.some(([common]) => common === state);
   return (
     <div className="filters">
-      <ChoiceChips label="State" route={place} name="state" choices={commonStates} chosen={state} />
+      <ChoiceChips label="State" route={route} name="state" choices={commonStates} chosen={state} />
       <div className="selects">
         <Select
-          route={place}
+          route={route}
           name="state"
           label="More states"
           any="More states"
           choices={toChoices(otherStates)}
           isIdle={isCommon}
         />
-        <Select route={place} name="task" label="Task" any="Any task" choices={toChoices(tasks)} />
-        <Select route={place} name="queue" label="Queue" any="Any queue" choices={toChoices(names(queues))} />
-        <Select route={place} name="pool" label="Pool" any="Any pool" choices={toChoices(names(pools))} />
-        <Select route={place} name="pod" label="Pod" any="Any pod" choices={toChoices(pods)} />
-        <Select route={place} name="since" label="Time" any="Any time" choices={timeRangeChoices('10m', '1h', '24h')} />
+        <Select route={route} name="task" label="Task" any="Any task" choices={toChoices(tasks)} />
+        <Select route={route} name="queue" label="Queue" any="Any queue" choices={toChoices(names(queues))} />
+        <Select route={route} name="pool" label="Pool" any="Any pool" choices={toChoices(names(pools))} />
+        <Select route={route} name="pod" label="Pod" any="Any pod" choices={toChoices(pods)} />
+        <Select route={route} name="since" label="Time" any="Any time" choices={timeRangeChoices('10m', '1h', '24h')} />
       </div>
     </div>
   );
@@ -79,15 +79,15 @@ interface SelectProps {
   readonly isIdle?: boolean;
 }
 
-function Select({ route: place, name, label, any, choices, isIdle = false }: SelectProps) {
-  const selected = isIdle ? '' : (place.query[name] ?? '');
+function Select({ route: route, name, label, any, choices, isIdle = false }: SelectProps) {
+  const selected = isIdle ? '' : (route.query[name] ?? '');
   const isOffered = selected === '' || choices.some(([value]) => value === selected);
   return (
     <select
       aria-label={label}
       className={selected === '' ? undefined : 'chosen'}
       value={selected}
-      onChange={(event) => replaceQuery(place, { [name]: event.target.value })}
+      onChange={(event) => replaceQuery(route, { [name]: event.target.value })}
     >
       {[['', any], ...(isOffered ? [] : toChoices([selected])), ...choices].map(([value, text]) => (
         <option key={value} value={value}>

@@ -12,8 +12,8 @@ import { TemplateForm } from './template-form.tsx';
 
 const REFRESH_MS = 5_000;
 
-export function TemplatePage({ route: place }: { readonly route: RouteOf<'template'> }) {
-  const { namespace, name } = place.parameters;
+export function TemplatePage({ route: route }: { readonly route: RouteOf<'template'> }) {
+  const { namespace, name } = route.parameters;
   const path = arpeggioPath('workflowtemplates', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readTemplate(path, signal), { everyMs: REFRESH_MS });
   if (value === undefined || problem?.kind === 'Missing')

@@ -16,9 +16,9 @@ const MAX_TEMPLATES_PER_NAMESPACE = 500;
 const REFRESH_MS = 15_000;
 const listCommand = 'kubectl get awft -A';
 
-export function TemplatesPage({ route: place }: { readonly route: Route }) {
+export function TemplatesPage({ route: route }: { readonly route: Route }) {
   const namespaces = useNamespaces();
-  const { q = '' } = place.query;
+  const { q = '' } = route.query;
   const { value, problem, reload } = useRemote(
     `templates ${namespaces.join(' ')}`,
     (signal) => readAcrossNamespaces(namespaces, (namespace) => readTemplates(namespace, signal)),
@@ -34,7 +34,7 @@ export function TemplatesPage({ route: place }: { readonly route: Route }) {
           hint="Name…"
           value={q}
           onChange={(text) => {
-            replaceQuery(place, { q: text });
+            replaceQuery(route, { q: text });
           }}
         />
       </header>

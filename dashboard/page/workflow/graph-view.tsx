@@ -14,7 +14,7 @@ interface GraphViewProps {
   readonly workflow: Workflow;
 }
 
-export function GraphView({ route: place, workflow }: GraphViewProps) {
+export function GraphView({ route: route, workflow }: GraphViewProps) {
   const { uid } = workflow.metadata;
   const { template } = workflow.spec as WorkflowSpec;
   const lacksSteps = template !== undefined && template.resolved === undefined;
@@ -31,7 +31,7 @@ export function GraphView({ route: place, workflow }: GraphViewProps) {
         <p>The status message above explains the problem.</p>
       </Notice>
     );
-  const { step } = place.query;
+  const { step } = route.query;
   const element = step === undefined ? undefined : elementAt(graph, step);
   return (
     <div className={element === undefined ? undefined : 'canvas-split'}>
@@ -40,8 +40,8 @@ export function GraphView({ route: place, workflow }: GraphViewProps) {
           element={graph}
           standings={standings}
           chosen={step}
-          hrefOf={(path) => hrefWithQuery(place, { step: path, task: '' })}
-          membersHref={(path) => hrefWithQuery(place, { view: 'tasks', path, step: '', task: '' })}
+          hrefOf={(path) => hrefWithQuery(route, { step: path, task: '' })}
+          membersHref={(path) => hrefWithQuery(route, { view: 'tasks', path, step: '', task: '' })}
         />
       </section>
       {element === undefined ? null : (
@@ -50,7 +50,7 @@ export function GraphView({ route: place, workflow }: GraphViewProps) {
           workflow={workflow}
           element={element}
           standing={standings.get(element.path)}
-          closeHref={hrefWithQuery(place, { step: '' })}
+          closeHref={hrefWithQuery(route, { step: '' })}
         />
       )}
     </div>

@@ -27,15 +27,15 @@ interface RunTabsProps {
   readonly workflow: Workflow;
 }
 
-export function RunTabs({ route: place, workflow }: RunTabsProps) {
-  const { view = '', task } = place.query;
+export function RunTabs({ route: route, workflow }: RunTabsProps) {
+  const { view = '', task } = route.query;
   return (
     <>
       <nav className="tabs" aria-label="Views of the run">
         {Object.entries(tabTitles).map(([key, title]) => (
           <a
             key={key}
-            href={hrefWithQuery(place, { view: key, step: '', task: '' })}
+            href={hrefWithQuery(route, { view: key, step: '', task: '' })}
             aria-current={view === key ? 'page' : undefined}
           >
             {title}
@@ -44,25 +44,25 @@ export function RunTabs({ route: place, workflow }: RunTabsProps) {
       </nav>
       <div className={task === undefined ? 'canvas' : 'canvas canvas-split'}>
         <div className="view">
-          <TabContent route={place} workflow={workflow} />
+          <TabContent route={route} workflow={workflow} />
         </div>
         {task === undefined ? null : (
-          <TaskPanel key={task} workflow={workflow} name={task} closeHref={hrefWithQuery(place, { task: '' })} />
+          <TaskPanel key={task} workflow={workflow} name={task} closeHref={hrefWithQuery(route, { task: '' })} />
         )}
       </div>
     </>
   );
 }
 
-function TabContent({ route: place, workflow }: RunTabsProps) {
+function TabContent({ route: route, workflow }: RunTabsProps) {
   const { namespace, name } = workflow.metadata;
   const isFinal = useIsRunFinal(workflow);
-  const { view = '' } = place.query;
-  if (view === 'tasks') return <TasksView route={place} isOver={isFinal} />;
-  if (view === 'timeline') return <TimelineView route={place} isOver={isFinal} />;
+  const { view = '' } = route.query;
+  if (view === 'tasks') return <TasksView route={route} isOver={isFinal} />;
+  if (view === 'timeline') return <TimelineView route={route} isOver={isFinal} />;
   if (view === 'durations') return <DurationsView workflow={workflow} />;
   if (view === 'cost') return <CostView workflow={workflow} />;
   if (view === 'spec') return <SpecView workflow={workflow} />;
   if (view === 'events') return <EventList namespace={namespace} name={name} />;
-  return <GraphView route={place} workflow={workflow} />;
+  return <GraphView route={route} workflow={workflow} />;
 }

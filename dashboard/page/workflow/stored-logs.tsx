@@ -35,14 +35,14 @@ export function StoredLogs({ logs }: { readonly logs: readonly TaskLogFields[] }
 }
 
 /** The link to the team's external log store, if the pool configures one. */
-export function LogStoreLink({ context: place }: { readonly context: LogLinkContext }) {
-  const path = listPath('workerpools', place.namespace);
+export function LogStoreLink({ context: context }: { readonly context: LogLinkContext }) {
+  const path = listPath('workerpools', context.namespace);
   const { value } = useRemote(path, (signal) => readJson<{ readonly items: readonly LoggingPool[] }>(path, signal));
   const pools = value?.items ?? [];
-  const template = logUrlTemplateFor(pools, place);
+  const template = logUrlTemplateFor(pools, context);
   // Allow only HTTP(S) URLs, so that a user who can annotate a pool cannot run a script in this page.
   if (template === undefined || !/^https?:\/\//i.test(template)) return null;
-  const href = logLink(template, { ...place, pool: poolOfAttempt(pools, place)?.metadata.name }, Date.now());
+  const href = logLink(template, { ...context, pool: poolOfAttempt(pools, context)?.metadata.name }, Date.now());
   return (
     <p>
       <a href={href} target="_blank" rel="noreferrer">

@@ -22,9 +22,9 @@ const LIMIT_INCREMENT = 10_000;
 const REFRESH_MS = 5_000;
 
 /** Polling stops when the run's data is final, or when the user has loaded more than the initial number of tasks. */
-export function TasksView({ route: place, isOver }: TasksViewProps) {
-  const { namespace, name: workflow } = place.parameters;
-  const { state, path } = place.query;
+export function TasksView({ route: route, isOver }: TasksViewProps) {
+  const { namespace, name: workflow } = route.parameters;
+  const { state, path } = route.query;
   const [limit, setLimit] = useState(INITIAL_LIMIT);
   const shouldPoll = !isOver && limit === INITIAL_LIMIT;
   const taskQuery = { namespace, workflow, state, path, isFailedFirst: true, limit };
@@ -32,7 +32,7 @@ export function TasksView({ route: place, isOver }: TasksViewProps) {
   const command = `kubectl get workflowtasks -l workflow=${workflow} -n ${namespace}`;
   return (
     <>
-      <StateChips route={place} />
+      <StateChips route={route} />
       {value === undefined ? (
         problem === undefined ? (
           <Loading what="tasks" />
@@ -46,7 +46,7 @@ export function TasksView({ route: place, isOver }: TasksViewProps) {
           <VirtualTable
             label="Tasks"
             kind="tasks"
-            columns={columnsWith(place)}
+            columns={columnsWith(route)}
             rows={value.tasks}
             keyOf={({ metadata }) => metadata.name}
             heights={[38, 72]}
@@ -68,22 +68,22 @@ export function TasksView({ route: place, isOver }: TasksViewProps) {
   );
 }
 
-function StateChips({ route: place }: { readonly route: RouteOf<'workflow'> }) {
-  const { state, path } = place.query;
+function StateChips({ route: route }: { readonly route: RouteOf<'workflow'> }) {
+  const { state, path } = route.query;
   return (
     <nav className="chips" aria-label="States of tasks">
       {states.map((each) => (
         <a
           key={each}
           className="chip"
-          href={hrefWithQuery(place, { state: each })}
+          href={hrefWithQuery(route, { state: each })}
           aria-current={(state ?? '') === each ? 'true' : undefined}
         >
           {each === '' ? 'All' : stateStyleOf(each).word}
         </a>
       ))}
       {path === undefined ? null : (
-        <a className="chip" aria-current="true" href={hrefWithQuery(place, { path: '' })}>
+        <a className="chip" aria-current="true" href={hrefWithQuery(route, { path: '' })}>
           {path} <span aria-label="Show all steps">×</span>
         </a>
       )}

@@ -20,8 +20,8 @@ const MAX_TASKS = 500;
 const REFRESH_MS = 5_000;
 const axisTicks = [0, 0.25, 0.5, 0.75, 1];
 
-export function TimelineView({ route: place, isOver }: TimelineViewProps) {
-  const { namespace, name: workflow } = place.parameters;
+export function TimelineView({ route: route, isOver }: TimelineViewProps) {
+  const { namespace, name: workflow } = route.parameters;
   const taskQuery = { namespace, workflow, limit: MAX_TASKS };
   const { value, problem, reload } = useRunTasks(taskQuery, isOver ? undefined : REFRESH_MS);
   const now = useNow();
@@ -40,7 +40,7 @@ export function TimelineView({ route: place, isOver }: TimelineViewProps) {
       </div>
       <ol>
         {timeline.bars.map((bar) => (
-          <Bar key={bar.task.metadata.name} route={place} {...bar} />
+          <Bar key={bar.task.metadata.name} route={route} {...bar} />
         ))}
       </ol>
       <p className="faint">A line shows how long a task waited, and a bar how long it ran.</p>
@@ -49,13 +49,13 @@ export function TimelineView({ route: place, isOver }: TimelineViewProps) {
   );
 }
 
-function Bar({ route: place, task, from, began, to, spans }: TimelineBar & { readonly route: RouteOf<'workflow'> }) {
+function Bar({ route: route, task, from, began, to, spans }: TimelineBar & { readonly route: RouteOf<'workflow'> }) {
   const { metadata, name, task: label, member, state } = task;
   const { tone, word } = stateStyleOf(state);
   const between = (left: number, right: number) => ({ left: `${left * 100}%`, width: `${(right - left) * 100}%` });
   return (
     <li>
-      <a href={hrefWithQuery(place, { task: metadata.name, step: '' })}>
+      <a href={hrefWithQuery(route, { task: metadata.name, step: '' })}>
         <span className="timeline-name clip">
           {name ?? label} <span className="faint">{formatItemIndex(member, task.itemPath)}</span>
         </span>

@@ -169,19 +169,19 @@ function unreadableWarning({ connection }: CanvasRunLocation, error: unknown): s
 }
 
 async function* runsOf(
-  { key, listName: shelf, location: place, query: asked }: RunListSource,
+  { key, listName: shelf, location: location, query: asked }: RunListSource,
   from: PageCursor | undefined,
 ): AsyncGenerator<{ readonly run: CanvasRun; readonly mark: PageCursor }> {
   for (let after = from; ;) {
-    const page = await place.store.list(shelf, { ...asked, after });
+    const page = await location.store.list(shelf, { ...asked, after });
     if (page.length === 0) return;
     const costed = await canvasRunsWithCosts(
-      place.costs,
+      location.costs,
       page.map(({ run }) => run),
     );
     for (const [at, { atMs, run }] of page.entries()) {
       after = { key, atMs, name: run.metadata.name };
-      const shown = toCanvasRun(place, costed[at] ?? run);
+      const shown = toCanvasRun(location, costed[at] ?? run);
       if (shown !== undefined) yield { run: shown, mark: after };
     }
   }

@@ -14,15 +14,15 @@ const MAX_CLOCK_SKEW_MS = 60_000;
 /** A task without a recorded attempt is returned unchanged. */
 export async function withRecordedStarts(
   client: KubeClient,
-  { run, location: place }: OpenRun,
+  { run, location: location }: OpenRun,
   tasks: readonly WorkflowTask[],
 ): Promise<readonly WorkflowTask[]> {
   const ended = tasks.filter(({ taskId, finishedAt }) => taskId !== undefined && finishedAt !== undefined);
-  if (place === undefined || ended.length === 0) return tasks;
+  if (location === undefined || ended.length === 0) return tasks;
   const namespaceUid = (await readNamespaceUid(client, run.namespace)) || run.namespace;
   const times = ended.flatMap(({ finishedAt = '', dueAt = finishedAt }) => [Date.parse(dueAt), Date.parse(finishedAt)]);
   const attempts = await latestAttempts(
-    new AttemptStatsStore({ ...place, namespaceUid }),
+    new AttemptStatsStore({ ...location, namespaceUid }),
     ended.map(({ taskId = '' }) => taskId),
     { sinceMs: Math.min(...times) - MAX_CLOCK_SKEW_MS, untilMs: Math.max(...times) + MAX_CLOCK_SKEW_MS },
   );

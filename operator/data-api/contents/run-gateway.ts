@@ -121,15 +121,15 @@ export class RunGateway {
     if (!plan.ok) return plan;
     const opened = await this.#locate(snapshotOf(workflow, plan.value, undefined));
     if (!opened.ok || opened.value.location === undefined) return opened;
-    const { location: place } = opened.value;
-    if (known !== undefined && known.rev === (await readRevision(place))) return ok({ run: known, place });
-    const read = (await this.#readWorkerDriven(workflow)) ?? (await readSlots(place));
+    const { location: location } = opened.value;
+    if (known !== undefined && known.rev === (await readRevision(location))) return ok({ run: known, place: location });
+    const read = (await this.#readWorkerDriven(workflow)) ?? (await readSlots(location));
     if (read === undefined) return fail(missingStateMessage(workflow));
     if (read.head.planVersion !== planVersion)
       return fail(`Workflow ${name} is run by another version of Arpeggio, so this version cannot read its tasks`);
     const run = snapshotOf(workflow, plan.value, read);
     this.#snapshots.add(run);
-    return ok({ run, place });
+    return ok({ run, place: location });
   }
 
   /**

@@ -51,10 +51,10 @@ export class TaskDetailsLoader {
   }
 
   async #show(open: OpenRun, tasks: readonly TaskSlot[], level: DetailLevel): Promise<readonly WorkflowTask[]> {
-    const { run, location: place } = open;
+    const { run, location: location } = open;
     const { slots, maps } = run.view.state;
     const ended = tasks.map(({ at }) => at).filter((at) => mayHaveFailed(slots, at));
-    const failures = place === undefined ? undefined : await readTexts(place, maps, ended);
+    const failures = location === undefined ? undefined : await readTexts(location, maps, ended);
     const stored = await readStored(open, tasks, level);
     const items = await itemsOfFailed(open, tasks, level);
     const routes = await this.#routesIn(run.namespace);
@@ -93,13 +93,13 @@ function mayHaveFailed(slots: Uint8Array, at: number): boolean {
 
 /** Returns the items of the tasks that failed within maps, by state slot. */
 async function itemsOfFailed(
-  { run: { view }, location: place }: OpenRun,
+  { run: { view }, location: location }: OpenRun,
   tasks: readonly TaskSlot[],
   { maxCharacters }: DetailLevel,
 ): Promise<ReadonlyMap<number, readonly MapItemView[]>> {
   const found = new Map<number, readonly MapItemView[]>();
-  if (place === undefined) return found;
-  const items = new FailedItems(view, (slots) => readTexts(place, view.state.maps, slots));
+  if (location === undefined) return found;
+  const items = new FailedItems(view, (slots) => readTexts(location, view.state.maps, slots));
   for (const task of tasks) {
     const state = view.evaluation.states[task.at];
     if (task.step.map !== -1 && (state === 'Failed' || state === 'Continued'))
@@ -110,7 +110,7 @@ async function itemsOfFailed(
 
 /** Returns the stored results of tasks, by state slot. */
 async function readStored(
-  { run, location: place }: OpenRun,
+  { run, location: location }: OpenRun,
   tasks: readonly TaskSlot[],
   { isAlone, maxBytes: maxBytes }: DetailLevel,
 ): Promise<ReadonlyMap<number, StoredResult>> {
@@ -121,8 +121,8 @@ async function readStored(
     }),
   );
   const stored = new Map<number, StoredResult>();
-  if (place === undefined || slots.size === 0) return stored;
-  for (const { id, text, isWhole } of await readStoredResults(place, [...slots.keys()], maxBytes)) {
+  if (location === undefined || slots.size === 0) return stored;
+  for (const { id, text, isWhole } of await readStoredResults(location, [...slots.keys()], maxBytes)) {
     const decoded = isWhole ? decodeResultMeta(text) : undefined;
     if (decoded?.ok === true) stored.set(slots.get(id) ?? -1, { ...decoded.value, worker: workerOf(decoded.value) });
   }

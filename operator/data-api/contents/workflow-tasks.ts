@@ -79,12 +79,12 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
   }
 
   async get({ namespace, name }: ObjectRef): Promise<WorkflowTask | undefined> {
-    const { workflow, path: place } = parseWorkflowTaskName(name);
+    const { workflow, path: path } = parseWorkflowTaskName(name);
     if (!(await this.#options.gateway.mayShow(namespace))) return undefined;
     const opened = await this.#options.runs.open({ namespace, name: workflow });
     if (opened === undefined) return undefined;
     if (!opened.ok) throw new ApiFailure('NotFound', opened.error);
-    const task = taskAt(opened.value, place);
+    const task = taskAt(opened.value, path);
     return task && new TaskDetailsLoader(this.#options).showOne(opened.value, task);
   }
 
