@@ -43,8 +43,8 @@ export function readRoutes(value: unknown): CeleryRoutes {
 }
 
 /** The entry that applies to a task. Within one router, an exact name takes precedence over a glob. */
-export function routeEntryFor(task: string, { entries: lines }: CeleryRoutes): RouteEntry | undefined {
-  return lines.find(({ pattern }) => pattern === task) ?? lines.find(({ pattern }) => matchesGlob(pattern, task));
+export function routeEntryFor(task: string, { entries: entries }: CeleryRoutes): RouteEntry | undefined {
+  return entries.find(({ pattern }) => pattern === task) ?? entries.find(({ pattern }) => matchesGlob(pattern, task));
 }
 
 /** Undefined for a router that is not a table. */

@@ -23,17 +23,17 @@ export interface KeyedQueue {
  * Returns the load without the tasks that wait for their key, their debounce or their primary call. Whether a message
  * does is known only after it has been sorted by key.
  */
-export function startableKeyedLoad(load: QueueLoad, { rules, keyQueues: lines, tasksPerSlot }: KeyedQueue): QueueLoad {
-  if (lines === undefined) return { ...load, waiting: 0, held: 0 };
+export function startableKeyedLoad(load: QueueLoad, { rules, keyQueues: keyQueues, tasksPerSlot }: KeyedQueue): QueueLoad {
+  if (keyQueues === undefined) return { ...load, waiting: 0, held: 0 };
   const inFlight = [...load.inFlight.values()].reduce((sum, count) => sum + count, 0);
   // A key's permit stays taken for a moment after its task has ended, and its pod is needed for the next task.
-  const starts = lines.startable + Math.max(0, lines.fullKeys - inFlight);
+  const starts = keyQueues.startable + Math.max(0, keyQueues.fullKeys - inFlight);
   // Each permit occupies a slot that works through many tasks. So the permits are multiplied by `tasksPerSlot`, by
   // which the autoscaler divides.
   const backlog = rules.maxInFlight === undefined ? starts : (starts + inFlight) * tasksPerSlot - inFlight;
-  const waiting = Math.max(Math.min(lines.parked, Math.floor(backlog)), lines.needsWorker === true ? 1 : 0);
+  const waiting = Math.max(Math.min(keyQueues.parked, Math.floor(backlog)), keyQueues.needsWorker === true ? 1 : 0);
   // The keys of held tasks are unknown. Backpressure releases enough of them to show what can start.
   const isUnlimited =
-    rules.maxInFlight === undefined && rules.everyMs === undefined && lines.startable > lines.parked / 2;
+    rules.maxInFlight === undefined && rules.everyMs === undefined && keyQueues.startable > keyQueues.parked / 2;
   return { ...load, waiting, held: isUnlimited ? load.held : 0 };
 }

@@ -69,10 +69,10 @@ function nextInDay({ hours, minutes }: CronExpression, fromMinute: number): numb
 }
 
 /** `day` counts from January 1, 1970, which was a Thursday. */
-function matchesDay({ expression: line, isEither }: CronRule, day: number): boolean {
-  const isWeekday = line.weekdays.includes((((day + 4) % 7) + 7) % 7);
+function matchesDay({ expression: expression, isEither }: CronRule, day: number): boolean {
+  const isWeekday = expression.weekdays.includes((((day + 4) % 7) + 7) % 7);
   if (!isWeekday && !isEither) return false;
   const date = isoOf(day * dayMs);
-  if (!line.months.includes(Number(date.slice(5, 7)))) return false;
-  return (isEither && isWeekday) || line.days.includes(Number(date.slice(8, 10)));
+  if (!expression.months.includes(Number(date.slice(5, 7)))) return false;
+  return (isEither && isWeekday) || expression.days.includes(Number(date.slice(8, 10)));
 }

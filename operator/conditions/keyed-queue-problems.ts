@@ -31,11 +31,11 @@ interface KeyRulesFacts {
 /** Returns the reason why `perKey` or `unique` of a queue does not work, if there is one. */
 export function findKeyRulesProblem(
   spec: KeyedSpec,
-  { isServed, isMaintenanceFailing, keyQueues: lines }: KeyRulesFacts,
+  { isServed, isMaintenanceFailing, keyQueues: keyQueues }: KeyRulesFacts,
 ): KeyRulesProblem | undefined {
   if (isMaintenanceFailing) return sortingFails;
   if (!isKeyed({ spec })) return undefined;
-  const { parked = 0, keyless = 0 } = lines ?? {};
+  const { parked = 0, keyless = 0 } = keyQueues ?? {};
   if (!isServed) return parked > 0 ? parkedWithoutPool : withoutPool;
   return keyless >= Math.max(MIN_KEYLESS_MESSAGES, parked) ? keyNotFound(spec.perKey) : undefined;
 }

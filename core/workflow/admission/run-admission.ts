@@ -65,10 +65,10 @@ export class RunAdmission {
 
   /** Charges a run at its current size, even if that exceeds the budget. It stays in the queue that admitted it. */
   hold(key: string, request: AdmissionRequest): void {
-    const { queue: line } = (this.isAdmitted(key) ? this.#requests.get(key) : undefined) ?? request;
+    const { queue: queue } = (this.isAdmitted(key) ? this.#requests.get(key) : undefined) ?? request;
     this.release(key);
-    this.#requests.set(key, { queue: line, bytes: request.bytes });
-    this.#charge(line, request.bytes);
+    this.#requests.set(key, { queue: queue, bytes: request.bytes });
+    this.#charge(queue, request.bytes);
   }
 
   /** Frees the memory charged to a run, or removes it from its queue if it is waiting. */

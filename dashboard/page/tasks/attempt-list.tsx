@@ -13,14 +13,14 @@ interface AttemptListItem extends Pick<TaskAttemptFields, 'taskId' | 'error' | '
 /** Shows the time, state, error and pod of each attempt, with a link to its page. */
 export function AttemptList({
   namespace,
-  attempts: lines,
+  attempts: attempts,
 }: {
   readonly namespace: string;
   readonly attempts: readonly AttemptListItem[];
 }) {
   return (
     <ol className="lines">
-      {lines.map(({ attempt, taskId, state, error, pod, startTime, endTime }) => (
+      {attempts.map(({ attempt, taskId, state, error, pod, startTime, endTime }) => (
         <li key={attempt}>
           <span className="faint">
             <RelativeTime time={endTime ?? startTime} />

@@ -113,7 +113,7 @@ interface OverviewCardProps {
   readonly entries: readonly { task: string; href: string; detail: string; figure: ReactNode }[];
 }
 
-function OverviewCard({ title, href, list: { value, problem }, count, none, entries: lines }: OverviewCardProps) {
+function OverviewCard({ title, href, list: { value, problem }, count, none, entries: entries }: OverviewCardProps) {
   const isKnown = value !== undefined && problem === undefined;
   return (
     <section className="answer" aria-label={title}>
@@ -125,11 +125,11 @@ function OverviewCard({ title, href, list: { value, problem }, count, none, entr
         <p className="faint">{problem.kind === 'Denied' ? accessDeniedMessage : problem.message}</p>
       ) : value === undefined ? (
         <Loading what={title.toLowerCase()} />
-      ) : lines.length === 0 ? (
+      ) : entries.length === 0 ? (
         <p className="faint">{none}</p>
       ) : (
         <ul>
-          {lines.slice(0, MAX_CARD_ENTRIES).map((entry) => (
+          {entries.slice(0, MAX_CARD_ENTRIES).map((entry) => (
             <li key={entry.href}>
               <a className="row-link" href={entry.href}>
                 <TruncateStart name={entry.task} />
@@ -140,8 +140,8 @@ function OverviewCard({ title, href, list: { value, problem }, count, none, entr
           ))}
         </ul>
       )}
-      {isKnown && lines.length > MAX_CARD_ENTRIES ? (
-        <a href={href}>{formatCount(lines.length - MAX_CARD_ENTRIES)} more</a>
+      {isKnown && entries.length > MAX_CARD_ENTRIES ? (
+        <a href={href}>{formatCount(entries.length - MAX_CARD_ENTRIES)} more</a>
       ) : null}
     </section>
   );
