@@ -46,8 +46,8 @@ export function workflowOf(node: CanvasNode, options: WorkflowOptions, taskQueue
 
 /** Throws `TypeError` for a canvas that cannot be a Workflow. */
 export function yamlOf(node: CanvasNode, options: WorkflowOptions): string {
-  const { spec, warnings: notes } = translateToSpec(node, options, { isForYaml: true });
-  return notes.map((warning) => `# ${plainLine(warning)}\n`).join('') + formatYaml(objectOf(options, spec));
+  const { spec, warnings: warnings } = translateToSpec(node, options, { isForYaml: true });
+  return warnings.map((warning) => `# ${plainLine(warning)}\n`).join('') + formatYaml(objectOf(options, spec));
 }
 
 export function objectOf({ name = 'canvas', namespace }: WorkflowOptions, spec: object): WorkflowObject {

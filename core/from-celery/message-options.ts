@@ -56,7 +56,7 @@ export function headerSizeCheck(
 export function readMessageOptions(
   options: RawFields,
   path: string,
-  { warnings: notes, checkHeaders }: MessageOptionsContext,
+  { warnings: warnings, checkHeaders }: MessageOptionsContext,
 ): SentMessage {
   const headers = new Map<string, JsonText>();
   for (const [option, header] of asHeaders) {
@@ -68,12 +68,12 @@ export function readMessageOptions(
     headers.set('stamped_headers', stringifyJson([...stamps.keys()])).set('stamps', partsToJson(stamps));
   for (const [name, value] of readRawFields(options.get('headers'), `${path}.options.headers`)) {
     if (isTaskHeader(name)) headers.set(name, value.text);
-    else notes.add(`header ${name}`, `${path} has the header ${excerpt(name)}, which only Arpeggio sets; rename it`);
+    else warnings.add(`header ${name}`, `${path} has the header ${excerpt(name)}, which only Arpeggio sets; rename it`);
   }
   checkHeaders(headers, path);
   const id = idIn(options, 'task_id', path);
   if (id !== undefined && decodeTaskId(id) !== undefined)
-    notes.add('foreign id', `${path} has a task_id that belongs to a task of a Workflow, so it runs with a different id; give it a new ` + 'task_id');
+    warnings.add('foreign id', `${path} has a task_id that belongs to a task of a Workflow, so it runs with a different id; give it a new ` + 'task_id');
   return defined({
     id,
     rootId: idIn(options, 'root_id', path),

@@ -59,13 +59,13 @@ export type StepVerdict = 'Running' | 'Sending' | 'Silent' | 'Unclaimed' | 'Over
 const OVERDUE_GRACE_MS = 2_000;
 
 export function auditStep(record: RunRecord, step: RecordedStep, evidence: StepEvidence, nowMs: number): StepVerdict {
-  const { event: note, hasEnded, isBeingSent } = evidence;
+  const { event: event, hasEnded, isBeingSent } = evidence;
   const { timeLimitMs = Infinity } = step;
-  if (hasEnded || endsStep(note)) return 'Unclaimed';
-  if (note?.attempt === 'Begun') return nowMs - note.beganAtMs > timeLimitMs + OVERDUE_GRACE_MS ? 'Overdue' : 'Running';
+  if (hasEnded || endsStep(event)) return 'Unclaimed';
+  if (event?.attempt === 'Begun') return nowMs - event.beganAtMs > timeLimitMs + OVERDUE_GRACE_MS ? 'Overdue' : 'Running';
   // Only the engine can follow the tasks of a replacement (`self.replace`), so it takes over a run whose replacement is
   // slow.
-  if (isAttemptActive(note)) return 'Unclaimed';
+  if (isAttemptActive(event)) return 'Unclaimed';
   return isBeingSent ? 'Sending' : auditWaitingStep(record, step, nowMs);
 }
 

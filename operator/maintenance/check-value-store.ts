@@ -25,12 +25,12 @@ const maxCharacters = 500;
  * reported.
  */
 export const checkValueStore: Job = ({ config, valueStoreProblems }) => ({
-  onConnection: ({ connection, report: note }) => {
+  onConnection: ({ connection, report: report }) => {
     const store = objectStoreOf(connection, config);
     if (store !== undefined) {
       const run = async (): Promise<number> => {
         const trouble = await store.removeRun(probeRunUid).then(() => undefined, errorText);
-        note(valueStoreProblems, trouble);
+        report(valueStoreProblems, trouble);
         return trouble === undefined ? checkIntervalMs : failingCheckIntervalMs;
       };
       return { run, runsImmediately: true };
@@ -41,7 +41,7 @@ export const checkValueStore: Job = ({ config, valueStoreProblems }) => ({
     const run = async (): Promise<void> => {
       // An unreachable Redis is already reported in the state of the connection.
       const text = await valueIndex.volumeError().catch(() => undefined);
-      note(valueStoreProblems, text && truncateText(plainLine(text), maxCharacters));
+      report(valueStoreProblems, text && truncateText(plainLine(text), maxCharacters));
     };
     return { run, everyMs: volumeCheckIntervalMs, runsImmediately: true };
   },

@@ -31,7 +31,7 @@ export const readDepths: Job = (deps) => {
   const { depths, timers, log, ports } = deps;
   let open = 0;
   return {
-    onConnection: ({ connection, report: note }) => {
+    onConnection: ({ connection, report: report }) => {
       const { ref } = connection;
       let changedAtMs = timers.nowMs();
       let readAtMs = -Infinity;
@@ -47,13 +47,13 @@ export const readDepths: Job = (deps) => {
         readAtMs = timers.nowMs();
         try {
           const [before, reading] = [depths.get(ref), await read(connection, deps)];
-          note(depths, reading);
+          report(depths, reading);
           if (hasNewUnsorted(before, reading)) return sortedAfterMs;
         } catch (err) {
           // The connection registry replaces a broken connection. A refusal for lack of memory or permissions may be
           // temporary.
           log.debug({ ...ref, err }, 'the depth of queues could not be read');
-          note(depths, undefined);
+          report(depths, undefined);
         }
         return intervalMs();
       };
@@ -92,5 +92,5 @@ async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthRea
 }
 
 export const findStalledQueues: Job = ({ stalled }) => ({
-  onConnection: ({ report: note }) => ({ see: ({ reading }) => note(stalled, reading) }),
+  onConnection: ({ report: report }) => ({ see: ({ reading }) => report(stalled, reading) }),
 });

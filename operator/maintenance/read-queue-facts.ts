@@ -13,17 +13,17 @@ const missingQueuePollIntervalMs = 1_000;
 
 /** Does nothing on a connection whose broker has no `readQueueFacts`. */
 export const readQueueFacts: Job = ({ reflectors, depths, brokerFacts }) => ({
-  onConnection: ({ connection: { ref, broker }, report: note }) => {
+  onConnection: ({ connection: { ref, broker }, report: report }) => {
     const { readQueueFacts: read } = broker;
     if (read === undefined) return undefined;
     const run = async (): Promise<number> => {
       const names = wireNamesOf(reflectors, ref);
       try {
         const queues = await read(names);
-        note(brokerFacts, { queues, elsewhere: countElsewhere(queues, depths.get(ref)) });
+        report(brokerFacts, { queues, elsewhere: countElsewhere(queues, depths.get(ref)) });
         return names.every((name) => queues.has(name)) ? pollIntervalMs : missingQueuePollIntervalMs;
       } catch (error) {
-        note(brokerFacts, { unavailable: errorText(error) });
+        report(brokerFacts, { unavailable: errorText(error) });
         return pollIntervalMs;
       }
     };

@@ -145,17 +145,17 @@ export class AttemptEventReporter {
 
   #latestOf(changed: readonly Attempt[]): ReadonlyMap<string, AttemptEvent> {
     const nowMs = this.#options.nowMs();
-    const ended = changed.filter(({ event: note, reportedAtMs }) => note.attempt !== 'Begun' && reportedAtMs !== undefined);
-    const due = [...this.#running.values()].filter(({ event: note, reportedAtMs }) =>
+    const ended = changed.filter(({ event: event, reportedAtMs }) => event.attempt !== 'Begun' && reportedAtMs !== undefined);
+    const due = [...this.#running.values()].filter(({ event: event, reportedAtMs }) =>
       reportedAtMs === undefined
-        ? nowMs - note.beganAtMs >= eventTimes.reportBegunAfterMs
+        ? nowMs - event.beganAtMs >= eventTimes.reportBegunAfterMs
         : nowMs - reportedAtMs >= eventTimes.repeatBegunMs,
     );
     for (const attempt of due) attempt.reportedAtMs = nowMs;
     const latest = new Map<string, AttemptEvent>();
-    for (const { event: note, stepId } of [...ended, ...due]) {
+    for (const { event: event, stepId } of [...ended, ...due]) {
       const id = latestAttemptEventIdOf(stepId);
-      if (id !== undefined) latest.set(id, note);
+      if (id !== undefined) latest.set(id, event);
     }
     return latest;
   }

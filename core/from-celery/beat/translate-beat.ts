@@ -82,11 +82,11 @@ function specOf(key: string, entry: Fields, context: BeatContext): Result<CronWo
   const workflow = workflowOf(key, entry, context);
   if (!workflow.ok) return workflow;
   const { timing, isRounded } = read.value;
-  const { warnings: notes } = context;
+  const { warnings: warnings } = context;
   if (isRounded)
-    notes.add(`round ${key}`, `Celery rounds the interval of ${excerpt(key)} when printing it; verify that every: ${timing.every} is ` + 'correct');
+    warnings.add(`round ${key}`, `Celery rounds the interval of ${excerpt(key)} when printing it; verify that every: ${timing.every} is ` + 'correct');
   if (timing.cron === undefined)
-    notes.add(
+    warnings.add(
       'phase',
       `Celery measures an interval, such as that of ${excerpt(key)}, from the start of beat, but spec.every ` + 'measures it from 1970 in UTC, so runs start equally often but at different times; set offset to shift them',
     );
@@ -95,10 +95,10 @@ function specOf(key: string, entry: Fields, context: BeatContext): Result<CronWo
   return problems.length === 0 ? ok(spec) : fail(summariseProblems(problems));
 }
 
-function cronSettings({ settings, warnings: notes }: BeatContext): Pick<CronWorkflowSpec, 'timeZone' | 'startingDeadline'> {
+function cronSettings({ settings, warnings: warnings }: BeatContext): Pick<CronWorkflowSpec, 'timeZone' | 'startingDeadline'> {
   const zone = textSettingOf(settings, 'timezone') ?? textSettingOf(settings, 'time_zone');
   if (zone === undefined && hasSetting(settings, 'enable_utc') && settingOf(settings, 'enable_utc') === false)
-    notes.add(
+    warnings.add(
       'zone',
       "with enable_utc off and no timezone, Celery uses its machine's time zone; set timeZone to that zone",
     );
@@ -115,7 +115,7 @@ function workflowOf(
   { task, args, kwargs, options }: Fields,
   context: BeatContext,
 ): Result<Fields, string> {
-  const { settings, warnings: notes, servesHighestFirst } = context;
+  const { settings, warnings: warnings, servesHighestFirst } = context;
   const call = stringifyJson({ task, args: args ?? [], kwargs: kwargs ?? {}, options: options ?? {} });
   if (call.includes(`"${hiddenValue}"`)) return fail('celery inspect conf has hidden one of its values');
   if (/"<[^"]*(BeatLazyFunc| at 0x)[^"]*>"/.test(call) || call.includes(`"${scheduleKey}":`))
@@ -125,7 +125,7 @@ function workflowOf(
   const translated = translateCanvas(call, { isForYaml: true, servesHighestFirst, taskQueueOf });
   if (!translated.ok) return fail(translated.error);
   for (const warning of translated.value.warnings)
-    notes.add(`${key} ${warning}`, `in the entry ${excerpt(key)}, ${warning}`);
+    warnings.add(`${key} ${warning}`, `in the entry ${excerpt(key)}, ${warning}`);
   return ok({ ...translated.value.spec });
 }
 
