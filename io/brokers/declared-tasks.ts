@@ -73,7 +73,7 @@ export class DeclaredTasks {
 
   async #queryWorkers(apps: PoolApps): Promise<DeclaredTasksReply> {
     const before = await withBrokerErrors(this.#client.get(this.#keys.declared));
-    const { recipients: heard, replies } = await this.#questions.inspect([
+    const { recipients: recipients, replies } = await this.#questions.inspect([
       { method: 'registered', arguments: { taskinfoitems: declaredAttributeNames } },
       { method: 'conf', arguments: { with_defaults: false } },
     ]);
@@ -92,7 +92,7 @@ export class DeclaredTasks {
     const text = JSON.stringify(options);
     if (text !== (before ?? '{}'))
       await withBrokerErrors(writeBounded(this.#client, [['SET', this.#keys.declared, text]]));
-    const answer = { options, silent: Math.max(0, heard - complete.length) };
+    const answer = { options, silent: Math.max(0, recipients - complete.length) };
     const missing = apps.wanted.filter((app) => !byApp.has(app));
     if (missing.length === 0) return answer;
     const certainTasks = Object.keys(live).filter((task) => live[task]?.['doubt'] === undefined);

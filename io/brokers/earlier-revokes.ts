@@ -17,14 +17,14 @@ export async function queryEarlierRevokes(
 ): Promise<void> {
   const reported = new Set<string>();
   for (let queries = 0; queries < maxQueries; queries += 1) {
-    const { recipients: heard, replies } = await inspector.inspect([{ method: 'revoked', arguments: {} }]);
+    const { recipients: recipients, replies } = await inspector.inspect([{ method: 'revoked', arguments: {} }]);
     if (signal.aborted) return;
     const allReplies = replies.flat();
     const ids = allReplies.flatMap(({ answer }) => (Array.isArray(answer) ? (answer as readonly unknown[]) : []));
     const newIds = new Set(ids.filter((id): id is string => typeof id === 'string' && !reported.has(id)));
     for (const id of newIds) reported.add(id);
     revoked([...newIds]);
-    if (allReplies.length >= heard) return;
+    if (allReplies.length >= recipients) return;
   }
   throw new BrokerUnavailable(
     `the workers were queried ${maxQueries} times for their revoked tasks, but some did not reply in time`,

@@ -43,13 +43,13 @@ export class DeferredStartReports {
 
   #reportDue(): void {
     const now = this.#clock.nowMs();
-    for (const [tag, { atMs, report: tell }] of this.#starts) {
+    for (const [tag, { atMs, report: report }] of this.#starts) {
       if (now - atMs < reportAfterMs) {
         this.#schedule(reportAfterMs - (now - atMs));
         return;
       }
       this.#starts.delete(tag);
-      tell();
+      report();
     }
   }
 }

@@ -31,18 +31,18 @@ export interface PrintedLogs {
 
 export async function printMissingLogs(call: Invocation, seen: PrintedLogs): Promise<void> {
   const { terminal } = call;
-  const { workflow, choice, printed: heard } = seen;
+  const { workflow, choice, printed: printed } = seen;
   const stored = await storedLogsOf(call, workflow.metadata.namespace, choice);
-  for (const log of stored.logs.filter((each) => heard.lacks(each)))
+  for (const log of stored.logs.filter((each) => printed.lacks(each)))
     printStoredLog(call, log, choice.pathOf(log.taskId));
   const failed = choice.tasks.filter(({ hasFailed, taskId }) => hasFailed && taskId !== undefined);
   for (const task of failed.slice(0, maxTracebacks)) await printTraceback(call, workflow, task);
   const more = failed.length - maxTracebacks;
   if (more > 0) terminal.err(`${more} more failed; to see the traceback of one step, run: kubectl arpeggio logs ${workflow.metadata.name} ` + 'STEP\n');
   const hasDeletedPods = await printDeletedPods(call, seen, stored);
-  if (stored.trouble !== undefined && (hasDeletedPods || heard.isEmpty))
+  if (stored.trouble !== undefined && (hasDeletedPods || printed.isEmpty))
     terminal.err(`${formatStoredLogsError(stored.trouble)}\n`);
-  else if (heard.isEmpty && failed.length + stored.logs.length === 0 && !hasDeletedPods)
+  else if (printed.isEmpty && failed.length + stored.logs.length === 0 && !hasDeletedPods)
     terminal.err(`${explainEmptyLog(call, workflow, choice)}\n`);
 }
 

@@ -100,8 +100,8 @@ export class RedisInspector implements WorkerInspector {
 }
 
 /** Leaves out operators, which subscribe only to receive revokes. */
-function withoutOperators({ recipients: heard, replies }: WorkerReplies): WorkerReplies {
+function withoutOperators({ recipients: recipients, replies }: WorkerReplies): WorkerReplies {
   const listeners = (replies[0] ?? []).filter(({ nodename }) => nodename === revokeListenerNodename).length;
   const workerReplies = replies.map((all) => all.filter(({ nodename }) => nodename !== revokeListenerNodename));
-  return { recipients: heard - listeners, replies: workerReplies };
+  return { recipients: recipients - listeners, replies: workerReplies };
 }

@@ -156,10 +156,10 @@ export class ItemSorter {
     return true;
   }
 
-  #groupOfMiss({ newKeyPrefixes: news }: Sorting, key: string): number {
+  #groupOfMiss({ newKeyPrefixes: newKeyPrefixes }: Sorting, key: string): number {
     const start = Number.parseInt(key.slice(0, 13), 16);
-    if (news.has(start) || this.#ports.sharedCalls.senderOf(key) !== undefined) return itemGroups.Repeated;
-    news.add(start);
+    if (newKeyPrefixes.has(start) || this.#ports.sharedCalls.senderOf(key) !== undefined) return itemGroups.Repeated;
+    newKeyPrefixes.add(start);
     return itemGroups.New;
   }
 }
