@@ -171,14 +171,14 @@ export class RedisResultStore implements ResultStore {
    */
   async #readWithFallback<Found>(
     ids: readonly string[],
-    { readAt: look, headOf }: { readonly readAt: ReadAtPrefix<Found>; readonly headOf: (found: Found) => string },
+    { readAt: readAt, headOf }: { readonly readAt: ReadAtPrefix<Found>; readonly headOf: (found: Found) => string },
   ): Promise<readonly (Found | undefined)[]> {
     const hasEnded = (found: Found | undefined): boolean => found !== undefined && mayHaveEnded(headOf(found));
-    let all = await look(this.#keyPrefix, ids);
+    let all = await readAt(this.#keyPrefix, ids);
     for (const legacy of this.#legacyPrefixes) {
       const unfinished = ids.filter((_id, index) => !hasEnded(all[index]));
       if (unfinished.length === 0) break;
-      const found = await legacy.tryAccess((keyPrefix) => look(keyPrefix, unfinished));
+      const found = await legacy.tryAccess((keyPrefix) => readAt(keyPrefix, unfinished));
       const byId = new Map(unfinished.map((id, index) => [id, found?.[index]]));
       if (found?.some((each) => each !== undefined) === true) this.#activateLegacyPrefix(legacy);
       all = ids.map((id, index) => (hasEnded(byId.get(id)) ? byId.get(id) : (all[index] ?? byId.get(id))));

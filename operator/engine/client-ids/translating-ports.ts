@@ -42,15 +42,15 @@ interface ResultReader<Found> {
 function underEitherId<Found>(
   encodedIds: readonly string[],
   ids: ClientIdRegistry,
-  { read: look, headOf }: ResultReader<Found>,
+  { read: read, headOf }: ResultReader<Found>,
 ): Promise<readonly (Found | undefined)[]> {
-  if (ids.isEmpty) return look(encodedIds);
-  return look(encodedIds).then(async (byEncodedId) => {
+  if (ids.isEmpty) return read(encodedIds);
+  return read(encodedIds).then(async (byEncodedId) => {
     const open = encodedIds.flatMap((id, at) => {
       const [clientId, found] = [ids.clientIdOf(id), byEncodedId[at]];
       return clientId === undefined || (found !== undefined && mayHaveEnded(headOf(found))) ? [] : [{ at, clientId }];
     });
-    const others = open.length === 0 ? [] : await look(open.map(({ clientId }) => clientId));
+    const others = open.length === 0 ? [] : await read(open.map(({ clientId }) => clientId));
     const all = [...byEncodedId];
     open.forEach(({ at }, index) => (all[at] = others[index] ?? all[at]));
     return all;

@@ -98,14 +98,14 @@ export class RedisSearch implements WaitingSearch {
 
   async #fetch(
     list: string,
-    { wanted, maxFound: room, scannedPage: look }: { wanted: string[]; maxFound: number; scannedPage: Page },
+    { wanted, maxFound: room, scannedPage: scannedPage }: { wanted: string[]; maxFound: number; scannedPage: Page },
   ): Promise<SearchStep> {
     const name = this.#options.drops === true ? `${randomUUID()} ${this.#queue.queue}` : '';
     const begunAtMs = performance.now();
     const page = await this.#call(list, wanted, { room, name });
     if (page === undefined) return { found: [], scanned: 0, stayed: 0 };
     // Workers have claimed the messages in the meantime.
-    if (page[4] === '') return this.#advance(list, look);
+    if (page[4] === '') return this.#advance(list, scannedPage);
     const step = this.#advance(list, page);
     if (name === '' || step.found.length === 0) return step;
     // Removing from the middle of a long list is slow, so pause to leave other clients at least half of the server's
