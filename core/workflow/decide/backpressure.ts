@@ -76,12 +76,12 @@ const maxUnsortedMessages = 500;
  */
 export function keyedPublishCapacityOf(
   facts: BackpressureFacts,
-  { isRoundRobin: takesTurns, isFull, unsorted }: KeyedQueueLoad,
+  { isRoundRobin: isRoundRobin, isFull, unsorted }: KeyedQueueLoad,
 ): number {
   if (isFull) return 0;
   const capacity = Math.max(
     publishCapacityOf(facts),
-    takesTurns ? Math.min(maxUnsortedMessages, facts.inFlight - unsorted) - unsorted : 0,
+    isRoundRobin ? Math.min(maxUnsortedMessages, facts.inFlight - unsorted) - unsorted : 0,
   );
   return Math.min(capacity, maxParkedMessages + (facts.slots ?? 0) - facts.inFlight);
 }
