@@ -18,11 +18,11 @@ export interface RabbitContentsPorts {
 
 /** Combines a queue's messages in RabbitMQ with those in Redis. */
 export function contentsOnRabbit(
-  { transport, redisBroker: books, client, prefix }: RabbitContentsPorts,
+  { transport, redisBroker: redisBroker, client, prefix }: RabbitContentsPorts,
   queue: string,
 ): QueueContents {
   const keys = new BrokerKeys(prefix);
-  const { waiting: returned, parked } = books.contentsOf(queue);
+  const { waiting: returned, parked } = redisBroker.contentsOf(queue);
   const unparked = [keys.unparked(queue)];
   // Count in the order in which messages return to RabbitMQ, so that none is missed.
   const countInRedis = async (): Promise<number> => (await returned.count()) + (await countMessages(client, unparked));

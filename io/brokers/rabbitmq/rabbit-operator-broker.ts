@@ -57,7 +57,7 @@ const traits: BrokerTraits = {
 
 /** RabbitMQ cannot be searched, so `find` assumes that any message may be in a queue that is not empty. */
 export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): RabbitOperatorBroker {
-  const { transport, redisBroker: books, client, prefix, resultPrefix, management } = options;
+  const { transport, redisBroker: redisBroker, client, prefix, resultPrefix, management } = options;
   const keys = new BrokerKeys(prefix);
   const workers = openRabbitWorkers({ transport, client, prefix, settleMs: options.settleMs });
   const queues = new DeclaredQueues(options);
@@ -74,25 +74,25 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
   return {
     traits,
     schedule: scheduleOnRabbit({ transport, queues, client, prefix, resultPrefix, lists }),
-    records: books.records,
-    addressOf: books.addressOf,
+    records: redisBroker.records,
+    addressOf: redisBroker.addressOf,
     publish: async (entries) => {
       const [stored, sent] = [entries.filter((entry) => 'list' in entry.destination), entries.flatMap(outgoing)];
-      if (stored.length > 0) await books.publish(stored);
+      if (stored.length > 0) await redisBroker.publish(stored);
       await sender.send(sent);
     },
     find: async (queue, ids) => absent.withRecent(await find(options, queue, ids), ids, processTimers.nowMs()),
-    withdraw: (queue, ids) => withdrawWaiting({ redisBroker: books, workers, client, keys }, queue, ids),
+    withdraw: (queue, ids) => withdrawWaiting({ redisBroker: redisBroker, workers, client, keys }, queue, ids),
     revoke: async (ids) => {
       await workers.revoke(ids);
-      await books.revoke(ids);
+      await redisBroker.revoke(ids);
     },
     queryWorkers: (ids) => workers.queryWorkers(ids),
     subscribeToShutdowns: (listener) => workers.subscribeToShutdowns(listener),
-    retire: (podUid, end, upTo) => thenSend(books.retire(podUid, end, upTo)),
-    requeueFromUnresponsive: (podUid) => thenSend(books.requeueFromUnresponsive(podUid)),
+    retire: (podUid, end, upTo) => thenSend(redisBroker.retire(podUid, end, upTo)),
+    requeueFromUnresponsive: (podUid) => thenSend(redisBroker.requeueFromUnresponsive(podUid)),
     readDepths: (request) => readDepths({ ...options, left, queues, parking }, request),
-    setAside: async (queue, ids, forMs) => books.setAside?.(queue, ids, forMs),
+    setAside: async (queue, ids, forMs) => redisBroker.setAside?.(queue, ids, forMs),
     maintainKeyQueues: (queue) => parking.maintain(queue),
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
     prepare: (declaration) => queues.declare(declaration),
@@ -116,12 +116,12 @@ async function readQueueFacts(
 }
 
 async function find(
-  { transport, redisBroker: books }: RabbitOperatorBrokerOptions,
+  { transport, redisBroker: redisBroker }: RabbitOperatorBrokerOptions,
   queue: string,
   ids: ReadonlySet<string>,
 ): Promise<ReadonlySet<string>> {
   const waiting = await transport.waiting([queue]);
-  return (waiting.get(queue) ?? 0) > 0 ? ids : books.find(queue, ids);
+  return (waiting.get(queue) ?? 0) > 0 ? ids : redisBroker.find(queue, ids);
 }
 
 interface DepthsPorts extends RabbitOperatorBrokerOptions {
@@ -131,10 +131,10 @@ interface DepthsPorts extends RabbitOperatorBrokerOptions {
 }
 
 async function readDepths(ports: DepthsPorts, request: DepthsRequest): Promise<BrokerDepths> {
-  const { transport, redisBroker: books, left, queues, parking } = ports;
+  const { transport, redisBroker: redisBroker, left, queues, parking } = ports;
   left.sendIfDue();
   const [read, counted, full, toUnpark] = await Promise.all([
-    books.readDepths(request),
+    redisBroker.readDepths(request),
     transport.count(request.queues),
     queues.findFull(request.queues),
     queuesToUnpark(ports),

@@ -19,14 +19,14 @@ export interface WithdrawWaitingOptions {
 
 /** Returns the ids that no worker holds, since those are as good as removed from their queue. */
 export async function withdrawWaiting(
-  { redisBroker: books, workers, client, keys }: WithdrawWaitingOptions,
+  { redisBroker: redisBroker, workers, client, keys }: WithdrawWaitingOptions,
   queue: string,
   ids: ReadonlySet<string>,
 ): Promise<ReadonlySet<string>> {
-  const withdrawn = await books.withdraw(queue, ids);
+  const withdrawn = await redisBroker.withdraw(queue, ids);
   if (withdrawn.size === ids.size) return withdrawn;
   // A worker of a pool may terminate a task that is marked, so those that have started get no mark.
-  const started = await books.find(queue, ids);
+  const started = await redisBroker.find(queue, ids);
   const remaining = new Set([...ids].filter((id) => !withdrawn.has(id) && !started.has(id)));
   if (remaining.size === 0) return withdrawn;
   await withBrokerErrors(markAll.run(client, [keys.marked], [MARKED_SECONDS, ...remaining]));
@@ -34,6 +34,6 @@ export async function withdrawWaiting(
   const { holders, workers: uptimes } = await workers.queryConnectedWorkers(remaining);
   const isKnown = uptimes.ok || (await workers.questions.inspect([{ method: 'ping', arguments: {} }])).recipients === 0;
   if (!isKnown) return withdrawn;
-  const held = await books.find(queue, remaining);
+  const held = await redisBroker.find(queue, remaining);
   return new Set([...ids].filter((id) => !started.has(id) && !holders.has(id) && !held.has(id)));
 }

@@ -86,10 +86,10 @@ export class CeleryInFlightCounter {
   ): Promise<void> {
     const known = new Map<string, HeldMessage>();
     const fresh: (readonly [book: UnackedSet, tag: string])[] = [];
-    for (const { unackedSet: book, tags } of unackedSets) {
+    for (const { unackedSet: unackedSet, tags } of unackedSets) {
       for (const tag of tags) {
         const message = this.#cache.get(tag);
-        if (message === undefined) fresh.push([book, tag]);
+        if (message === undefined) fresh.push([unackedSet, tag]);
         else known.set(tag, message);
       }
     }

@@ -8,11 +8,11 @@ import type { RedisDepths } from './depths/read-depths.ts';
  * itself.
  */
 export function mergeCeleryDepths(
-  { unackedSets: books, ...depths }: RedisDepths,
+  { unackedSets: unackedSets, ...depths }: RedisDepths,
   held: readonly InFlightCount[],
 ): Omit<RedisDepths, 'unackedSets'> {
-  const taken = [...held, ...depths.leases.flatMap((lease) => earlyAckedTasks(lease, books))];
-  const running = new Map(books.map(({ name }) => [podUidOf(name), 0]));
+  const taken = [...held, ...depths.leases.flatMap((lease) => earlyAckedTasks(lease, unackedSets))];
+  const running = new Map(unackedSets.map(({ name }) => [podUidOf(name), 0]));
   for (const { podUid, count, isOver } of taken) {
     if (isOver !== true) running.set(podUid, (running.get(podUid) ?? 0) + count);
   }

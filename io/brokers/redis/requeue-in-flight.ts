@@ -71,12 +71,12 @@ export async function requeueInFlight(ports: RequeuePorts, held: DeadWorkerMessa
 
 async function findStartedTasks(
   client: Redis,
-  { record: book, tags, mayHaveStarted }: DeadWorkerMessages,
+  { record: record, tags, mayHaveStarted }: DeadWorkerMessages,
 ): Promise<StartedTasks> {
   const [begun, deaths] = [new Set<string>(), new Set<string>()];
-  for await (const part of readUnackedEntries(client, book.unacked, tags)) {
+  for await (const part of readUnackedEntries(client, record.unacked, tags)) {
     if (part.length === 0) continue;
-    const scores = await withBrokerErrors(client.zmscore(book.unackedIndex, ...part.map(([tag]) => tag)));
+    const scores = await withBrokerErrors(client.zmscore(record.unackedIndex, ...part.map(([tag]) => tag)));
     part.forEach(([tag, entry], index) => {
       const text = messageInEntry(entry);
       if (!mayHaveStarted(text, Number(scores[index] ?? Infinity) * 1_000)) return;
@@ -95,7 +95,7 @@ interface Part {
 
 async function move(
   { client, keys, lists }: RequeuePorts,
-  { record: book, queueOf, restore = (lost) => requeueMoveOf(lost, { keys, lists }) }: DeadWorkerMessages,
+  { record: record, queueOf, restore = (lost) => requeueMoveOf(lost, { keys, lists }) }: DeadWorkerMessages,
   { part, lossOfTag }: Part,
 ): Promise<number> {
   const args: string[] = [];
@@ -104,7 +104,7 @@ async function move(
     if (queue !== undefined) args.push(tag, ...restore({ entry, queue, loss: lossOfTag(tag) }, tag));
   }
   if (args.length === 0) return 0;
-  return Number(await withBrokerErrors(requeueScript.run(client, [book.unacked, book.unackedIndex], args)));
+  return Number(await withBrokerErrors(requeueScript.run(client, [record.unacked, record.unackedIndex], args)));
 }
 
 async function openDeath({ client, keys }: RequeuePorts, death: string, suspects: number): Promise<void> {

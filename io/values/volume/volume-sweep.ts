@@ -31,13 +31,13 @@ export function sweepVolume(ports: VolumeSweepPorts): () => void {
   };
 }
 
-async function deleteAll({ store, index: books }: VolumeSweepPorts, isClosed: () => boolean): Promise<void> {
+async function deleteAll({ store, index: index }: VolumeSweepPorts, isClosed: () => boolean): Promise<void> {
   for (
-    let request = await books.nextDeletionRequest();
+    let request = await index.nextDeletionRequest();
     request !== undefined && !isClosed();
-    request = await books.nextDeletionRequest()
+    request = await index.nextDeletionRequest()
   ) {
     await store.removeRun(request.run);
-    await books.finish(request);
+    await index.finish(request);
   }
 }

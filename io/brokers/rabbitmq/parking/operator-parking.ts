@@ -33,18 +33,18 @@ export class OperatorParking {
 
   /** See `OperatorBroker.maintainKeyQueues`. */
   async maintain(queue: string): ReturnType<OperatorBroker['maintainKeyQueues']> {
-    const { redisBroker: books } = this.#options;
+    const { redisBroker: redisBroker } = this.#options;
     const sent = await unparkBatch(this.#options, queue);
     if (sent === 'Lined') {
       this.#keepParking(queue);
-      const [reading, failure] = [await books.maintainKeyQueues(queue), this.#parkers.get(queue)?.parker.failure];
+      const [reading, failure] = [await redisBroker.maintainKeyQueues(queue), this.#parkers.get(queue)?.parker.failure];
       if (failure !== undefined) throw failure;
       return reading;
     }
     // Nothing is sent back while per-key queues exist. By then the parker must have ended, or it would receive these
     // messages.
     await this.#parkers.get(queue)?.parker.close();
-    if (sent > 0 || (await books.maintainKeyQueues(queue)).hasWorkLeft) return { hasWorkLeft: true };
+    if (sent > 0 || (await redisBroker.maintainKeyQueues(queue)).hasWorkLeft) return { hasWorkLeft: true };
     return { hasWorkLeft: (await unparkBatch(this.#options, queue)) !== 0 };
   }
 
