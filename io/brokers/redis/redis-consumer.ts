@@ -145,11 +145,11 @@ class ConsumerOnRedis implements RedisConsumer {
     const claimed = await this.#claims.claimMessages({ most: maxMessages, first, atWork });
     this.#isReplyMissing = false;
     this.isCordoned = claimed === undefined;
-    const { deliveries, leavesSome, isFreeingSlots: makesRoom, left, againMs, parking } = claimed ?? emptyClaimResult;
+    const { deliveries, leavesSome, isFreeingSlots: isFreeingSlots, left, againMs, parking } = claimed ?? emptyClaimResult;
     this.left = left;
     this.parking = parking;
     this.againMs = againMs;
-    this.isFreeingSlots = makesRoom;
+    this.isFreeingSlots = isFreeingSlots;
     this.#isBlocked = leavesSome && deliveries.length === 0;
     const isLimited = leavesSome || left.size > 0 || deliveries.some(({ suspicion }) => suspicion !== undefined);
     this.isDrained = deliveries.length < maxMessages && !isLimited && againMs === undefined;

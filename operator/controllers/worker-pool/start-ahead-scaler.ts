@@ -94,8 +94,8 @@ export class StartAheadScaler {
     const limitMs = startAheadMsOf(pool);
     const { expected, ending } = limitMs > 0 && queues.ok ? this.#deps.forecasts.of(queues.value) : noForecast;
     const { tasks, cameAtMs: workCameAtMs } = this.#recordWork(seen, nowMs);
-    const { capacities: rooms = new Map(), areRunsKnown: isComplete = true } = outlook ?? {};
-    const present = { tasks, slots: wanted * pool.spec.concurrency, ending, taskMs, rooms };
+    const { capacities: capacities = new Map(), areRunsKnown: isComplete = true } = outlook ?? {};
+    const present = { tasks, slots: wanted * pool.spec.concurrency, ending, taskMs, rooms: capacities };
     const size =
       spec.kind === 'Auto'
         ? { tasksPerPod: spec.slotsPerReplica * spec.tasksPerSlot, maxReplicas: spec.maxReplicas }

@@ -59,11 +59,11 @@ export class Sweep {
   #again = false;
   #isClosed = false;
 
-  constructor(ports: RunPorts, { drivers, holders, inboxBudget: room }: SweepDeps) {
+  constructor(ports: RunPorts, { drivers, holders, inboxBudget: inboxBudget }: SweepDeps) {
     this.#ports = ports;
     this.#drivers = drivers;
     this.#workerReports = holders;
-    this.#inboxBudget = room;
+    this.#inboxBudget = inboxBudget;
     this.#missingMessages = new MissingMessages(ports);
   }
 

@@ -98,11 +98,11 @@ export class RedisSearch implements WaitingSearch {
 
   async #fetch(
     list: string,
-    { wanted, maxFound: room, scannedPage: scannedPage }: { wanted: string[]; maxFound: number; scannedPage: Page },
+    { wanted, maxFound: maxFound, scannedPage: scannedPage }: { wanted: string[]; maxFound: number; scannedPage: Page },
   ): Promise<SearchStep> {
     const name = this.#options.drops === true ? `${randomUUID()} ${this.#queue.queue}` : '';
     const begunAtMs = performance.now();
-    const page = await this.#call(list, wanted, { room, name });
+    const page = await this.#call(list, wanted, { room: maxFound, name });
     if (page === undefined) return { found: [], scanned: 0, stayed: 0 };
     // Workers have claimed the messages in the meantime.
     if (page[4] === '') return this.#advance(list, scannedPage);
