@@ -64,21 +64,21 @@ export async function runTerm(
   options: TermOptions,
   setups: readonly ((deps: ControllerDeps) => ControllerSetup)[],
 ): Promise<void> {
-  const { log, reflectors, term, telemetry, partition: share, timers, onTerm } = options;
+  const { log, reflectors, term, telemetry, partition: partition, timers, onTerm } = options;
   const deps = createTermDeps(options);
   const { connections, engines, canvasRuns: objectless, redisMemory } = deps;
   runJobs(jobs, deps);
   const controllers = setups.map((make) => {
     const setup = make(deps);
     const running = runController(setup.controller, {
-      ...{ concurrency: setup.concurrency, log, signal: term, telemetry, share, timers },
+      ...{ concurrency: setup.concurrency, log, signal: term, telemetry, share: partition, timers },
     });
     setup.wire(running);
     return { setup, running };
   });
   const loops = new Map(controllers.map(({ setup, running }) => [setup.controller.name, running]));
   const workflows = (): Workflow[] => [...reflectors.workflows.list(), ...objectless.list()];
-  onTerm?.({ loops, partition: share, connections, workflows, redisMemory, smallRuns: () => objectless.smallCounts() });
+  onTerm?.({ loops, partition: partition, connections, workflows, redisMemory, smallRuns: () => objectless.smallCounts() });
   if (!term.aborted) await new Promise((resolve) => term.addEventListener('abort', resolve, { once: true }));
   onTerm?.(undefined);
   objectless.close();
@@ -90,10 +90,10 @@ export async function runTerm(
 
 /** Creates the dependencies that the controllers and jobs of one term share. */
 function createTermDeps({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptions): JobDeps {
-  const { client, config, log, reflectors, term, partition: share, timers, ports } = shared;
+  const { client, config, log, reflectors, term, partition: partition, timers, ports } = shared;
   const mayShare = mayShareIn(config.sharedConnections);
   const connections = new ConnectionRegistry(
-    { client, allowedHosts: config.allowedHosts, mayShare, log, share, timers, open: ports.open },
+    { client, allowedHosts: config.allowedHosts, mayShare, log, share: partition, timers, open: ports.open },
     (ref) => queuesOf(reflectors, ref).length > 0,
   );
   const [depths, memoryBudgets] = [new Depths(), memoryLimitsFor(config.memoryBytes)];

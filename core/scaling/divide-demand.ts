@@ -101,13 +101,13 @@ const none: Demand = { waiting: 0, held: 0, inFlight: 0 };
 
 function takeFrom(
   queue: string,
-  { assigned: share, free: free, left }: { readonly assigned: Demand; readonly free: number; readonly left: Leftover },
+  { assigned: assigned, free: free, left }: { readonly assigned: Demand; readonly free: number; readonly left: Leftover },
 ): Demand {
   const remaining = left.get(queue) ?? { waiting: 0, held: 0 };
   const waiting = Math.min(remaining.waiting, Math.max(0, free));
   const held = Math.min(remaining.held, Math.max(0, free - waiting));
   left.set(queue, { waiting: remaining.waiting - waiting, held: remaining.held - held });
-  return { ...share, waiting: share.waiting + waiting, held: share.held + held };
+  return { ...assigned, waiting: assigned.waiting + waiting, held: assigned.held + held };
 }
 
 /**

@@ -7,7 +7,7 @@ const RETRY_DELAY_MS = 10_000;
 
 /** Synchronizes the ConfigMap every second, and backs off after a failure. */
 export const rememberQueues: Job = (deps) => {
-  const { remembered, partition: share, config, log, term } = deps;
+  const { remembered, partition: partition, config, log, term } = deps;
   const message = `the names of queues could not be saved in ConfigMap ${queuesConfigMapName(config).name}, so a TaskQueue ` + 'that is deleted while no operator is running may leave delayed messages or per-key queues behind in Redis; ' + 'trying again';
   let hasWarned = false;
   const run = async (): Promise<number | undefined> => {
@@ -25,6 +25,6 @@ export const rememberQueues: Job = (deps) => {
     everyMs: 1_000,
     runsImmediately: true,
     run,
-    close: share.onGain((namespaces) => remembered.gain(namespaces)),
+    close: partition.onGain((namespaces) => remembered.gain(namespaces)),
   };
 };

@@ -82,23 +82,23 @@ export class RememberedQueues {
   }
 
   /** Loads the rows of the namespaces that this term has not read yet. */
-  #load(rows: Rows, { partition: share, config }: RememberedQueuesDeps): void {
+  #load(rows: Rows, { partition: partition, config }: RememberedQueuesDeps): void {
     const isFirst = this.#stored === undefined;
     for (const [key, lines] of rows) {
       const ref = refOf(key);
       if (ref.namespace === '' || ref.name === '' || !(isFirst || this.#gained.has(ref.namespace))) continue;
-      if (isWatched(ref.namespace, config)) share.needs(ref.namespace);
-      if (!share.has(ref.namespace)) continue;
+      if (isWatched(ref.namespace, config)) partition.needs(ref.namespace);
+      if (!partition.has(ref.namespace)) continue;
       for (const queue of lines.split('\n')) if (queue !== '') this.of(ref).queues.add(queue);
     }
     this.#gained.clear();
   }
 
   /** Adds the current TaskQueues, keeps connections without a TaskQueue open, and returns the rows to store. */
-  #collectRows({ reflectors, connections, config, partition: share }: RememberedQueuesDeps): Rows {
+  #collectRows({ reflectors, connections, config, partition: partition }: RememberedQueuesDeps): Rows {
     for (const queue of reflectors.taskQueues.list()) {
       const { namespace } = queue.metadata;
-      if (share.has(namespace)) this.of({ namespace, name: queue.spec.connection }).queues.add(wireNameOf(queue));
+      if (partition.has(namespace)) this.of({ namespace, name: queue.spec.connection }).queues.add(wireNameOf(queue));
     }
     for (const { ref, queues } of this.#entries.values()) {
       if (queues.size === 0 || !isWatched(ref.namespace, config) || queuesOf(reflectors, ref).length > 0) continue;
@@ -106,7 +106,7 @@ export class RememberedQueues {
       if (failureOf(connections.get(ref))?.reason === 'ConnectionNotFound') queues.clear();
     }
     return [...this.#entries.values()]
-      .filter(({ ref, queues }) => queues.size > 0 && share.has(ref.namespace))
+      .filter(({ ref, queues }) => queues.size > 0 && partition.has(ref.namespace))
       .map(({ ref, queues }) => [`${ref.namespace}_${ref.name}`, [...queues].toSorted().join('\n')] as const);
   }
 }

@@ -110,8 +110,8 @@ class PartitionHolder {
 
   /** The namespaces that have work here and are no longer assigned to this operator. */
   #leaving(owned: ReadonlySet<string>, { inUse }: NamespaceDemand): readonly string[] {
-    const { partition: share, connected } = this.#options;
-    const lost = [...share.namespaces].filter((namespace) => !owned.has(namespace));
+    const { partition: partition, connected } = this.#options;
+    const lost = [...partition.namespaces].filter((namespace) => !owned.has(namespace));
     return lost.filter((namespace) => inUse.has(namespace) || connected().has(namespace));
   }
 
@@ -125,9 +125,9 @@ class PartitionHolder {
 
   /** The desired assignment. Returns the same object if nothing needs to change. */
   #next(demand: NamespaceDemand): Partitions {
-    const { lease, partition: share, timers } = this.#options;
+    const { lease, partition: partition, timers } = this.#options;
     const { partitions: partitions, identity, deadHolders: gone } = lease;
-    const stopped = ownedBy(partitions, identity).filter((each) => partitions.moves.has(each) && !share.has(each));
+    const stopped = ownedBy(partitions, identity).filter((each) => partitions.moves.has(each) && !partition.has(each));
     const idle = [...this.#idleSinceMs].filter(
       ([, sinceMs]) => timers.nowMs() - sinceMs > partitionTimes.forgetAfterMs,
     );

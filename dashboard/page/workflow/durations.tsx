@@ -75,7 +75,7 @@ interface StepRowProps {
   readonly fraction: number;
 }
 
-function StepRow({ step, earlier, fraction: share }: StepRowProps) {
+function StepRow({ step, earlier, fraction: fraction }: StepRowProps) {
   const { path, name, task, members, cached, seconds } = step;
   const baseline = typicalDurationOf(step, earlier);
   return (
@@ -85,7 +85,7 @@ function StepRow({ step, earlier, fraction: share }: StepRowProps) {
         {members === undefined ? null : <span className="faint"> × {members.toLocaleString('en')}</span>}
         {cached === undefined ? null : <span className="faint"> {cached.toLocaleString('en')} cached</span>}
         <span className="bar" aria-hidden="true">
-          <span className="bar-pods" style={{ width: `${100 * share}%` }} />
+          <span className="bar-pods" style={{ width: `${100 * fraction}%` }} />
         </span>
       </th>
       <td>{renderDuration(seconds)}</td>

@@ -18,7 +18,7 @@ const concurrency = 2;
 /** Creates the controller and the subscriptions that trigger it. */
 export function createCronWorkflowController(deps: ScheduleDeps): ControllerSetup {
   const { cronWorkflows, workflows, workflowTemplates } = deps.reflectors;
-  const { partition: share } = deps;
+  const { partition: partition } = deps;
   const owned = new OwnedWorkflows(deps);
   const subscriptions: (() => void)[] = [];
   return {
@@ -30,9 +30,9 @@ export function createCronWorkflowController(deps: ScheduleDeps): ControllerSetu
         for (const object of workflows.list())
           if (namespaces.has(object.metadata.namespace)) owned.onChange({ key: keyOf(object), object });
       };
-      indexWorkflows(share);
+      indexWorkflows(partition);
       subscriptions.push(
-        share.onGain(indexWorkflows),
+        partition.onGain(indexWorkflows),
         workflows.subscribe((change) => {
           for (const key of owned.onChange(change)) running.enqueue(key);
         }),
