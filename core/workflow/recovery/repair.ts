@@ -54,10 +54,10 @@ export function resetTasksWithMissingResults(plan: Plan, draft: RepairDraft, aga
 function reset(
   plan: Plan,
   draft: RepairDraft,
-  { again, mapsToReset: folded, callLost }: MissingValues,
+  { again, mapsToReset: mapsToReset, callLost }: MissingValues,
   { isSameRound }: RerunOptions,
 ): number {
-  const count = unexpandMaps(plan, draft, folded) + resetTasks(draft, again, isSameRound);
+  const count = unexpandMaps(plan, draft, mapsToReset) + resetTasks(draft, again, isSameRound);
   for (const at of callLost) {
     if (at * slotBytes >= draft.slots.length) continue;
     draft.slots.set(encodeSlot({ ...readSlot(draft.slots, at), state: 'Waiting', atTicks: 0 }), at * slotBytes);

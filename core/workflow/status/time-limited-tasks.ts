@@ -19,8 +19,8 @@ export interface RowSlice {
 
 /** Returns one row for all tasks outside maps, and one for each task step within an expanded map. */
 export function timeLimitedRows(plan: Plan, maps: ExpandedMaps): readonly TimeLimitedRow[] {
-  const { literal, inMaps: folded } = timeLimitedSteps(plan);
-  const rows = folded.flatMap((step) =>
+  const { literal, inMaps: inMaps } = timeLimitedSteps(plan);
+  const rows = inMaps.flatMap((step) =>
     mapInstancesOf(plan, maps, step.map).map((instance) => {
       const { count, width } = instance;
       const firstAt = step.index + memberOffset(step.map, instance, 0);
