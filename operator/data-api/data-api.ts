@@ -81,21 +81,21 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
   };
 }
 
-function servedResources(history: HistoryDeps & { readonly door: QueueGateway }): readonly ServedResource[] {
-  const { client, gateway: door } = history;
-  const canvasRuns = new CanvasRunGateway(client, door);
+function servedResources(history: HistoryDeps & { readonly gateway: QueueGateway }): readonly ServedResource[] {
+  const { client, gateway: gateway } = history;
+  const canvasRuns = new CanvasRunGateway(client, gateway);
   const workflows = new WorkflowNames(client, canvasRuns);
-  const contents = { door, workflows, gone: new RecentlyDeleted() };
+  const contents = { door: gateway, workflows, gone: new RecentlyDeleted() };
   const tasks = [new DeadLetters(contents), new QueuedTasks(client, contents), new TaskResults(contents)];
-  const runs = new RunGateway(door, history, canvasRuns);
+  const runs = new RunGateway(gateway, history, canvasRuns);
   const withStarts = withRecordedStarts.bind(undefined, client);
   const ofRuns = [
-    new WorkflowTasks({ gateway: door, runs, workflows: new ListedWorkflows(client, canvasRuns), withStarts }),
-    new WorkflowProgresses(door, runs),
+    new WorkflowTasks({ gateway: gateway, runs, workflows: new ListedWorkflows(client, canvasRuns), withStarts }),
+    new WorkflowProgresses(gateway, runs),
     new PastWorkflows(history),
     new CanvasRuns(canvasRuns),
-    new CacheEntries(door),
+    new CacheEntries(gateway),
   ];
-  const counts = [new Backlogs(door), new KeyBacklogs(door)];
-  return [...tasks, ...counts, ...ofRuns, ...trendResources(client, door), ...attemptResources(client, contents)];
+  const counts = [new Backlogs(gateway), new KeyBacklogs(gateway)];
+  return [...tasks, ...counts, ...ofRuns, ...trendResources(client, gateway), ...attemptResources(client, contents)];
 }

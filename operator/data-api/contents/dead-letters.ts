@@ -40,8 +40,8 @@ export class DeadLetters implements ServedResource<DeadLetter> {
   }
 
   async list(selection: Selection): Promise<Page<DeadLetter>> {
-    const { gateway: door, workflows } = this.#options;
-    const page = await pageOfEntries(door, selection, deadLetterKind);
+    const { gateway: gateway, workflows } = this.#options;
+    const page = await pageOfEntries(gateway, selection, deadLetterKind);
     return { ...page, items: await workflows.withWorkflowNames(page.items) };
   }
 

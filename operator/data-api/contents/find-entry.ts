@@ -25,14 +25,14 @@ export interface ResolvedEntry {
 
 /** Opens the queue that an object's name refers to. Throws `ServiceUnavailable` if its broker is unavailable. */
 export async function resolveEntryName(
-  { gateway: door, gone }: EntryFinderDeps,
+  { gateway: gateway, gone }: EntryFinderDeps,
   ref: ObjectRef,
 ): Promise<ResolvedEntry | undefined> {
   const { namespace, name } = ref;
   const entryRef = gone.has(ref) ? undefined : parseEntryName(name);
-  const taskQueue = entryRef && (await door.find(namespace, entryRef.queue));
+  const taskQueue = entryRef && (await gateway.find(namespace, entryRef.queue));
   if (entryRef === undefined || taskQueue === undefined) return undefined;
-  const opened = await door.open(taskQueue);
+  const opened = await gateway.open(taskQueue);
   if (!opened.ok) throw new ApiFailure('ServiceUnavailable', opened.error);
   return { taskQueue, queue: opened.value, mark: entryRef.mark };
 }

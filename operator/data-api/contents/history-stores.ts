@@ -27,19 +27,19 @@ export interface HistoryDeps {
  * work.
  */
 export async function historyLocationsOf(
-  { client, gateway: door, postgres }: HistoryDeps,
+  { client, gateway: gateway, postgres }: HistoryDeps,
   namespace: string | undefined,
   warnings: string[],
 ): Promise<readonly NamespaceHistoryStore[]> {
-  const queues = await door.list(namespace);
-  const named = namespace !== undefined && (await door.mayShow(namespace)) ? [namespace] : [];
+  const queues = await gateway.list(namespace);
+  const named = namespace !== undefined && (await gateway.mayShow(namespace)) ? [namespace] : [];
   const namespaces = new Set([...named, ...queues.map(({ metadata }) => metadata.namespace)]);
   const uids = new Map(
     await Promise.all([...namespaces].map(async (home) => [home, await readNamespaceUid(client, home)] as const)),
   );
   const locations = new Map<string, NamespaceHistoryStore>();
   const connections = new Map(queues.map((each) => [`${each.metadata.namespace}/${each.spec.connection}`, each]));
-  await door.visit([...connections.values()], warnings, ({ connection, namespace: home }) => {
+  await gateway.visit([...connections.values()], warnings, ({ connection, namespace: home }) => {
     const { results, settings, resultsRunId } = connection;
     const { resultKeyPrefix: prefix } = settings;
     const store = redisHistoryStore({ client: results, prefix, namespaceUid: uids.get(home) ?? '' });

@@ -35,9 +35,9 @@ export class TaskDetailsLoader {
   readonly #routes = new Map<string, Promise<RouteTable>>();
 
   /** One instance serves one request, because the routes of queues may have changed by the next. */
-  constructor({ gateway: door, withStarts }: { readonly gateway: Pick<QueueGateway, 'list'>; readonly withStarts?: WithStarts }) {
+  constructor({ gateway: gateway, withStarts }: { readonly gateway: Pick<QueueGateway, 'list'>; readonly withStarts?: WithStarts }) {
     this.#withStarts = withStarts;
-    this.#gateway = door;
+    this.#gateway = gateway;
   }
 
   /** Shows a page of tasks. The result store is read only for running tasks, to find their worker. */

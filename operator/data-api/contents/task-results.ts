@@ -78,8 +78,8 @@ export class TaskResults implements ServedResource<TaskResult> {
   /** Returns the result stores of a namespace's TaskQueues, each once. */
   async #locations(namespace: string | undefined, warnings: string[]): Promise<readonly ResultLocation[]> {
     const locations = new Map<string, ResultLocation>();
-    const { gateway: door } = this.#options;
-    await door.visit(await door.list(namespace), warnings, (queue) => {
+    const { gateway: gateway } = this.#options;
+    await gateway.visit(await gateway.list(namespace), warnings, (queue) => {
       const location = locationOf(queue);
       locations.set(`${location.namespace}/${location.connection}`, location);
       return Promise.resolve(false);

@@ -120,14 +120,14 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
     requested: WorkflowTaskSelection,
     warnings: string[],
   ): Promise<readonly ObjectRef[]> {
-    const { gateway: door } = this.#options;
-    const queues = namespace === undefined ? await door.list(undefined) : [];
+    const { gateway: gateway } = this.#options;
+    const queues = namespace === undefined ? await gateway.list(undefined) : [];
     const namespaces =
       namespace === undefined ? new Set(queues.map(({ metadata }) => metadata.namespace)) : [namespace];
     const refs: ObjectRef[] = [];
     for (const home of [...namespaces].sort()) {
       const { after } = requested;
-      if ((after !== undefined && home < after.namespace) || !(await door.mayShow(home))) continue;
+      if ((after !== undefined && home < after.namespace) || !(await gateway.mayShow(home))) continue;
       const first = home === after?.namespace ? after.name : '';
       const names = (await this.#namesIn(home, requested, warnings)).filter((name) => name >= first);
       refs.push(...names.map((name) => ({ namespace: home, name })));

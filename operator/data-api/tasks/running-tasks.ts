@@ -93,14 +93,14 @@ export class RunningTasks implements ServedResource<RunningTask> {
    * broker.
    */
   async #brokerOf(namespace: string, { attempt: { queue } }: Found): Promise<OperatorBroker> {
-    const { gateway: door } = this.#finder;
-    const taskQueue = (await door.list(namespace)).find(({ metadata }) => metadata.name === queue);
+    const { gateway: gateway } = this.#finder;
+    const taskQueue = (await gateway.list(namespace)).find(({ metadata }) => metadata.name === queue);
     if (taskQueue === undefined)
       throw new ApiFailure(
         'Invalid',
         `the task's queue ${queue} has no TaskQueue, so its broker is not known; use Celery's inspect or revoke`,
       );
-    const opened = await door.open(taskQueue);
+    const opened = await gateway.open(taskQueue);
     if (!opened.ok) throw new ApiFailure('ServiceUnavailable', opened.error);
     return opened.value.connection.broker;
   }

@@ -97,10 +97,10 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
     warnings: string[],
     { hasQueue, isWanted, maxMatches: most }: ScheduleSearch,
   ): Promise<readonly TaskAttempt[]> {
-    const { gateway: door } = this.#contents;
+    const { gateway: gateway } = this.#contents;
     let items: readonly TaskAttempt[] = [];
-    const queues = (await door.list(namespace)).filter(({ metadata }) => hasQueue(metadata.name));
-    await door.visit(queues, warnings, async ({ contents: { waiting }, name, namespace: home }, { spec }) => {
+    const queues = (await gateway.list(namespace)).filter(({ metadata }) => hasQueue(metadata.name));
+    await gateway.visit(queues, warnings, async ({ contents: { waiting }, name, namespace: home }, { spec }) => {
       if (spec.etaWaitsIn === 'Worker')
         warnings.push(`TaskQueue ${name} has etaWaitsIn: Worker, so its scheduled tasks are held by workers and cannot be ` + 'listed');
       const count = await waiting.countScheduled();
