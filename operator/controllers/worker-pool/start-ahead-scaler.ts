@@ -130,12 +130,12 @@ function podsOf(all: readonly { readonly pods: number }[]): number {
 
 function withPredictedPods(
   verdict: ScalingVerdict,
-  { predictions: guesses, recheckAtMs: changesAtMs }: AheadPlan,
+  { predictions: predictions, recheckAtMs: changesAtMs }: AheadPlan,
   { pool, seen, nowMs, wanted }: AheadFacts & { readonly wanted: number },
 ): ScalingVerdict {
   const shown = new Map(pool.status?.ahead?.guesses.map(({ id, pods }) => [id, pods]));
-  const all = podsOf(guesses);
-  const listed = guesses.reduce((sum, { id, pods }) => sum + Math.min(pods, shown.get(id) ?? 0), 0);
+  const all = podsOf(predictions);
+  const listed = predictions.reduce((sum, { id, pods }) => sum + Math.min(pods, shown.get(id) ?? 0), 0);
   const replicas = Math.max(wanted + listed, Math.min(wanted + all, seen.currentReplicas));
   const soonMs = listed < all ? nowMs + statusRecheckMs : Infinity;
   const recheckAtMs = Math.min(verdict.recheckAtMs ?? Infinity, changesAtMs, soonMs);
