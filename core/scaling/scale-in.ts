@@ -54,11 +54,11 @@ export type ScaleInWait = 'BusyPods' | 'Rollout' | 'Rest';
 export function planScaleIn(pods: readonly ScaleInPod[], { replicas, wanted, maxReplicas: most }: ScaleInTarget): ScaleInPlan {
   const first = pods.toSorted(compareRemovalOrder).slice(0, Math.max(0, pods.length - wanted));
   // During a rollout there may temporarily be more pods than replicas. That is no reason to cordon a pod.
-  const chosen = replicas > wanted ? first : first.filter(({ isCordoned: isResting }) => isResting);
+  const chosen = replicas > wanted ? first : first.filter(({ isCordoned: isCordoned }) => isCordoned);
   const cordoned = chosen.map(({ uid }) => uid);
   // The maximum is enforced even if busy pods must be removed. But which pods are idle is known only once the chosen
   // ones are cordoned.
-  if (most < replicas && !chosen.every(({ isCordoned: isResting }) => isResting))
+  if (most < replicas && !chosen.every(({ isCordoned: isCordoned }) => isCordoned))
     return { cordoned, costs: new Map(), replicas, waitsFor: 'Rest' };
   const removable = chosen.filter(isRemovable);
   const remaining = Math.max(wanted, pods.length - countRemovable(pods, new Set(removable)));
@@ -92,8 +92,8 @@ function compareRemovalOrder(one: ScaleInPod, other: ScaleInPod): number {
   );
 }
 
-function isRemovable({ isCordoned: isResting, held, canBeCordoned: canRest }: ScaleInPod): boolean {
-  return isResting && (held === 0 || !canRest);
+function isRemovable({ isCordoned: isCordoned, held, canBeCordoned: canBeCordoned }: ScaleInPod): boolean {
+  return isCordoned && (held === 0 || !canBeCordoned);
 }
 
 /**

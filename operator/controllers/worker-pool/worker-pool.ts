@@ -125,7 +125,7 @@ export class WorkerPoolController implements Controller {
       poolsNaming(this.#deps.reflectors, pool.metadata.namespace, pool.spec.queues),
     );
     const wanted = refused === undefined ? startableReplicas(verdict.replicas, seen) : 0;
-    const { replicas, cordoned: resting, waitsFor } = await this.#scaleIn.prepare(seen, wanted, spec);
+    const { replicas, cordoned: cordoned, waitsFor } = await this.#scaleIn.prepare(seen, wanted, spec);
     const applied = await this.#apply(pool, state, seen, replicas);
     state.scaling.recordApplied(verdict, applied.ok ? (applied.value.spec?.replicas ?? replicas) : undefined);
     const problem = refused ?? problemOf(seen, applied);
@@ -135,7 +135,7 @@ export class WorkerPoolController implements Controller {
       spec,
       verdict,
       replicas,
-      hasCordonedPods: resting.length > 0,
+      hasCordonedPods: cordoned.length > 0,
       image: this.#imageOf(pool),
       ...(deployment === undefined ? {} : { deployment }),
       ...defined({ problem, waitsFor, podStart, ahead: state.ahead.status }),
