@@ -23,15 +23,15 @@ export function advanceArguments(
   request: AdvanceRequest,
   { db, ledgers, addressOf }: AdvanceContext,
 ): ScriptArgument[] {
-  const { expansions, backlogCounts: ledger } = request;
+  const { expansions, backlogCounts: backlogCounts } = request;
   const queues = groupByList(request.publishes, (dispatch) => addressedTo(dispatch, { db, addressOf }));
   const slots = slotRangesOf(request.publishes, () => true);
   const records = slotRangesOf(request.records, (a, b) => (a.keep === undefined) === (b.keep === undefined));
   const args = [...headArguments(request, db)];
-  args.push(ledgers, queues.length, ledger.length, expansions.length, slots.length, records.length);
+  args.push(ledgers, queues.length, backlogCounts.length, expansions.length, slots.length, records.length);
   for (const { db, list, bell, messages, goesFirst } of queues)
     args.push(db, list, bell, goesFirst ? -messages.length : messages.length);
-  for (const { queue, held } of ledger) args.push(queue, Math.max(0, held));
+  for (const { queue, held } of backlogCounts) args.push(queue, Math.max(0, held));
   for (const each of expansions) args.push(...expansionArguments(each));
   for (const { first, members, words } of slots) args.push(first, members.length, ...words);
   for (const range of records) pushRecords(args, range);

@@ -9,10 +9,10 @@ import { groupsField, mapField, groupedPlanSuffix } from './decode-run.ts';
 
 export function restoreArguments(
   run: RunKey,
-  { fence, head, slots, kept, maps, backlogCounts: ledger, outbox }: RestoreRequest,
+  { fence, head, slots, kept, maps, backlogCounts: backlogCounts, outbox }: RestoreRequest,
   backlogKeyPrefix: string,
 ): ScriptArgument[] {
-  const headFields = headFieldsOf(run, { head, maps, backlogCounts: ledger });
+  const headFields = headFieldsOf(run, { head, maps, backlogCounts: backlogCounts });
   const texts: ScriptArgument[] = [];
   const unchangedFields: string[] = [];
   for (const [at, text] of kept) {
@@ -20,16 +20,16 @@ export function restoreArguments(
     else unchangedFields.push(retainedField(maps, at));
   }
   const args: ScriptArgument[] = [fence, head.rev, run.uid, run.run48, Buffer.from(slots), backlogKeyPrefix];
-  args.push(headFields.length, texts.length, outbox.length, ledger.size * 2, unchangedFields.length);
+  args.push(headFields.length, texts.length, outbox.length, backlogCounts.size * 2, unchangedFields.length);
   for (const each of [headFields, texts, outbox]) for (const argument of each) args.push(argument);
-  for (const [queue, held] of ledger) args.push(queue, held);
+  for (const [queue, held] of backlogCounts) args.push(queue, held);
   for (const field of unchangedFields) args.push(field);
   return args;
 }
 
 function headFieldsOf(
   run: RunKey,
-  { head, maps, backlogCounts: ledger }: Pick<RestoreRequest, 'head' | 'maps' | 'backlogCounts'>,
+  { head, maps, backlogCounts: backlogCounts }: Pick<RestoreRequest, 'head' | 'maps' | 'backlogCounts'>,
 ): ScriptArgument[] {
   const grouped = [...maps].flatMap(([map, { groups }]) => (groups === undefined ? [] : [groupsField(map), groups]));
   // A restored run is live, so it retains results again.
@@ -45,6 +45,6 @@ function headFieldsOf(
   if (maps.size > 0) headFields.push('maps', 1);
   for (const [map, { base, count, width }] of maps)
     headFields.push(mapField(map, isInnerMap(maps, map)), `${base} ${count} ${width}`);
-  for (const [queue, held] of ledger) headFields.push(`q:${queue}`, held);
+  for (const [queue, held] of backlogCounts) headFields.push(`q:${queue}`, held);
   return headFields;
 }

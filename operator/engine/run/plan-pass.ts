@@ -42,7 +42,7 @@ export interface PassInput {
 /** Builds the messages of the granted attempts, and the change of the run. */
 export function planPass(
   run: PublishingRun,
-  { decision, due, granted, backlogCounts: ledger }: PassInput,
+  { decision, due, granted, backlogCounts: backlogCounts }: PassInput,
   ports: Omit<PublicationPorts, 'stranded'>,
 ): PlannedPass {
   const { newTag, storeClock } = ports;
@@ -52,7 +52,7 @@ export function planPass(
   const changes = {
     records: [...decision.records, ...built.records],
     expansions: decision.expansions,
-    ledger: backlogChanges(ledger, due, published),
+    ledger: backlogChanges(backlogCounts, due, published),
     publishes,
   };
   return {

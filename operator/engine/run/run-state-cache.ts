@@ -178,7 +178,7 @@ export class RunStateCache {
   }
 
   /** Commits: the store has written the request and is now at this revision. */
-  settle({ publishes, records, backlogCounts: ledger }: AdvanceRequest, rev: number): void {
+  settle({ publishes, records, backlogCounts: backlogCounts }: AdvanceRequest, rev: number): void {
     this.#before = undefined;
     this.texts.enforceLimits();
     this.#head = { ...this.#head, rev };
@@ -190,8 +190,8 @@ export class RunStateCache {
     this.#retain(records);
     this.#evictListParts(partsOfLongLists(this.plan, this.#state, records));
     for (const { dispatch } of publishes) if (dispatch.by === 'Outbox') this.outbox.add(dispatch.entry);
-    if (ledger.length > 0) {
-      const all = new Map([...this.#backlogCounts, ...ledger.map(({ queue, held }) => [queue, held] as const)]);
+    if (backlogCounts.length > 0) {
+      const all = new Map([...this.#backlogCounts, ...backlogCounts.map(({ queue, held }) => [queue, held] as const)]);
       this.#backlogCounts = new Map([...all].filter(([, held]) => held > 0));
     }
     this.#evaluation = this.#evaluationAfter(publishes, records);
