@@ -64,7 +64,7 @@ export class LegacyRunAdopter {
   }
 
   async #adopt(record: LegacyRunRecord, change: RunChange = (run) => run): Promise<boolean> {
-    const { liveRuns: shelf, reflectors, engine } = this.#scope;
+    const { liveRuns: liveRuns, reflectors, engine } = this.#scope;
     const [{ name, uid }, workflow, state] = [
       record,
       parseCanvasRun(record.head, record.spec),
@@ -73,10 +73,10 @@ export class LegacyRunAdopter {
     if (workflow === undefined || state === undefined) return false;
     // A restored backup may have the records of runs that have been promoted to Workflows since.
     if (reflectors.workflows.get(`${workflow.metadata.namespace}/${name}`)?.status?.runUid === uid)
-      return shelf.change(name, (live) => (live ? undefined : { is: 'Remove', name }));
+      return liveRuns.change(name, (live) => (live ? undefined : { is: 'Remove', name }));
     const plan = sentPlanOf(workflow, canvasOf(workflow, record));
     const run = await storeLive(workflow, recoveredIfLost(state, plan, engine.storeNowMs()), this.#scope);
-    return shelf.change(name, (live) => (live ? undefined : { is: 'TakeOver', run: change(run), state: record.state }));
+    return liveRuns.change(name, (live) => (live ? undefined : { is: 'TakeOver', run: change(run), state: record.state }));
   }
 }
 

@@ -58,9 +58,9 @@ export class RunAudit {
   #isClosed = false;
 
   constructor(options: AuditOptions) {
-    const { engine, store, liveRuns: shelf, hasCapacity } = options;
+    const { engine, store, liveRuns: liveRuns, hasCapacity } = options;
     this.scope = options;
-    this.capacity = new EngineCapacity(shelf, hasCapacity);
+    this.capacity = new EngineCapacity(liveRuns, hasCapacity);
     this.released = store.released && new LegacyRunAdopter(options, store.released, this.capacity);
     this.#finisher = new RunFinisher(options);
     this.inspector = new RunInspector(options);

@@ -74,7 +74,7 @@ async function adopt(
   scope: AuditScope,
   change: RunChange,
 ) {
-  const { engine, liveRuns: shelf } = scope;
+  const { engine, liveRuns: liveRuns } = scope;
   const seen = await observeClaimed(record, scope);
   const openChords = await openChordsOf(record, plan, scope);
   const [context, nowMs] = [readingContextOf(scope), engine.storeNowMs()];
@@ -88,7 +88,7 @@ async function adopt(
   if (!isFinished) await forgetUnsent(record, seen, scope);
   const stored = await (isFinished ? storeFinished(workflow, record, state, scope) : storeLive(workflow, state, scope));
   const run = change(record.isCancelled ? cancel(stored) : stored);
-  const isAdopted = await shelf.change(record.name, (live) => (live ? undefined : { is: 'Adopt', run, apart }));
+  const isAdopted = await liveRuns.change(record.name, (live) => (live ? undefined : { is: 'Adopt', run, apart }));
   if (!isAdopted || isFinished) return;
   reportSteps(record, context, engine.ports);
   traceSteps({ record, workflow, state }, engine.ports);

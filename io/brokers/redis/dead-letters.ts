@@ -66,8 +66,8 @@ export interface ResendTarget {
 
 /** Sends a dead letter again, and removes it. Resolves to whether it was there. Throws `BrokerUnavailable`. */
 export function resendDeadLetter(client: Redis, location: DeadLetterLocation, target: ResendTarget): Promise<boolean> {
-  const { list, wakeList: bell, routingKey } = target;
-  const keys = bell === undefined ? [list] : [list, bell];
+  const { list, wakeList: wakeList, routingKey } = target;
+  const keys = wakeList === undefined ? [list] : [list, wakeList];
   return takeEntry(client, location, {
     script: sendAgainScript,
     keys,

@@ -128,7 +128,7 @@ export class CanvasRunRegistry {
   }
 
   list(): StoredCanvasRun[] {
-    return [...this.#connections.values()].flatMap(({ liveRuns: shelf }) => [...shelf.runs.values()]);
+    return [...this.#connections.values()].flatMap(({ liveRuns: liveRuns }) => [...liveRuns.runs.values()]);
   }
 
   /**
@@ -227,19 +227,19 @@ export class CanvasRunRegistry {
     uids: readonly string[],
     kind: 'Live' | 'Any',
   ): Promise<ReadonlySet<string> | undefined> {
-    const { liveRuns: shelf } = [...this.#connections.values()].find((each) => each.tag === tag) ?? {};
-    const store = shelf?.store;
-    if (shelf === undefined || store === undefined) {
+    const { liveRuns: liveRuns } = [...this.#connections.values()].find((each) => each.tag === tag) ?? {};
+    const store = liveRuns?.store;
+    if (liveRuns === undefined || store === undefined) {
       const isNamed = this.#options.reflectors.taskQueues
         .list()
         .some(({ metadata: { namespace }, spec }) => connectionTagOf({ namespace, name: spec.connection }) === tag);
-      return isNamed ? undefined : new Set(liveUidsOf(shelf));
+      return isNamed ? undefined : new Set(liveUidsOf(liveRuns));
     }
     try {
       // The query may name tens of thousands of ended runs. Only the UIDs that are not stored need the slower check.
       const stored = new Set(kind === 'Any' ? await store.uids() : []);
       const others = uids.filter((uid) => !stored.has(uid));
-      return others.length === 0 ? stored : await retainedUidsIn(shelf, store, others, kind);
+      return others.length === 0 ? stored : await retainedUidsIn(liveRuns, store, others, kind);
     } catch {
       // A failing store must not block the garbage collection of other namespaces' runs.
       return undefined;

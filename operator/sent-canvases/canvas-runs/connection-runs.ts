@@ -194,21 +194,21 @@ export class ConnectionRuns {
   }
 
   async #reconcile(store: CanvasRunStore): Promise<void> {
-    const { liveRuns: shelf, ref } = this;
+    const { liveRuns: liveRuns, ref } = this;
     if (!this.#isLoaded) {
-      await shelf.sync();
+      await liveRuns.sync();
       this.#isLoaded = true;
       this.#listener.onLoaded();
     }
-    await shelf.removeAbandoned();
+    await liveRuns.removeAbandoned();
     if (!this.#isUsed()) return;
     const { revision, hasRecords, hasReleased, requests: asked, promised: owed } = await store.poll();
-    if (revision !== shelf.revision) await shelf.sync();
-    if (shelf.revision !== '') await this.#cleanUp(store);
+    if (revision !== liveRuns.revision) await liveRuns.sync();
+    if (liveRuns.revision !== '') await this.#cleanUp(store);
     [this.#hasRecords, this.#hasReleased, this.#hasPolled] = [hasRecords, hasReleased, true];
     if (!(await this.#runAudit(store))) return;
     const { audit } = this;
-    await handleRunRequests(asked, { ...this.#options, namespace: ref.namespace, liveRuns: shelf, store, audit });
+    await handleRunRequests(asked, { ...this.#options, namespace: ref.namespace, liveRuns: liveRuns, store, audit });
     await this.#grants.promoteEnded(owed, store, audit);
   }
 

@@ -28,15 +28,15 @@ export async function handleRunRequests(
 }
 
 async function handleRequest({ name, request }: PendingRunRequest, context: RequestContext): Promise<void> {
-  const { liveRuns: shelf, store, audit } = context;
-  const wasLive = shelf.runs.has(name);
+  const { liveRuns: liveRuns, store, audit } = context;
+  const wasLive = liveRuns.runs.has(name);
   // A takeover carries the change to the engine. The next poll marks the request as handled.
   const change = { Cancel: cancel, Workflow: promote, Retry: undefined }[request];
   if (!wasLive && (await audit?.takeOver(name, change)) === true) return;
   const ended = wasLive ? undefined : await store.read(name);
   if (!wasLive && ended === undefined) await applyToWorkflow({ name, request }, context);
   let isDone = true;
-  const changing = shelf.change(name, (live) => {
+  const changing = liveRuns.change(name, (live) => {
     const run = live ?? ended;
     // A run that is being promoted is changed through its Workflow. A run that has just left the live set is looked up
     // again.
@@ -47,7 +47,7 @@ async function handleRequest({ name, request }: PendingRunRequest, context: Requ
     const patch = specPatchForRequest(run, request);
     return patch && { is, run: withSpec(run, patch) };
   });
-  await Promise.all([changing, shelf.change(name, () => (isDone ? { is: 'Answer', name, request } : undefined))]);
+  await Promise.all([changing, liveRuns.change(name, () => (isDone ? { is: 'Answer', name, request } : undefined))]);
 }
 
 /** Applies the request to the run's Workflow, if the run was promoted after the request was made. */

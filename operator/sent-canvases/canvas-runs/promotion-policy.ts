@@ -40,9 +40,9 @@ export class PromotionPolicy {
   constructor(
     ref: ConnectionRef,
     options: CanvasRunOptions,
-    { liveRuns: shelf, promotions }: { liveRuns: LiveCanvasRuns; promotions: Promotions },
+    { liveRuns: liveRuns, promotions }: { liveRuns: LiveCanvasRuns; promotions: Promotions },
   ) {
-    [this.#ref, this.#options, this.#liveRuns, this.#promotions] = [ref, options, shelf, promotions];
+    [this.#ref, this.#options, this.#liveRuns, this.#promotions] = [ref, options, liveRuns, promotions];
   }
 
   /**
