@@ -66,7 +66,7 @@ export async function runTerm(
 ): Promise<void> {
   const { log, reflectors, term, telemetry, partition: partition, timers, onTerm } = options;
   const deps = createTermDeps(options);
-  const { connections, engines, canvasRuns: objectless, redisMemory } = deps;
+  const { connections, engines, canvasRuns: canvasRuns, redisMemory } = deps;
   runJobs(jobs, deps);
   const controllers = setups.map((make) => {
     const setup = make(deps);
@@ -77,11 +77,11 @@ export async function runTerm(
     return { setup, running };
   });
   const loops = new Map(controllers.map(({ setup, running }) => [setup.controller.name, running]));
-  const workflows = (): Workflow[] => [...reflectors.workflows.list(), ...objectless.list()];
-  onTerm?.({ loops, partition: partition, connections, workflows, redisMemory, smallRuns: () => objectless.smallCounts() });
+  const workflows = (): Workflow[] => [...reflectors.workflows.list(), ...canvasRuns.list()];
+  onTerm?.({ loops, partition: partition, connections, workflows, redisMemory, smallRuns: () => canvasRuns.smallCounts() });
   if (!term.aborted) await new Promise((resolve) => term.addEventListener('abort', resolve, { once: true }));
   onTerm?.(undefined);
-  objectless.close();
+  canvasRuns.close();
   await Promise.all(controllers.map(({ running }) => running.close()));
   await Promise.all(controllers.map(({ setup }) => setup.close()));
   engines.close();

@@ -77,12 +77,12 @@ class RunCollector {
   }
 
   async collect(): Promise<void> {
-    const { reflectors, canvasRuns: objectless, timers } = this.#deps;
+    const { reflectors, canvasRuns: canvasRuns, timers } = this.#deps;
     const index = await this.#retention.list();
     // The Workflows are read after the index, so the Workflow of a run that has just begun is among them.
     const workflows = reflectors.workflows.group(this.#scope.connection.ref.namespace);
     const listed = new Set(workflows.map(runUidOf));
-    const orphans = await objectless.selectUnknownUids(
+    const orphans = await canvasRuns.selectUnknownUids(
       [...index.keys()].filter((uid) => !listed.has(uid)),
       'Any',
     );

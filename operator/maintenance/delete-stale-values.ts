@@ -102,9 +102,9 @@ async function staleFolders(
 
 async function withoutListedOwner(
   runs: readonly string[],
-  { reflectors, canvasRuns: objectless, nowMs }: JobDeps,
+  { reflectors, canvasRuns: canvasRuns, nowMs }: JobDeps,
 ): Promise<readonly string[]> {
-  return [...(await objectless.selectUnknownUids(notNeededBy(reflectors.workflows.list(), runs, nowMs()), 'Any'))];
+  return [...(await canvasRuns.selectUnknownUids(notNeededBy(reflectors.workflows.list(), runs, nowMs()), 'Any'))];
 }
 
 function notNeededBy(workflows: readonly Workflow[], runs: readonly string[], nowMs: number): readonly string[] {

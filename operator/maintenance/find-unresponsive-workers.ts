@@ -95,7 +95,7 @@ async function examine(
   pod: Pod,
   watch: Watch,
   { connection: { broker } }: JobScope,
-  { timers, log, canvasRuns: objectless }: JobDeps,
+  { timers, log, canvasRuns: canvasRuns }: JobDeps,
 ): Promise<boolean> {
   const [{ uid = '', deletionTimestamp }, who, { sinceMs, sinceClockMs }] = [pod.metadata, podLocationOf(pod), watch];
   watch.lostSinceMs = isNodeLost(pod) ? (watch.lostSinceMs ?? timers.nowMs()) : undefined;
@@ -109,7 +109,7 @@ async function examine(
   // Older launchers stop renewing the lease while they finish their tasks. The kubelet kills a terminating pod in any
   // case.
   const taskIds = atMs === undefined && deletionTimestamp !== undefined ? [] : await broker.records.heldIds(uid);
-  takeOverRuns(taskIds, who.namespace, objectless);
+  takeOverRuns(taskIds, who.namespace, canvasRuns);
   const [before, clockAtMs] = [watch.shown, atMs === undefined ? undefined : sinceClockMs + atMs - sinceMs];
   watch.shown = { pod: who.pod, node: who.node, sinceMs: sinceClockMs, requeueAtMs: clockAtMs, taskIds };
   return !isSameReport(before, watch.shown);

@@ -79,11 +79,11 @@ async function isStillEmpty({ ref, broker }: OpenConnection, deps: JobDeps): Pro
 }
 
 async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthReading> {
-  const { reflectors, depths, engines, canvasRuns: objectless, timers, telemetry, ports } = deps;
+  const { reflectors, depths, engines, canvasRuns: canvasRuns, timers, telemetry, ports } = deps;
   const { ref } = connection;
   // The engine is read before the broker, so a task that is published in between is counted twice instead of not at
   // all.
-  const [held, scheduled] = objectless.isLoaded(ref) ? [engines.held(ref), engines.scheduled(ref)] : [];
+  const [held, scheduled] = canvasRuns.isLoaded(ref) ? [engines.held(ref), engines.scheduled(ref)] : [];
   const podUids = reflectors.pods.group(ref.namespace).flatMap(({ metadata }) => metadata.uid ?? []);
   const begunAtMs = timers.nowMs();
   const reading = await ports.readDepths(connection, { queues: wireNamesOf(reflectors, ref), podUids, held });

@@ -59,13 +59,13 @@ async function stop({ ref, broker }: OpenConnection, podUids: readonly string[],
 async function unwantedOf(
   namespace: string,
   ids: readonly string[],
-  { reflectors, canvasRuns: objectless }: JobDeps,
+  { reflectors, canvasRuns: canvasRuns }: JobDeps,
 ): Promise<ReadonlySet<string>> {
-  const all = [...reflectors.workflows.list(), ...objectless.list()];
+  const all = [...reflectors.workflows.list(), ...canvasRuns.list()];
   const wanted = new Set(
     all.filter(({ metadata }) => metadata.namespace !== namespace).map(({ status }) => status?.run),
   );
-  const driven = await objectless.drivenOutside(
+  const driven = await canvasRuns.drivenOutside(
     namespace,
     ids.flatMap((id) => decodeTaskId(id)?.run48 ?? []),
   );

@@ -52,11 +52,11 @@ export class OrphanedRuns {
   }
 
   async #endOrphans(engine: RunEngine, ref: ConnectionRef): Promise<void> {
-    const { reflectors, canvasRuns: objectless, log } = this.#deps;
+    const { reflectors, canvasRuns: canvasRuns, log } = this.#deps;
     const registered = await engine.registered();
     // The Workflows are listed after the runs were read, so a run that starts in between has its Workflow in this list.
     const unlisted = missingFrom(reflectors.workflows.list(), registered);
-    const unknown = await objectless.selectUnknownUids(
+    const unknown = await canvasRuns.selectUnknownUids(
       unlisted.map(({ uid }) => uid),
       'Live',
     );

@@ -9,10 +9,10 @@ import { hasOffloadedCanvas, planWorkflow, type PlannedWorkflow } from './workfl
  */
 export async function planWithOffloadedCanvas(
   workflow: Workflow,
-  { canvasRuns: objectless }: Pick<ControllerDeps, 'canvasRuns'>,
+  { canvasRuns: canvasRuns }: Pick<ControllerDeps, 'canvasRuns'>,
 ): Promise<Result<PlannedWorkflow, string>> {
   return planWorkflow(
     workflow,
-    hasOffloadedCanvas(workflow) ? await objectless.offloadedCanvasOf(workflow) : undefined,
+    hasOffloadedCanvas(workflow) ? await canvasRuns.offloadedCanvasOf(workflow) : undefined,
   );
 }

@@ -112,11 +112,11 @@ function onWorkflowChange(
 }
 
 function onCanvasRunChange(
-  { canvasRuns: objectless }: ControllerDeps,
+  { canvasRuns: canvasRuns }: ControllerDeps,
   changed: (key: string) => void,
   loaded: (ref: ConnectionRef) => void,
 ): readonly (() => void)[] {
-  return [objectless.subscribe(({ key }) => changed(key)), objectless.onLoaded(loaded)];
+  return [canvasRuns.subscribe(({ key }) => changed(key)), canvasRuns.onLoaded(loaded)];
 }
 
 function onConnectionChange(

@@ -137,9 +137,9 @@ export class WorkflowStatusWriter {
   /** The additional delay for a CanvasRun, which grows with the number of live CanvasRuns. */
   canvasRunDelayMs(workflow: Workflow): number {
     if (!isStoredCanvasRun(workflow)) return 0;
-    const { canvasRuns: objectless, nowMs } = this.#deps;
+    const { canvasRuns: canvasRuns, nowMs } = this.#deps;
     const { uid } = workflow.metadata;
-    const intervalMs = Math.min(canvasRunThrottle.mostMs, objectless.size * canvasRunThrottle.msPerRun);
+    const intervalMs = Math.min(canvasRunThrottle.mostMs, canvasRuns.size * canvasRunThrottle.msPerRun);
     return intervalMs - (nowMs() - Math.max(this.#writtenAtMs.get(uid) ?? 0, this.#computedAtMs.get(uid) ?? 0));
   }
 
@@ -179,8 +179,8 @@ export class WorkflowStatusWriter {
   }
 
   async #store(workflow: Workflow, patch: object): Promise<void> {
-    const { client, reflectors, canvasRuns: objectless } = this.#deps;
-    if (isStoredCanvasRun(workflow)) await objectless.patchStatus(workflow, patch);
+    const { client, reflectors, canvasRuns: canvasRuns } = this.#deps;
+    if (isStoredCanvasRun(workflow)) await canvasRuns.patchStatus(workflow, patch);
     else reflectors.workflows.adopt(await this.#patch(client, workflow, patch));
   }
 
