@@ -145,12 +145,12 @@ function storeWorker(
   before: readonly string[],
 ): void {
   const { kept, writes } = aggregation;
-  const { first, late, abandoned: givenUp } = classifyEnds(ended, before);
+  const { first, late, abandoned: abandoned } = classifyEnds(ended, before);
   for (const attempt of first) aggregation.ended.push(attempt);
   for (const attempt of late) aggregation.late.push(attempt);
-  for (const name of givenUp) writes.push(['SADD', kept.lostAttemptsKeyOf(pod), name]);
-  if (givenUp.length > 0) writes.push(['PEXPIRE', kept.lostAttemptsKeyOf(pod), abandonedRetentionMs]);
-  const next = worker && { ...worker, hasGivenUp: before.length + givenUp.length > 0 ? true : undefined };
+  for (const name of abandoned) writes.push(['SADD', kept.lostAttemptsKeyOf(pod), name]);
+  if (abandoned.length > 0) writes.push(['PEXPIRE', kept.lostAttemptsKeyOf(pod), abandonedRetentionMs]);
+  const next = worker && { ...worker, hasGivenUp: before.length + abandoned.length > 0 ? true : undefined };
   const key = kept.keyOf('workers');
   writes.push(next === undefined ? ['HDEL', key, pod] : ['HSET', key, pod, JSON.stringify(next)]);
 }

@@ -79,14 +79,14 @@ function visit(walk: EvaluationWalk, index: number, spot: MemberPosition, admiss
 
 /** Handlers run even within an element that aborted, as they do after a cancel. */
 function visitHandlers(walk: EvaluationWalk, step: PlanStep, spot: MemberPosition, state: ElementState): void {
-  const { abortedStep: givenUp } = walk;
+  const { abortedStep: abortedStep } = walk;
   walk.abortedStep = undefined;
   for (const link of step.links) visit(walk, link, spot, readinessOfCallbacks(state));
   if (step.linkErrors.length > 0) {
     const ofErrbacks = readinessOfErrbacks(walk, { step: step.index, member: spot.member }, state);
     for (const errback of step.linkErrors) visit(walk, errback, spot, ofErrbacks);
   }
-  walk.abortedStep = givenUp;
+  walk.abortedStep = abortedStep;
 }
 
 /**

@@ -78,8 +78,8 @@ export function visitAborted(walk: EvaluationWalk, step: PlanStep, visitMembers:
 }
 
 /** The failure of a member that counts towards `maxFailures` is no longer tolerated once its element has aborted. */
-export function countedState({ abortedStep: givenUp }: EvaluationWalk, step: PlanStep, state: ElementState): ElementState {
-  return givenUp === step.parent && state === 'Continued' && step.isCounted === true ? 'Failed' : state;
+export function countedState({ abortedStep: abortedStep }: EvaluationWalk, step: PlanStep, state: ElementState): ElementState {
+  return abortedStep === step.parent && state === 'Continued' && step.isCounted === true ? 'Failed' : state;
 }
 
 /** The state of a member as its dependents see it. They may have started while its failure was still tolerated. */
@@ -108,9 +108,9 @@ export function stoppedState(
 
 /** Like `stoppedState`, from the summary of a map's members. */
 export function stoppedMapState(
-  { abortedStep: givenUp }: EvaluationWalk,
+  { abortedStep: abortedStep }: EvaluationWalk,
   { skipped, members }: MemberSummary,
   state: ElementState,
 ): ElementState {
-  return givenUp !== undefined && state === 'Skipped' && skipped < members ? 'Cancelled' : state;
+  return abortedStep !== undefined && state === 'Skipped' && skipped < members ? 'Cancelled' : state;
 }

@@ -103,11 +103,11 @@ function admitsSameMembers(block: EvaluatedBlock, permits: number): boolean {
 }
 
 function isBlockValid(
-  { state, nowTicks, abortedStep: givenUp }: EvaluationWalk,
+  { state, nowTicks, abortedStep: abortedStep }: EvaluationWalk,
   block: EvaluatedBlock,
   admission: Readiness,
 ): boolean {
-  if (block.abortedStep !== givenUp) return false;
+  if (block.abortedStep !== abortedStep) return false;
   if (block.admission !== admission || block.isCancelled !== (state.cancelled !== '')) return false;
   return nowTicks >= block.sinceTicks && nowTicks < (block.nextDueTicks ?? Infinity);
 }

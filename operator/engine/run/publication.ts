@@ -80,7 +80,7 @@ export function publicationsOf(
   attempts: readonly DueAttempt[],
   { stranded, newTag, storeClock }: PublicationPorts,
 ): Publications {
-  const { identity, view, nowTicks, outbox, supplies, reported, clientIds: given } = run;
+  const { identity, view, nowTicks, outbox, supplies, reported, clientIds: clientIds } = run;
   const context: Context = {
     ...{
       identity,
@@ -88,7 +88,7 @@ export function publicationsOf(
       nowTicks,
       newTag,
       reported,
-      clientIds: given,
+      clientIds: clientIds,
       nowMs: storeClock.nowMs(),
       outcome: () => outcomeOf(identity, view),
     },
