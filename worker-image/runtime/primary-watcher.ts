@@ -108,11 +108,11 @@ export class PrimaryWatcher {
   }
 
   async #poll(watch: Watch): Promise<void> {
-    const { primaries: survivors, results, terminate, nowMs } = this.#ports;
+    const { primaries: primaries, results, terminate, nowMs } = this.#ports;
     const { call, running } = watch;
     const isActive = watch.wasActive || running.size > 0;
     watch.wasActive = false;
-    const { status, merged = [], replacedAt } = await survivors.pollPrimary(call, isActive);
+    const { status, merged = [], replacedAt } = await primaries.pollPrimary(call, isActive);
     // A primary that runs in another worker is watched there.
     if ((status === 'Ended' || status === 'Running') && !isActive && running.size === 0)
       this.#watches.delete(keyOf(call));
