@@ -38,11 +38,11 @@ export function chargeWork(before: PodAccount, work: PodWork, context: WorkCharg
   const { batches, gapEndMs, sureAtMs, ...heard } = checkBatchSequence(work.before, work.batches, before.doubtedAtMs);
   const last = batches.at(-1);
   const shiftMs = clockCorrectionOf(before, last, nowMs);
-  const { reportedUntilMs, maxEndMs: mostMs } = knownRangeOf(last);
+  const { reportedUntilMs, maxEndMs: maxEndMs } = knownRangeOf(last);
   const spans: AttemptSpan[] = [];
   const add = ({ id, stepId = id, task, beganAtMs }: BegunAttempt, endMs: number): void => {
     const fromMs = Math.max(before.bookedUntilMs, beganAtMs + shiftMs);
-    const untilMs = Math.max(fromMs, Math.min(endMs, mostMs) + shiftMs);
+    const untilMs = Math.max(fromMs, Math.min(endMs, maxEndMs) + shiftMs);
     // An event with a time far in the future would block all accounting until then.
     if (untilMs <= Math.max(before.bookedUntilMs, nowMs + 2 * skewMs))
       spans.push({ charge: charges.ofAttempt(stepId, task), fromMs, untilMs, slotMark: 0, gpuMark: 0 });

@@ -51,18 +51,18 @@ export type ScaleInWait = 'BusyPods' | 'Rollout' | 'Rest';
  * as they have no messages. A busy pod is removed only if the pool exceeds its maximum. The plan depends only on
  * observations, so any operator can continue it.
  */
-export function planScaleIn(pods: readonly ScaleInPod[], { replicas, wanted, maxReplicas: most }: ScaleInTarget): ScaleInPlan {
+export function planScaleIn(pods: readonly ScaleInPod[], { replicas, wanted, maxReplicas: maxReplicas }: ScaleInTarget): ScaleInPlan {
   const first = pods.toSorted(compareRemovalOrder).slice(0, Math.max(0, pods.length - wanted));
   // During a rollout there may temporarily be more pods than replicas. That is no reason to cordon a pod.
   const chosen = replicas > wanted ? first : first.filter(({ isCordoned: isCordoned }) => isCordoned);
   const cordoned = chosen.map(({ uid }) => uid);
   // The maximum is enforced even if busy pods must be removed. But which pods are idle is known only once the chosen
   // ones are cordoned.
-  if (most < replicas && !chosen.every(({ isCordoned: isCordoned }) => isCordoned))
+  if (maxReplicas < replicas && !chosen.every(({ isCordoned: isCordoned }) => isCordoned))
     return { cordoned, costs: new Map(), replicas, waitsFor: 'Rest' };
   const removable = chosen.filter(isRemovable);
   const remaining = Math.max(wanted, pods.length - countRemovable(pods, new Set(removable)));
-  const next = replicas > wanted ? Math.min(replicas, remaining, most) : wanted;
+  const next = replicas > wanted ? Math.min(replicas, remaining, maxReplicas) : wanted;
   const toRemove = [...removable, ...chosen.filter((pod) => !isRemovable(pod))].slice(
     0,
     Math.max(removable.length, pods.length - next),

@@ -94,9 +94,9 @@ export function parseCronField(text: string, field: CronField): Result<readonly 
   return ok([...values].toSorted((one, other) => one - other));
 }
 
-function syntaxAdvice({ min: least, max: most, words }: CronField): string {
+function syntaxAdvice({ min: min, max: max, words }: CronField): string {
   const names = words === undefined ? '' : `, a name such as ${words[1]?.slice(0, 3) ?? ''}`;
-  return `write *, a number from ${least} to ${most}${names}, a range such as 1-5, a step such as */2, or a list of these`;
+  return `write *, a number from ${min} to ${max}${names}, a range such as 1-5, a step such as */2, or a list of these`;
 }
 
 function valuesOfPart(part: string, field: CronField): readonly number[] | undefined {
@@ -112,10 +112,10 @@ function valuesOfPart(part: string, field: CronField): readonly number[] | undef
 }
 
 /** Returns the values from `from` to `to`, inclusive. The range wraps from the field's maximum to its minimum. */
-export function cronRangeOf(from: number, to: number, { min: least, max: most }: CronField): readonly number[] {
-  const size = most - least + 1;
+export function cronRangeOf(from: number, to: number, { min: min, max: max }: CronField): readonly number[] {
+  const size = max - min + 1;
   const length = to - from + 1 + (to < from ? size : 0);
-  return Array.from({ length }, (_, at) => least + ((from - least + at) % size));
+  return Array.from({ length }, (_, at) => min + ((from - min + at) % size));
 }
 
 function valueOf(text: string, field: CronField): number | undefined {

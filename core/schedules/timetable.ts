@@ -109,10 +109,10 @@ function readInterval({ every = '', offset = '0s' }: Timing, zone: TimeZone): Pa
 /** Returns the first times after `afterMs`, up to and including `throughMs`. */
 export function timesIn(
   { after }: Timetable,
-  { afterMs, throughMs, maxCount: most }: { readonly afterMs: number; readonly throughMs: number; readonly maxCount: number },
+  { afterMs, throughMs, maxCount: maxCount }: { readonly afterMs: number; readonly throughMs: number; readonly maxCount: number },
 ): readonly number[] {
   const times: number[] = [];
-  for (let ms = after(afterMs); ms !== undefined && ms <= throughMs && times.length < most; ms = after(ms))
+  for (let ms = after(afterMs); ms !== undefined && ms <= throughMs && times.length < maxCount; ms = after(ms))
     times.push(ms);
   return times;
 }

@@ -12,9 +12,9 @@ export class BlockedThreads {
   readonly #maxBlocked: number;
   readonly #timers = new Map<ThreadSlot, NodeJS.Timeout>();
 
-  constructor({ log, maxBlocked: most }: { readonly log: Pick<WorkerLog, 'warn'> | undefined; readonly maxBlocked: number }) {
+  constructor({ log, maxBlocked: maxBlocked }: { readonly log: Pick<WorkerLog, 'warn'> | undefined; readonly maxBlocked: number }) {
     this.#log = log;
-    this.#maxBlocked = most;
+    this.#maxBlocked = maxBlocked;
   }
 
   /** Whether no further thread should be started. Otherwise each task that blocks its thread would add another. */

@@ -51,11 +51,11 @@ export class DelayBuffer {
    * Holds a message and calls `call` when it is due. Returns the messages that no longer fit, which are those due last.
    */
   hold(due: DelayedMessage, call: (delivery: Delivery) => void): readonly Delivery[] {
-    const { maxMessages: most, maxTextLength } = this.#limits;
-    const isOver = (): boolean => this.#entries.size > most || this.#textLength > maxTextLength;
+    const { maxMessages: maxMessages, maxTextLength } = this.#limits;
+    const isOver = (): boolean => this.#entries.size > maxMessages || this.#textLength > maxTextLength;
     const wouldBe = this.#textLength + due.delivery.text.length;
     if (
-      (this.#entries.size >= most || wouldBe > maxTextLength) &&
+      (this.#entries.size >= maxMessages || wouldBe > maxTextLength) &&
       due.dueMs >= this.#lastDueMs &&
       this.#entries.size > 0
     )

@@ -47,18 +47,18 @@ export interface RunList {
 const pageSize = 500;
 
 /** Lists the newest CanvasRuns. If the data API fails, returns those read so far and may print a warning. */
-export async function listCanvasRuns(call: Invocation, { namespace, maxRuns: most, fieldSelector }: RunQuery): Promise<RunList> {
+export async function listCanvasRuns(call: Invocation, { namespace, maxRuns: maxRuns, fieldSelector }: RunQuery): Promise<RunList> {
   const runs: Run[] = [];
   const path = collectionPath(canvasRuns, namespace);
   let after: string | undefined;
   try {
     do {
-      const query = { fieldSelector, limit: Math.min(pageSize, most - runs.length), continue: after };
+      const query = { fieldSelector, limit: Math.min(pageSize, maxRuns - runs.length), continue: after };
       const text = await call.cluster.client.call({ method: 'GET', path, query, signal: call.signal });
       const page = JSON.parse(text) as { items?: readonly Run[]; metadata?: { readonly continue?: string } };
       runs.push(...(page.items ?? []));
       after = page.metadata?.continue === '' ? undefined : page.metadata?.continue;
-    } while (after !== undefined && runs.length < most);
+    } while (after !== undefined && runs.length < maxRuns);
   } catch (error) {
     await warnCanvasRunsUnavailable(call, error, namespace);
   }

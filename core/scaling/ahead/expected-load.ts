@@ -43,8 +43,8 @@ export class ExpectedLoad {
   add(work: ExpectedWork): number {
     const { capacities: capacities, taskMs = Infinity } = this.#current;
     const { queue, atMs, tasks, untilMs = atMs + Math.max(minTaskMs, taskMs) } = work;
-    const { elsewhere, maxStarts: most } = capacities.get(queue) ?? unlimitedCapacity;
-    const forThisPool = (count: number): number => Math.max(0, Math.min(count, most) - elsewhere);
+    const { elsewhere, maxStarts: maxStarts } = capacities.get(queue) ?? unlimitedCapacity;
+    const forThisPool = (count: number): number => Math.max(0, Math.min(count, maxStarts) - elsewhere);
     let peak = 0;
     for (const moment of this.#moments) {
       if (moment.work.atMs < atMs || moment.work.atMs >= untilMs) continue;

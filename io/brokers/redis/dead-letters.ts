@@ -102,12 +102,12 @@ return before - redis.call('LLEN', KEYS[1])
 export async function pruneDeadLetters(
   client: Redis,
   list: string,
-  { maxCount: most, sinceMs }: DeadLetterRetention,
+  { maxCount: maxCount, sinceMs }: DeadLetterRetention,
 ): Promise<number> {
   const since = sinceMs === undefined ? '' : new Date(sinceMs).toISOString();
   let dropped = 0;
   for (;;) {
-    const more = Number(await withBrokerErrors(dropOld.run(client, [list], [most, since])));
+    const more = Number(await withBrokerErrors(dropOld.run(client, [list], [maxCount, since])));
     dropped += more;
     if (more < PRUNE_BATCH_SIZE) return dropped;
   }

@@ -7,12 +7,12 @@ import { oldestFirst, type RunListCursor, type RunListQuery } from '../run-queri
 export async function readListPage(
   client: Redis,
   key: string,
-  { after, limit: most }: Pick<RunListQuery, 'after' | 'limit'>,
+  { after, limit: limit }: Pick<RunListQuery, 'after' | 'limit'>,
 ): Promise<readonly RunListCursor[]> {
   const from = after?.atMs ?? '+inf';
   const ties = after === undefined ? 0 : await withBrokerErrors(client.zcount(key, from, from));
   const found = await withBrokerErrors(
-    client.zrevrangebyscore(key, from, '-inf', 'WITHSCORES', 'LIMIT', 0, most + ties),
+    client.zrevrangebyscore(key, from, '-inf', 'WITHSCORES', 'LIMIT', 0, limit + ties),
   );
   return found
     .flatMap((name, at) => (at % 2 === 0 ? [{ name, atMs: Number(found[at + 1]) }] : []))

@@ -34,7 +34,7 @@ export class CombinedCanvasRunReader implements CanvasRunReader {
 
   async list(listName: CanvasRunList, query: RunListQuery): Promise<readonly ListedCanvasRun[]> {
     const { store } = this.#sources;
-    const { limit: most, skipsSmall = false, smallWith = '' } = query;
+    const { limit: limit, skipsSmall = false, smallWith = '' } = query;
     const marks =
       listName === 'Failed' || (listName === 'Live' && skipsSmall) ? [] : await store.records.list(listName, query);
     const stored = await store.list(listName, query);
@@ -42,7 +42,7 @@ export class CombinedCanvasRunReader implements CanvasRunReader {
       marks.map((mark) => [mark.name, mark]),
     );
     for (const { atMs, run } of stored) all.set(run.metadata.name, { name: run.metadata.name, atMs, run });
-    const page = [...all.values()].sort((one, other) => oldestFirst(other, one)).slice(0, most);
+    const page = [...all.values()].sort((one, other) => oldestFirst(other, one)).slice(0, limit);
     const names = page.flatMap(({ name, run }) => (run === undefined ? name : []));
     const records = (await store.records.read(names, 'WithMessage')).filter((each) => each !== undefined);
     const wanted = records.filter(({ name, id }) => `${name} ${id}`.toLowerCase().includes(smallWith));

@@ -60,13 +60,13 @@ export async function* pastRuns(
 
 async function* runsOf(
   location: NamespaceHistoryStore,
-  { last: after, workflow, batchSize: atOnce }: Omit<PastRunRange, 'namespace'> & { readonly batchSize: number },
+  { last: after, workflow, batchSize: batchSize }: Omit<PastRunRange, 'namespace'> & { readonly batchSize: number },
   warnings: string[],
 ): AsyncGenerator<PastRun, undefined> {
   let last = after;
   try {
     for (;;) {
-      const page = await location.store.pageAfter(last, atOnce, workflow);
+      const page = await location.store.pageAfter(last, batchSize, workflow);
       if (page.length === 0) return undefined;
       for (const run of page) yield { ...run, location };
       last = page.at(-1);

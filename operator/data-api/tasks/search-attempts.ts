@@ -81,12 +81,12 @@ function ringsFor({ allows }: TaskSelection): readonly AttemptRing[] {
   ];
 }
 
-function searchFor({ selection: asked, after, maxMatches: most }: AttemptPageQuery, namespace: string): AttemptSearch {
+function searchFor({ selection: asked, after, maxMatches: maxMatches }: AttemptPageQuery, namespace: string): AttemptSearch {
   const lastMs = endTimeOfSortKey(after) ?? Infinity;
   const exact = ['taskId', 'task', 'pod', 'queue'].map(asked.valuesOf).find((values) => values !== undefined);
   const hasName = asked.keys.includes('metadata.name');
   return {
-    ...{ sinceMs: asked.sinceMs ?? 0, untilMs: Math.min(asked.untilMs ?? Infinity, lastMs), maxMatches: most },
+    ...{ sinceMs: asked.sinceMs ?? 0, untilMs: Math.min(asked.untilMs ?? Infinity, lastMs), maxMatches: maxMatches },
     clues: exact?.map((value) => JSON.stringify(value)),
     // Called for every stored attempt, so it avoids building the API object.
     isWanted: (attempt) => {

@@ -95,7 +95,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
   async #scheduled(
     namespace: string | undefined,
     warnings: string[],
-    { hasQueue, isWanted, maxMatches: most }: ScheduleSearch,
+    { hasQueue, isWanted, maxMatches: maxMatches }: ScheduleSearch,
   ): Promise<readonly TaskAttempt[]> {
     const { gateway: gateway } = this.#contents;
     let items: readonly TaskAttempt[] = [];
@@ -113,7 +113,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
       // Two TaskQueues may refer to the same queue in the broker.
       const distinct = new Map([...items, ...own.filter(isWanted)].map((each) => [each.metadata.uid, each]));
       items = inOrder([...distinct.values()])
-        .slice(0, most)
+        .slice(0, maxMatches)
         .map(({ item }) => item);
       return false;
     });

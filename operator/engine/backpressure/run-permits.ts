@@ -125,10 +125,10 @@ export class RunPermits {
 
   #grant(
     { route: { queue }, priority }: DueAttempt,
-    { attempts, kept, maxCount: most }: Pick<DueAttempts, 'attempts'> & { readonly kept: number; readonly maxCount: number },
+    { attempts, kept, maxCount: maxCount }: Pick<DueAttempts, 'attempts'> & { readonly kept: number; readonly maxCount: number },
   ): Grant {
     const named = attempts.filter((each) => each.route.queue === queue && each.priority === priority).length;
-    const count = this.#backpressure.grant(this.#uid, queue, priority, Math.max(0, Math.min(named, most - kept)));
+    const count = this.#backpressure.grant(this.#uid, queue, priority, Math.max(0, Math.min(named, maxCount - kept)));
     return { queue, priority, left: kept + count, ahead: this.#backpressure.grantAhead(this.#uid, queue, count) };
   }
 
