@@ -21,13 +21,13 @@ export interface CheckAppOptions {
  * Checks the steps of valid objects, and the `unique` tasks of TaskQueues, against a Celery app: names, signatures and
  * queues.
  */
-export async function checkApp(checked: CheckResult, { inspect: ask, others }: CheckAppOptions): Promise<readonly Finding[]> {
+export async function checkApp(checked: CheckResult, { inspect: inspect, others }: CheckAppOptions): Promise<readonly Finding[]> {
   const steps = manifestSteps(checked);
   const calls = steps
     // The spec of a sent canvas is only for display. What runs is Celery's JSON in `celeryCanvas`.
     .filter(({ spec, step }) => spec.celeryCanvas === undefined && !others.has(step.task))
     .flatMap((written) => callShapesOf(written).map((shape) => ({ written, shape })));
-  const inspection = await ask(calls.map(({ written, shape }) => ({ task: written.step.task, ...shape })));
+  const inspection = await inspect(calls.map(({ written, shape }) => ({ task: written.step.task, ...shape })));
   const routes = new Map(Object.entries(inspection.tasks));
   const queues = new StepQueues(checked);
   const known = new Set([...routes.keys(), ...others]);

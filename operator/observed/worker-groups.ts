@@ -75,13 +75,13 @@ export function queuesServed(
 /** Whether this pool's workers may know a task that other workers of one of its queues have reported as unknown. */
 export function mayKnowUnknownTask(
   pool: WorkerPool,
-  { ref, reports: asked }: { readonly ref: ConnectionRef; readonly reports: readonly UnknownTaskReport[] },
+  { ref, reports: reports }: { readonly ref: ConnectionRef; readonly reports: readonly UnknownTaskReport[] },
   deps: WorkerGroupDeps,
 ): boolean {
   const key = keyOf(pool);
   const served = new Set(queuesServed(pool, ref, deps.reflectors));
   const refusals = new Map<string, WorkerGroupQuery & { readonly refusedBy: Set<string> }>();
-  for (const { queue, task, podUid } of asked) {
+  for (const { queue, task, podUid } of reports) {
     if (!served.has(queue)) continue;
     const refusalKey = `${queue}\n${task}`;
     const refusal = refusals.get(refusalKey) ?? { queue, refusedBy: new Set() };

@@ -80,8 +80,8 @@ export class LegacyRunAdopter {
   }
 }
 
-function canvasOf({ spec }: StoredCanvasRun, { offloadedCanvas: apart }: LegacyRunRecord): Canvas {
-  return unpackSentCanvas(apart || ((spec as WorkflowSpec).celeryCanvas ?? ''));
+function canvasOf({ spec }: StoredCanvasRun, { offloadedCanvas: offloadedCanvas }: LegacyRunRecord): Canvas {
+  return unpackSentCanvas(offloadedCanvas || ((spec as WorkflowSpec).celeryCanvas ?? ''));
 }
 
 function recoveredIfLost(state: LegacyRunState, plan: Plan, nowMs: number): StoredWithPlan {

@@ -60,8 +60,8 @@ export async function takeOver(name: string, scope: AuditScope, change: RunChang
     await records.remove(name);
     return true;
   }
-  const { workflow, plan, offloadedCanvas: apart } = translated;
-  const frozen = await records.freeze(name, stringifyJson({ spec: workflow.spec, apart }));
+  const { workflow, plan, offloadedCanvas: offloadedCanvas } = translated;
+  const frozen = await records.freeze(name, stringifyJson({ spec: workflow.spec, apart: offloadedCanvas }));
   if (frozen?.record.uid !== read.uid) return true;
   const pin = parseJson(frozen.pin) as Pin;
   await adopt(frozen.record, { workflow: { ...workflow, spec: pin.spec }, plan, offloadedCanvas: pin.apart }, scope, change);
@@ -70,7 +70,7 @@ export async function takeOver(name: string, scope: AuditScope, change: RunChang
 
 async function adopt(
   record: RunRecord,
-  { workflow, plan, offloadedCanvas: apart }: TranslatedRun,
+  { workflow, plan, offloadedCanvas: offloadedCanvas }: TranslatedRun,
   scope: AuditScope,
   change: RunChange,
 ) {
@@ -88,7 +88,7 @@ async function adopt(
   if (!isFinished) await forgetUnsent(record, seen, scope);
   const stored = await (isFinished ? storeFinished(workflow, record, state, scope) : storeLive(workflow, state, scope));
   const run = change(record.isCancelled ? cancel(stored) : stored);
-  const isAdopted = await liveRuns.change(record.name, (live) => (live ? undefined : { is: 'Adopt', run, apart }));
+  const isAdopted = await liveRuns.change(record.name, (live) => (live ? undefined : { is: 'Adopt', run, apart: offloadedCanvas }));
   if (!isAdopted || isFinished) return;
   reportSteps(record, context, engine.ports);
   traceSteps({ record, workflow, state }, engine.ports);

@@ -273,8 +273,8 @@ export class ThreadSlot {
     if (message.kind === 'Printed') support.print?.(message.text);
     if (message.kind === 'HasValues') support.hasValues?.();
     if (message.kind === 'Question') {
-      const { n, question, request: asked } = message;
-      void support.requestValues?.(asked).then((answer) => {
+      const { n, question, request: request } = message;
+      void support.requestValues?.(request).then((answer) => {
         if (!this.isDead) this.#post({ kind: 'Answer', n, question, answer });
       });
     }

@@ -64,11 +64,11 @@ export class UnknownTasks {
   }
 
   async #send(subject: { readonly queue: string; readonly task: string }, query: TaskQuery): Promise<void> {
-    const { locateTask: ask, log, nowMs } = this.#ports;
+    const { locateTask: locateTask, log, nowMs } = this.#ports;
     const fromMs = nowMs();
     query.isRequestPending = true;
     try {
-      const { requestedAtMs, known } = await ask(subject);
+      const { requestedAtMs, known } = await locateTask(subject);
       query.open ??= { fromMs, requestedAtMs };
       if (known === undefined || known.atMs < query.open.requestedAtMs) return;
       if (known.availability === 'Elsewhere' && query.answer?.availability !== known.availability)

@@ -38,9 +38,9 @@ export function workflowFilterOf(query: Readonly<Record<string, string>>): Workf
  */
 export function filterWorkflows(
   rows: readonly WorkflowRow[],
-  { searchText: words, standing }: WorkflowFilter,
+  { searchText: searchText, standing }: WorkflowFilter,
 ): { readonly rows: readonly WorkflowRow[]; readonly counts: Readonly<Record<RunCategory, number>> } {
-  const matches = matcherOf(words);
+  const matches = matcherOf(searchText);
   const counts = { waiting: 0, running: 0, failed: 0, succeeded: 0, cancelled: 0 };
   const shown = rows.filter((row) => {
     if (!matches(row)) return false;

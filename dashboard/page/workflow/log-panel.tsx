@@ -111,15 +111,15 @@ function Logs({ found, kept, pod, isKept, ...rest }: LogsProps) {
  * Offers a kubectl command only if the page's request failed. The command would not find a deleted pod either, and has
  * no more permissions.
  */
-function NoLog({ problem, keptProblem, emptyMessage: words, request: asked, kept, pod }: Omit<LogsProps, 'found' | 'isKept'>) {
+function NoLog({ problem, keptProblem, emptyMessage: emptyMessage, request: request, kept, pod }: Omit<LogsProps, 'found' | 'isKept'>) {
   if (problem?.kind === 'Denied') return <p>{problem.message}</p>;
   const why = keptProblem?.kind === 'Missing' ? 'The data API is not installed, or is too old.' : keptProblem?.message;
   const missingReason = describeMissingLog(kept.length).replace(/^./, (first) => first.toUpperCase());
   return (
     <>
-      <p>{problem?.message ?? words}</p>
+      <p>{problem?.message ?? emptyMessage}</p>
       <p className="faint">{why === undefined ? `${missingReason}.` : `The stored logs cannot be read. ${why}`}</p>
-      {problem === undefined ? null : <CopyCommand command={logCommand(asked.namespace, asked.taskId, pod)} />}
+      {problem === undefined ? null : <CopyCommand command={logCommand(request.namespace, request.taskId, pod)} />}
     </>
   );
 }

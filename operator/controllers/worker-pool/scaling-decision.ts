@@ -67,9 +67,9 @@ function predictionMessageFor(reason: string, ahead: PoolReconcileResult['ahead'
 /** Pods for different predicted work count as a different decision. */
 function isSameDecision(
   known: ScalingDecision,
-  { replicas, reason, predictionMessage: guessed }: Pick<ScalingDecision, 'replicas' | 'reason'> & { predictionMessage: string | undefined },
+  { replicas, reason, predictionMessage: predictionMessage }: Pick<ScalingDecision, 'replicas' | 'reason'> & { predictionMessage: string | undefined },
 ): boolean {
-  return known.replicas === replicas && known.reason === reason && (guessed ?? known.message) === known.message;
+  return known.replicas === replicas && known.reason === reason && (predictionMessage ?? known.message) === known.message;
 }
 
 /** Whether `targetWait` is the same, and the task duration is known in both inputs or in neither. */

@@ -32,6 +32,6 @@ export function stallCauseOf(
 }
 
 /** Missing messages can be detected only in the home's own broker. */
-function isOnHomeBroker({ isWatched, queriesWorkers: isAsked }: Route): boolean {
-  return isWatched || isAsked;
+function isOnHomeBroker({ isWatched, queriesWorkers: queriesWorkers }: Route): boolean {
+  return isWatched || queriesWorkers;
 }

@@ -169,11 +169,11 @@ function unreadableWarning({ connection }: CanvasRunLocation, error: unknown): s
 }
 
 async function* runsOf(
-  { key, listName: listName, location: location, query: asked }: RunListSource,
+  { key, listName: listName, location: location, query: query }: RunListSource,
   from: PageCursor | undefined,
 ): AsyncGenerator<{ readonly run: CanvasRun; readonly mark: PageCursor }> {
   for (let after = from; ;) {
-    const page = await location.store.list(listName, { ...asked, after });
+    const page = await location.store.list(listName, { ...query, after });
     if (page.length === 0) return;
     const costed = await canvasRunsWithCosts(
       location.costs,

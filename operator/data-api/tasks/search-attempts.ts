@@ -40,14 +40,14 @@ export async function searchAttempts(
   { kept, namespace }: RecordLocation,
   query: AttemptPageQuery,
 ): Promise<{ readonly items: readonly TaskAttempt[]; readonly warnings: readonly string[] }> {
-  const { selection: asked, nowMs } = query;
-  const workers = asked.allows('state', 'Running') ? [...(await kept.read('workers')).values()] : [];
+  const { selection: selection, nowMs } = query;
+  const workers = selection.allows('state', 'Running') ? [...(await kept.read('workers')).values()] : [];
   const running = workers.flatMap(({ at, running: own }) =>
     own
-      .filter(({ beganAtMs }) => beganAtMs <= (asked.untilMs ?? Infinity))
+      .filter(({ beganAtMs }) => beganAtMs <= (selection.untilMs ?? Infinity))
       .map((each) => showRunningAttempt(each, at, namespace, nowMs)),
   );
-  const [search, rings] = [searchFor(query, namespace), ringsFor(asked)];
+  const [search, rings] = [searchFor(query, namespace), ringsFor(selection)];
   const warnings: string[] = [];
   let ended: readonly EndedAttempt[] = [];
   for (const ring of rings) {
@@ -61,8 +61,8 @@ export async function searchAttempts(
         `attempts ${ringTexts[ring]} before ${formatTimeToSecond(trimmedUntilMs + 999)} can no longer be ` + 'listed, except the last few of each task; they are still included in the counts',
       );
   }
-  if (warnings.length > 0) ended = ended.concat(await searchTaskSamples(kept, asked.valuesOf('task'), search));
-  const wanted = running.filter((each) => isAttemptWanted(asked, each));
+  if (warnings.length > 0) ended = ended.concat(await searchTaskSamples(kept, selection.valuesOf('task'), search));
+  const wanted = running.filter((each) => isAttemptWanted(selection, each));
   // Of two ends of one attempt the last wins, so ends without a cause go first. An attempt may have been abandoned
   // before the cause was known.
   const ordered = [...ended.filter(lacksCause), ...ended.filter((each) => !lacksCause(each))];
@@ -81,19 +81,19 @@ function ringsFor({ allows }: TaskSelection): readonly AttemptRing[] {
   ];
 }
 
-function searchFor({ selection: asked, after, maxMatches: maxMatches }: AttemptPageQuery, namespace: string): AttemptSearch {
+function searchFor({ selection: selection, after, maxMatches: maxMatches }: AttemptPageQuery, namespace: string): AttemptSearch {
   const lastMs = endTimeOfSortKey(after) ?? Infinity;
-  const exact = ['taskId', 'task', 'pod', 'queue'].map(asked.valuesOf).find((values) => values !== undefined);
-  const hasName = asked.keys.includes('metadata.name');
+  const exact = ['taskId', 'task', 'pod', 'queue'].map(selection.valuesOf).find((values) => values !== undefined);
+  const hasName = selection.keys.includes('metadata.name');
   return {
-    ...{ sinceMs: asked.sinceMs ?? 0, untilMs: Math.min(asked.untilMs ?? Infinity, lastMs), maxMatches: maxMatches },
+    ...{ sinceMs: selection.sinceMs ?? 0, untilMs: Math.min(selection.untilMs ?? Infinity, lastMs), maxMatches: maxMatches },
     clues: exact?.map((value) => JSON.stringify(value)),
     // Called for every stored attempt, so it avoids building the API object.
     isWanted: (attempt) => {
       const { task, id: taskId, state, queue, at, error = '' } = attempt;
       const fields = { task, taskId, state, queue, pod: at.pod, pool: at.pool, 'metadata.namespace': namespace };
       const named = hasName ? { ...fields, 'metadata.name': attemptName(attempt) } : fields;
-      if (!asked.isWanted(named, `${task}\n${taskId}\n${error}`)) return false;
+      if (!selection.isWanted(named, `${task}\n${taskId}\n${error}`)) return false;
       return attempt.endedAtMs < lastMs || attemptSortKeyOf(showEndedAttempt(attempt, namespace)) > after;
     },
   };

@@ -202,14 +202,14 @@ export class ConnectionRuns {
     }
     await liveRuns.removeAbandoned();
     if (!this.#isUsed()) return;
-    const { revision, hasRecords, hasReleased, requests: asked, promised: owed } = await store.poll();
+    const { revision, hasRecords, hasReleased, requests: requests, promised: promised } = await store.poll();
     if (revision !== liveRuns.revision) await liveRuns.sync();
     if (liveRuns.revision !== '') await this.#cleanUp(store);
     [this.#hasRecords, this.#hasReleased, this.#hasPolled] = [hasRecords, hasReleased, true];
     if (!(await this.#runAudit(store))) return;
     const { audit } = this;
-    await handleRunRequests(asked, { ...this.#options, namespace: ref.namespace, liveRuns: liveRuns, store, audit });
-    await this.#grants.promoteEnded(owed, store, audit);
+    await handleRunRequests(requests, { ...this.#options, namespace: ref.namespace, liveRuns: liveRuns, store, audit });
+    await this.#grants.promoteEnded(promised, store, audit);
   }
 
   /** Returns false while runs outside the engine may exist but the audit cannot start yet. */
