@@ -21,7 +21,7 @@ export interface InspectReply {
 }
 
 /**
- * The replies to some commands. `heard` is the number of workers that received them, and so the number of replies that
+ * The replies to some commands. `recipients` is the number of workers that received them, and so the number of replies that
  * each command needs.
  */
 export interface InspectReplies {

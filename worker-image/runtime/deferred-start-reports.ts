@@ -23,7 +23,7 @@ export class DeferredStartReports {
     this.#clock = clock;
   }
 
-  /** Calls `tell` once, unless the task of this delivery ends within a second. */
+  /** Calls `report` once, unless the task of this delivery ends within a second. */
   began(tag: string, report: () => void): void {
     this.#starts.set(tag, { atMs: this.#clock.nowMs(), report });
     if (!this.#isScheduled) this.#schedule(reportAfterMs);

@@ -1,5 +1,5 @@
 // Admission control for runs: limits how many the operator drives at once, by their estimated memory. Runs that do not
-// fit wait in FIFO queues (`line`), by namespace and kind of run, and the queue that uses the least memory goes first.
+// fit wait in FIFO queues (`queue`), by namespace and kind of run, and the queue that uses the least memory goes first.
 
 /** The memory budget for the runs of one operator. */
 export interface RunMemoryBudget {

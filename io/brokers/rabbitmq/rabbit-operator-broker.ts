@@ -1,5 +1,5 @@
 // The `OperatorBroker` for RabbitMQ. RabbitMQ carries the messages and remote control. Everything about workers and
-// their in-flight messages is delegated to a Redis broker (`books`), because RabbitMQ cannot report it.
+// their in-flight messages is delegated to a Redis broker (`redisBroker`), because RabbitMQ cannot report it.
 import type { Redis } from 'ioredis';
 import type { QueueFacts } from '#core/resources/queue-facts.ts';
 import { processTimers } from '../../process-timers.ts';

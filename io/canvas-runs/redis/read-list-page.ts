@@ -3,7 +3,7 @@ import type { Redis } from 'ioredis';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { oldestFirst, type RunListCursor, type RunListQuery } from '../run-queries.ts';
 
-/** Reads one page, latest first. Names with the same time as `after` may make it longer than `most`. */
+/** Reads one page, latest first. Names with the same time as `after` may make it longer than `limit`. */
 export async function readListPage(
   client: Redis,
   key: string,
