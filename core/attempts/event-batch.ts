@@ -5,6 +5,12 @@ import { defined } from '../base/defined.ts';
 import { fieldsOf, jsonIn } from '../base/json-fields.ts';
 import { eventTtlMs, eventLimits, type AttemptEvent } from './attempt-event.ts';
 
+/**
+ * An empty batch that the reader leaves as the oldest element of the list. Workers drop the oldest elements of a full
+ * list, so nothing was dropped as long as the sentinel is there.
+ */
+export const sentinelBatch = '[]';
+
 /** The worker process that wrote a batch. */
 export interface EventBatchWriter {
   /** The worker's Celery nodename, which ends with the name of its pod. */

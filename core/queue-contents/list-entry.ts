@@ -3,6 +3,12 @@
 import { stringOf } from '../base/json-fields.ts';
 import { parsePythonJson } from '../base/python-json.ts';
 
+/** A larger entry is read without its middle. */
+export const WHOLE_BYTES = 64 * 1024;
+export const HEAD_BYTES = 4 * 1024;
+/** The headers of a message follow its body. */
+export const TAIL_BYTES = 32 * 1024;
+
 /** An element of a Redis list, or only its beginning and its end if it is long. */
 export interface ListEntry {
   /** Identifies the entry within its list: the start of its digest. */

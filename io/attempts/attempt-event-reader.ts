@@ -2,78 +2,19 @@
 // script that stores its aggregates, so each batch is counted exactly once, even after a crash or with two readers.
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
-import { attemptRetention, ringBytes, type RingName } from '#core/attempts/aggregate/retention-limits.ts';
+import { ringBytes, type RingName } from '#core/attempts/aggregate/retention-limits.ts';
 import type { RecordProgress } from '#core/attempts/aggregate/record-gaps.ts';
 import type { RingEntry } from '#core/attempts/aggregate/time-buckets.ts';
+import { sentinelBatch } from '#core/attempts/event-batch.ts';
 import { jsonIn } from '#core/base/json-fields.ts';
 import { withBrokerErrors } from '../brokers/redis/broker-errors.ts';
 import { redisScript, type ScriptArgument } from '../redis/redis-script.ts';
+import { finishEventChunkLua, takeEventChunkLua } from '../brokers/lua-scripts.ts';
 import { attemptEventListBytesKey, attemptEventListKey } from './attempt-event-writer.ts';
 
-/**
- * An empty batch that the reader leaves as the oldest element of the list. Workers drop the oldest elements of a full
- * list, so nothing was dropped as long as the sentinel is there.
- */
-const sentinel = '[]';
-/** Size of a chunk. Aggregating it keeps the operator busy for a few milliseconds. */
-const chunkBytes = 256 * 1024;
-/** The memory that Redis needs for a sorted set entry in addition to its text. */
-const entryOverheadBytes = 100;
+const take = redisScript(takeEventChunkLua);
 
-/**
- * Moves the oldest batches to the list `taken`, unless an unfinished chunk is still there.
- * KEYS: the event list, its size, `taken`, the reader's hash. ARGV: a new token.
- */
-const take = redisScript(`
-local record, bytesKey, taken, reader = unpack(KEYS)
-if redis.call('HEXISTS', reader, 'token') == 0 then
-  redis.call('HSET', reader, 'token', ARGV[1])
-  local isSealed, bytes = false, 0
-  while bytes < ${chunkBytes} do
-    local batch = redis.call('RPOP', record)
-    if not batch then break end
-    bytes = bytes + #batch
-    if batch == '${sentinel}' then isSealed = true else redis.call('RPUSH', taken, batch) end
-  end
-  local left = redis.call('RPUSH', record, '${sentinel}') - 1
-  if left == 0 then redis.call('SET', bytesKey, ${sentinel.length}) else redis.call('DECRBY', bytesKey, bytes - ${sentinel.length}) end
-  redis.call('HSET', reader, 'sealed', isSealed and 1 or 0, 'left', left)
-  for _, key in ipairs(KEYS) do redis.call('PEXPIRE', key, ${attemptRetention.ageMs}) end
-end
-return {redis.call('HMGET', reader, 'token', 'sealed', 'left', 'progress'), redis.call('LRANGE', taken, 0, -1)}
-`);
-
-/**
- * Finishes a chunk and runs all its writes, unless another reader has finished it.
- * KEYS: `taken`, the reader's hash. ARGV: the token, the progress, then the commands, each preceded by its length.
- * `RING` is a pseudo-command: see `ringWrite`.
- */
-const finish = redisScript(`
-local taken, reader = unpack(KEYS)
-if redis.call('HGET', reader, 'token') ~= ARGV[1] then return 0 end
-redis.call('HSET', reader, 'progress', ARGV[2])
-redis.call('HDEL', reader, 'token')
-redis.call('DEL', taken)
-local function addToRing(ring, sizes, name, mostBytes, oldestMs, atMs, text)
-  local bytes = redis.call('EXISTS', ring) * (redis.call('HGET', sizes, name) or 0)
-  if text then bytes = bytes + redis.call('ZADD', ring, atMs, text) * (#text + ${entryOverheadBytes}) end
-  while true do
-    local first = redis.call('ZRANGE', ring, 0, 0, 'WITHSCORES')
-    if not first[1] or (bytes <= tonumber(mostBytes) and tonumber(first[2]) >= tonumber(oldestMs)) then break end
-    redis.call('ZREMRANGEBYRANK', ring, 0, 0)
-    redis.call('HSET', sizes, name .. ':cut', first[2])
-    bytes = bytes - #first[1] - ${entryOverheadBytes}
-  end
-  redis.call('HSET', sizes, name, bytes)
-end
-local at = 3
-while at <= #ARGV do
-  local last = at + ARGV[at]
-  if ARGV[at + 1] == 'RING' then addToRing(unpack(ARGV, at + 2, last)) else redis.call(unpack(ARGV, at + 1, last)) end
-  at = last + 1
-end
-return 1
-`);
+const finish = redisScript(finishEventChunkLua);
 
 /** A Redis command with its arguments. */
 export type RedisWrite = readonly ScriptArgument[];
@@ -125,7 +66,7 @@ export class AttemptEventReader {
 
   /** Whether any batches are waiting. Costs one command. */
   async hasBatches(): Promise<boolean> {
-    return ((await this.#client.lindex(this.#keys[0], 0)) ?? sentinel) !== sentinel;
+    return ((await this.#client.lindex(this.#keys[0], 0)) ?? sentinelBatch) !== sentinelBatch;
   }
 
   /** Whether any reader has taken a chunk from this list. */
@@ -154,7 +95,7 @@ export class AttemptEventReader {
       Promise.all([this.#client.hget(reader, 'progress'), this.#client.lrange(record, -2, -1)]),
     );
     const [, atMs] =
-      /"(?:atMs|beganAtMs)":(\d{1,13})\b/.exec(oldest.findLast((batch) => batch !== sentinel) ?? '') ?? [];
+      /"(?:atMs|beganAtMs)":(\d{1,13})\b/.exec(oldest.findLast((batch) => batch !== sentinelBatch) ?? '') ?? [];
     return { progress: parseProgress(progress), unreadSinceMs: atMs === undefined ? undefined : Number(atMs) };
   }
 }

@@ -203,7 +203,7 @@ export class BrokerKeys {
     return `${this.#prefix}arp:drops`;
   }
 
-  /** The key prefix of the schedule, where messages wait for their eta (`redis/schedule-script.ts`). */
+  /** The key prefix of the schedule, where messages wait for their eta (`redis/schedule.lua`). */
   get schedule(): string {
     return `${this.#prefix}arp:eta:`;
   }
@@ -288,6 +288,9 @@ export const ORPHANED_SECONDS = 90 * 86_400;
 
 /** Maximum number of dead letters in a queue. The newest are retained. */
 export const MAX_DEAD_LETTERS = limits.deadLetters;
+
+/** How many dead letters one call checks for their age, so that it does not block the server for long. */
+export const DEAD_LETTER_BATCH_SIZE = 500;
 
 /** How long a pod's incarnation counter is retained after the pod is deleted. */
 export const RETIRED_POD_TTL_SECONDS = 7 * 86_400;

@@ -7,9 +7,6 @@ import { redisScript, type ScriptArgument } from './redis-script.ts';
 
 export type RedisCommand = readonly [name: string, key: string, ...args: ScriptArgument[]];
 
-/** The fraction of the reserve that new runs may use. The rest is for finishing them. */
-export const ADMISSION_SHARE = 0.5;
-
 const runCommands = redisScript(runCommandsLua);
 
 /** Whether Redis has refused a write for lack of memory. Also true for an error that quotes such a refusal. */

@@ -13,24 +13,9 @@ import {
 } from '#core/trends/trend-codec.ts';
 import { withBrokerErrors } from '../brokers/redis/broker-errors.ts';
 import { redisScript } from '../redis/redis-script.ts';
+import { appendTrendMinuteLua } from '../brokers/lua-scripts.ts';
 
-/**
- * Appends one minute to a page. ARGV: the minute within the page, `!` if the entries are full values instead of
- * differences, the page's TTL in seconds, then UIDs and entries. Returns 0 for differences if the page does not end
- * with the previous minute: Redis has lost data, or a write came late. A minute that is already stored stays as it is.
- */
-const append = redisScript(`
-local place, seen = tonumber(ARGV[1]), redis.call('HGET', KEYS[1], 'seen') or ''
-local last = tonumber(string.match(string.sub(seen, -5), '(%d+)!? $')) or -1
-if last >= place then return -1 end
-if ARGV[2] == '' and last ~= place - 1 then return 0 end
-for at = 4, #ARGV, 2 do
-  redis.call('HSET', KEYS[1], ARGV[at], (redis.call('HGET', KEYS[1], ARGV[at]) or '') .. ARGV[at + 1])
-end
-redis.call('HSET', KEYS[1], 'seen', seen .. ARGV[1] .. ARGV[2] .. ' ')
-redis.call('EXPIRE', KEYS[1], ARGV[3])
-return 1
-`);
+const append = redisScript(appendTrendMinuteLua);
 
 /** The parts of a connection that locate its trends. */
 export interface TrendLocation {

@@ -30,11 +30,7 @@ import { valueVolumePath, volumeErrorAdvice } from '#core/connection/value-volum
 import { routeAttribute } from '#core/from-celery/declared-options.ts';
 import { logLimits } from '#core/logs/stored-log.ts';
 import { canvasHeader } from '#core/sent-canvases/step-claim.ts';
-import {
-  attemptEventListBytesKey,
-  attemptEventListKey,
-  writeAttemptEventsScript,
-} from '#io/attempts/attempt-event-writer.ts';
+import { attemptEventListBytesKey, attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import { BrokerKeys, ORPHANED_SECONDS, MAX_DEAD_LETTERS, KEPT_STARTS } from '#io/brokers/broker-keys.ts';
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { identityHeaders } from '#io/brokers/rabbitmq/in-flight/call-identity.ts';
@@ -43,13 +39,12 @@ import { CAUSE_FIELD_PREFIX } from '#io/brokers/redis/death-causes.ts';
 import { LAST_REPORT_MEMBER } from '#io/brokers/redis/unacked-sets.ts';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
-import { scheduleScript } from '#io/brokers/redis/schedule-script.ts';
-import { KEY_OVERHEAD_BYTES } from '#io/brokers/redis/scripts.ts';
 import { logKeys } from '#io/logs/log-store.ts';
+import { KEY_OVERHEAD_BYTES } from '#io/redis/full-redis-limits.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import { joinCountsKey } from '#io/values/redis/redis-join-counter.ts';
 import { deletionRequestsKey, valueRunsKey, volumeErrorKey, volumeErrorTtlMs } from '#io/values/redis/value-index.ts';
-import { luaOfLauncher, openLinesLua } from './lua-scripts.ts';
+import { luaOfLauncher, openKeyQueuesLua } from './lua-scripts.ts';
 
 export const launcherValuesPath = 'python/arpeggio_launcher/shared_with_operator.py';
 
@@ -198,7 +193,6 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     MAX_TRACEBACKS_OF_KIND: eventLimits.tracebacksOfKind,
     MAX_EVENTS_IN_BATCH: eventLimits.inBatch,
     MAX_WAITING_EVENTS: eventLimits.waiting,
-    WRITE_EVENTS_LUA: writeAttemptEventsScript,
   },
   'The logs of attempts (core/logs/stored-log.ts). Their keys stand below the prefix of the results.': {
     LOG_KEYS: logKeys,
@@ -209,9 +203,8 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     MAX_LOGS_IN_WRITE: logLimits.inWrite,
   },
   'The scripts in .lua files (scripts/generated/lua-scripts.ts)': luaOfLauncher(),
-  'Messages that wait for their eta (io/brokers/redis/schedule-script.ts)': {
+  'Messages that wait for their eta (io/brokers/redis/schedule.lua)': {
     HELD_ONLY_ARGUMENT: heldOnlyArgument,
-    SCHEDULE_LUA: scheduleScript,
   },
 };
 
@@ -223,9 +216,9 @@ export function buildLauncherValues(): string {
   const head = '"""Made by npm run generate from scripts/generated/launcher-values.ts; do not edit."""';
   // Define this shared Lua code only once. Every pod has the launcher in its command, and the code is too long for
   // compression to find its copies.
-  const sharedLua = openLinesLua();
-  const deduplicated = texts.map((text) => text.replaceAll(sharedLua, '""" + _OPEN_LINES_LUA + r"""'));
-  return `${[head, `_OPEN_LINES_LUA = ${toPythonLiteral(sharedLua)}`, ...deduplicated].join('\n\n')}\n`;
+  const sharedLua = openKeyQueuesLua();
+  const deduplicated = texts.map((text) => text.replaceAll(sharedLua, '""" + _OPEN_KEY_QUEUES_LUA + r"""'));
+  return `${[head, `_OPEN_KEY_QUEUES_LUA = ${toPythonLiteral(sharedLua)}`, ...deduplicated].join('\n\n')}\n`;
 }
 
 export function toPythonLiteral(value: unknown, indent = ''): string {

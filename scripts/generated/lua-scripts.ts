@@ -1,6 +1,12 @@
+// Assembles the `.lua` files into the scripts that Redis gets: resolves their includes, removes their comments, and
+// fills in the constants that they share with TypeScript. Every script must be listed here.
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join, posix } from 'node:path';
+import { attemptRetention } from '#core/attempts/aggregate/retention-limits.ts';
+import { eventLimits } from '#core/attempts/attempt-event.ts';
+import { sentinelBatch } from '#core/attempts/event-batch.ts';
 import { limits } from '#core/base/limits.ts';
+import { endNumberField } from '#core/celery/end-number.ts';
 import { largeListsTask, referenceArgumentsHeader, largeValuesTask, markKey } from '#core/celery/large-value.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
 import {
@@ -12,20 +18,28 @@ import {
 import { unstartedHeader, yieldedHeader } from '#core/celery/redelivery.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import { deathsHeader, keyHeader } from '#core/celery/task-message.ts';
+import { failedReason } from '#core/execution/failed-dead-letter.ts';
 import { markLength } from '#core/queue-contents/entry-name.ts';
+import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#core/queue-contents/list-entry.ts';
 import { logLimits } from '#core/logs/stored-log.ts';
 import { ignoredHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
 import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
 import {
-  MAX_WAKE_LIST_LENGTH, WAKE_LIST_TTL_SECONDS, ORPHANED_SECONDS,
   BrokerKeys,
+  DEAD_LETTER_BATCH_SIZE,
   MARKED_SECONDS,
+  MAX_DEAD_LETTERS,
   MAX_REVOKE_AGE_MS,
+  MAX_WAKE_LIST_LENGTH,
   MESSAGE_BATCH_SIZE,
+  ORPHANED_SECONDS,
   REVOKED_MS,
+  WAKE_LIST_TTL_SECONDS,
 } from '#io/brokers/broker-keys.ts';
-import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#io/brokers/redis/list-contents.ts';
-import { ADMISSION_SHARE } from '#io/redis/full-redis.ts';
+import { sampleLimits } from '#io/brokers/schedule.ts';
+import { maxCacheReplyBytes } from '#io/cache/cache-store.ts';
+import { ADMISSION_SHARE, KEY_OVERHEAD_BYTES } from '#io/redis/full-redis-limits.ts';
+import { groupedPlanSuffix } from '#io/runs/redis/decode-run.ts';
 import { endedRunTtlSeconds, droppedRunSeconds, RunKeys, tombstoneSeconds } from '#io/runs/run-keys.ts';
 import { ROOT } from '../command.ts';
 
@@ -47,6 +61,8 @@ const shared: Readonly<Record<string, string>> = {
   writeLogs: 'io/logs/write-logs.lua',
   claimSteps: 'io/sent-canvases/redis/claim.lua',
   runCommands: 'io/redis/run-commands.lua',
+  writeEvents: 'io/attempts/write-events.lua',
+  schedule: 'io/brokers/redis/schedule.lua',
 };
 
 /** The scripts that the clients of both runtimes call. */
@@ -57,47 +73,85 @@ const ofClients: Readonly<Record<string, string>> = {
 
 /** What only TypeScript needs. */
 const ofTypeScript: Readonly<Record<string, string>> = {
-  readDepths: 'io/brokers/redis/depths/read-depths.lua',
-  searchList: 'io/brokers/redis/search-list.lua',
-  searchQueue: 'io/brokers/redis/waiting/search-queue.lua',
-  searchSchedule: 'io/brokers/redis/waiting/search-schedule.lua',
-  searchParked: 'io/brokers/keyed-queues/search-parked.lua',
-  purgeParked: 'io/brokers/keyed-queues/purge-parked.lua',
-  countParked: 'io/brokers/keyed-queues/count-parked.lua',
+  finishEventChunk: 'io/attempts/finish-chunk.lua',
+  takeEventChunk: 'io/attempts/take-chunk.lua',
   countKeys: 'io/brokers/keyed-queues/count-keys.lua',
+  countParked: 'io/brokers/keyed-queues/count-parked.lua',
   findCycles: 'io/brokers/keyed-queues/find-cycles.lua',
-  scheduleFunctions: 'io/brokers/redis/schedule-functions.lua',
-  markRevoked: 'io/brokers/revokes/mark-revoked.lua',
-  revokeParked: 'io/brokers/revokes/revoke-parked.lua',
-  discards: 'io/brokers/revokes/discards.lua',
-  expireRevokes: 'io/brokers/revokes/expire-revokes.lua',
   maintainKeyQueues: 'io/brokers/keyed-queues/maintain-key-queues.lua',
   parkedById: 'io/brokers/keyed-queues/parked-by-id.lua',
+  purgeParked: 'io/brokers/keyed-queues/purge-parked.lua',
+  searchParked: 'io/brokers/keyed-queues/search-parked.lua',
+  setSingleActiveLock: 'io/brokers/rabbitmq/set-single-active-lock.lua',
   unpark: 'io/brokers/rabbitmq/parking/unpark.lua',
-  wakeWorker: 'io/brokers/redis/wake-worker.lua',
+  broadcast: 'io/brokers/redis/broadcast.lua',
+  expireQueues: 'io/brokers/redis/expire-queues.lua',
+  reportUnknownTask: 'io/brokers/redis/report-unknown-task.lua',
+  searchList: 'io/brokers/redis/search-list.lua',
+  sendFromClient: 'io/brokers/redis/send-from-client.lua',
+  writeRules: 'io/brokers/redis/write-rules.lua',
+  readDepths: 'io/brokers/redis/depths/read-depths.lua',
+  clearSuspects: 'io/brokers/redis/in-flight/clear-suspects.lua',
+  readUnackedEntries: 'io/brokers/redis/in-flight/read-entries.lua',
+  readEntryTails: 'io/brokers/redis/in-flight/read-entry-tails.lua',
+  removeAbandonedSets: 'io/brokers/redis/in-flight/remove-abandoned-sets.lua',
+  renewLease: 'io/brokers/redis/in-flight/renew-lease.lua',
+  settle: 'io/brokers/redis/in-flight/settle.lua',
+  countOrPurge: 'io/brokers/redis/lists/count-or-purge.lua',
+  countWaiting: 'io/brokers/redis/lists/count-waiting.lua',
+  moveMessages: 'io/brokers/redis/lists/move-messages.lua',
+  pruneDeadLetters: 'io/brokers/redis/lists/prune-dead-letters.lua',
+  publish: 'io/brokers/redis/lists/publish.lua',
+  readBindings: 'io/brokers/redis/lists/read-bindings.lua',
+  readListEntries: 'io/brokers/redis/lists/read-entries.lua',
+  readNewest: 'io/brokers/redis/lists/read-newest.lua',
+  readOldest: 'io/brokers/redis/lists/read-oldest.lua',
+  removeListEntry: 'io/brokers/redis/lists/remove-entry.lua',
+  resendDeadLetter: 'io/brokers/redis/lists/resend-dead-letter.lua',
+  sampleEtas: 'io/brokers/redis/lists/sample-etas.lua',
+  searchQueue: 'io/brokers/redis/waiting/search-queue.lua',
+  searchSchedule: 'io/brokers/redis/waiting/search-schedule.lua',
+  expireRevokes: 'io/brokers/revokes/expire-revokes.lua',
+  markWithdrawn: 'io/brokers/revokes/mark-withdrawn.lua',
+  dropCacheUsers: 'io/cache/redis/drop-users.lua',
+  dropCachedValues: 'io/cache/redis/drop-values.lua',
+  dropCacheEntries: 'io/cache/redis/drop.lua',
+  findCacheEntries: 'io/cache/redis/find.lua',
+  peekCacheEntries: 'io/cache/redis/peek.lua',
+  putCacheEntries: 'io/cache/redis/put.lua',
+  readCacheUsers: 'io/cache/redis/read-users.lua',
+  readCanvasRuns: 'io/canvas-runs/redis/read.lua',
+  requestCanvasRunChange: 'io/canvas-runs/redis/submit-request.lua',
+  trimCanvasRuns: 'io/canvas-runs/redis/trim.lua',
+  writeCanvasRuns: 'io/canvas-runs/redis/write.lua',
+  addPastRuns: 'io/history/redis/add-past-runs.lua',
+  trimLogs: 'io/logs/trim-logs.lua',
   boundedWrites: 'io/redis/bounded-writes.lua',
   reserve: 'io/redis/reserve.lua',
-  writeCanvasRuns: 'io/canvas-runs/redis/write.lua',
-  readRecords: 'io/sent-canvases/redis/read.lua',
-  pollRecords: 'io/sent-canvases/redis/poll.lua',
-  freezeRecord: 'io/sent-canvases/redis/freeze.lua',
-  deferRecord: 'io/sent-canvases/redis/defer.lua',
-  finishRecords: 'io/sent-canvases/redis/finish.lua',
-  requestOfRecord: 'io/sent-canvases/redis/request.lua',
-  trimCanvasRuns: 'io/canvas-runs/redis/trim.lua',
-  requestCanvasRunChange: 'io/canvas-runs/redis/submit-request.lua',
-  readCanvasRuns: 'io/canvas-runs/redis/read.lua',
-  replaceCopies: 'io/runs/redis/retention/replace-copies.lua',
-  releaseReferences: 'io/runs/redis/retention/release-references.lua',
-  readRunTexts: 'io/runs/redis/retention/read-texts.lua',
-  finishCompaction: 'io/runs/redis/retention/finish-compaction.lua',
+  previewResults: 'io/results/redis/preview.lua',
+  reportChordMember: 'io/results/redis/report-chord-member.lua',
+  storeResults: 'io/results/redis/store.lua',
+  advanceRun: 'io/runs/redis/advance.lua',
+  beginRun: 'io/runs/redis/begin.lua',
+  endRun: 'io/runs/redis/end.lua',
+  readBacklogCounts: 'io/runs/redis/read-backlog-counts.lua',
+  readRevisions: 'io/runs/redis/read-revisions.lua',
+  readRun: 'io/runs/redis/read.lua',
+  restoreRun: 'io/runs/redis/restore.lua',
   deleteRunResults: 'io/runs/redis/retention/delete-results.lua',
   deleteRun: 'io/runs/redis/retention/delete-run.lua',
+  finishCompaction: 'io/runs/redis/retention/finish-compaction.lua',
+  readRunTexts: 'io/runs/redis/retention/read-texts.lua',
+  releaseReferences: 'io/runs/redis/retention/release-references.lua',
+  replaceCopies: 'io/runs/redis/retention/replace-copies.lua',
   timesToLive: 'io/runs/redis/retention/times-to-live.lua',
-  expireQueues: 'io/brokers/redis/expire-queues.lua',
-  trimLogs: 'io/logs/trim-logs.lua',
-  addPastRuns: 'io/history/redis/add-past-runs.lua',
-  sendFromClient: 'io/brokers/redis/send-from-client.lua',
+  deferRecord: 'io/sent-canvases/redis/defer.lua',
+  finishRecords: 'io/sent-canvases/redis/finish.lua',
+  freezeRecord: 'io/sent-canvases/redis/freeze.lua',
+  pollRecords: 'io/sent-canvases/redis/poll.lua',
+  readRecords: 'io/sent-canvases/redis/read.lua',
+  requestOfRecord: 'io/sent-canvases/redis/request.lua',
+  appendTrendMinute: 'io/trends/append-minute.lua',
 };
 
 /** What only the launcher needs. */
@@ -114,58 +168,126 @@ const ofPackage: Readonly<Record<string, string>> = {
 
 const keys = new BrokerKeys('');
 
-/** A script may use these names: their values are put in. */
+/** These names are replaced by their values wherever a script has them, also inside strings. */
 const constants: Readonly<Record<string, number | string>> = {
-  PROTOCOL_HEADERS: protocolHeaders.join(' '),
-  IGNORED_HEADERS: ignoredHeaders.join(' '),
-  ...{ MAX_WAKE_LIST_LENGTH, CATCH_UP_MS, HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, MARK_LENGTH: markLength },
-  ...{ FETCHED_BYTES: limits.fetchedBytes, DROPS_KEY: keys.drops, KEY_HEADER: keyHeader },
-  ...{ GIVEN_VALUES_TASK: largeValuesTask, GIVEN_LISTS_TASK: largeListsTask, GIVEN_VALUES_HEADER: referenceArgumentsHeader },
-  ...{ MESSAGES_A_CALL: MESSAGE_BATCH_SIZE, REVOKED_MS, SCHEDULE_KEY: keys.schedule, MARKED_KEY: keys.marked, RULES_KEY: keys.traffic },
-  ...{ LINES_KEY: keys.keyQueues('').slice(0, -1), LINED_QUEUES_KEY: keys.keyedQueues, EARLY_TAGS_KEY: keys.earlyTags('') },
-  ...{ WAKE_LIST_KEY: keys.wakeList(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },
-  ...{ YIELDED_HEADER: yieldedHeader, UNBEGUN_HEADER: unstartedHeader, DEATHS_HEADER: deathsHeader },
-  ...{ PARKED_KEY: keys.parked(''), PARKED_QUEUES_KEY: keys.parkedQueues, UNPARKED_KEY: keys.unparked('') },
-  ...{ WISHES_KEY: keys.queueDeclarations, UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
-  WAKE_LIST_TTL_SECONDS,
-  ORPHANED_SECONDS,
-  MARKED_SECONDS,
-  MAX_REVOKE_AGE_MS,
+  // Redis keys
   BATCHING_KEY: keys.batching(''),
+  CANVAS_RECORD_KEY: new RunKeys('').record(''),
+  DISCARDED_KEY: keys.discarded(''),
+  DROPS_KEY: keys.drops,
+  EARLY_TAGS_KEY: keys.earlyTags(''),
+  KEY_QUEUES_KEY: keys.keyQueues('').slice(0, -1),
+  KEYED_QUEUES_KEY: keys.keyedQueues,
   LAST_COPY_KEY: keys.lastCopy,
-  REVOKED_KEY: keys.revoked,
+  MARKED_KEY: keys.marked,
+  PARKED_KEY: keys.parked(''),
+  PARKED_QUEUES_KEY: keys.parkedQueues,
+  QUEUE_DECLARATIONS_KEY: keys.queueDeclarations,
   REVOKE_CUTOFFS_KEY: keys.revokeCutoffs,
   REVOKE_MARKS_KEY: keys.revokeMarks(''),
-  DISCARDED_KEY: keys.discarded(''),
-  ...{ LOG_NAMESPACE_BYTES: logLimits.namespaceBytes, LOG_AGE_MS: logLimits.ageMs },
+  REVOKED_KEY: keys.revoked,
+  RULES_KEY: keys.traffic,
+  SCHEDULE_KEY: keys.schedule,
+  SCHEDULE_OFF_KEY: `${keys.schedule}off`,
+  SCHEDULE_QUEUES_KEY: `${keys.schedule}queues`,
+  UNPARKED_KEY: keys.unparked(''),
+  WAKE_LIST_KEY: keys.wakeList(''),
+
+  // Message headers and other stored texts
+  DEATHS_HEADER: deathsHeader,
+  END_NUMBER_FIELD: endNumberField,
+  FAILED_REASON: failedReason,
+  GROUPED_PLAN_SUFFIX: groupedPlanSuffix,
+  IGNORED_HEADERS: ignoredHeaders.join(' '),
+  KEY_HEADER: keyHeader,
+  LARGE_LISTS_TASK: largeListsTask,
+  LARGE_VALUES_TASK: largeValuesTask,
+  MARK_KEY: markKey,
+  MERGED_HEADER: mergedHeader,
+  PROTOCOL_HEADERS: protocolHeaders.join(' '),
+  REFERENCE_ARGUMENTS_HEADER: referenceArgumentsHeader,
   REPLACED_CALLS_HEADER: replacedCallsHeader,
-  REPLACEMENT_LEASE_MS,
+  SENTINEL_BATCH: sentinelBatch,
+  STEP_ID_HEADER: stepIdHeader,
+  UNIQUE_HEADER: uniqueHeader,
+  UNSTARTED_HEADER: unstartedHeader,
+  YIELDED_HEADER: yieldedHeader,
+
+  // Times
+  ATTEMPT_RETENTION_MS: attemptRetention.ageMs,
   CANCELLED_LEASE_MS,
-  PRIMARY_POLL_MS,
-  CANVAS_RECORD_KEY: new RunKeys('').record(''),
-  RECORD_SECONDS: endedRunTtlSeconds,
-  TOMBSTONE_SECONDS: tombstoneSeconds,
-  ADMISSION_SHARE,
+  CATCH_UP_MS,
   DROPPED_RUN_SECONDS: droppedRunSeconds,
+  LOG_AGE_MS: logLimits.ageMs,
+  MARKED_SECONDS,
+  MAX_REVOKE_AGE_MS,
+  ORPHANED_SECONDS,
+  PRIMARY_POLL_MS,
+  RECORD_SECONDS: endedRunTtlSeconds,
+  REPLACEMENT_LEASE_MS,
+  REVOKED_MS,
+  TOMBSTONE_SECONDS: tombstoneSeconds,
+  WAKE_LIST_TTL_SECONDS,
+
+  // Sizes and limits
+  ADMISSION_SHARE,
+  DEAD_LETTER_BATCH_SIZE,
+  FETCHED_BYTES: limits.fetchedBytes,
+  HEAD_BYTES,
+  KEY_OVERHEAD_BYTES,
+  LOG_NAMESPACE_BYTES: logLimits.namespaceBytes,
+  MARK_LENGTH: markLength,
+  MAX_CACHE_REPLY_BYTES: maxCacheReplyBytes,
+  MAX_DEAD_LETTERS,
+  MAX_EVENT_LIST_BYTES: eventLimits.recordBytes,
   MAX_RECORD_BYTES: limits.liveSmallBytes,
+  MAX_SAMPLED_BYTES: sampleLimits.bytes,
+  MAX_SAMPLED_MESSAGES: sampleLimits.messages,
+  MAX_WAKE_LIST_LENGTH,
+  MESSAGE_BATCH_SIZE,
+  SENTINEL_BYTES: sentinelBatch.length,
+  TAIL_BYTES,
+  WHOLE_BYTES,
 };
 
-/** The text that Redis gets. A line `--include PATH` stands for that file. Comments would only make each pod larger. */
-function scriptIn(path: string): string {
-  const lines = readFileSync(path, 'utf8')
+/** A line of an assembled script, and the file and line that it comes from. */
+export interface LuaLine {
+  readonly path: string;
+  readonly number: number;
+  readonly text: string;
+}
+
+/**
+ * Assembles a file. A line `--include PATH` stands for that file. Comments and indentation are removed, because they
+ * would only make each pod larger.
+ */
+export function assembleLua(path: string): readonly LuaLine[] {
+  return readFileSync(join(ROOT, path), 'utf8')
     .split('\n')
-    .flatMap((line) => {
+    .flatMap((line, index) => {
       const included = /^--include (.+)$/.exec(line)?.[1];
-      if (included !== undefined) return [scriptIn(join(dirname(path), included)).trim()];
-      return /^\s*(?:--|$)/.test(line) ? [] : [line];
+      if (included !== undefined) return assembleLua(posix.join(posix.dirname(path), included));
+      if (/^\s*(?:--|$)/.test(line)) return [];
+      const text = line.trim().replaceAll(/\b[A-Z_]{4,}\b/g, (name) => String(constants[name] ?? name));
+      return [{ path, number: index + 1, text }];
     });
-  return `\n${lines.join('\n')}\n`.replaceAll(/\b[A-Z_]{4,}\b/g, (name) => String(constants[name] ?? name));
+}
+
+/** The file of every script. */
+export const luaScriptPaths: readonly string[] = [shared, ofClients, ofTypeScript, ofLauncher, ofPackage].flatMap(
+  (paths) => Object.values(paths),
+);
+
+/** The text that Redis gets. */
+function scriptIn(path: string): string {
+  const lines = assembleLua(path).map(({ text }) => text);
+  return `\n${lines.join('\n')}\n`;
 }
 
 /** The scripts as a module, because a bundle has no files beside it. */
 export function buildLuaScripts(): string {
   const exports = Object.entries({ ...shared, ...ofClients, ...ofTypeScript }).map(([name, path]) => {
-    return `/** ${path} */\nexport const ${name}Lua: string =\n  ${JSON.stringify(scriptIn(join(ROOT, path)))};\n`;
+    return `/** ${path} */\nexport const ${name}Lua: string =\n  ${JSON.stringify(scriptIn(path))};\n`;
   });
   return ['// Made by npm run generate from the files that it names; do not edit.\n', ...exports].join('\n');
 }
@@ -183,12 +305,12 @@ export function luaOfPackage(): Readonly<Record<string, string>> {
 function byPythonNames(paths: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   const entries = Object.entries(paths).map(([name, path]) => [
     `${name.replaceAll(/[A-Z]/g, '_$&').toUpperCase()}_LUA`,
-    scriptIn(join(ROOT, path)),
+    scriptIn(path),
   ]);
   return Object.fromEntries(entries) as Record<string, string>;
 }
 
 /** The part that several scripts of the launcher include. */
-export function openLinesLua(): string {
-  return scriptIn(join(ROOT, 'io/brokers/keyed-queues/open-key-queues.lua'));
+export function openKeyQueuesLua(): string {
+  return scriptIn('io/brokers/keyed-queues/open-key-queues.lua');
 }

@@ -20,7 +20,7 @@ if not name then return 'Done' end
 
 -- Fast path: most primaries have no duplicate. Opening the per-key queues would cost several times as much as deleting
 -- such a group directly.
-local base = prefix .. 'LINES_KEY' .. queue .. '$'
+local base = prefix .. 'KEY_QUEUES_KEY' .. queue .. '$'
 local group = cjson.decode(redis.call('HGET', base .. 'calls', name) or '{}')
 local alone = how ~= 'Replaced' and how ~= 'Cancelled' and not group.waiting and not group.family and group.running
 local isAlone = alone and alone.id == id and not alone.mark

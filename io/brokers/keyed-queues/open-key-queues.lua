@@ -28,7 +28,7 @@ local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true)
 -- parked messages to the lists. All functions are defined inside this one, so that queues without keys do not pay for
 -- creating them.
 local function openLines(prefix, queue, rule, time)
-  local base, call, format = prefix .. 'LINES_KEY' .. queue .. '$', redis.call, string.format
+  local base, call, format = prefix .. 'KEY_QUEUES_KEY' .. queue .. '$', redis.call, string.format
   local texts, order, namesakes = base .. 'texts', base .. 'order', base .. 'namesakes'
   local nowUs = time[1] * 1000000 + time[2]
   local now = math.floor(nowUs / 1000)

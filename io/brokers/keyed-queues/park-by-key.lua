@@ -57,7 +57,7 @@ function lines.admit(text, from)
   -- been served in this round. The order within the key stays, unless the task requested the move.
   local hasYielded, isRequeued = false, false
   if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
-  if before and (hasYielded and not isRequeued or message.headers['UNBEGUN_HEADER'] == tag) then giveStartBack(key, startUs) end
+  if before and (hasYielded and not isRequeued or message.headers['UNSTARTED_HEADER'] == tag) then giveStartBack(key, startUs) end
   local keepsPosition = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
   entry.eta = waitsHere and etaOf(message.headers)
@@ -138,7 +138,7 @@ local function removeAll()
   call('UNLINK', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, outcomes, aside)
   call('UNLINK', separated)
   removeFamilies()
-  call('SREM', prefix .. 'LINED_QUEUES_KEY', queue)
+  call('SREM', prefix .. 'KEYED_QUEUES_KEY', queue)
   lines.isRemoved = true
 end
 
@@ -152,7 +152,7 @@ function lines.follow()
     if call('EXISTS', texts, ended) > 0 then unparkBatch() end
     if call('EXISTS', texts, ended) > 0 then return false end
     if not wanted then return removeAll() end
-    call('SADD', prefix .. 'LINED_QUEUES_KEY', queue)
+    call('SADD', prefix .. 'KEYED_QUEUES_KEY', queue)
     call('UNLINK', separated)
     state.sorting, state.keyed, state.missingKey = wanted, 0, 0
   end

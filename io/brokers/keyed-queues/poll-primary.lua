@@ -10,7 +10,7 @@
 
 local prefix, header, id, activity = unpack(ARGV)
 local name, queue = string.match(header, '^(%x+) (.+)')
-local base = name and prefix .. 'LINES_KEY' .. queue .. '$'
+local base = name and prefix .. 'KEY_QUEUES_KEY' .. queue .. '$'
 local group = cjson.decode(name and redis.call('HGET', base .. 'calls', name) or '{}')
 local survivor = group.running
 if not survivor or survivor.id ~= id then

@@ -136,7 +136,7 @@ local function readMessage(text)
   local isJson, envelope = pcall(cjson.decode, text)
   envelope = tableIn(isJson and envelope)
   local headers = tableIn(envelope.headers)
-  local task = tableIn(headers['GIVEN_VALUES_HEADER'])[2] or headers.task
+  local task = tableIn(headers['REFERENCE_ARGUMENTS_HEADER'])[2] or headers.task
   local id, retries = type(headers.id) == 'string' and headers.id ~= '' and headers.id or nil, tonumber(headers.retries) or 0
   if not (retries % 1 == 0 and retries > 0 and retries < 1e9) then retries = 0 end
   return {

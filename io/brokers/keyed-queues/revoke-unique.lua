@@ -12,12 +12,12 @@
 local REPLY_TTL_MS = 10000
 
 local prefix, id = ARGV[1], ARGV[2]
-local replyKey = prefix .. 'LINES_KEY' .. '$revoked$' .. id
+local replyKey = prefix .. 'KEY_QUEUES_KEY' .. '$revoked$' .. id
 local survivor = redis.call('GET', replyKey)
 if not survivor then
   local time = redis.call('TIME')
   allowBoundedWrites(replyKey)
-  for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'LINED_QUEUES_KEY')) do
+  for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'KEYED_QUEUES_KEY')) do
     local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)
     local isFound, runningId = lines.revokeGroup(id)
     if isFound then

@@ -4,6 +4,7 @@ import type { Redis } from 'ioredis';
 import { revokedIds, terminates } from '#core/celery/control-message.ts';
 import { writeWithReserve } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { markWithdrawnLua } from '../lua-scripts.ts';
 import { BrokerKeys, MAX_DEAD_LETTERS, MARKED_SECONDS } from '../broker-keys.ts';
 import {
   CANVAS_BATCH_SIZE,
@@ -17,14 +18,13 @@ import {
 import { DeclaredTasks, type DeclaredTasksReply, type PoolApps } from '../declared-tasks.ts';
 import { messageId } from '../message-text.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
-import { markWithdrawnScript } from '../redis/scripts.ts';
 import { queryEarlierRevokes } from '../earlier-revokes.ts';
 import type { WorkerInspector } from '../worker-inspector.ts';
 import type { AmqpDelivery, AmqpTransport } from './amqp-transport.ts';
 import { PrefetchedCanvases } from './prefetched-canvases.ts';
 import { RabbitControl } from './rabbit-control.ts';
 
-const markAll = redisScript(markWithdrawnScript);
+const markAll = redisScript(markWithdrawnLua);
 
 export interface RabbitCanvasesOptions {
   readonly transport: AmqpTransport;

@@ -4,8 +4,8 @@
 
 import type { Redis } from 'ioredis';
 import { processTimers } from '../../process-timers.ts';
-import { withBoundedWrites } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { setSingleActiveLockLua } from '../lua-scripts.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
@@ -17,38 +17,10 @@ import type { AmqpTransport, QueueWish } from './amqp-transport.ts';
  * queues has become one.
  */
 const [LOCK_POLL_MS, ARGUMENTS_POLL_MS] = [1_000, 30_000];
-/**
- * A lock is valid for this long after its renewal even without a lease, which a starting worker may not have written
- * yet.
- */
-const LOCK_GRACE_MS = 5_000;
-/**
- * The TTL only cleans up the locks of queues that nobody serves any more. It is long because an inline task may block
- * the renewal.
- */
-const LOCK_EXPIRY_MS = 86_400_000;
 /** How long a worker that cannot reach RabbitMQ leaves its locks to other workers. */
 const FAILURE_BACKOFF_MS = 5_000;
 
-/**
- * KEYS: the lock. ARGV: the worker, the key prefix of leases, and 1 to acquire or 0 to release. Returns 1 if the worker
- * holds the lock.
- */
-const setLock = redisScript(
-  withBoundedWrites(`
-local holder = redis.call('GET', KEYS[1])
-if ARGV[3] == '0' then
-  if holder == ARGV[1] then redis.call('DEL', KEYS[1]) end
-  return 0
-end
-if holder and holder ~= ARGV[1] then
-  local isFresh = redis.call('PTTL', KEYS[1]) > ${LOCK_EXPIRY_MS - LOCK_GRACE_MS}
-  if isFresh or redis.call('EXISTS', ARGV[2] .. holder) == 1 then return 0 end
-end
-redis.call('SET', KEYS[1], ARGV[1], 'PX', ${LOCK_EXPIRY_MS})
-return 1
-`),
-);
+const setLock = redisScript(setSingleActiveLockLua);
 
 export interface SingleActiveLocksOptions {
   readonly transport: Pick<AmqpTransport, 'singleActiveQueues' | 'updateSingleActive'>;

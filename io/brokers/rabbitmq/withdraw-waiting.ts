@@ -2,13 +2,13 @@
 // marked in Redis instead, and from then on no worker starts them.
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
+import { markWithdrawnLua } from '../lua-scripts.ts';
 import { MARKED_SECONDS, type BrokerKeys } from '../broker-keys.ts';
 import type { Broker } from '../broker.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
-import { markWithdrawnScript } from '../redis/scripts.ts';
 import type { RabbitWorkers } from './rabbit-workers.ts';
 
-const markAll = redisScript(markWithdrawnScript);
+const markAll = redisScript(markWithdrawnLua);
 
 export interface WithdrawWaitingOptions {
   readonly books: Pick<Broker, 'withdraw' | 'find'>;

@@ -4,6 +4,7 @@ import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { readEntryTailsLua } from '../lua-scripts.ts';
 import type { InFlightCount } from '../broker-depths.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { parseUnackedSet, type UnackedSet } from '../unacked-set.ts';
@@ -14,20 +15,7 @@ import type { UnackedSetTags } from './depths/read-depths.ts';
 
 const TAG_BATCH_SIZE = 500;
 
-/**
- * Returns the tail of each message's entry and its eta, or empty strings if the entry or the eta is missing. KEYS: the
- * unacked set of each message. ARGV: the tag of each message.
- */
-const readEntryTails = redisScript(`
-local found = {}
-for i, key in ipairs(KEYS) do
-  local entry = redis.call('HGET', key, ARGV[i]) or ''
-  local at = string.find(entry, '"eta":', 1, true)
-  found[#found + 1] = string.sub(entry, -1200)
-  found[#found + 1] = at and string.match(entry, '^"eta":%s*"([^"]*)"', at) or ''
-end
-return found
-`);
+const readEntryTails = redisScript(readEntryTailsLua);
 
 /** The facts about a Celery worker's in-flight message that never change. */
 interface HeldMessage {

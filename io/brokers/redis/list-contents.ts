@@ -2,46 +2,15 @@
 // entry is identified by a fingerprint, its `mark`. All work is done in batches, so that large messages do not block
 // the server.
 import type { Redis } from 'ioredis';
-import { markLength } from '#core/queue-contents/entry-name.ts';
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import { redisScript, type RedisScript } from '../../redis/redis-script.ts';
+import { readListEntriesLua, removeListEntryLua } from '../lua-scripts.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 
-/** A larger entry is read without its middle. */
-export const WHOLE_BYTES = 64 * 1024;
-export const HEAD_BYTES = 4 * 1024;
-/** The headers of a message follow its body. */
-export const TAIL_BYTES = 32 * 1024;
-/** One call reads at most this many entries, and stops after about `BATCH_BYTES`. */
+/** One call reads at most this many entries. */
 const ENTRY_BATCH_SIZE = 200;
-const BATCH_BYTES = 4 * 1024 * 1024;
 
-/**
- * Computes the fingerprint of an entry. It covers only the length and both ends, in which Celery's messages differ,
- * because hashing 100 MB would block the server.
- */
-const markFunction = `
-local function mark(text)
-  local ends = #text <= 8192 and text or string.sub(text, 1, 4096) .. string.sub(text, -4096)
-  return string.sub(redis.sha1hex(#text .. ':' .. ends), 1, ${markLength})
-end
-`;
-
-/** KEYS: a list. ARGV: how many of the oldest entries to skip, and the maximum number of entries. */
-const readPart = redisScript(`${markFunction}
-local found, bytes = {}, 0
-for i = 1, tonumber(ARGV[2]) do
-  local text = redis.call('LINDEX', KEYS[1], -ARGV[1] - i)
-  if not text or bytes > ${BATCH_BYTES} then break end
-  bytes = bytes + #text
-  if #text <= ${WHOLE_BYTES} then
-    found[i] = {mark(text), #text, text}
-  else
-    found[i] = {mark(text), #text, string.sub(text, 1, ${HEAD_BYTES}), string.sub(text, -${TAIL_BYTES})}
-  end
-end
-return found
-`);
+const readPart = redisScript(readListEntriesLua);
 
 type EntryReply = readonly [mark: string, bytes: number, head: string, tail?: string];
 
@@ -79,32 +48,12 @@ export async function findEntry(
   }
 }
 
+const removeEntry = redisScript(removeListEntryLua);
+
 /**
- * Builds a script that finds an entry, runs `action` on it and removes it, atomically. `action` is Lua, in which `text`
- * is the entry, and `KEYS[2]` and the following keys are its own. `functions` are those that it calls. The script
- * returns 1 if it found the entry, 0 if the list has more entries to check, and -1 if it has none.
- *
- * KEYS: a list. ARGV: how many of the oldest entries to skip, the maximum number of entries, the mark, and the
- * arguments of the action.
+ * Runs `remove-entry.lua`, or a script with the same arguments and reply, batch by batch. Resolves to whether the entry
+ * was there. Throws `BrokerUnavailable`.
  */
-export function entryScript(action: string, functions = ''): RedisScript {
-  return redisScript(`${markFunction}${functions}
-for i = 1, tonumber(ARGV[2]) do
-  local text = redis.call('LINDEX', KEYS[1], -ARGV[1] - i)
-  if not text then return -1 end
-  if mark(text) == ARGV[3] then
-    ${action}
-    redis.call('LREM', KEYS[1], -1, text)
-    return 1
-  end
-end
-return 0
-`);
-}
-
-const removeEntry = entryScript('');
-
-/** Runs an `entryScript`, batch by batch. Resolves to whether the entry was there. Throws `BrokerUnavailable`. */
 export async function takeEntry(
   client: Redis,
   { list, mark }: { readonly list: string; readonly mark: string },

@@ -12,6 +12,7 @@ import {
   type PriorityLists,
 } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { readBindingsLua } from '../lua-scripts.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 
@@ -30,18 +31,7 @@ const MAX_BINDINGS = 50;
  */
 const QUEUE_BATCH_SIZE = 200;
 
-/**
- * Returns the bindings of each queue, or nil for those that cannot be read. KEYS: the bindings of the queues. ARGV: the
- * maximum number for each.
- */
-const readBindings = redisScript(`
-local found, areMissing = {}, #KEYS > 1 and redis.pcall('EXISTS', unpack(KEYS)) == 0
-for i, key in ipairs(KEYS) do
-  local bindings = areMissing and {} or redis.pcall('SRANDMEMBER', key, ARGV[1])
-  found[i] = not bindings.err and bindings
-end
-return found
-`);
+const readBindings = redisScript(readBindingsLua);
 
 export interface QueueListsOptions {
   readonly client: Redis;

@@ -2,6 +2,7 @@
 // lists differently (`priority_steps`, `sep`). The operator moves the messages to the lists that the workers do read.
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
+import { moveMessagesLua } from '../lua-scripts.ts';
 import { messagePriority } from '../message-text.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 import type { QueueLists } from './queue-lists.ts';
@@ -10,21 +11,7 @@ import { readOldest } from './read-oldest.ts';
 /** How many messages of one list are moved at a time. The rest follow when the queue is next checked. */
 const BATCH_SIZE = 500;
 
-/**
- * Moves messages to other lists if they are still in theirs. KEYS: their list. ARGV: for each message the new list and
- * its text.
- */
-const moveAll = redisScript(`
-local moved = 0
-for i = 1, #ARGV, 2 do redis.call('LLEN', ARGV[i]) end
-for i = 1, #ARGV, 2 do
-  if redis.call('LREM', KEYS[1], -1, ARGV[i + 1]) == 1 then
-    redis.call('LPUSH', ARGV[i], ARGV[i + 1])
-    moved = moved + 1
-  end
-end
-return moved
-`);
+const moveAll = redisScript(moveMessagesLua);
 
 /**
  * Moves the oldest messages first, and resolves to their number. Only for queues that Arpeggio's workers do not serve.

@@ -11,8 +11,9 @@ import {
 } from '#core/celery/control-message.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
-import { writeBounded } from '../../redis/full-redis.ts';
+import { withBoundedWrites, writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { countWaitingLua, markWithdrawnLua, publishLua } from '../lua-scripts.ts';
 import type { Broker, Publication, WorkerEnd } from '../broker.ts';
 import { BrokerKeys, MARKED_SECONDS, RETIRED_POD_TTL_SECONDS } from '../broker-keys.ts';
 import type { TaskHolders } from '../task-holders.ts';
@@ -27,7 +28,6 @@ import { readList } from './read-list.ts';
 import { RedisTaskHolderQuery } from './redis-task-holder-query.ts';
 import { RedisSchedule } from './redis-schedule.ts';
 import { writeRules } from './write-rules.ts';
-import { markWithdrawnScript, raiseCounterScript, publishScript, waitingScript } from './scripts.ts';
 
 const PUBLISH_BATCH_SIZE = 500;
 /** Each removal searches a whole list, so larger batches would block other clients for too long. */
@@ -38,10 +38,16 @@ const REMOVAL_BATCH_SIZE = 50;
  */
 const REVOKE_BATCH_SIZE = 1_000;
 
-const publishAll = redisScript(publishScript);
-const countWaiting = redisScript(waitingScript);
-const markAll = redisScript(markWithdrawnScript);
-const raiseCounter = redisScript(raiseCounterScript);
+const publishAll = redisScript(publishLua);
+const countWaiting = redisScript(countWaitingLua);
+const markAll = redisScript(markWithdrawnLua);
+/** Raises a pod's incarnation counter to a number, unless it is already higher. KEYS: the counter. ARGV: the number. */
+const raiseCounter = redisScript(
+  withBoundedWrites(`
+if tonumber(redis.call('GET', KEYS[1]) or '0') < tonumber(ARGV[1]) then redis.call('SET', KEYS[1], ARGV[1]) end
+return 1
+`),
+);
 
 export interface RedisBrokerOptions {
   /** A client that is never used for blocking commands. */

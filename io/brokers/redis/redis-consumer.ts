@@ -12,7 +12,7 @@ import { BrokerKeys } from '../broker-keys.ts';
 import { byClaimOrder, parseTag, podTagPrefix } from '../delivery-tag.ts';
 import type { RunningPrimaries, PrimaryEnd } from '../keyed-queues/key-queues.ts';
 import { RedisKeyQueues } from '../keyed-queues/redis-key-queues.ts';
-import { requeueLua, listTagsLua } from '../lua-scripts.ts';
+import { clearSuspectsLua, listTagsLua, requeueLua } from '../lua-scripts.ts';
 import { messagePriority } from '../message-text.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import { withBrokerErrors } from './broker-errors.ts';
@@ -29,11 +29,10 @@ import { RedisSchedule } from './redis-schedule.ts';
 import { RedisSettlements, type WorkerPublisher, type ResultsLocation } from './redis-settlements.ts';
 import { QueueWatcher } from './queue-watcher.ts';
 import { messageInEntry } from './requeue-target.ts';
-import { clearSuspectsScript } from './scripts.ts';
 
 const requeueScript = redisScript(requeueLua);
 const listTags = redisScript(listTagsLua);
-const clearSuspects = redisScript(clearSuspectsScript);
+const clearSuspects = redisScript(clearSuspectsLua);
 
 export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSubscriber'> {
   /** Opens one more client for a blocking call or a subscription. */

@@ -10,13 +10,13 @@ import {
   replyExchange,
 } from '#core/celery/control-message.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { broadcastLua } from '../lua-scripts.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import type { WorkerInspector, WorkerCommand, WorkerReplies } from '../worker-inspector.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 import { revokeListenerNodename } from './revoke-listener-nodename.ts';
 import { readOldest } from './read-oldest.ts';
 import { BINDING_SEPARATOR } from './redis-control.ts';
-import { broadcastScript } from './scripts.ts';
 
 /** Celery's own clients wait for one second. A busy node gets one second more. */
 const REPLY_TIMEOUT_MS = 2_000;
@@ -27,7 +27,7 @@ const REPLY_TTL_SECONDS = 60;
 /** kombu's own lifetime for bindings that are not permanent. */
 const BINDING_MS = 3_600_000;
 
-const broadcast = redisScript(broadcastScript);
+const broadcast = redisScript(broadcastLua);
 
 /** The sending side of Celery's remote control. */
 export class RedisInspector implements WorkerInspector {

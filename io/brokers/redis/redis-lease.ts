@@ -3,15 +3,15 @@
 import type { Redis } from 'ioredis';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { renewLeaseLua } from '../lua-scripts.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { withBrokerErrors } from './broker-errors.ts';
-import { renewScript } from './scripts.ts';
 
 /** How long a lease lasts. It is renewed every two seconds. */
 export const LEASE_MS = 10_000;
 const TAG_BATCH_SIZE = 1_000;
 
-const renewLease = redisScript(renewScript);
+const renewLease = redisScript(renewLeaseLua);
 
 /** The content of a lease: what its worker reports. */
 export interface LeaseReport {

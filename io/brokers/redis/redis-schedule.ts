@@ -1,24 +1,24 @@
 // The client of the schedule in Redis, where messages wait for their countdown or eta without occupying a worker
-// (`schedule-script.ts`). Workers store messages in it, and both they and the operator release those that are due to
+// (`schedule.lua`). Workers store messages in it, and both they and the operator release those that are due to
 // their queues.
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { markRequeued } from '#core/celery/redelivery.ts';
 import { redisScript, type ScriptArgument } from '../../redis/redis-script.ts';
+import { scheduleLua } from '../lua-scripts.ts';
 import { BrokerUnavailable, type Publication } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { messagePriority } from '../message-text.ts';
 import type { EarlyMessage, ScheduleReading, StoreVerdict, UpcomingMessages, WorkerSchedule } from '../schedule.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 import type { QueueLists } from './queue-lists.ts';
-import { scheduleScript } from './schedule-script.ts';
 
 /** Maximum number of ids or queues in one call, so that it does not block the server for long. */
 const NAME_BATCH_SIZE = 500;
 
 const MAX_UPCOMING = 1_000;
 
-const script = redisScript(scheduleScript);
+const script = redisScript(scheduleLua);
 
 /** Publishes messages to RabbitMQ. Says for each whether it arrived, or undefined if that is unknown. Never rejects. */
 export type SendDue = (messages: readonly Publication[]) => Promise<readonly (boolean | undefined)[]>;

@@ -3,11 +3,11 @@
 // call.
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
+import { settleLua } from '../lua-scripts.ts';
 import type { ResultStore, ResultWrite } from '../../results/result-store.ts';
 import type { Publication, Settlement } from '../broker.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 import type { SendDue } from './redis-schedule.ts';
-import { settleScript } from './scripts.ts';
 import {
   rethrowStoreError,
   noResultsLocation,
@@ -17,7 +17,7 @@ import {
   type SettlementPorts,
 } from './settlement-call.ts';
 
-const settleAll = redisScript(settleScript);
+const settleAll = redisScript(settleLua);
 const emptySettlement: Settlement = { publications: [], results: [], deadLetters: [], tag: undefined };
 
 /** Where results are stored: in a database of the broker's server, or on another server. */

@@ -30,7 +30,7 @@ local function noteFirst(queue)
   if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, whole(first), queue) end
 end
 local function named(start)
-  return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\n', '(' .. start .. '\v', 'LIMIT', 0, MESSAGES_A_CALL)
+  return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\n', '(' .. start .. '\v', 'LIMIT', 0, MESSAGE_BATCH_SIZE)
 end
 local function placeIn(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
 local function read(queue, mark)

@@ -1,8 +1,7 @@
 // Extends the view of a queue's waiting messages with those in its schedule, so that users can count, list and purge
 // messages that wait for their eta.
-import type { ListEntry } from '#core/queue-contents/list-entry.ts';
+import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, type ListEntry } from '#core/queue-contents/list-entry.ts';
 import type { WaitingMessages } from '../queue-contents.ts';
-import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from './list-contents.ts';
 import type { RedisSchedule, ScheduledText } from './redis-schedule.ts';
 
 /** Scheduled messages follow those in the lists, in the order in which they are due. */

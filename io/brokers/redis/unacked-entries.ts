@@ -3,23 +3,12 @@
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { readUnackedEntriesLua } from '../lua-scripts.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 
 const TAG_BATCH_SIZE = 500;
 
-/**
- * Returns the entries of the first tags, as many as fit into the byte limit, but at least one. A missing entry is an
- * empty string. KEYS: unacked. ARGV: the byte limit, then the tags.
- */
-const readFirst = redisScript(`
-local entries, bytes = {}, 0
-for i = 2, #ARGV do
-  bytes = bytes + redis.call('HSTRLEN', KEYS[1], ARGV[i])
-  if i > 2 and bytes > tonumber(ARGV[1]) then break end
-  entries[i - 1] = redis.call('HGET', KEYS[1], ARGV[i]) or ''
-end
-return entries
-`);
+const readFirst = redisScript(readUnackedEntriesLua);
 
 /** A tag with its entry in kombu's key `unacked`. */
 export type UnackedEntry = readonly [tag: string, entry: string];

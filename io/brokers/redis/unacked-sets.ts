@@ -1,6 +1,7 @@
 // Requeues the in-flight messages of dead or unresponsive Celery workers, and deletes abandoned unacked sets. Each
 // start of a Celery worker's container records its in-flight messages in its own unacked set in Redis.
 import { redisScript } from '../../redis/redis-script.ts';
+import { removeAbandonedSetsLua } from '../lua-scripts.ts';
 import type { WorkerEnd } from '../broker.ts';
 import { parseUnackedSet, type UnackedSet } from '../unacked-set.ts';
 import { MARKED_SECONDS } from '../broker-keys.ts';
@@ -14,21 +15,7 @@ import { requeueMovesOnRabbit } from './rabbit-requeue-target.ts';
 /** The member of an unacked set's index that is not a message. Its score is the time of the worker's last report. */
 export const LAST_REPORT_MEMBER = 'arp:reported';
 
-/**
- * Deletes empty unacked sets whose worker has no lease. A worker that is about to start registers its own again. ARGV:
- * prefix.
- */
-const removeAbandoned = redisScript(`
-local prefix, list = ARGV[1], ARGV[1] .. 'arp:books'
-for _, name in ipairs(redis.call('HKEYS', list)) do
-  local lease = prefix .. 'arp:w:' .. string.match(name, '[^:]*$')
-  if redis.call('EXISTS', prefix .. 'unacked:' .. name, lease) == 0 then
-    redis.call('HDEL', list, name)
-    redis.call('DEL', prefix .. 'unacked_index:' .. name)
-  end
-end
-return 1
-`);
+const removeAbandoned = redisScript(removeAbandonedSetsLua);
 
 /** The unacked sets of all Celery workers on one broker. Methods throw `BrokerUnavailable`. */
 export class UnackedSets {

@@ -5,6 +5,7 @@ import type { TaskAvailability } from '#core/routing/task-availability.ts';
 import { claimKey } from '../../redis/database-claim.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { reportUnknownTaskLua } from '../lua-scripts.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import type { TaskLocationStatus, TaskLocationReply, UnknownTask } from '../task-locations.ts';
 import { withBrokerErrors } from './broker-errors.ts';
@@ -14,21 +15,7 @@ const REPORT_TTL_MS = 30_000;
 const MAX_REPORTS = 1_000;
 const REPLY_TTL_MS = 60_000;
 
-/**
- * Records a report of an unknown task. Returns the time, whether there is an operator, and the reply if there is one.
- * An operator exists if one has claimed the database, and otherwise nobody would reply. KEYS: reports, replies, the
- * claim. ARGV: the report, the field of its reply, the TTL and the maximum number of reports.
- */
-const reportScript = redisScript(`
-local time = redis.call('TIME')
-local now = time[1] * 1000 + math.floor(time[2] / 1000)
-if redis.call('EXISTS', KEYS[3]) == 0 then return {now, 0} end
-redis.call('ZREMRANGEBYSCORE', KEYS[1], '-inf', now - tonumber(ARGV[3]))
-redis.call('ZADD', KEYS[1], now, ARGV[1])
-redis.call('ZREMRANGEBYRANK', KEYS[1], 0, -1 - tonumber(ARGV[4]))
-redis.call('PEXPIRE', KEYS[1], ARGV[3])
-return {now, 1, redis.call('HGET', KEYS[2], ARGV[2])}
-`);
+const reportScript = redisScript(reportUnknownTaskLua);
 
 /**
  * Reports an unknown task for a worker, and returns what is known about where else it is registered. Throws

@@ -20,7 +20,7 @@ local prefix, time = ARGV[1], redis.call('TIME')
 local revoked, marked, cutoffs = prefix .. 'REVOKED_KEY', prefix .. 'MARKED_KEY', prefix .. 'REVOKE_CUTOFFS_KEY'
 local nowMs, left = time[1] * 1000 + math.floor(time[2] / 1000), BATCH_SIZE
 local function digits(number) return string.format('%.0f', number) end
-local function linesKey(queue, name) return prefix .. 'LINES_KEY' .. queue .. '$' .. name end
+local function linesKey(queue, name) return prefix .. 'KEY_QUEUES_KEY' .. queue .. '$' .. name end
 local function isParked(queue, id) return redis.call('HEXISTS', linesKey(queue, 'texts'), id) == 1 end
 local function cutoffOf(field) return tonumber(redis.call('HGET', cutoffs, field)) or 0 end
 

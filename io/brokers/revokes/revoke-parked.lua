@@ -1,4 +1,4 @@
--- Part of the schedule's script (`redis/schedule-script.ts`): applies a revoke to the messages that are parked in keyed
+-- Part of the schedule's script (`redis/schedule.lua`): applies a revoke to the messages that are parked in keyed
 -- queues. That script defines `markRevoked` first.
 
 --include ../keyed-queues/open-key-queues.lua
@@ -8,7 +8,7 @@
 local function revokeParked(prefix, ids, time)
   -- Further messages with the same id are recognized when they are dispatched.
   local MAX_NAMESAKES = 8
-  for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'LINED_QUEUES_KEY')) do
+  for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'KEYED_QUEUES_KEY')) do
     local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)
     for _, id in ipairs(lines.count() > 0 and ids or {}) do
       for _, mark in ipairs(lines.marksOf(id, MAX_NAMESAKES)) do

@@ -5,8 +5,9 @@ import { setTimeout as after } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { entries } from '#core/base/json-span.ts';
 import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
-import { withReserve, writeWithReserve, type RedisCommand } from '../../redis/full-redis.ts';
+import { writeWithReserve, type RedisCommand } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { reportChordMemberLua } from '../../brokers/lua-scripts.ts';
 import { ResultStoreUnavailable } from '../result-store.ts';
 import { LegacyKeyPrefix } from './legacy-key-prefix.ts';
 import { RESULT_EXPIRES_SECONDS } from './redis-result-store.ts';
@@ -18,26 +19,7 @@ const DONE_SECONDS = 300;
 const CLAIMED = -2;
 const POLL_INTERVAL_MS = 200;
 
-/**
- * Counts a member of a chord as Celery 5.7 does: only its first report counts, and one reporter gets the body. Returns
- * 1 to that reporter, 0 while members are missing, -1 if the body was sent, and -2 while another reporter has claimed it.
- * KEYS: .j .t .s .d, the group's key, .c. ARGV: member, entry, score, seconds to live, seconds of a claim, token.
- */
-const reportChord = redisScript(
-  withReserve(`
-if redis.call('GET', KEYS[6]) == 'done' then return -1 end
-if redis.call('SISMEMBER', KEYS[4], ARGV[1]) == 0 then
-  redis.call('ZADD', KEYS[1], ARGV[3], ARGV[2])
-  redis.call('SADD', KEYS[4], ARGV[1])
-end
-local count = redis.call('ZCOUNT', KEYS[1], '-inf', '+inf')
-for i = 1, 5 do redis.call('EXPIRE', KEYS[i], ARGV[4]) end
-local size = redis.call('GET', KEYS[3])
-if not size or count ~= tonumber(size) + tonumber(redis.call('GET', KEYS[2]) or '0') then return 0 end
-if redis.call('SET', KEYS[6], ARGV[6], 'NX', 'EX', ARGV[5]) then return 1 end
-return -2
-`),
-);
+const reportChord = redisScript(reportChordMemberLua);
 
 /**
  * Marks a chord as finished, unless another reporter has claimed the body. KEYS: .c .j .t .s .d. ARGV: token, seconds.

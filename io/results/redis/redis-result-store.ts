@@ -5,9 +5,9 @@ import { openPartsKey } from '#core/attempts/open-parts.ts';
 import { chunksOf } from '#core/base/chunks.ts';
 import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
 import { mayHaveEnded, resultKeyPrefix } from '#core/celery/result-meta.ts';
-import { withReserve } from '../../redis/full-redis.ts';
 import { isNotPermitted } from '../../redis/not-permitted.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { previewResultsLua, storeResultsLua } from '../../brokers/lua-scripts.ts';
 import { isWrongType } from '../../redis/wrong-type.ts';
 import {
   engineIdPattern,
@@ -23,7 +23,6 @@ import {
   type ResultWrite,
 } from '../result-store.ts';
 import { LegacyKeyPrefix } from './legacy-key-prefix.ts';
-import { previewScript, storeScript } from './store-script.ts';
 import { decodeResultBytes } from './decode-result.ts';
 
 /** Celery's default for `result_expires`. */
@@ -43,8 +42,8 @@ export interface RedisResultStoreOptions {
   readonly expiresSeconds?: number;
 }
 
-const storeResults = redisScript(withReserve(storeScript));
-const previewResults = redisScript(previewScript);
+const storeResults = redisScript(storeResultsLua);
+const previewResults = redisScript(previewResultsLua);
 const readSmallHash = redisScript(
   `return redis.call('HLEN', KEYS[1]) <= 10000 and redis.call('HGETALL', KEYS[1]) or {}`,
 );

@@ -1,5 +1,5 @@
 // Encodes one state change of a run (outcomes to record, messages to publish) as the flat argument list of the Lua
-// script in `advance-script.ts`.
+// script in `advance.lua`.
 import type { AdvanceRequest, Dispatch, Expansion, Publish, SlotRecord } from '#core/workflow/state/advance.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { slotWords, type Slot, type SlotWords } from '#core/workflow/state/slots.ts';

@@ -3,6 +3,7 @@
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { readBacklogCountsLua } from '../../brokers/lua-scripts.ts';
 
 /**
  * Maximum number of queues in one call: more would block other clients for too long. All calls of one read are sent
@@ -10,21 +11,7 @@ import { redisScript } from '../../redis/redis-script.ts';
  */
 const queueBatchSize = 200;
 
-/** Returns the number of held tasks of each queue, summed over the 256 shards. ARGV: prefix, queues. */
-const backlogCountScript = redisScript(`
-local held = {}
-for q = 2, #ARGV do
-  local keys, sum = {}, 0
-  for shard = 0, 255 do keys[shard + 1] = ARGV[1] .. 'arp:q:' .. shard .. ':' .. ARGV[q] end
-  if redis.call('EXISTS', unpack(keys)) > 0 then
-    for _, key in ipairs(keys) do
-      for _, count in ipairs(redis.call('HVALS', key)) do sum = sum + tonumber(count) end
-    end
-  end
-  held[q - 1] = sum
-end
-return held
-`);
+const backlogCountScript = redisScript(readBacklogCountsLua);
 
 /** The number of held tasks by queue. The counts are stored with the runs, in the results Redis. */
 export async function readBacklogCounts(

@@ -16,8 +16,16 @@ import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 import { retainedField } from '#core/workflow/state/retained-field.ts';
 import { addressesOf } from '../../brokers/redis/queue-address.ts';
 import { QueueLists } from '../../brokers/redis/queue-lists.ts';
-import { withBoundedWrites, withReserve, writeBounded } from '../../redis/full-redis.ts';
+import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
+import {
+  advanceRunLua,
+  beginRunLua,
+  endRunLua,
+  readRevisionsLua,
+  readRunLua,
+  restoreRunLua,
+} from '../../brokers/lua-scripts.ts';
 import { endedRunTtlSeconds, run48Candidates, RunKeys } from '../run-keys.ts';
 import {
   RunStoreUnavailable,
@@ -27,14 +35,8 @@ import {
   type RunStore,
 } from '../run-store.ts';
 import { advanceArguments, type AdvanceContext } from './advance-arguments.ts';
-import { advanceScript } from './advance-script.ts';
-import { beginScript } from './begin-script.ts';
-import { endScript } from './end-script.ts';
 import { restoreArguments } from './restore-arguments.ts';
-import { restoreScript } from './restore-script.ts';
-import { readScript } from './read-script.ts';
 import { releaseReferences } from './retention/references.ts';
-import { revisionsScript } from './revisions-script.ts';
 import { watchServer } from './watch-server.ts';
 import { decodeRun48, decodeStoredRun, unfetchedFailureSlots } from './decode-run.ts';
 
@@ -42,12 +44,12 @@ const revisionBatchSize = 1_000;
 const textBatchSize = 1_000;
 
 const scripts = {
-  begin: redisScript(withReserve(beginScript)),
-  advance: redisScript(withReserve(advanceScript)),
-  restore: redisScript(withReserve(restoreScript)),
-  end: redisScript(withBoundedWrites(endScript)),
-  revisions: redisScript(revisionsScript),
-  read: redisScript(readScript),
+  begin: redisScript(beginRunLua),
+  advance: redisScript(advanceRunLua),
+  restore: redisScript(restoreRunLua),
+  end: redisScript(endRunLua),
+  revisions: redisScript(readRevisionsLua),
+  read: redisScript(readRunLua),
 };
 
 export interface RedisRunStoreOptions {

@@ -1,4 +1,4 @@
-// Encodes the complete state of a run as the arguments of the Lua script in `restore-script.ts`, which writes the run
+// Encodes the complete state of a run as the arguments of the Lua script in `restore.lua`, which writes the run
 // back after Redis has lost data.
 import type { RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import { isInnerMap } from '#core/workflow/state/expanded-map.ts';

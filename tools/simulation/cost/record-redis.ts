@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { writeAttemptEventsScript } from '#io/attempts/attempt-event-writer.ts';
+import { writeEventsLua } from '#io/brokers/lua-scripts.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Link, Server } from '../kernel/link.ts';
 
@@ -69,8 +69,7 @@ export class RecordRedis implements Server {
     const [keys, args] = [words.slice(0, Number(count)), words.slice(Number(count))];
     // Nobody in a world looks at the charts.
     if (keys[0]?.startsWith('arp:trend:') === true) return 1;
-    if (source !== writeAttemptEventsScript)
-      return keys.length === 4 ? this.#take(keys, args) : this.#finish(keys, args);
+    if (source !== writeEventsLua) return keys.length === 4 ? this.#take(keys, args) : this.#finish(keys, args);
     if (args[0] !== '') this.#list(keys[0]!).unshift(args[0]!);
     return null;
   }

@@ -60,7 +60,7 @@ local endings = {}
 for rank = 0, 9 do endings[rank + 1] = endingOf(rank) end
 lines.tend(endings)
 if request.maxPriority and not isShut then lines.state.maxPriority = request.maxPriority end
-local wish = cjson.decode(redis.call('HGET', prefix .. 'WISHES_KEY', queue) or '{}')
+local wish = cjson.decode(redis.call('HGET', prefix .. 'QUEUE_DECLARATIONS_KEY', queue) or '{}')
 local maxPriority = wish.maxPriority or tonumber((wish.arguments or {})['x-max-priority']) or lines.state.maxPriority
 
 local function isParkedAs(entry, message, text)

@@ -48,7 +48,7 @@ if isLined(queue) then
 end
 if call('EXISTS', sending) == 1 then return {'Again', unpack(call('LRANGE', sending, 0, MOST - 1))} end
 local answer, bytes = {'First'}, 0
-if call('SISMEMBER', prefix .. 'LINED_QUEUES_KEY', queue) == 1 then return answer end
+if call('SISMEMBER', prefix .. 'KEYED_QUEUES_KEY', queue) == 1 then return answer end
 for _, list in ipairs(listsOf(queue)) do
   while #answer <= MOST and bytes < BATCH_BYTES do
     local text = redis.pcall('RPOP', list)

@@ -9,7 +9,7 @@
 
 --include ../../keyed-queues/open-key-queues.lua
 
-local linedQueues, isLined = redis.call('SMEMBERS', prefix .. 'LINED_QUEUES_KEY'), {}
+local linedQueues, isLined = redis.call('SMEMBERS', prefix .. 'KEYED_QUEUES_KEY'), {}
 for _, queue in ipairs(linedQueues) do isLined[queue] = true end
 
 local function readKeyQueues(queue, unsorted)

@@ -8,7 +8,7 @@ import { decodeString } from '#core/celery/signature.ts';
 import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
 import type { ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
-import { scheduleFunctionsLua, searchParkedLua, searchQueueLua, searchScheduleLua } from '../../lua-scripts.ts';
+import { searchParkedLua, searchQueueLua, searchScheduleLua } from '../../lua-scripts.ts';
 import type {
   FoundMessage,
   WaitingSearchOptions,
@@ -21,7 +21,7 @@ import { dropNamed } from './drops.ts';
 
 const searchQueue = redisScript(searchQueueLua);
 const searchParked = redisScript(searchParkedLua);
-const searchSchedule = redisScript(`local prefix = ARGV[1]${scheduleFunctionsLua}${searchScheduleLua}`);
+const searchSchedule = redisScript(searchScheduleLua);
 
 /** Maximum length of the task names in a search position, because a position is passed in a URL. */
 const MAX_NAME_CHARACTERS = 3_000;

@@ -8,10 +8,7 @@
 --include ../../../redis/reserve.lua
 local queue, withMarks, dropName, room = ARGV[2], ARGV[5] == '1', ARGV[6], tonumber(ARGV[7])
 local PAGE, pageBytes = 1000, 1024 * 1024
-local function mark(text)
-  local ends = #text <= 8192 and text or string.sub(text, 1, 4096) .. string.sub(text, -4096)
-  return string.sub(redis.sha1hex(#text .. ':' .. ends), 1, MARK_LENGTH)
-end
+--include ../lists/fingerprint.lua
 local function decoded(text)
   local ok, value = pcall(cjson.decode, text)
   return ok and type(value) == 'table' and value or nil
@@ -30,12 +27,12 @@ local function nameAndId(text)
   local at = string.find(text, '"headers":', 1, true)
   if at then
     local task, id = string.match(text, '^ ?{"lang": ?"py", ?"task": ?"([^"\\]*)", ?"id": ?"([^"\\]*)"', at + 10)
-    if task and task ~= 'GIVEN_VALUES_TASK' and task ~= 'GIVEN_LISTS_TASK' then return task, id end
+    if task and task ~= 'LARGE_VALUES_TASK' and task ~= 'LARGE_LISTS_TASK' then return task, id end
   end
   local message = afterBody(text)
   local headers = part(message, 'headers')
-  local isRenamed = headers.task == 'GIVEN_VALUES_TASK' or headers.task == 'GIVEN_LISTS_TASK'
-  local task = isRenamed and part(headers, 'GIVEN_VALUES_HEADER')[2] or headers.task
+  local isRenamed = headers.task == 'LARGE_VALUES_TASK' or headers.task == 'LARGE_LISTS_TASK'
+  local task = isRenamed and part(headers, 'REFERENCE_ARGUMENTS_HEADER')[2] or headers.task
   return escaped(task) or '', escaped(headers.id) or escaped(part(message, 'properties').correlation_id) or ''
 end
 -- A chord may wait for this message, and only a worker can read that in its body.
@@ -59,7 +56,7 @@ local function hold(text)
   if redis.call('RPUSH', drops .. ':' .. dropName, kept) == 1 then redis.call('ZADD', drops, redis.call('TIME')[1], dropName) end
 end
 local function countBefore(first)
-  local count = redis.call('HLEN', ARGV[1] .. 'LINES_KEY' .. queue .. '$texts')
+  local count = redis.call('HLEN', ARGV[1] .. 'KEY_QUEUES_KEY' .. queue .. '$texts')
   for i = first, #KEYS do count = count + redis.call('LLEN', KEYS[i]) end
   return count
 end

@@ -1,6 +1,8 @@
 -- Searches one page of a queue's scheduled messages in the order in which they are due, and optionally deletes the
--- matches. The request and reply are those of `search-queue.lua`. It is appended to `schedule-functions.lua`. The
--- cursor is the due time and the entry id (`mark`) of the last message read.
+-- matches. The request and reply are those of `search-queue.lua`. The cursor is the due time and the entry id of the
+-- last message read.
+local prefix = ARGV[1]
+--include ../schedule-functions.lua
 --include search-reply.lua
 local _, due = keysOf(queue)
 local dueAt, anchor = tonumber(ARGV[3]), ARGV[4]

@@ -1,67 +1,54 @@
-// The Lua script of the schedule, where messages wait in Redis for their countdown or eta. Its operations store,
-// release, revoke, find and count them. The operator, the TypeScript worker and the launcher all run it.
-import { BrokerKeys, MAX_REVOKE_AGE_MS, MESSAGE_BATCH_SIZE, ORPHANED_SECONDS } from '../broker-keys.ts';
-import {
-  boundedWritesLua,
-  discardsLua,
-  markRevokedLua,
-  revokeParkedLua,
-  scheduleFunctionsLua,
-} from '../lua-scripts.ts';
+-- The schedule, where messages wait in Redis for their countdown or eta. Its operations store, release, revoke, find
+-- and count them. The operator and the workers of both runtimes call it. `schedule-functions.lua` describes the keys.
+--
+-- Two messages with the same id and the same `copy` count as one. A message without a list belongs to RabbitMQ:
+-- `release` leases it to the caller, which publishes it and then calls `confirm`. All times are those of the server.
+--
+-- ARGV: the key prefix, the name of an operation, and its arguments. Each operation describes its arguments and reply.
 
-/** One call stops after about this many bytes. */
-const BATCH_BYTES = 2 * 1024 * 1024;
-/**
- * A message that was leased for publishing and not confirmed is due again after this time. RabbitMQ confirms within
- * half of it.
- */
-const LEASE_TIMEOUT_MS = 30_000;
-/** How soon a message that its queue refused is due again. */
-const REFUSED_RETRY_MS = 1_000;
-/** Celery's workers remember the same number of revoked ids. */
-const MAX_REVOKED = 50_000;
-/**
- * All workers handle one request of a client within this time. A lock of this length lets only one of them do the work.
- */
-const REQUEST_LOCK_MS = 1_000;
-/** Maximum number of messages in one reply to `celery inspect scheduled`. */
-const MAX_INSPECTED = 1_000;
-
-const keys = new BrokerKeys('');
-
-/** Fast path: the operator and every worker poll the schedule, and it is usually empty. That takes only one command. */
-const whileEmptyLua = `do
-  local queues, off = ARGV[1] .. '${keys.schedule}queues', ARGV[1] .. '${keys.schedule}off'
+-- Fast path: the operator and every worker poll the schedule, and it is usually empty. That takes only one command.
+do
+  local queues, off = ARGV[1] .. 'SCHEDULE_QUEUES_KEY', ARGV[1] .. 'SCHEDULE_OFF_KEY'
   if ARGV[2] == 'release' and redis.call('EXISTS', queues) == 0 then return {-1, '', {}} end
   if ARGV[2] == 'count' and redis.call('EXISTS', queues, off) == 0 then return {-1, {}, {}} end
 end
-`;
 
-/**
- * ARGV: the key prefix, the name of an operation, and its arguments. All times are those of the server.
- *
- * Two messages with the same id and the same `copy` count as one. A message without a list belongs to RabbitMQ:
- * `release` leases it to the caller, which publishes it and then calls `confirm`.
- */
-export const scheduleScript = `${whileEmptyLua}${boundedWritesLua}${markRevokedLua}${revokeParkedLua}${discardsLua}local prefix = ARGV[1]${scheduleFunctionsLua}
+--include ../../redis/bounded-writes.lua
+--include ../revokes/mark-revoked.lua
+--include ../revokes/revoke-parked.lua
+--include ../revokes/discards.lua
+local prefix = ARGV[1]
+--include schedule-functions.lua
+
+-- One call stops after about this many bytes.
+local BATCH_BYTES = 2 * 1024 * 1024
+-- How soon a message that its queue refused is due again.
+local REFUSED_RETRY_MS = 1000
+-- All workers handle one request of a client within this time. A lock of this length lets only one of them do the work.
+local REQUEST_LOCK_MS = 1000
+
 local operations = {}
 
--- Call it before any other write: a server that is full lets a script go on once it has written.
-local function removeOldRevokes() redis.call('ZREMRANGEBYSCORE', revoked, '-inf', whole(now - ${MAX_REVOKE_AGE_MS})) end
+-- This removal must come before any other write, because a full Redis lets a script continue once it has written.
+local function removeOldRevokes() redis.call('ZREMRANGEBYSCORE', revoked, '-inf', whole(now - MAX_REVOKE_AGE_MS)) end
 
--- A message that leaves the schedule may be older than the cutoff of its queue, so a revoke of its headers becomes a mark.
+-- A message that leaves the schedule may be older than the cutoff of its queue, so a revoke of its headers becomes a
+-- mark.
 local function markIfRevoked(queue, text, cutoffMs)
   local id = hasRevokedHeader({prefix = prefix, nowMs = now, cutoffMs = cutoffMs or 0}, text, queue) and taskIdIn(text)
   if id then markRevoked(prefix, id, time, queue) end
 end
 
 local function limitRevokes()
-  redis.call('ZREMRANGEBYRANK', revoked, 0, -${MAX_REVOKED + 1})
-  redis.call('PEXPIRE', revoked, ${MAX_REVOKE_AGE_MS})
+  -- Celery's workers remember the same number of revoked ids.
+  local MAX_REVOKED = 50000
+  redis.call('ZREMRANGEBYRANK', revoked, 0, -MAX_REVOKED - 1)
+  redis.call('PEXPIRE', revoked, MAX_REVOKE_AGE_MS)
 end
 
--- The two keys of the worker's books, then for each message: queue, list, id, copy, tag (empty if it is not in the
--- books), milliseconds until it is due, text. Returns a verdict for each.
+-- Moves messages from a worker into the schedule. Arguments: the worker's in-flight record and its index, then for each
+-- message its queue, list, id, copy, tag (empty if it is not in the record), milliseconds until it is due, and text.
+-- Returns `Stored`, `Revoked` or `Off` for each.
 function operations.store()
   local books, index, verdicts = ARGV[3], ARGV[4], {}
   local revokes = {prefix = prefix, nowMs = now, hasRevokes = true, hasMarks = true}
@@ -76,23 +63,26 @@ function operations.store()
         redis.call('ZREM', index, tag)
         giveStartBack(queue)
       end
-      -- On Redis, a message that has left the books is in its queue or here already.
-      if wasHeld or list == '' then put(queue, list, cjson.encode(id) .. '\\n' .. cjson.encode(copy), delayMs, text) end
+      -- On Redis, a message that has left the in-flight record is already in its queue or in the schedule.
+      if wasHeld or list == '' then put(queue, list, cjson.encode(id) .. '\n' .. cjson.encode(copy), delayMs, text) end
     end
   end
   return verdicts
 end
 
--- The queues, or none for all. Returns the milliseconds until the next message is due or -1, the receipt for confirm,
--- and for each lent message: queue, mark, text, 1 if it was lent before.
+-- Pushes due messages to their lists, or leases them to the caller. Arguments: the queues, or none for all. Returns the
+-- milliseconds until the next message is due or -1, the receipt for `confirm`, and for each leased message its queue,
+-- entry id, text, and 1 if it was leased before.
 function operations.release()
+  -- A leased message that is not confirmed is due again after this time. RabbitMQ confirms within half of it.
+  local LEASE_TIMEOUT_MS = 30000
   local wanted = #ARGV > 2 and {unpack(ARGV, 3)} or redis.call('ZRANGEBYSCORE', queues, '-inf', now, 'LIMIT', 0, 20)
-  local left, bytes, receipt, loans, first = ${MESSAGE_BATCH_SIZE}, 0, whole(now + ${LEASE_TIMEOUT_MS}), {}, math.huge
+  local left, bytes, receipt, loans, first = MESSAGE_BATCH_SIZE, 0, whole(now + LEASE_TIMEOUT_MS), {}, math.huge
   local function move(queue, from, upTo)
     local _, due, lent = keysOf(queue)
     local hasRevokes = redis.call('EXISTS', revoked) == 1
     for _, mark in ipairs(redis.call('ZRANGEBYSCORE', from, '-inf', upTo, 'LIMIT', 0, left)) do
-      if bytes > ${BATCH_BYTES} then return end
+      if bytes > BATCH_BYTES then return end
       local text, name, list, cutoffMs = read(queue, mark)
       if text and hasRevokes then markIfRevoked(queue, text, cutoffMs) end
       left, bytes = left - 1, bytes + #(text or '')
@@ -102,7 +92,7 @@ function operations.release()
         loans[#loans + 1] = {queue, mark, text, from == lent and 1 or 0}
       elseif list and type(redis.pcall('LLEN', list)) ~= 'number' then
         redis.call('ZREM', due, mark)
-        redis.call('ZADD', lent, whole(now + ${REFUSED_RETRY_MS}), mark)
+        redis.call('ZADD', lent, whole(now + REFUSED_RETRY_MS), mark)
       else
         remove(queue, mark, name)
         if list then redis.call('LPUSH', list, text) end
@@ -118,7 +108,7 @@ function operations.release()
       move(queue, lent, now)
       move(queue, due, isOff(queue) and '+inf' or now)
       noteFirst(queue)
-      ring(prefix .. '${keys.wakeList('')}' .. queue)
+      ring(prefix .. 'WAKE_LIST_KEY' .. queue)
       at = firstAt()
     end
     first = math.min(first, at)
@@ -126,7 +116,8 @@ function operations.release()
   return {inMs(#ARGV > 2 and first or firstOf(queues)), receipt, loans}
 end
 
--- The receipt, then for each lent message: queue, mark, 1 if RabbitMQ has it or 0 if it surely has not.
+-- Ends the leases of `release`. Arguments: the receipt, then for each message its queue, its entry id, and 1 if
+-- RabbitMQ has it or 0 if it certainly does not.
 function operations.confirm()
   for i = 4, #ARGV, 3 do
     local queue, mark, isSent = unpack(ARGV, i, i + 2)
@@ -136,20 +127,20 @@ function operations.confirm()
         drop(queue, mark)
       else
         redis.call('ZREM', lent, mark)
-        redis.call('ZADD', due, whole(now + ${REFUSED_RETRY_MS}), mark)
+        redis.call('ZADD', due, whole(now + REFUSED_RETRY_MS), mark)
       end
       noteFirst(queue)
     end
   end
 end
 
--- The ids, which are stored. Their scheduled and parked messages are marked and due at once: only a worker can call
--- errbacks and tell a chord.
+-- Stores revokes. Their scheduled and parked messages are marked and become due immediately, because only a worker can
+-- call errbacks and notify a chord. Arguments: the ids.
 function operations.revoke()
   removeOldRevokes()
-  -- The operator and every worker hear the same request. If it is long, one of them does the work.
-  local request = base .. 'revoking:' .. redis.sha1hex(table.concat(ARGV, '\\n', 3))
-  if #ARGV > 12 and not redis.call('SET', request, '', 'NX', 'PX', ${REQUEST_LOCK_MS}) then return end
+  -- The operator and every worker receive the same request. If it has many ids, only one of them does the work.
+  local request = base .. 'revoking:' .. redis.sha1hex(table.concat(ARGV, '\n', 3))
+  if #ARGV > 12 and not redis.call('SET', request, '', 'NX', 'PX', REQUEST_LOCK_MS) then return end
   for i = 3, #ARGV do
     redis.call('ZADD', revoked, whole(now), ARGV[i])
     for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
@@ -163,7 +154,8 @@ function operations.revoke()
   revokeParked(prefix, {unpack(ARGV, 3)}, time)
 end
 
--- The JSON of the argument of revoke_by_stamped_headers: values by the name of the stamp, or a list of 'name=value'.
+-- Stores revokes of stamps. Argument: that of Celery's `revoke_by_stamped_headers` as JSON, which is either values by
+-- the name of the stamp, or a list of `name=value`.
 function operations.revokeStamps()
   removeOldRevokes()
   local stamps = cjson.decode(ARGV[3])
@@ -174,7 +166,8 @@ function operations.revokeStamps()
   limitRevokes()
 end
 
--- The ids. Returns those that have a message here, in any queue: a retry may name another one.
+-- Returns the ids that have a scheduled message. It searches all queues, because a retry may name another one.
+-- Arguments: the ids.
 function operations.find()
   local found = {}
   for i = 3, redis.call('EXISTS', names) == 1 and #ARGV or 0 do
@@ -183,7 +176,7 @@ function operations.find()
   return found
 end
 
--- The ids. Removes their messages, except those that are lent, and returns the ids of the removed ones.
+-- Removes messages unless they are leased, and returns the id of each removed one. Arguments: the ids.
 function operations.withdraw()
   local found = {}
   for i = 3, redis.call('EXISTS', names) == 1 and #ARGV or 0 do
@@ -199,13 +192,13 @@ function operations.withdraw()
   return found
 end
 
--- The queue. Drops some of its messages, and returns how many.
+-- Deletes one batch of a queue's messages, and returns how many. Argument: the queue.
 function operations.drop()
   local queue, dropped, bytes = ARGV[3], 0, 0
   local entries, due, lent = keysOf(queue)
   local from = redis.call('EXISTS', due) == 1 and due or lent
-  for _, mark in ipairs(redis.call('ZRANGE', from, 0, ${MESSAGE_BATCH_SIZE - 1})) do
-    if bytes > ${BATCH_BYTES} then break end
+  for _, mark in ipairs(redis.call('ZRANGE', from, 0, MESSAGE_BATCH_SIZE - 1)) do
+    if bytes > BATCH_BYTES then break end
     bytes = bytes + redis.call('HSTRLEN', entries, mark)
     dropped = dropped + drop(queue, mark)
   end
@@ -213,16 +206,16 @@ function operations.drop()
   return dropped
 end
 
--- The queue, and 1 for on or 0 for off.
+-- Enables or disables the schedule of a queue. Arguments: the queue, and 1 to enable or 0 to disable.
 function operations.turn()
   allowBoundedWrites(off)
   redis.call(ARGV[4] == '1' and 'SREM' or 'SADD', off, ARGV[3])
-  redis.call('EXPIRE', off, ${ORPHANED_SECONDS})
+  redis.call('EXPIRE', off, ORPHANED_SECONDS)
   noteFirst(ARGV[3])
 end
 
--- The queues. Returns the milliseconds until any message is due or -1, (queue, count) of those with messages, and
--- those that are off.
+-- Returns the milliseconds until any message is due or -1, `[queue, count]` for the queues that have messages, and the
+-- queues whose schedule is disabled. Arguments: the queues.
 function operations.count()
   local counts, closed = {}, {}
   for i = 3, #ARGV do
@@ -233,28 +226,32 @@ function operations.count()
   return {inMs(firstOf(queues)), counts, closed}
 end
 
--- The queue, how many messages to skip, the most messages. Returns (mark, text) of the next ones.
+-- Returns `[entry id, text]` for one page of a queue's messages. Arguments: the queue, how many messages to skip, and
+-- the maximum number of messages.
 function operations.read()
   local queue, found, bytes = ARGV[3], {}, 0
-  local last = ARGV[4] + math.min(ARGV[5], ${MESSAGE_BATCH_SIZE}) - 1
+  local last = ARGV[4] + math.min(ARGV[5], MESSAGE_BATCH_SIZE) - 1
   for _, mark in ipairs(redis.call('ZRANGE', (select(2, keysOf(queue))), ARGV[4], last)) do
-    if bytes > ${BATCH_BYTES} then break end
+    if bytes > BATCH_BYTES then break end
     local text = read(queue, mark) or ''
     found[#found + 1], bytes = {mark, text}, bytes + #text
   end
   return found
 end
 
--- A worker's nodename, then its queues. Returns the first texts of those queues for which it speaks at present.
+-- Returns the first messages of a worker's queues, for `celery inspect scheduled`. A short lock lets only one worker
+-- report each queue. Arguments: the worker's nodename, then its queues.
 function operations.inspect()
+  -- Maximum number of messages in one reply.
+  local MAX_INSPECTED = 1000
   local texts, bytes = {}, 0
   for i = 4, #ARGV do
     local speaker = base .. 'speaker:' .. ARGV[i]
-    local marks = redis.call('ZRANGE', (select(2, keysOf(ARGV[i]))), 0, ${MAX_INSPECTED - 1})
+    local marks = redis.call('ZRANGE', (select(2, keysOf(ARGV[i]))), 0, MAX_INSPECTED - 1)
     if marks[1] and (redis.call('GET', speaker) or ARGV[3]) == ARGV[3] then
-      redis.call('SET', speaker, ARGV[3], 'PX', ${REQUEST_LOCK_MS})
+      redis.call('SET', speaker, ARGV[3], 'PX', REQUEST_LOCK_MS)
       for _, mark in ipairs(marks) do
-        if #texts == ${MAX_INSPECTED} or bytes > ${BATCH_BYTES} then return texts end
+        if #texts == MAX_INSPECTED or bytes > BATCH_BYTES then return texts end
         texts[#texts + 1] = read(ARGV[i], mark) or ''
         bytes = bytes + #texts[#texts]
       end
@@ -264,4 +261,3 @@ function operations.inspect()
 end
 
 return operations[ARGV[2]]()
-`;

@@ -1,19 +1,20 @@
-import { indexLua, backlogCountsLua, readRunLua } from './shared-lua.ts';
+-- Writes a whole run back after Redis has lost data. It never overwrites the same or a newer revision, and implements
+-- the rules of `core/workflow/recovery/restore.ts`.
+--
+-- KEYS: head, slots, retained texts, outbox, fence, registry, the namespace's index.
+-- ARGV, as `restore-arguments.ts` writes it: fence, revision, uid, 48-bit run id, slots, the key prefix of backlog
+-- counts. Then the sizes of five sections, and the sections: head, retained texts, outbox, backlog counts, and the
+-- fields of the retained texts that stay unchanged. The head names the same queues as the backlog counts.
+-- Returns `Restored` and the revision. A refusal is `StaleFence` and the current fence, `StaleRev` and the stored run
+-- (`stored-run.lua`), or `Crowded` and the uid of the run that has the id.
 
-/**
- * The Lua script that writes a whole run back after Redis has lost data. It never overwrites the same or a newer
- * revision, and implements the rules of `core/workflow/recovery/restore.ts`.
- *
- * KEYS: head, slots, kept, outbox, fence, registry, the namespace's index.
- * ARGV: fence, revision, uid, 48-bit run id, slots, the key prefix of backlog counts. Then the sizes of five sections,
- * and the sections: head, kept, outbox, backlog counts, and the fields of kept that stay unchanged. The head names the
- * same queues as the backlog counts.
- */
-export const restoreScript = `
+--include ../../redis/reserve.lua
+useReserve(KEYS[1], 1)
+
 local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
-${readRunLua}
-${backlogCountsLua}
-${indexLua}
+--include stored-run.lua
+--include clear-backlog-counts.lua
+--include namespace-index.lua
 local fence = tonumber(redis.call('GET', KEYS[5]) or '0')
 if tonumber(ARGV[1]) < fence then return {'StaleFence', tostring(fence)} end
 local rev = redis.call('EXISTS', slots) == 1 and redis.call('HGET', head, 'rev')
@@ -41,4 +42,3 @@ write('HSET', kept, tonumber(ARGV[8]))
 write('RPUSH', outbox, tonumber(ARGV[9]))
 for i = p, p + ARGV[10] - 1, 2 do redis.call('HSET', ARGV[6] .. ARGV[i], ARGV[3], ARGV[i + 1]) end
 return {'Restored', ARGV[2]}
-`;

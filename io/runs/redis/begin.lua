@@ -1,19 +1,19 @@
-import { indexLua, readRunLua } from './shared-lua.ts';
+-- Creates the stored state of a run and claims a 48-bit run id for it, or returns the run if it exists. From then on
+-- the key `slots` exists. If it is missing, the run was lost, whatever else remains of it.
+--
+-- KEYS: head, slots, retained texts, outbox, registry, fence, the namespace's index, references, and each candidate
+-- id's reservation by an ended run.
+-- ARGV: fence, uid, plan version, digest, `1` to only find an existing run, the candidate run ids.
+-- Returns `Begun`, `1` if the run is new or else `0`, and the stored run (`stored-run.lua`). A refusal is `StaleFence`
+-- and the current fence, `HeadMissing`, `Crowded` if all candidate ids are in use, or `Compacted` if the caller has to
+-- release the run's references and call again.
 
-/**
- * The Lua script that creates the stored state of a run in Redis and claims a 48-bit run id for it, or returns the run
- * if it exists. From then on the key `slots` exists. If it is missing, the run was lost, whatever else remains of it.
- *
- * KEYS: head, slots, kept, outbox, registry, fence, the namespace's index, references, and each candidate id's
- * reservation by an ended run.
- * ARGV: fence, uid, plan version, digest, `1` to only find an existing run, the candidate run ids.
- * Returns `Begun`, isNew, head, slots, kept, outbox; or `Compacted` if the caller has to release the run's references
- * and call again.
- */
-export const beginScript = `
+--include ../../redis/reserve.lua
+useReserve(KEYS[1], 1)
+
 local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
-${readRunLua}
-${indexLua}
+--include stored-run.lua
+--include namespace-index.lua
 local fence = tonumber(redis.call('GET', KEYS[6]) or '0')
 if tonumber(ARGV[1]) < fence then return {'StaleFence', tostring(fence)} end
 local run48 = redis.call('EXISTS', slots) == 1 and redis.call('HGET', head, 'run48')
@@ -43,4 +43,3 @@ if tonumber(ARGV[1]) > fence then redis.call('SET', KEYS[6], ARGV[1]) end
 enterIndex(KEYS[7], ARGV[2])
 if redis.call('EXISTS', KEYS[8]) == 1 then return {'Compacted'} end
 return {'Begun', isNew, unpack(stored())}
-`;

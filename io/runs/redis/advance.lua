@@ -1,30 +1,28 @@
-import { wakeWorkerLua } from '../../brokers/lua-scripts.ts';
-import { groupedPlanSuffix } from './decode-run.ts';
-import { readRunLua, expandedMapsLua } from './shared-lua.ts';
+-- Applies one state change of a run: records task outcomes and pushes the next messages atomically, unless the caller's
+-- fence or revision is stale. Every change of a run goes through this script, which implements the rules of
+-- `core/workflow/state/advance.ts`. Redis does not roll back a script that fails midway, so all refusals and the type
+-- check of each list come before the first write.
+--
+-- KEYS: head, slots, retained texts, outbox, fence.
+-- ARGV, as `advance-arguments.ts` writes it: fence, revision, the reason for a cancel or '', the home's db, `1` if
+-- anything but cleanup is published, a new round's ticks or '', its slots, the `retryFailed` that it handles, the key
+-- prefix of backlog counts. Then the sizes of five sections, the sections, and last the messages, queue by queue:
+-- - queues: db, list, wake-up list, number of messages (negative if they go first). The outbox has the list ''.
+-- - backlog counts: queue, number of held tasks.
+-- - expansions: field of the head, base, count, width, groups or ''.
+-- - slot ranges: first, count, their two 32-bit words.
+-- - records: first, count, their two words, `1` if a text of each is retained, then those texts.
+-- Returns `Advanced` and the new revision. A refusal is `HeadMissing`, `StaleFence` and the current fence, or
+-- `StaleRev` or `Cancelled` and the stored run (`stored-run.lua`).
 
-/**
- * The Lua script through which every state change of a run goes: it records task outcomes and pushes the next messages
- * atomically, unless the caller's fence or revision is stale. It implements the rules of
- * `core/workflow/state/advance.ts`. Redis does not roll back a script that fails midway, so all refusals and the type
- * check of each list come before the first write.
- *
- * KEYS: head, slots, kept (retained results), outbox, fence.
- * ARGV, as `advance-arguments.ts` writes it: fence, revision, the reason for a cancel or `''`, the home's db, `1` if
- * anything but cleanup is published, a new round's ticks or `''`, its slots, the `retryFailed` that it handles, the key
- * prefix of backlog counts. Then the sizes of five sections, and the sections:
- * - queues: db, list, wake-up list, number of messages (negative if they go first). The outbox has the list `''`.
- * - backlog counts: queue, number of held tasks.
- * - expansions: field of the head, base, count, width, groups or `''`.
- * - slots: first, count, their two 32-bit words.
- * - records: first, count, their two words, `1` if a text of each is retained, then those texts.
- * Last come the messages, queue by queue.
- */
-export const advanceScript = `
+--include ../../redis/reserve.lua
+useReserve(KEYS[1], 1)
+
 local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local known = redis.call('HMGET', head, 'rev', 'cancelled', 'maps')
 local expanded = known[3]
-${readRunLua}
-${expandedMapsLua}
+--include stored-run.lua
+--include expanded-maps.lua
 if not known[1] or redis.call('EXISTS', slots) == 0 then return {'HeadMissing'} end
 local fence = tonumber(redis.call('GET', KEYS[5]) or '0')
 if tonumber(ARGV[1]) < fence then return {'StaleFence', tostring(fence)} end
@@ -34,6 +32,7 @@ local home, round = ARGV[4], ARGV[6]
 local queues, ledger, expansions, stretches, records =
   tonumber(ARGV[10]), tonumber(ARGV[11]), tonumber(ARGV[12]), tonumber(ARGV[13]), tonumber(ARGV[14])
 local firstQueue = 15
+-- Check the type of every list before the first write.
 local db = home
 for p = firstQueue, firstQueue + (queues - 1) * 4, 4 do
   if ARGV[p + 1] ~= '' then
@@ -58,6 +57,8 @@ for _ = 1, ledger do
   p = p + 2
 end
 
+-- The ranges of steps inside maps that expand a second time. Their retained texts are deleted, and so are those of the
+-- tasks that a new round runs again.
 local anew = {}
 for i = p, p + (expansions - 1) * 5, 5 do
   local map = string.match(ARGV[i], '^m:(%d+)$')
@@ -93,17 +94,18 @@ for _ = 1, expansions do
     redis.call('HSET', head, 'maps', expanded)
   end
   local size = (ARGV[p + 1] + ARGV[p + 2] * ARGV[p + 3]) * 8
-  if redis.call('STRLEN', slots) < size then redis.call('SETRANGE', slots, size - 1, '\\0') end
+  if redis.call('STRLEN', slots) < size then redis.call('SETRANGE', slots, size - 1, '\0') end
   local groups = 'g' .. string.sub(ARGV[p], 2)
   if ARGV[p + 4] ~= '' then
     local version = string.match(redis.call('HGET', head, 'planVersion'), '^%d+')
-    redis.call('HSET', head, groups, ARGV[p + 4], 'planVersion', version .. '${groupedPlanSuffix}')
+    redis.call('HSET', head, groups, ARGV[p + 4], 'planVersion', version .. 'GROUPED_PLAN_SUFFIX')
   elseif #anew > 0 then
     redis.call('HDEL', head, groups)
   end
   p = p + 5
 end
 
+-- Record the outcomes. A slot whose first byte is 16 or more already has one, which stays.
 local firstStretch = p
 p = p + stretches * 4
 local texts = {}
@@ -135,7 +137,8 @@ end
 if ARGV[3] ~= '' and known[2] == '' then redis.call('HSET', head, 'cancelled', ARGV[3]) end
 local rev = redis.call('HINCRBY', head, 'rev', 1)
 
-${wakeWorkerLua}
+--include ../../brokers/redis/wake-worker.lua
+-- Push the messages, to their lists or to the outbox.
 for i = firstQueue, firstQueue + (queues - 1) * 4, 4 do
   local list, bell, count, push = ARGV[i + 1], ARGV[i + 2], tonumber(ARGV[i + 3]), 'LPUSH'
   if count < 0 then count, push = -count, 'RPUSH' end
@@ -150,4 +153,3 @@ for i = firstQueue, firstQueue + (queues - 1) * 4, 4 do
   p = p + count
 end
 return {'Advanced', tostring(rev)}
-`;

@@ -1,0 +1,33 @@
+-- Writes a worker's attempt events: appends a batch to the size-limited event list, and stores the latest event of each
+-- Workflow task under its own key. Those keys are named and published like results, so the operator receives them on
+-- its existing subscription. The workers of both runtimes call this script.
+--
+-- KEYS: the event list, its size in bytes, then the key of each latest event.
+-- ARGV: the batch or '', then for each of those keys an event, the start time of its attempt, and its TTL in
+-- milliseconds.
+-- Returns nothing.
+
+--include ../redis/reserve.lua
+
+local record, bytesKey, batch = KEYS[1], KEYS[2], ARGV[1]
+-- The latest events may use the memory reserve, because runs need them to continue. The batch is dropped instead, and
+-- the reader detects the gap from the batch numbers.
+if #KEYS > 2 and isRedisFull(record) and useReserve(record) then batch = '' end
+for at = 3, #KEYS do
+  local note, beganAtMs, keptMs = ARGV[at * 3 - 7], tonumber(ARGV[at * 3 - 6]), ARGV[at * 3 - 5]
+  local before = redis.call('GET', KEYS[at]) or ''
+  if (tonumber(string.match(before, '"beganAtMs":(%d+)')) or 0) <= beganAtMs then
+    redis.call('SET', KEYS[at], note, 'PX', keptMs)
+    if note ~= before then redis.call('PUBLISH', KEYS[at], note) end
+  end
+end
+if batch == '' then return end
+if redis.call('LPUSH', record, batch) == 1 then redis.call('DEL', bytesKey) end
+local bytes = redis.call('INCRBY', bytesKey, #batch)
+while bytes > MAX_EVENT_LIST_BYTES do
+  local oldest = redis.call('RPOP', record)
+  if not oldest then break end
+  bytes = redis.call('DECRBY', bytesKey, #oldest)
+end
+redis.call('EXPIRE', record, 86400)
+redis.call('EXPIRE', bytesKey, 86400)

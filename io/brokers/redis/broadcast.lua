@@ -1,0 +1,19 @@
+-- Broadcasts Celery's remote control commands to every worker, and prepares a reply list with a TTL.
+--
+-- KEYS: the binding of the reply exchange, kombu's deadlines of bindings, the reply list, any key that the account may
+-- use.
+-- ARGV: the binding's member, the exchange, the binding's deadline in milliseconds, the TTL of replies in seconds, the
+-- channel, then the commands.
+-- Returns how many workers received the last command.
+
+--include ../../redis/bounded-writes.lua
+
+allowBoundedWrites(KEYS[4])
+redis.call('SADD', KEYS[1], ARGV[1])
+redis.pcall('ZADD', KEYS[2], 'GT', ARGV[3], ARGV[2])
+redis.call('DEL', KEYS[3])
+redis.call('LPUSH', KEYS[3], '')
+redis.call('EXPIRE', KEYS[3], ARGV[4])
+local heard = 0
+for i = 6, #ARGV do heard = redis.call('PUBLISH', ARGV[5], ARGV[i]) end
+return heard

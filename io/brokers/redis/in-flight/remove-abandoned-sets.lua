@@ -1,0 +1,15 @@
+-- Deletes the empty unacked sets of Celery workers that have no lease. A worker that is about to start registers its
+-- set again.
+--
+-- ARGV: the key prefix.
+-- Returns 1.
+
+local prefix, list = ARGV[1], ARGV[1] .. 'arp:books'
+for _, name in ipairs(redis.call('HKEYS', list)) do
+  local lease = prefix .. 'arp:w:' .. string.match(name, '[^:]*$')
+  if redis.call('EXISTS', prefix .. 'unacked:' .. name, lease) == 0 then
+    redis.call('HDEL', list, name)
+    redis.call('DEL', prefix .. 'unacked_index:' .. name)
+  end
+end
+return 1

@@ -1,0 +1,19 @@
+-- Retains the newest dead letters of a queue, and of those only the ones after a certain time. A dead letter without a
+-- time is deleted with the next one that has one. Times are ISO 8601 in UTC, which sort as strings.
+--
+-- KEYS: the dead letters.
+-- ARGV: how many to retain, and the time or an empty string.
+-- Returns the number deleted.
+
+local before = redis.call('LLEN', KEYS[1])
+redis.call('LTRIM', KEYS[1], 0, ARGV[1] - 1)
+local old = 0
+for i = 1, ARGV[2] == '' and 0 or DEAD_LETTER_BATCH_SIZE do
+  local text = redis.call('LINDEX', KEYS[1], -i)
+  if not text then break end
+  local at = string.match(string.sub(text, 1, 4096), '"at":%s*"([^"]+)"')
+  if at and at >= ARGV[2] then break end
+  if at then old = i end
+end
+if old > 0 then redis.call('LTRIM', KEYS[1], 0, -old - 1) end
+return before - redis.call('LLEN', KEYS[1])

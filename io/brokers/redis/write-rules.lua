@@ -1,0 +1,18 @@
+-- Stores the traffic rules of queues, and wakes one worker of each queue, since it may be able to claim messages now.
+--
+-- KEYS: the hash of rules, and the hash of queues that retain failures.
+-- ARGV: for each queue its name, its wake-up list, and its value for each of the two hashes or an empty string.
+-- Returns the number of queues.
+
+--include ../../redis/bounded-writes.lua
+allowBoundedWrites(KEYS[1])
+--include wake-worker.lua
+
+for i = 1, #ARGV, 4 do
+  for k = 1, 2 do
+    if ARGV[i + 1 + k] == '' then redis.call('HDEL', KEYS[k], ARGV[i])
+    else redis.call('HSET', KEYS[k], ARGV[i], ARGV[i + 1 + k]) end
+  end
+  ring(ARGV[i + 1])
+end
+return #ARGV / 4

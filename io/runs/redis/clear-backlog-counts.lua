@@ -1,0 +1,10 @@
+-- Deletes a run's backlog count for every queue that its head names.
+
+local function leaveLedger(head, ledgers, uid)
+  for _, field in ipairs(redis.call('HKEYS', head)) do
+    if string.sub(field, 1, 2) == 'q:' then
+      redis.call('HDEL', ledgers .. string.sub(field, 3), uid)
+      redis.call('HDEL', head, field)
+    end
+  end
+end

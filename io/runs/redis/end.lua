@@ -1,0 +1,19 @@
+-- Marks a run as ended: it leaves the registry of live runs, its backlog counts are cleared, its keys get a TTL, and
+-- its 48-bit run id is reserved for that time. A late repeat does not renew the reservation, or take the id from
+-- another run that has it by then.
+--
+-- KEYS: head, slots, retained texts, outbox, registry, the reservation of the run id.
+-- ARGV: uid, run id, TTL in seconds, the key prefix of backlog counts.
+-- Returns `Ended`.
+
+--include ../../redis/bounded-writes.lua
+allowBoundedWrites(KEYS[1])
+
+--include clear-backlog-counts.lua
+local owner = redis.call('HGET', KEYS[5], ARGV[2])
+if owner == ARGV[1] then redis.call('HDEL', KEYS[5], ARGV[2]) end
+local hasEndedBefore = not owner and redis.call('TTL', KEYS[1]) >= 0
+if not hasEndedBefore and (not owner or owner == ARGV[1]) then redis.call('SET', KEYS[6], ARGV[1], 'EX', ARGV[3]) end
+for i = 1, 4 do redis.call('EXPIRE', KEYS[i], ARGV[3]) end
+leaveLedger(KEYS[1], ARGV[4], ARGV[1])
+return {'Ended'}

@@ -1,0 +1,8 @@
+-- Reads the stored state of a run atomically.
+--
+-- KEYS: head, slots, retained texts, outbox.
+-- Returns the stored run (`stored-run.lua`).
+
+local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
+--include stored-run.lua
+return stored()
