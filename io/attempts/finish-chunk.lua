@@ -14,12 +14,12 @@ if redis.call('HGET', reader, 'token') ~= ARGV[1] then return 0 end
 redis.call('HSET', reader, 'progress', ARGV[2])
 redis.call('HDEL', reader, 'token')
 redis.call('DEL', taken)
-local function addToRing(ring, sizes, name, mostBytes, oldestMs, atMs, text)
+local function addToRing(ring, sizes, name, maxBytes, oldestMs, atMs, text)
   local bytes = redis.call('EXISTS', ring) * (redis.call('HGET', sizes, name) or 0)
   if text then bytes = bytes + redis.call('ZADD', ring, atMs, text) * (#text + ENTRY_OVERHEAD_BYTES) end
   while true do
     local first = redis.call('ZRANGE', ring, 0, 0, 'WITHSCORES')
-    if not first[1] or (bytes <= tonumber(mostBytes) and tonumber(first[2]) >= tonumber(oldestMs)) then break end
+    if not first[1] or (bytes <= tonumber(maxBytes) and tonumber(first[2]) >= tonumber(oldestMs)) then break end
     redis.call('ZREMRANGEBYRANK', ring, 0, 0)
     redis.call('HSET', sizes, name .. ':cut', first[2])
     bytes = bytes - #first[1] - ENTRY_OVERHEAD_BYTES

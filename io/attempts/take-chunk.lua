@@ -10,19 +10,19 @@
 -- Aggregating a chunk of this size keeps the operator busy for a few milliseconds.
 local CHUNK_BYTES = 256 * 1024
 
-local record, bytesKey, taken, reader = unpack(KEYS)
+local eventList, bytesKey, taken, reader = unpack(KEYS)
 if redis.call('HEXISTS', reader, 'token') == 0 then
   redis.call('HSET', reader, 'token', ARGV[1])
-  local isSealed, bytes = false, 0
+  local hasSentinel, bytes = false, 0
   while bytes < CHUNK_BYTES do
-    local batch = redis.call('RPOP', record)
+    local batch = redis.call('RPOP', eventList)
     if not batch then break end
     bytes = bytes + #batch
-    if batch == 'SENTINEL_BATCH' then isSealed = true else redis.call('RPUSH', taken, batch) end
+    if batch == 'SENTINEL_BATCH' then hasSentinel = true else redis.call('RPUSH', taken, batch) end
   end
-  local left = redis.call('RPUSH', record, 'SENTINEL_BATCH') - 1
-  if left == 0 then redis.call('SET', bytesKey, SENTINEL_BYTES) else redis.call('DECRBY', bytesKey, bytes - SENTINEL_BYTES) end
-  redis.call('HSET', reader, 'sealed', isSealed and 1 or 0, 'left', left)
+  local remaining = redis.call('RPUSH', eventList, 'SENTINEL_BATCH') - 1
+  if remaining == 0 then redis.call('SET', bytesKey, SENTINEL_BYTES) else redis.call('DECRBY', bytesKey, bytes - SENTINEL_BYTES) end
+  redis.call('HSET', reader, 'sealed', hasSentinel and 1 or 0, 'left', remaining)
   for _, key in ipairs(KEYS) do redis.call('PEXPIRE', key, ATTEMPT_RETENTION_MS) end
 end
 return {redis.call('HMGET', reader, 'token', 'sealed', 'left', 'progress'), redis.call('LRANGE', taken, 0, -1)}

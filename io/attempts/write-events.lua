@@ -9,25 +9,25 @@
 
 --include ../redis/reserve.lua
 
-local record, bytesKey, batch = KEYS[1], KEYS[2], ARGV[1]
+local eventList, bytesKey, batch = KEYS[1], KEYS[2], ARGV[1]
 -- The latest events may use the memory reserve, because runs need them to continue. The batch is dropped instead, and
 -- the reader detects the gap from the batch numbers.
-if #KEYS > 2 and isRedisFull(record) and useReserve(record) then batch = '' end
+if #KEYS > 2 and isRedisFull(eventList) and useReserve(eventList) then batch = '' end
 for at = 3, #KEYS do
-  local note, beganAtMs, keptMs = ARGV[at * 3 - 7], tonumber(ARGV[at * 3 - 6]), ARGV[at * 3 - 5]
+  local event, beganAtMs, ttlMs = ARGV[at * 3 - 7], tonumber(ARGV[at * 3 - 6]), ARGV[at * 3 - 5]
   local before = redis.call('GET', KEYS[at]) or ''
   if (tonumber(string.match(before, '"beganAtMs":(%d+)')) or 0) <= beganAtMs then
-    redis.call('SET', KEYS[at], note, 'PX', keptMs)
-    if note ~= before then redis.call('PUBLISH', KEYS[at], note) end
+    redis.call('SET', KEYS[at], event, 'PX', ttlMs)
+    if event ~= before then redis.call('PUBLISH', KEYS[at], event) end
   end
 end
 if batch == '' then return end
-if redis.call('LPUSH', record, batch) == 1 then redis.call('DEL', bytesKey) end
+if redis.call('LPUSH', eventList, batch) == 1 then redis.call('DEL', bytesKey) end
 local bytes = redis.call('INCRBY', bytesKey, #batch)
 while bytes > MAX_EVENT_LIST_BYTES do
-  local oldest = redis.call('RPOP', record)
+  local oldest = redis.call('RPOP', eventList)
   if not oldest then break end
   bytes = redis.call('DECRBY', bytesKey, #oldest)
 end
-redis.call('EXPIRE', record, 86400)
+redis.call('EXPIRE', eventList, 86400)
 redis.call('EXPIRE', bytesKey, 86400)

@@ -1,9 +1,12 @@
--- The beginning of each script that changes the logs of a namespace.
--- KEYS: texts (hash), index (sorted by text), bytes of each group, ages.
+-- Included by each script that changes the logs of a namespace: names their keys, and defines the functions that delete
+-- logs while tracking their size.
+--
+-- KEYS: the texts (a hash), the index (a lexically sorted set), the bytes of each group, the entries by age.
+
 local texts, index, sizes, ages = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local nowMs = redis.call('TIME')[1] * 1000
 
--- An entry is `group \n start \n id`. It stands in the index twice: after `g` as it is, and after `i` with the id first.
+-- An entry is `group \n start \n id`. The index has it twice: after `g` as it is, and after `i` with the id first.
 local function parts(entry)
   local group, start, id = string.match(entry, '^(.-)\n(.-)\n(.*)$')
   return group, 'i' .. id .. '\n' .. start .. '\n' .. group
@@ -23,7 +26,7 @@ local function drop(entry)
   if redis.call('HDEL', texts, entry) == 1 then count(entry, group, textBytes, -1) end
 end
 
--- Drops some of the logs that are older, and returns how many.
+-- Deletes one batch of the logs that are older than this, and returns how many.
 local function dropOlderThan(ageMs)
   local old = redis.call('ZRANGEBYSCORE', ages, 0, nowMs - ageMs, 'LIMIT', 0, 500)
   for _, entry in ipairs(old) do drop(entry) end

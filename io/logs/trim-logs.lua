@@ -1,3 +1,8 @@
--- Drops some old logs, and returns how many. ARGV: the greatest age that stays, in milliseconds.
+-- Deletes one batch of a namespace's old logs.
+--
+-- KEYS: see `log-index.lua`.
+-- ARGV: the maximum age in milliseconds.
+-- Returns the number deleted.
+
 --include log-index.lua
 return dropOlderThan(ARGV[1])

@@ -1,7 +1,11 @@
--- Stores logs of attempts, and keeps those of one namespace within their bounds.
--- ARGV: `maxmemory` and `used_memory` of INFO,
--- which Redis Cloud does not offer to scripts, each empty if unknown. Then five for each log: id, task, start, state, and
--- its JSON. Without JSON, what was saved while the attempt ran is removed. Returns 0 if Redis is too full for logs.
+-- Stores the logs of attempts, and keeps those of one namespace within their limits of size and age.
+--
+-- KEYS: see `log-index.lua`.
+-- ARGV: `maxmemory` and `used_memory` of INFO, which Redis Cloud does not offer to scripts, each empty if unknown. Then
+-- five values for each log: id, task, start, state, and its JSON. Without JSON, the log that was saved while the
+-- attempt ran is deleted.
+-- Returns 0 if Redis is too full for logs, and otherwise 1.
+
 --include log-index.lua
 
 -- Results have priority: logs use at most a twentieth of the memory, and none of its last tenth.
@@ -10,8 +14,8 @@ local isFull = (maxmemory or 0) > 0 and used > maxmemory * 0.9
 -- If the server does not report its limit, assume the memory in use, and at least the 30 MB of Redis Cloud's smallest
 -- plan.
 local limit = maxmemory or math.max(used, 30000000)
-local mostBytes = LOG_NAMESPACE_BYTES
-if limit > 0 then mostBytes = math.min(mostBytes, limit / 20) end
+local maxBytes = LOG_NAMESPACE_BYTES
+if limit > 0 then maxBytes = math.min(maxBytes, limit / 20) end
 
 -- A Redis with an eviction policy may have deleted one of the four keys.
 if redis.call('EXISTS', texts, index, sizes, ages) < 4 then redis.call('DEL', texts, index, sizes, ages) end
@@ -37,7 +41,7 @@ dropOlderThan(LOG_AGE_MS)
 -- Evict the oldest log of the largest group, so that a flood from one task does not push out the only failure of
 -- another.
 for _ = 1, 2000 do
-  if (tonumber(redis.call('HGET', texts, 'bytes')) or 0) <= mostBytes then break end
+  if (tonumber(redis.call('HGET', texts, 'bytes')) or 0) <= maxBytes then break end
   local group = redis.call('ZREVRANGE', sizes, 0, 0)[1]
   if not group then break end
   local oldest = redis.call('ZRANGEBYLEX', index, '[g' .. group .. '\n', '(g' .. group .. '\v', 'LIMIT', 0, 1)[1]

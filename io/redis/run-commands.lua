@@ -1,8 +1,12 @@
--- Runs commands in one step, also on a full Redis, which refuses every MULTI up to version 7.0. Returns their replies.
+-- Runs commands atomically, even on a full Redis, which refuses every MULTI up to version 7.0.
 --
--- ARGV: `Bounded` or `Reserve`; a key that the account may use; then for each command the number of its words, and these.
--- `AppBounded` and `AppReserve` act like MULTI: they run all commands or none, and a command's error is its reply.
--- A caller may put a table `scripts` of functions by digest before this text. EVALSHA then calls one of those.
+-- ARGV: a mode; a key that the account may use; then for each command the number of its words, and the words. The modes
+-- are `Bounded` (`bounded-writes.lua`) and `Reserve` (`reserve.lua`). `AppBounded` and `AppReserve` also act like
+-- MULTI: they run all commands or none, and a command's error is its reply.
+-- Returns the replies of the commands.
+--
+-- A caller may define a table `scripts` of functions by digest before this text. EVALSHA then calls one of those.
+
 --include reserve.lua
 
 if ARGV[1] == 'Bounded' or ARGV[1] == 'AppBounded' then allowBoundedWrites(ARGV[2]) else useReserve(ARGV[2]) end

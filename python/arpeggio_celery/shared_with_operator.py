@@ -36,7 +36,7 @@ local status = string.match(redis.call('GETRANGE', results .. id, 0, 63), '^{%s*
 if status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED' then redis.call('DEL', results .. id) end
 end
 end
-local function add(name, uid, steps, meta, message, owed, backlog, reusedIds)
+local function add(name, uid, steps, meta, message, promised, backlog, reusedIds)
 local run48 = run48Of(uid)
 local known = redis.call('HGET', index .. 'records', name)
 if known then return known == run48 and 'Added' or 'Taken' end
@@ -47,10 +47,10 @@ if redis.call('EXISTS', key) == 1 then return 'Refused' end
 redis.call('HSET', key, 'index', index, 'name', name, 'at', now, 'total', steps, 'meta', meta, 'message', message)
 redis.call('EXPIRE', key, 604800)
 redis.call('HSET', index .. 'records', name, run48)
-if owed ~= '' then
-redis.call('HSET', key, 'owed', owed)
-redis.call('ZADD', index .. 'owed:' .. owed, now, name)
-redis.call('EXPIRE', index .. 'owed:' .. owed, 604800)
+if promised ~= '' then
+redis.call('HSET', key, 'owed', promised)
+redis.call('ZADD', index .. 'owed:' .. promised, now, name)
+redis.call('EXPIRE', index .. 'owed:' .. promised, 604800)
 end
 if backlog ~= '' then
 redis.call('HSET', key, 'backlog', backlog)
@@ -97,12 +97,12 @@ local live, names, counts = {}, {}, {bytes = 0, total = 0, done = 0}
 for at, run in ipairs(runs) do
 names[at] = run.name
 if redis.call('ZREM', index .. 'driven', run.name) == 1 then
-local total, done, owed, backlog = unpack(redis.call('HMGET', run.key, 'total', 'done', 'owed', 'backlog'))
+local total, done, promised, backlog = unpack(redis.call('HMGET', run.key, 'total', 'done', 'owed', 'backlog'))
 counts.bytes = counts.bytes + redis.call('HSTRLEN', run.key, 'message')
 counts.total, counts.done = counts.total + (total or 0), counts.done + (done or 0)
-if owed then redis.call('ZREM', index .. 'owed:' .. owed, run.name) end
+if promised then redis.call('ZREM', index .. 'owed:' .. promised, run.name) end
 if backlog then redis.call('ZREM', index .. 'backlog', backlog) end
-live[#live + 1], run.owed = run, owed
+live[#live + 1], run.owed = run, promised
 end
 end
 callWithAll('SREM', index .. 'attention', names)
@@ -146,7 +146,7 @@ local status = string.match(redis.call('GETRANGE', results .. id, 0, 63), '^{%s*
 if status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED' then redis.call('DEL', results .. id) end
 end
 end
-local function add(name, uid, steps, meta, message, owed, backlog, reusedIds)
+local function add(name, uid, steps, meta, message, promised, backlog, reusedIds)
 local run48 = run48Of(uid)
 local known = redis.call('HGET', index .. 'records', name)
 if known then return known == run48 and 'Added' or 'Taken' end
@@ -157,10 +157,10 @@ if redis.call('EXISTS', key) == 1 then return 'Refused' end
 redis.call('HSET', key, 'index', index, 'name', name, 'at', now, 'total', steps, 'meta', meta, 'message', message)
 redis.call('EXPIRE', key, 604800)
 redis.call('HSET', index .. 'records', name, run48)
-if owed ~= '' then
-redis.call('HSET', key, 'owed', owed)
-redis.call('ZADD', index .. 'owed:' .. owed, now, name)
-redis.call('EXPIRE', index .. 'owed:' .. owed, 604800)
+if promised ~= '' then
+redis.call('HSET', key, 'owed', promised)
+redis.call('ZADD', index .. 'owed:' .. promised, now, name)
+redis.call('EXPIRE', index .. 'owed:' .. promised, 604800)
 end
 if backlog ~= '' then
 redis.call('HSET', key, 'backlog', backlog)

@@ -1,22 +1,22 @@
 """Made by npm run generate from scripts/generated/launcher-values.ts; do not edit."""
 
 _OPEN_KEY_QUEUES_LUA = r"""
-local function ring(bell)
-if redis.call('LPUSH', bell, '1') == 1 then redis.call('EXPIRE', bell, 86400)
-else redis.call('LTRIM', bell, 0, 64 - 1) end
+local function wakeWorker(wakeList)
+if redis.call('LPUSH', wakeList, '1') == 1 then redis.call('EXPIRE', wakeList, 86400)
+else redis.call('LTRIM', wakeList, 0, 64 - 1) end
 end
 local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
 local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
-local function openLines(prefix, queue, rule, time)
+local function openKeyQueues(prefix, queue, rule, time)
 local base, call, format = prefix .. 'arp:lines:' .. queue .. '$', redis.call, string.format
 local texts, order, namesakes = base .. 'texts', base .. 'order', base .. 'namesakes'
 local nowUs = time[1] * 1000000 + time[2]
 local now = math.floor(nowUs / 1000)
 local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
 local function digits(number) return format('%d', number) end
-local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
-most, every = tonumber(most or 0), tonumber(every or 0)
-local lines = {base = base, isPaused = paused == '1' and string.byte(rule, -1) ~= 48}
+local paused, maxInFlight, intervalUs, maxBytes, keyRulesText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
+maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
+local keyQueues = {base = base, isPaused = paused == '1' and string.byte(rule, -1) ~= 48}
 local fields = {
 'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority', 'keyed', 'missingKey',
 'checkedAt',
@@ -49,32 +49,32 @@ local function sendWrites()
 for _, write in ipairs(writes) do call(unpack(write)) end
 writes = {}
 end
-local function entryOf(mark)
-local entry = call('HGET', texts, mark)
+local function entryOf(entryId)
+local entry = call('HGET', texts, entryId)
 if not entry then return end
 local at = string.find(entry, '\n', 1, true)
 local head = cjson.decode(string.sub(entry, 1, at - 1))
-return {mark = mark, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
+return {id = entryId, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
 end
-local function keep(entry, id)
+local function storeEntry(entry, taskId)
 local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
-entry.mark = id
-while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. format('\n%014d', nextNumber()) end
-if entry.mark ~= id then call('ZADD', namesakes, '0', entry.mark) end
-call('ZADD', order, digits(entry.score), entry.mark)
+entry.id = taskId
+while call('HSETNX', texts, entry.id, value) == 0 do entry.id = taskId .. format('\n%014d', nextNumber()) end
+if entry.id ~= taskId then call('ZADD', namesakes, '0', entry.id) end
+call('ZADD', order, digits(entry.score), entry.id)
 state.bytes = state.bytes + #entry.text
 end
-local function forget(entry, write)
+local function deleteEntry(entry, write)
 write = write or call
-write('HDEL', texts, entry.mark)
-write('ZREM', order, entry.mark)
-if string.find(entry.mark, '\n', 1, true) then call('ZREM', namesakes, entry.mark) end
+write('HDEL', texts, entry.id)
+write('ZREM', order, entry.id)
+if string.find(entry.id, '\n', 1, true) then call('ZREM', namesakes, entry.id) end
 state.bytes = state.bytes - #entry.text
 end
-function lines.marksOf(id, mostMarks)
-local marks = call('ZREVRANGEBYLEX', namesakes, '(' .. id .. '\v', '[' .. id .. '\n', 'LIMIT', 0, mostMarks)
-if #marks < mostMarks and call('HEXISTS', texts, id) == 1 then marks[#marks + 1] = id end
-return marks
+function keyQueues.entryIdsOf(taskId, maxEntries)
+local entryIds = call('ZREVRANGEBYLEX', namesakes, '(' .. taskId .. '\v', '[' .. taskId .. '\n', 'LIMIT', 0, maxEntries)
+if #entryIds < maxEntries and call('HEXISTS', texts, taskId) == 1 then entryIds[#entryIds + 1] = taskId end
+return entryIds
 end
 local MAX_BODY_BYTES = 1024 * 1024
 local MAX_KEY_BYTES = 200
@@ -243,45 +243,45 @@ or string.find(text, '^%d%d%d%d%-%d%d%-%d%dT') and 'datetime'
 or string.find(text, '^%d%d:%d%d:%d%d') and 'time'
 return kind and '{"__type__":"' .. kind .. '","__value__":"' .. text .. '"}'
 end
-local otherSpellings = {}
-local function otherSpellingOf(key)
-if otherSpellings[key] == nil then
+local otherEncodings = {}
+local function otherEncodingOf(key)
+if otherEncodings[key] == nil then
 local text = string.sub(key, 2)
 local other = untagged(text) or tagged(text)
-otherSpellings[key] = other and '=' .. other or false
+otherEncodings[key] = other and '=' .. other or false
 end
-return otherSpellings[key] or nil
+return otherEncodings[key] or nil
 end
-local function plainKeyOf(key) return string.byte(key, 2) == 123 and otherSpellingOf(key) or key end
-local function spellingsOf(value)
-local own, text = canonical(value), textOf(value)
+local function plainKeyOf(key) return string.byte(key, 2) == 123 and otherEncodingOf(key) or key end
+local function encodingsOf(value)
+local original, text = canonical(value), textOf(value)
 text = untagged(text) or text
-local spellings = {own}
+local encodings = {original}
 local asJson = (text == 'true' or text == 'false' or string.find(text, '^[%[{]') or tonumber(text)) and text
-for _, spelling in ipairs({cjson.encode(text), asJson or false, tagged(text) or false}) do
-if spelling and spelling ~= own then spellings[#spellings + 1] = spelling end
+for _, encoding in ipairs({cjson.encode(text), asJson or false, tagged(text) or false}) do
+if encoding and encoding ~= original then encodings[#encodings + 1] = encoding end
 end
-return spellings
+return encodings
 end
 local function callNamesOf(message, key, rule)
 if key == UNREADABLE then return end
 local isRead, value = pcall(rule.key and firstValueOf or allArgumentsOf, message, rule)
 if not isRead or value == nil then return nil, isRead end
-local names, spellings = {}, rule.key and spellingsOf(value) or {canonical(value)}
-for _, spelledKey in ipairs({key, otherSpellingOf(key)}) do
-local head = cjson.encode({message.task, spelledKey})
-for _, spelling in ipairs(spellings) do names[#names + 1] = redis.sha1hex(head .. spelling) end
+local names, encodings = {}, rule.key and encodingsOf(value) or {canonical(value)}
+for _, encodedKey in ipairs({key, otherEncodingOf(key)}) do
+local head = cjson.encode({message.task, encodedKey})
+for _, encoding in ipairs(encodings) do names[#names + 1] = redis.sha1hex(head .. encoding) end
 end
 return names
 end
-lines.otherSpellingOf, lines.plainKeyOf = otherSpellingOf, plainKeyOf
+keyQueues.otherEncodingOf, keyQueues.plainKeyOf = otherEncodingOf, plainKeyOf
 local function isProtocolHeader(name)
 return string.find(' lang task id shadow eta expires group group_index retries timelimit root_id parent_id argsrepr kwargsrepr origin ignore_result replaced_task_nesting stamped_headers compression redelivered periodic_task_name meth chord chain callbacks errbacks reply_to delivery_info hostname time_limit soft_time_limit ', ' ' .. name .. ' ', 1, true) ~= nil and not string.find(name, ' ', 1, true)
 end
 local function isIgnoredHeader(name, rule)
-local function folded(text) return (string.gsub(string.lower(text), '%-', '_')) end
-name = folded(name)
-for pattern in string.gmatch('arpeggio_* x_arpeggio_* x_death x_first_death_* x_last_death_* x_delivery_count x_acquired_count x_delay traceparent tracestate baggage b3 x_b3_* sentry_* x_datadog_* uber_trace_id ot_tracer_* x_amzn_trace_id x_cloud_trace_context newrelic x_newrelic_* elasticapm elastic_apm_traceparent x_instana_* x_dynatrace sw8* request_id x_request_id correlation_id x_correlation_id celery_parent_id __django_structlog__ ' .. folded(table.concat(rule.ignoreHeaders or {}, ' ')), '%S+') do
+local function normalized(text) return (string.gsub(string.lower(text), '%-', '_')) end
+name = normalized(name)
+for pattern in string.gmatch('arpeggio_* x_arpeggio_* x_death x_first_death_* x_last_death_* x_delivery_count x_acquired_count x_delay traceparent tracestate baggage b3 x_b3_* sentry_* x_datadog_* uber_trace_id ot_tracer_* x_amzn_trace_id x_cloud_trace_context newrelic x_newrelic_* elasticapm elastic_apm_traceparent x_instana_* x_dynatrace sw8* request_id x_request_id correlation_id x_correlation_id celery_parent_id __django_structlog__ ' .. normalized(table.concat(rule.ignoreHeaders or {}, ' ')), '%S+') do
 local isPrefix = string.byte(pattern, -1) == 42
 if pattern == (isPrefix and string.sub(name, 1, #pattern - 1) .. '*' or name) then return true end
 end
@@ -322,330 +322,330 @@ end
 end
 return first
 end
-local PERMIT_CHECK_MS, CHECKED_WORKERS = 200, 20
+local PERMIT_CHECK_MS, MAX_CHECKED_WORKERS = 200, 20
 local MAX_PRUNED_STARTS = 5000
-local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
+local newcomers, rotation, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
 local started, running, taken, workers = base .. 'started', base .. 'running', base .. 'taken', base .. 'workers'
-local function lineOf(key) return base .. 'line$' .. key end
+local function keyQueueOf(key) return base .. 'line$' .. key end
 local function rankOf(score) return math.floor(score / RANK) end
 local function firstIn(set)
 local first = call('ZRANGE', set, '0', '0', 'WITHSCORES')
 return first[1], tonumber(first[2])
 end
 local function runningOf(key)
-local other = otherSpellingOf(key)
+local other = otherEncodingOf(key)
 local counts = call('HMGET', running, key, other or key)
 return (counts[1] or 0) + (other and counts[2] or 0), other and counts[2]
 end
 local function lastStartOf(key)
-local starts = call('ZMSCORE', started, key, otherSpellingOf(key) or key)
+local starts = call('ZMSCORE', started, key, otherEncodingOf(key) or key)
 return math.max(tonumber(starts[1]) or 0, tonumber(starts[2]) or 0)
 end
-lines.runningOf, lines.lastStartOf = runningOf, lastStartOf
-local function spellingInUse(key)
-local other = otherSpellingOf(key)
-return other and call('EXISTS', lineOf(other)) == 1 and call('EXISTS', lineOf(key)) == 0 and other or key
+keyQueues.runningOf, keyQueues.lastStartOf = runningOf, lastStartOf
+local function encodingInUse(key)
+local other = otherEncodingOf(key)
+return other and call('EXISTS', keyQueueOf(other)) == 1 and call('EXISTS', keyQueueOf(key)) == 0 and other or key
 end
-local function freePlacesOf(key)
-if most == 0 or key == NO_KEY then return math.huge end
-return most - runningOf(key)
+local function freePermitsOf(key)
+if maxInFlight == 0 or key == NO_KEY then return math.huge end
+return maxInFlight - runningOf(key)
 end
-local burstUs = every > 0 and (math.max(1, math.floor(100 * 1000 / every)) - 1) * every or 0
+local burstUs = intervalUs > 0 and (math.max(1, math.floor(100 * 1000 / intervalUs)) - 1) * intervalUs or 0
 local function nextStartOf(key)
-if every == 0 or key == NO_KEY then return 0 end
-return math.max(lastStartOf(key) + every, nowUs - burstUs)
+if intervalUs == 0 or key == NO_KEY then return 0 end
+return math.max(lastStartOf(key) + intervalUs, nowUs - burstUs)
 end
 local function isHeldBack(key)
-if freePlacesOf(key) <= 0 then
-if otherSpellingOf(key) and select(2, runningOf(key)) then return call('ZADD', later, digits(now + PERMIT_CHECK_MS), key) end
+if freePermitsOf(key) <= 0 then
+if otherEncodingOf(key) and select(2, runningOf(key)) then return call('ZADD', later, digits(now + PERMIT_CHECK_MS), key) end
 return call('ZADD', full, '0', key)
 end
 local startUs = nextStartOf(key)
 return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
 end
-local function seat(set, key, score)
+local function joinRoundRobin(set, key, score)
 if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + nextNumber()), key) end
 end
 local function rejoinRoundRobin(key)
-local _, score = firstIn(lineOf(key))
-if score and not call('ZSCORE', newcomers, key) then seat(turns, key, score) end
+local _, score = firstIn(keyQueueOf(key))
+if score and not call('ZSCORE', newcomers, key) then joinRoundRobin(rotation, key, score) end
 end
-local function lineUp(key, mark, score, isBack)
-local _, firstScore = firstIn(lineOf(key))
-state.lined = state.lined + call('ZADD', lineOf(key), digits(score), mark)
+local function enqueue(key, entryId, score, isBack)
+local _, firstScore = firstIn(keyQueueOf(key))
+state.lined = state.lined + call('ZADD', keyQueueOf(key), digits(score), entryId)
 if isBack then
-call('ZREM', turns, key)
+call('ZREM', rotation, key)
 call('ZADD', newcomers, 'LT', digits(rankOf(math.min(score, firstScore or score)) * RANK), key)
 elseif not firstScore or rankOf(score) < rankOf(firstScore) then
-seat(call('ZSCORE', turns, key) and turns or newcomers, key, score)
+joinRoundRobin(call('ZSCORE', rotation, key) and rotation or newcomers, key, score)
 end
 end
-local function leaveLine(key, mark) state.lined = state.lined - call('ZREM', lineOf(key), mark) end
-local function unseatIfEmpty(key)
-if call('EXISTS', lineOf(key)) == 1 then return end
-for _, set in ipairs({newcomers, turns, full, later}) do call('ZREM', set, key) end
+local function dequeue(key, entryId) state.lined = state.lined - call('ZREM', keyQueueOf(key), entryId) end
+local function leaveRoundRobinIfEmpty(key)
+if call('EXISTS', keyQueueOf(key)) == 1 then return end
+for _, set in ipairs({newcomers, rotation, full, later}) do call('ZREM', set, key) end
 end
 local function isInRound(score)
 local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
 return score % RANK <= (state[name] or readField(name)), name
 end
-local function nextSeat()
+local function nextInRoundRobin()
 local newKey, newScore = firstIn(newcomers)
-local oldKey, oldScore = firstIn(turns)
-if not newKey then return oldKey and turns, oldKey, oldScore end
+local oldKey, oldScore = firstIn(rotation)
+if not newKey then return oldKey and rotation, oldKey, oldScore end
 if oldKey then
 local newRank, oldRank = rankOf(newScore), rankOf(oldScore)
 local onlyOldIsDue = oldRank == newRank and not isInRound(newScore) and isInRound(oldScore)
-if oldRank < newRank or onlyOldIsDue then return turns, oldKey, oldScore end
+if oldRank < newRank or onlyOldIsDue then return rotation, oldKey, oldScore end
 end
 return newcomers, newKey, newScore
 end
-local function noteStart(entry, worker, tag)
+local function recordStart(entry, worker, tag)
 local key = entry.key
 callLater('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
 call('HINCRBY', running, key, '1')
 local startUs = nextStartOf(key)
 if entry.attempt ~= '' then callLater('HSET', taken, entry.attempt, format('%d\n%d\n', entry.score, startUs) .. worker .. '\n' .. tag) end
 if startUs > 0 then call('ZADD', started, digits(startUs), key) end
-if lines.notedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
-lines.notedWorker = worker
+if keyQueues.recordedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
+keyQueues.recordedWorker = worker
 end
-local function giveStartBack(key, startUs)
-if every == 0 or tonumber(call('ZSCORE', started, key)) ~= startUs then return end
-call('ZADD', started, digits(startUs - every), key)
+local function refundStart(key, startUs)
+if intervalUs == 0 or tonumber(call('ZSCORE', started, key)) ~= startUs then return end
+call('ZADD', started, digits(startUs - intervalUs), key)
 call('ZADD', later, 'XX', '0', key)
 end
-local function isHeld(book, tag)
-return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'arp:early:' .. book, tag) == 1
+local function isHeld(inFlight, tag)
+return call('HEXISTS', inFlight, tag) == 1 or call('SISMEMBER', prefix .. 'arp:early:' .. inFlight, tag) == 1
 end
 local requeuingWorkers = {}
 local function checkSoon(worker)
 if not requeuingWorkers[worker] then requeuingWorkers[worker], requeuingWorkers[#requeuingWorkers + 1] = true, worker end
 end
 local function scoreIfBack(attempt)
-local score, startUs, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
-if not score or isHeld(book, tag) then return end
+local score, startUs, worker, inFlight, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
+if not score or isHeld(inFlight, tag) then return end
 checkSoon(worker)
 return tonumber(score), tag, tonumber(startUs)
 end
-local function checkPermits(worker, left)
-local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
-local all, count = call('HGETALL', places), 0
-local hasEarly = all[1] and call('EXISTS', prefix .. 'arp:early:' .. book) == 1
+local function checkPermits(worker, onUniqueLeft)
+local inFlight, permits = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
+local all, count = call('HGETALL', permits), 0
+local hasEarly = all[1] and call('EXISTS', prefix .. 'arp:early:' .. inFlight) == 1
 for at = 1, #all, 2 do
 local tag = all[at]
-if hasEarly and isHeld(book, tag) or not hasEarly and call('HEXISTS', book, tag) == 1 then
+if hasEarly and isHeld(inFlight, tag) or not hasEarly and call('HEXISTS', inFlight, tag) == 1 then
 count = count + 1
 else
 local key, attempt, name = unpack(cjson.decode(all[at + 1]))
-callLater('HDEL', places, tag)
+callLater('HDEL', permits, tag)
 callLater('HDEL', taken, attempt)
 if call('HINCRBY', running, key, '-1') <= 0 then callLater('HDEL', running, key) end
-if most > 0 and call('ZREM', full, key) == 1 then rejoinRoundRobin(key) end
-if name then left(name, book, tag) end
+if maxInFlight > 0 and call('ZREM', full, key) == 1 then rejoinRoundRobin(key) end
+if name then onUniqueLeft(name, inFlight, tag) end
 end
 end
 sendWrites()
 if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
 end
-local function freePlaces(left)
-if lines.worker then checkSoon(lines.worker) end
-for _, worker in ipairs(requeuingWorkers) do checkPermits(worker, left) end
-for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - PERMIT_CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
-checkPermits(worker, left)
+local function releasePermits(onUniqueLeft)
+if keyQueues.worker then checkSoon(keyQueues.worker) end
+for _, worker in ipairs(requeuingWorkers) do checkPermits(worker, onUniqueLeft) end
+for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - PERMIT_CHECK_MS), 'LIMIT', 0, MAX_CHECKED_WORKERS)) do
+checkPermits(worker, onUniqueLeft)
 end
 end
-local function seatDue(mostKeys)
-local limits = most .. ' ' .. digits(every)
+local function rejoinDueKeys(maxKeys)
+local limits = maxInFlight .. ' ' .. digits(intervalUs)
 if state.limits ~= limits then
 allowBoundedWrites(texts)
 call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
 call('DEL', full)
-if every == 0 then call('UNLINK', started) end
+if intervalUs == 0 then call('UNLINK', started) end
 state.limits = limits
 end
-for _, key in ipairs(call('ZRANGEBYSCORE', later, '-inf', digits(now), 'LIMIT', 0, mostKeys)) do
+for _, key in ipairs(call('ZRANGEBYSCORE', later, '-inf', digits(now), 'LIMIT', 0, maxKeys)) do
 call('ZREM', later, key)
 rejoinRoundRobin(key)
 end
-local outdated = every > 0 and call('ZCOUNT', started, '-inf', digits(nowUs - every - burstUs)) or 0
+local outdated = intervalUs > 0 and call('ZCOUNT', started, '-inf', digits(nowUs - intervalUs - burstUs)) or 0
 if outdated > 0 then call('ZREMRANGEBYRANK', started, 0, math.min(outdated, MAX_PRUNED_STARTS) - 1) end
 end
 local OWNER = -1
-local families = base .. 'families'
-local hasExclusionGroups
-local function hasFamily(name)
-if hasExclusionGroups == nil then hasExclusionGroups = call('EXISTS', families) == 1 end
-return hasExclusionGroups and call('EXISTS', base .. 'family$' .. name) == 1
+local exclusionGroups = base .. 'families'
+local hasAnyGroup
+local function hasExclusionGroup(name)
+if hasAnyGroup == nil then hasAnyGroup = call('EXISTS', exclusionGroups) == 1 end
+return hasAnyGroup and call('EXISTS', base .. 'family$' .. name) == 1
 end
-local function headOf(family) return firstIn(base .. 'family$' .. family) end
-local function updateFamily(family, name, score)
-local set = base .. 'family$' .. family
+local function headOf(exclusion) return firstIn(base .. 'family$' .. exclusion) end
+local function updateExclusionGroup(exclusion, name, score)
+local set = base .. 'family$' .. exclusion
 if score then call('ZADD', set, score, name) else call('ZREM', set, name) end
 local head, headScore = firstIn(set)
 if not head then
-call('ZREM', families, family)
+call('ZREM', exclusionGroups, exclusion)
 return
 end
-call('ZADD', families, 'NX', digits(now), family)
-hasExclusionGroups = true
+call('ZADD', exclusionGroups, 'NX', digits(now), exclusion)
+hasAnyGroup = true
 if headScore ~= OWNER and headScore < math.huge then return head end
 end
-local function removeFamilies()
-for _, family in ipairs(call('ZRANGE', families, 0, -1)) do call('UNLINK', base .. 'family$' .. family) end
-call('UNLINK', families)
+local function removeExclusionGroups()
+for _, exclusion in ipairs(call('ZRANGE', exclusionGroups, 0, -1)) do call('UNLINK', base .. 'family$' .. exclusion) end
+call('UNLINK', exclusionGroups)
 end
 local AWAY_MS = 5000
 local SCHEDULED_MS = 15000
 local cleanupBudget = 1000
 local BEHIND_HEADER = 'arpeggio_behind'
 local calls, timers, ended, outcomes = base .. 'calls', base .. 'timers', base .. 'ended', base .. 'outcomes'
-local function setOf(survivor) return base .. 'merged$' .. survivor.merged end
+local function setOf(primary) return base .. 'merged$' .. primary.merged end
 local function groupOf(name)
 local text = name and call('HGET', calls, name)
 return text and cjson.decode(text) or nil
 end
-local function familyOf(name, group) return group.family or hasFamily(name) and name end
+local function exclusionGroupOf(name, group) return group.family or hasExclusionGroup(name) and name end
 local function scoreInExclusionGroup(group)
-local waiting, survivor = group.waiting, group.running
-if survivor then return group.isOrdered and survivor.isReplaced and '+inf' or OWNER end
+local waiting, primary = group.waiting, group.running
+if primary then return group.isOrdered and primary.isReplaced and '+inf' or OWNER end
 return waiting and (waiting.isLined and OWNER or waiting.dueAt <= now and not waiting.isAside and waiting.score or '+inf')
 end
 local function settleGroup(name, group)
 local waiting, at = group.waiting, group.running and group.running.awayUntil
-local family = familyOf(name, group)
-local nextOwner = family and updateFamily(family, name, scoreInExclusionGroup(group))
+local exclusion = exclusionGroupOf(name, group)
+local nextOwner = exclusion and updateExclusionGroup(exclusion, name, scoreInExclusionGroup(group))
 if waiting and not waiting.isLined and not group.running then
 if waiting.dueAt > now then
 at = waiting.dueAt
-elseif not family or nextOwner == name then
-lineUp(group.key, waiting.mark, tonumber(waiting.score))
+elseif not exclusion or nextOwner == name then
+enqueue(group.key, waiting.mark, tonumber(waiting.score))
 waiting.isLined = true
-nextOwner = family and updateFamily(family, name, OWNER)
+nextOwner = exclusion and updateExclusionGroup(exclusion, name, OWNER)
 end
 end
 if at then call('ZADD', timers, digits(at), name) else call('ZREM', timers, name) end
 if waiting or group.running then call('HSET', calls, name, cjson.encode(group)) else call('HDEL', calls, name) end
-if nextOwner then return settleGroup(nextOwner, groupOf(nextOwner) or {family = family}) end
+if nextOwner then return settleGroup(nextOwner, groupOf(nextOwner) or {family = exclusion}) end
 end
 local EXCLUSION_CHECK_MS, EXCLUSION_BATCH_SIZE = 250, 50
-local function checkFamilies()
+local function checkExclusionGroups()
 if now - state.checkedAt < EXCLUSION_CHECK_MS then return end
-for _, family in ipairs(call('ZRANGE', families, 0, EXCLUSION_BATCH_SIZE - 1)) do
-local head = headOf(family) or family
+for _, exclusion in ipairs(call('ZRANGE', exclusionGroups, 0, EXCLUSION_BATCH_SIZE - 1)) do
+local head = headOf(exclusion) or exclusion
 state.checkedAt = now
-call('ZADD', families, digits(now), family)
-if call('HEXISTS', calls, head) == 0 then settleGroup(head, {family = family}) end
+call('ZADD', exclusionGroups, digits(now), exclusion)
+if call('HEXISTS', calls, head) == 0 then settleGroup(head, {family = exclusion}) end
 end
 end
-local function replacePrimary(group, gone)
+local function replacePrimary(group, former)
 if group.waiting then
-local from, to = setOf(gone), setOf(group.waiting)
-if call('ZCARD', from) > call('ZCARD', to) then from, to, group.waiting.merged = to, from, gone.merged end
+local from, to = setOf(former), setOf(group.waiting)
+if call('ZCARD', from) > call('ZCARD', to) then from, to, group.waiting.merged = to, from, former.merged end
 local moved = call('ZRANGE', from, 0, -1, 'WITHSCORES')
 for at = 1, #moved, 2 do call('ZADD', to, moved[at + 1], moved[at]) end
 return call('UNLINK', from)
 end
-local successor = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
+local successor = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(former))
 if not successor[1] then return end
 local score = rankOf(tonumber(call('ZSCORE', order, successor[1]))) * RANK + tonumber(successor[2])
 local eta = group.includesScheduled and etaOf(readMessage(entryOf(successor[1]).text).headers) or 0
-local dueAt = not gone.eta and gone.dueAt or now
+local dueAt = not former.eta and former.dueAt or now
 group.waiting = {
-mark = successor[1], score = digits(score), since = now, dueAt = math.max(dueAt, eta), eta = eta > dueAt and eta or nil, merged = gone.merged,
+mark = successor[1], score = digits(score), since = now, dueAt = math.max(dueAt, eta), eta = eta > dueAt and eta or nil, merged = former.merged,
 }
 end
 local function loseRunning(group)
-local gone = group.running
+local former = group.running
 group.running = nil
-replacePrimary(group, gone)
+replacePrimary(group, former)
 end
-local function merge(survivor, mark)
-call('ZADD', setOf(survivor), digits(tonumber(call('ZSCORE', order, mark)) % RANK), mark)
+local function merge(primary, entryId)
+call('ZADD', setOf(primary), digits(tonumber(call('ZSCORE', order, entryId)) % RANK), entryId)
 state.merged = state.merged + 1
 end
-local function isSurvivorBack(group, message)
-local survivor = group and group.running
-if not survivor or survivor.id ~= message.id or survivor.mark then return false end
-if survivor.isReplaced then return message.isRetry or lines.isPartOfReplacement(group, message) end
-return message.retries > survivor.retries or not survivor.book or not isHeld(survivor.book, survivor.tag)
+local function isPrimaryBack(group, message)
+local primary = group and group.running
+if not primary or primary.id ~= message.id or primary.mark then return false end
+if primary.isReplaced then return message.isRetry or keyQueues.isPartOfReplacement(group, message) end
+return message.retries > primary.retries or not primary.book or not isHeld(primary.book, primary.tag)
 end
-local function noteWhere(name, group, where)
-local survivor = group.running
-survivor.book, survivor.tag, survivor.mark, survivor.awayUntil = where.book, where.tag, where.mark, where.awayUntil
-survivor.wasScheduled = where.wasScheduled
+local function recordLocation(name, group, location)
+local primary = group.running
+primary.book, primary.tag, primary.mark, primary.awayUntil = location.book, location.tag, location.mark, location.awayUntil
+primary.wasScheduled = location.wasScheduled
 settleGroup(name, group)
 end
 local function admitCall(group, entry, unique, message)
 local waiting = group.waiting
-if group.running and group.running.id == message.headers[BEHIND_HEADER] then return merge(group.running, entry.mark) end
-if (waiting or group.running) and message.isRetry then return merge(waiting or group.running, entry.mark) end
+if group.running and group.running.id == message.headers[BEHIND_HEADER] then return merge(group.running, entry.id) end
+if (waiting or group.running) and message.isRetry then return merge(waiting or group.running, entry.id) end
 group.keepsLast, group.includesScheduled = unique.keepsLast, unique.includeScheduled
 local joinsRunning = not waiting and group.running and not group.keepsLast and message.headers.parent_id ~= group.running.id
-if joinsRunning then return merge(group.running, entry.mark) end
+if joinsRunning then return merge(group.running, entry.id) end
 if not waiting then
-waiting = {mark = entry.mark, score = digits(entry.score), since = now, merged = digits(nextNumber())}
+waiting = {mark = entry.id, score = digits(entry.score), since = now, merged = digits(nextNumber())}
 group.waiting = waiting
 else
-if waiting.isLined then leaveLine(group.key, waiting.mark) end
-merge(waiting, group.keepsLast and waiting.mark or entry.mark)
-waiting.mark, waiting.isLined, waiting.isAside = group.keepsLast and entry.mark or waiting.mark, nil, nil
+if waiting.isLined then dequeue(group.key, waiting.mark) end
+merge(waiting, group.keepsLast and waiting.mark or entry.id)
+waiting.mark, waiting.isLined, waiting.isAside = group.keepsLast and entry.id or waiting.mark, nil, nil
 waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
 end
 local dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
-local eta = waiting.mark ~= entry.mark and waiting.eta or waiting.mark == entry.mark and entry.eta or 0
+local eta = waiting.mark ~= entry.id and waiting.eta or waiting.mark == entry.id and entry.eta or 0
 waiting.dueAt, waiting.eta = math.max(dueAt, eta), eta > dueAt and eta or nil
 settleGroup(entry.call, group)
 end
-local function noteTaken(entry, book, tag)
+local function recordClaim(entry, inFlight, tag)
 local group = groupOf(entry.call)
 if not group then return false end
 local id, retries = string.match(entry.attempt, '^(.*)%.([^.]*)$')
-if group.waiting and group.waiting.mark == entry.mark then
+if group.waiting and group.waiting.mark == entry.id then
 group.running, group.waiting = {id = id, merged = group.waiting.merged}, nil
-elseif not (group.running and group.running.mark == entry.mark) then
+elseif not (group.running and group.running.mark == entry.id) then
 return false
 end
 group.running.retries = tonumber(retries) or 0
-noteWhere(entry.call, group, {book = book, tag = tag})
+recordLocation(entry.call, group, {book = inFlight, tag = tag})
 return true
 end
-local function noteLeftWorker(name, book, tag)
+local function recordLeftWorker(name, inFlight, tag)
 local group = groupOf(name)
-local survivor = group and group.running
-if survivor and survivor.book == book and survivor.tag == tag then noteWhere(name, group, {awayUntil = now + AWAY_MS}) end
+local primary = group and group.running
+if primary and primary.book == inFlight and primary.tag == tag then recordLocation(name, group, {awayUntil = now + AWAY_MS}) end
 end
 local function leaveGroup(entry)
 local group = groupOf(entry.call)
 if not group then return end
-local waiting, survivor = group.waiting, group.running
-if waiting and waiting.mark == entry.mark then
+local waiting, primary = group.waiting, group.running
+if waiting and waiting.mark == entry.id then
 group.waiting = nil
 replacePrimary(group, waiting)
-elseif survivor and survivor.mark == entry.mark then
+elseif primary and primary.mark == entry.id then
 loseRunning(group)
 else
-if waiting then call('ZREM', setOf(waiting), entry.mark) end
-if survivor then call('ZREM', setOf(survivor), entry.mark) end
+if waiting then call('ZREM', setOf(waiting), entry.id) end
+if primary then call('ZREM', setOf(primary), entry.id) end
 end
 settleGroup(entry.call, group)
 end
-local function textToSortAnew(entry)
+local function textToRepark(entry)
 local group = groupOf(entry.call)
-local survivor = group and group.keepsLast and group.running
-if not survivor then return entry.text end
-if survivor.mark == entry.mark then noteWhere(entry.call, group, {awayUntil = now + AWAY_MS}) end
-return call('ZSCORE', setOf(survivor), entry.mark) and withHeader(entry.text, BEHIND_HEADER, survivor.id) or entry.text
+local primary = group and group.keepsLast and group.running
+if not primary then return entry.text end
+if primary.mark == entry.id then recordLocation(entry.call, group, {awayUntil = now + AWAY_MS}) end
+return call('ZSCORE', setOf(primary), entry.id) and withHeader(entry.text, BEHIND_HEADER, primary.id) or entry.text
 end
-local function endTimers(mostTimers, isInSchedule)
-for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
+local function endTimers(maxTimers, isInSchedule)
+for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, maxTimers)) do
 local group = groupOf(name) or {}
-local survivor = group.running
-if survivor and survivor.awayUntil then
-local mayCome = survivor.wasScheduled or lines.unsorted > 0
-survivor.wasScheduled = isInSchedule(survivor.id) or nil
-local forMs = survivor.wasScheduled and SCHEDULED_MS or mayCome and AWAY_MS
-if forMs then survivor.awayUntil = now + forMs else loseRunning(group) end
+local primary = group.running
+if primary and primary.awayUntil then
+local mayCome = primary.wasScheduled or keyQueues.unsorted > 0
+primary.wasScheduled = isInSchedule(primary.id) or nil
+local forMs = primary.wasScheduled and SCHEDULED_MS or mayCome and AWAY_MS
+if forMs then primary.awayUntil = now + forMs else loseRunning(group) end
 end
 settleGroup(name, group)
 end
@@ -663,29 +663,29 @@ while cleanupBudget > 0 do
 local number = call('LINDEX', ended, '0')
 if not number then return end
 local set = setOf({merged = number})
-local mark, arrival = firstIn(set)
-if mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival then return mark, number end
-if mark then
-call('ZREM', set, mark)
+local entryId, arrival = firstIn(set)
+if entryId and (tonumber(call('ZSCORE', order, entryId)) or 0) % RANK == arrival then return entryId, number end
+if entryId then
+call('ZREM', set, entryId)
 else
 call('LPOP', ended)
 call('HDEL', outcomes, number)
 end
 cleanupBudget = cleanupBudget - 1
 end
-lines.hasWorkLeft = true
+keyQueues.hasWorkLeft = true
 end
 local function readMerged()
-local mark, number = nextMerged()
-if not mark then return end
-local entry, outcome = entryOf(mark), call('HGET', outcomes, number) or ''
+local entryId, number = nextMerged()
+if not entryId then return end
+local entry, outcome = entryOf(entryId), call('HGET', outcomes, number) or ''
 local text = outcome == '' and entry.text or withHeader(withoutField(withoutField(entry.text, 'expires'), 'eta'), 'arpeggio_merged', outcome)
 return entry, text, function()
-call('ZREM', setOf({merged = number}), mark)
-forget(entry)
+call('ZREM', setOf({merged = number}), entryId)
+deleteEntry(entry)
 end
 end
-function lines.endSurvivor(name, id, outcome, isUnshared)
+function keyQueues.endPrimary(name, id, outcome, isUnshared)
 local group = groupOf(name)
 if not (group and group.running and group.running.id == id) then return false end
 local copy = group.running.mark
@@ -693,7 +693,7 @@ local isAwaited = copy or call('EXISTS', setOf(group.running)) == 1
 if isAwaited and outcome == nil then return true end
 allowBoundedWrites(texts)
 if copy then
-leaveLine(group.key, copy)
+dequeue(group.key, copy)
 merge(group.running, copy)
 end
 if isAwaited and outcome and (group.keepsLast or not isUnshared) then
@@ -714,36 +714,36 @@ call('HSET', separated, task, digits(count) .. ' ' .. string.sub(header, 1, 200)
 call('EXPIRE', separated, SEPARATED_SECONDS)
 end
 local function continues(group, message)
-local survivor = group and group.running
-if not survivor then return false end
-return survivor.id == message.id and message.isRetry or lines.isPartOfReplacement(group, message)
+local primary = group and group.running
+if not primary then return false end
+return primary.id == message.id and message.isRetry or keyQueues.isPartOfReplacement(group, message)
 end
 local function firstNameInUse(names)
 for _, name in ipairs(names) do
 local group = groupOf(name)
-if group or hasFamily(name) then return name, group end
+if group or hasExclusionGroup(name) then return name, group end
 end
 return names[1]
 end
 local function findAmongEqualCalls(message, names, headers)
-local family, group = firstNameInUse(names)
-local isFamily = hasFamily(family)
-if not (group or isFamily) then return family, nil, {headers = headers} end
-local owner = isFamily and headOf(family) or family
-local ownerGroup = owner == family and group or groupOf(owner)
+local exclusion, group = firstNameInUse(names)
+local hasExclusion = hasExclusionGroup(exclusion)
+if not (group or hasExclusion) then return exclusion, nil, {headers = headers} end
+local owner = hasExclusion and headOf(exclusion) or exclusion
+local ownerGroup = owner == exclusion and group or groupOf(owner)
 if continues(ownerGroup, message) then return owner, ownerGroup end
-if group and group.headers == headers then return family, group end
-local name = redis.sha1hex(family .. (headers or ''))
+if group and group.headers == headers then return exclusion, group end
+local name = redis.sha1hex(exclusion .. (headers or ''))
 local header = ownerGroup and differingHeader(ownerGroup.headers, headers)
-return name, groupOf(name), {headers = headers, family = family, separatedBy = header}
+return name, groupOf(name), {headers = headers, family = exclusion, separatedBy = header}
 end
 local function findInStrictOrder(message, key, names, headers)
-local family = redis.sha1hex('order' .. plainKeyOf(key))
-local owner = headOf(family)
+local exclusion = redis.sha1hex('order' .. plainKeyOf(key))
+local owner = headOf(exclusion)
 local ownerGroup = groupOf(owner)
 if continues(ownerGroup, message) and not ownerGroup.running.isReplaced then return owner, ownerGroup end
-local fields = {headers = headers, family = family, isOrdered = true}
-if not names then return redis.sha1hex(family .. digits(nextNumber())), nil, fields end
+local fields = {headers = headers, family = exclusion, isOrdered = true}
+if not names then return redis.sha1hex(exclusion .. digits(nextNumber())), nil, fields end
 fields.sharedName = names[1]
 if ownerGroup and ownerGroup.sharedName == names[1] then fields.separatedBy = differingHeader(ownerGroup.headers, headers) end
 for at, name in ipairs(names) do names[at] = headers and redis.sha1hex(name .. headers) or name end
@@ -757,16 +757,16 @@ if isOrdered then return findInStrictOrder(message, key, names, headers) end
 if names then return findAmongEqualCalls(message, names, headers) end
 end
 local function newGroup(key, fields, task)
-local first = not fields.isOrdered and fields.family and not hasFamily(fields.family) and groupOf(fields.family)
+local first = not fields.isOrdered and fields.family and not hasExclusionGroup(fields.family) and groupOf(fields.family)
 if first then
-updateFamily(fields.family, fields.family, '+inf')
-if first.waiting then lines.putBack(first.waiting.mark) end
+updateExclusionGroup(fields.family, fields.family, '+inf')
+if first.waiting then keyQueues.restore(first.waiting.mark) end
 settleGroup(fields.family, first)
 end
 recordSeparated(task, fields.separatedBy)
 return {key = key, headers = fields.headers, family = fields.family, isOrdered = fields.isOrdered, sharedName = fields.sharedName}
 end
-function lines.addRuleCounts(reading)
+function keyQueues.addRuleCounts(reading)
 reading.keyed, reading.missingKey = state.keyed > 0 and state.keyed or nil, state.missingKey > 0 and state.missingKey or nil
 local all = call('HGETALL', separated)
 for at = 1, #all, 2 do
@@ -776,69 +776,69 @@ reading.separatedByHeader[all[at]] = {header = header, calls = tonumber(count)}
 end
 return reading
 end
-local function leaseEndOf(survivor) return now + (survivor.isCancelled and 30000 or 3600000) end
-local function cancel(survivor)
-survivor.isCancelled = true
-if survivor.isReplaced and survivor.awayUntil then survivor.awayUntil = leaseEndOf(survivor) end
+local function leaseEndOf(primary) return now + (primary.isCancelled and 30000 or 3600000) end
+local function cancel(primary)
+primary.isCancelled = true
+if primary.isReplaced and primary.awayUntil then primary.awayUntil = leaseEndOf(primary) end
 end
-function lines.noteCancelled(name, id)
+function keyQueues.recordCancelled(name, id)
 local group = groupOf(name)
 if not (group and group.running and group.running.id == id) then return end
 cancel(group.running)
 settleGroup(name, group)
 end
-function lines.noteReplaced(name, id)
+function keyQueues.recordReplaced(name, id)
 local group = groupOf(name)
-local survivor = group and group.running
-if not survivor or survivor.id ~= id then return end
-survivor.isReplaced, survivor.replacedAt = true, now
-noteWhere(name, group, survivor.mark and {mark = survivor.mark} or {awayUntil = leaseEndOf(survivor)})
+local primary = group and group.running
+if not primary or primary.id ~= id then return end
+primary.isReplaced, primary.replacedAt = true, now
+recordLocation(name, group, primary.mark and {mark = primary.mark} or {awayUntil = leaseEndOf(primary)})
 end
-function lines.isPartOfReplacement(group, message)
-local survivor, header = group and group.running, message.headers['arpeggio_replaced_calls']
-if not (survivor and survivor.isReplaced and type(header) == 'string') then return false end
+function keyQueues.isPartOfReplacement(group, message)
+local primary, header = group and group.running, message.headers['arpeggio_replaced_calls']
+if not (primary and primary.isReplaced and type(header) == 'string') then return false end
 local isJson, replaced = pcall(cjson.decode, header)
 for _, each in ipairs(tableIn(isJson and replaced)) do
-if tableIn(each)[2] == survivor.id then return true end
+if tableIn(each)[2] == primary.id then return true end
 end
 return false
 end
-local function nextDuplicateIds(survivor)
+local function nextDuplicateIds(primary)
 local PAGE_SIZE, NEWEST, MAX_BYTES = 200, 50, 1024 * 1024
-local set, ids = setOf(survivor), {}
-local function collect(marks)
+local set, ids = setOf(primary), {}
+local function collect(entryIds)
 local bytes = 0
-for at, mark in ipairs(marks) do
-local entry = entryOf(mark)
+for at, entryId in ipairs(entryIds) do
+local entry = entryOf(entryId)
 local message = entry and readMessage(entry.text)
 local isWanted = message and message.headers.ignore_result ~= true and not message.headers['arpeggio_key']
-if isWanted and message.id ~= survivor.id then ids[#ids + 1] = message.id end
+if isWanted and message.id ~= primary.id then ids[#ids + 1] = message.id end
 bytes = bytes + (entry and #entry.text or 0)
 if bytes > MAX_BYTES then return at end
 end
-return #marks
+return #entryIds
 end
 local older = call('ZCARD', set) - collect(call('ZREVRANGE', set, 0, NEWEST - 1))
-local offset = (survivor.pollOffset or 0) < older and survivor.pollOffset or 0
+local offset = (primary.pollOffset or 0) < older and primary.pollOffset or 0
 if older > 0 then offset = offset + collect(call('ZRANGE', set, offset, math.min(older, offset + PAGE_SIZE - NEWEST) - 1)) end
-survivor.pollOffset = offset
+primary.pollOffset = offset
 return ids
 end
-function lines.pollSurvivor(name, group, isActive)
-local survivor = group.running
-if isActive and survivor.isReplaced and survivor.awayUntil then survivor.awayUntil = leaseEndOf(survivor) end
+function keyQueues.pollPrimary(name, group, isActive)
+local primary = group.running
+if isActive and primary.isReplaced and primary.awayUntil then primary.awayUntil = leaseEndOf(primary) end
 local ids = {}
-if now - (survivor.polledAt or 0) >= 1000 * 0.9 then ids, survivor.polledAt = nextDuplicateIds(survivor), now end
+if now - (primary.polledAt or 0) >= 1000 * 0.9 then ids, primary.polledAt = nextDuplicateIds(primary), now end
 settleGroup(name, group)
 return ids[1] and ids or nil
 end
 local function groupNameOf(id)
 local MAX_RETRIES, MAX_PAGES = 100, 20
-for _, mark in ipairs(lines.marksOf(id, 8)) do
-local name = entryOf(mark).call
+for _, entryId in ipairs(keyQueues.entryIdsOf(id, 8)) do
+local name = entryOf(entryId).call
 local group = groupOf(name) or {}
-for _, survivor in pairs({group.waiting, group.running}) do
-if survivor.mark == mark or call('ZSCORE', setOf(survivor), mark) then return name end
+for _, primary in pairs({group.waiting, group.running}) do
+if primary.mark == entryId or call('ZSCORE', setOf(primary), entryId) then return name end
 end
 end
 local function isPrimaryOf(text) return text and (cjson.decode(text).running or {}).id == id end
@@ -857,135 +857,135 @@ cursor = page[1]
 if cursor == '0' then return end
 end
 end
-function lines.revokeGroup(id)
+function keyQueues.revokeGroup(id)
 local name = groupNameOf(id)
 if not name then return false end
 local group = groupOf(name)
-local waiting, survivor = group.waiting, group.running
+local waiting, primary = group.waiting, group.running
 local outcome = cjson.encode({
-into = survivor and survivor.id or id, status = 'FAILURE', isRevoked = true,
+into = primary and primary.id or id, status = 'FAILURE', isRevoked = true,
 result = {exc_type = 'TaskRevokedError', exc_message = {'revoked'}, exc_module = 'celery.exceptions'},
 })
 local function revoke(each)
 if each.mark then
-leaveLine(group.key, each.mark)
-unseatIfEmpty(group.key)
+dequeue(group.key, each.mark)
+leaveRoundRobinIfEmpty(group.key)
 call('ZADD', setOf(each), digits(tonumber(call('ZSCORE', order, each.mark)) % RANK), each.mark)
 end
 addEnded(each, outcome)
 end
 if waiting then revoke(waiting) end
-if survivor then
-revoke(survivor)
-cancel(survivor)
-survivor.isRevoked, survivor.merged = true, digits(nextNumber())
+if primary then
+revoke(primary)
+cancel(primary)
+primary.isRevoked, primary.merged = true, digits(nextNumber())
 end
-group.waiting, group.running = nil, survivor and not survivor.mark and survivor or nil
+group.waiting, group.running = nil, primary and not primary.mark and primary or nil
 settleGroup(name, group)
-return true, survivor and survivor.id
+return true, primary and primary.id
 end
 local aside = base .. 'aside'
 local function positionOf(entry)
-if not entry.call then return tonumber(call('ZSCORE', order, entry.mark)) end
+if not entry.call then return tonumber(call('ZSCORE', order, entry.id)) end
 local group = groupOf(entry.call) or {}
 local waiting = group.waiting
-if waiting and waiting.mark == entry.mark and waiting.isLined then return tonumber(waiting.score), group end
+if waiting and waiting.mark == entry.id and waiting.isLined then return tonumber(waiting.score), group end
 end
 local function isAwaited(name, group)
-return call('EXISTS', setOf(group.waiting)) == 1 or not group.isOrdered and familyOf(name, group)
+return call('EXISTS', setOf(group.waiting)) == 1 or not group.isOrdered and exclusionGroupOf(name, group)
 end
 local function setAsideInExclusionGroup(entry, isAside)
 local group = groupOf(entry.call)
 local waiting = group and group.isOrdered and group.waiting
-if not (waiting and waiting.mark == entry.mark) or isAside and isAwaited(entry.call, group) then return false end
-if waiting.isLined then leaveLine(entry.key, entry.mark) end
+if not (waiting and waiting.mark == entry.id) or isAside and isAwaited(entry.call, group) then return false end
+if waiting.isLined then dequeue(entry.key, entry.id) end
 waiting.isLined, waiting.isAside = nil, isAside or nil
 settleGroup(entry.call, group)
-unseatIfEmpty(entry.key)
+leaveRoundRobinIfEmpty(entry.key)
 return true
 end
-function lines.setAside(mark, forMs)
-if not call('ZSCORE', aside, mark) and not setAsideInExclusionGroup(entryOf(mark), true) then
-local entry = entryOf(mark)
+function keyQueues.setAside(entryId, forMs)
+if not call('ZSCORE', aside, entryId) and not setAsideInExclusionGroup(entryOf(entryId), true) then
+local entry = entryOf(entryId)
 local score, group = positionOf(entry)
-if not (score and call('ZSCORE', lineOf(entry.key), mark)) or group and isAwaited(entry.call, group) then return end
-leaveLine(entry.key, mark)
-unseatIfEmpty(entry.key)
+if not (score and call('ZSCORE', keyQueueOf(entry.key), entryId)) or group and isAwaited(entry.call, group) then return end
+dequeue(entry.key, entryId)
+leaveRoundRobinIfEmpty(entry.key)
 end
-call('ZADD', aside, digits(now + forMs), mark)
+call('ZADD', aside, digits(now + forMs), entryId)
 end
-function lines.putBack(mark)
-local entry = call('ZREM', aside, mark) == 1 and entryOf(mark)
+function keyQueues.restore(entryId)
+local entry = call('ZREM', aside, entryId) == 1 and entryOf(entryId)
 local score = entry and not setAsideInExclusionGroup(entry, false) and positionOf(entry)
-if score then lineUp(entry.key, mark, score) end
+if score then enqueue(entry.key, entryId, score) end
 end
-function lines.putBackDue(mostMarks)
-local marks = call('ZRANGEBYSCORE', aside, '-inf', digits(now), 'LIMIT', 0, mostMarks)
-for _, mark in ipairs(marks) do lines.putBack(mark) end
-return #marks == mostMarks
+function keyQueues.restoreDue(maxEntries)
+local entryIds = call('ZRANGEBYSCORE', aside, '-inf', digits(now), 'LIMIT', 0, maxEntries)
+for _, entryId in ipairs(entryIds) do keyQueues.restore(entryId) end
+return #entryIds == maxEntries
 end
-local PORTION, PORTION_BYTES = 200, 256 * 1024
-local sorting, schedule
+local BATCH_SIZE, BATCH_BYTES = 200, 256 * 1024
+local keyRules, schedule
 local function openSchedule()
 local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix .. 'arp:traffic'
 local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
 local time = redis.call('TIME')
 local now = time[1] * 1000 + time[2] / 1000
-local function whole(number) return string.format('%.0f', math.ceil(number)) end
+local function roundedUp(number) return string.format('%.0f', math.ceil(number)) end
 local function keysOf(queue) return base .. 'entries:' .. queue, base .. 'due:' .. queue, base .. 'lent:' .. queue end
 local function isOff(queue) return redis.call('SISMEMBER', off, queue) == 1 end
 local function firstOf(key) return tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]) or math.huge end
 local function inMs(at) return at == math.huge and -1 or math.max(0, math.ceil(at - now)) end
-local function noteFirst(queue)
-local _, due, lent = keysOf(queue)
+local function updateFirstDue(queue)
+local _, due, leased = keysOf(queue)
 local first = firstOf(due)
 if first < math.huge and isOff(queue) then first = 0 end
-first = math.min(first, firstOf(lent))
-if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, whole(first), queue) end
+first = math.min(first, firstOf(leased))
+if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, roundedUp(first), queue) end
 end
 local function named(start)
 return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\n', '(' .. start .. '\v', 'LIMIT', 0, 200)
 end
-local function placeIn(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
-local function read(queue, mark)
-local entry = redis.call('HGET', (keysOf(queue)), mark)
+local function parseName(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
+local function read(queue, entryId)
+local entry = redis.call('HGET', (keysOf(queue)), entryId)
 if not entry then return end
 local at = string.find(entry, '\n', 1, true)
 local head = cjson.decode(string.sub(entry, 1, at - 1))
 return string.sub(entry, at + 1), head[1], head[2], head[3]
 end
-local function remove(queue, mark, name)
-local entries, due, lent = keysOf(queue)
+local function remove(queue, entryId, name)
+local entries, due, leased = keysOf(queue)
 if name then redis.call('ZREM', names, name) end
-redis.call('HDEL', entries, mark)
-return redis.call('ZREM', due, mark) + redis.call('ZREM', lent, mark)
+redis.call('HDEL', entries, entryId)
+return redis.call('ZREM', due, entryId) + redis.call('ZREM', leased, entryId)
 end
-local function drop(queue, mark) return remove(queue, mark, (select(2, read(queue, mark)))) end
-local function markFor(queue, start)
+local function drop(queue, entryId) return remove(queue, entryId, (select(2, read(queue, entryId)))) end
+local function entryIdFor(queue, start)
 for _, name in ipairs(named(start)) do
-local mark, home = placeIn(name)
-if home == queue then return mark end
+local entryId, itsQueue = parseName(name)
+if itsQueue == queue then return entryId end
 end
-local mark = start
-repeat mark = string.sub(redis.sha1hex(mark), 1, 12) until redis.call('HEXISTS', (keysOf(queue)), mark) == 0
-return mark
+local entryId = start
+repeat entryId = string.sub(redis.sha1hex(entryId), 1, 12) until redis.call('HEXISTS', (keysOf(queue)), entryId) == 0
+return entryId
 end
 local function put(queue, list, start, delayMs, text)
-local entries, due, lent = keysOf(queue)
-local mark = markFor(queue, start)
-local name = start .. '\n' .. mark .. '\n' .. queue
+local entries, due, leased = keysOf(queue)
+local entryId = entryIdFor(queue, start)
+local name = start .. '\n' .. entryId .. '\n' .. queue
 local cutoffMs = tonumber(redis.call('HGET', prefix .. 'arp:revoke-cutoffs', 'headers\n' .. queue))
 cutoffMs = cutoffMs and math.min(cutoffMs, math.floor(now) - 10800000)
-redis.call('HSET', entries, mark, cjson.encode({name, list, cutoffMs}) .. '\n' .. text)
+redis.call('HSET', entries, entryId, cjson.encode({name, list, cutoffMs}) .. '\n' .. text)
 redis.call('ZADD', names, 0, name)
-redis.call('ZADD', due, whole(now + delayMs), mark)
-redis.call('ZREM', lent, mark)
-noteFirst(queue)
+redis.call('ZADD', due, roundedUp(now + delayMs), entryId)
+redis.call('ZREM', leased, entryId)
+updateFirstDue(queue)
 end
-local function giveStartBack(queue)
-local every = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
+local function refundStart(queue)
+local intervalUs = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
 local key = rules .. ':next:' .. queue
-if every > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, whole(every)) end
+if intervalUs > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, roundedUp(intervalUs)) end
 end
 local function isRevoked(id)
 return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
@@ -1006,101 +1006,101 @@ if (etaOf(message.headers) or 0) <= now then return false end
 schedule = schedule or openSchedule()
 return schedule.isRevoked(message.id)
 end
-function lines.admit(text, from)
-sorting = sorting or cjson.decode(sortingText)
+function keyQueues.admit(text, from)
+keyRules = keyRules or cjson.decode(keyRulesText)
 local message = readMessage(text)
-local key = keyOf(message, sorting)
-local unique = message.id and sorting.unique[message.task or false]
+local key = keyOf(message, keyRules)
+local unique = message.id and keyRules.unique[message.task or false]
 local names, lacksKey
 if unique then names, lacksKey = callNamesOf(message, key, unique) end
-local name, group, fields = findGroup(message, key, names, unique, sorting.strictOrder and message.id and key ~= NO_KEY)
-local isSurvivor = isSurvivorBack(group, message)
-if not isSurvivor and continues(group, message) and group.running.isReplaced then name, group = nil, nil end
-key = group and group.key or spellingInUse(key)
-local waitsHere = names and name and unique.includeScheduled and not (isSurvivor or message.isRetry)
+local name, group, fields = findGroup(message, key, names, unique, keyRules.strictOrder and message.id and key ~= NO_KEY)
+local isPrimary = isPrimaryBack(group, message)
+if not isPrimary and continues(group, message) and group.running.isReplaced then name, group = nil, nil end
+key = group and group.key or encodingInUse(key)
+local waitsHere = names and name and unique.includeScheduled and not (isPrimary or message.isRetry)
 if waitsHere and isRevokedAndEarly(message) then name, waitsHere = nil, false end
 if not waitsHere and isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
-if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS, wasScheduled = true}) end
+if isPrimary then recordLocation(name, group, {awayUntil = now + SCHEDULED_MS, wasScheduled = true}) end
 return false
 end
 local before, tag, startUs = scoreIfBack(message.attempt)
 local hasYielded, isRequeued = false, false
 if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
-if before and (hasYielded and not isRequeued or message.headers['arpeggio_unbegun'] == tag) then giveStartBack(key, startUs) end
+if before and (hasYielded and not isRequeued or message.headers['arpeggio_unbegun'] == tag) then refundStart(key, startUs) end
 local keepsPosition = not (isRequeued or hasYielded and key == NO_KEY)
 local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
 entry.eta = waitsHere and etaOf(message.headers)
-if (sorting.key or unique and unique.key) and not (before or message.isRetry) then
+if (keyRules.key or unique and unique.key) and not (before or message.isRetry) then
 state.keyed = state.keyed + 1
-if lacksKey or sorting.key and key == NO_KEY then state.missingKey = state.missingKey + 1 end
+if lacksKey or keyRules.key and key == NO_KEY then state.missingKey = state.missingKey + 1 end
 end
 entry.score = keepsPosition and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
-keep(entry, message.id or '?')
+storeEntry(entry, message.id or '?')
 if type(message.headers['arpeggio_merged']) == 'string' then
 local set = {merged = digits(nextNumber())}
-call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
+call('ZADD', setOf(set), digits(entry.score % RANK), entry.id)
 addEnded(set, '')
-elseif name and not isSurvivor then
+elseif name and not isPrimary then
 local merged = state.merged
 admitCall(group or newGroup(key, fields, message.task), entry, names and unique or {}, message)
 if state.merged > merged then call('HDEL', separated, message.task or '') end
 else
-lineUp(key, entry.mark, entry.score, before and not hasYielded)
-if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
+enqueue(key, entry.id, entry.score, before and not hasYielded)
+if isPrimary then recordLocation(name, group, {mark = entry.id}) end
 end
 return before ~= nil
 end
-local function sortList(list, from, length)
-local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
-while left > 0 and bytes > 0 do
-local part, count, longest = call('LRANGE', list, -math.min(page, left), -1), 0, 1
+local function parkFromList(list, from, length)
+local remaining, bytes, page, isBack = math.min(length, BATCH_SIZE), BATCH_BYTES, 1, false
+while remaining > 0 and bytes > 0 do
+local part, count, maxLength = call('LRANGE', list, -math.min(page, remaining), -1), 0, 1
 while count < #part and bytes > 0 do
 local text = part[#part - count]
-isBack = lines.admit(text, from)
-count, bytes, longest = count + 1, bytes - #text, math.max(longest, #text)
+isBack = keyQueues.admit(text, from)
+count, bytes, maxLength = count + 1, bytes - #text, math.max(maxLength, #text)
 end
 call('LTRIM', list, 0, -count - 1)
-left, length, page = count > 0 and left - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
+remaining, length, page = count > 0 and remaining - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / maxLength)))
 end
 return length, length > 0 and isBack
 end
 local function remove(entry)
-leaveLine(entry.key, entry.mark)
-call('ZREM', aside, entry.mark)
+dequeue(entry.key, entry.id)
+call('ZREM', aside, entry.id)
 leaveGroup(entry)
-forget(entry)
-unseatIfEmpty(entry.key)
+deleteEntry(entry)
+leaveRoundRobinIfEmpty(entry.key)
 end
-function lines.remove(mark)
-local entry = entryOf(mark)
+function keyQueues.remove(entryId)
+local entry = entryOf(entryId)
 if entry then remove(entry) end
 return entry and entry.text
 end
 local function unparkBatch()
-local bytes = PORTION_BYTES
-for _ = 1, PORTION do
+local bytes = BATCH_BYTES
+for _ = 1, BATCH_SIZE do
 local entry, text, removeMerged = readMerged()
-local mark = call('EXISTS', ended) == 0 and call('ZRANGE', order, '-1', '-1')[1]
-entry = entry or mark and entryOf(mark)
+local entryId = call('EXISTS', ended) == 0 and call('ZRANGE', order, '-1', '-1')[1]
+entry = entry or entryId and entryOf(entryId)
 if not entry then break end
-text = text or sortingText and textToSortAnew(entry) or entry.text
+text = text or keyRulesText and textToRepark(entry) or entry.text
 call('RPUSH', prefix .. queue .. entry.ending, text)
 if removeMerged then removeMerged() else remove(entry) end
 bytes = bytes - #text
 if bytes <= 0 then break end
 end
-ring(prefix .. 'arp:bell:' .. queue)
+wakeWorker(prefix .. 'arp:bell:' .. queue)
 end
 local function removeAll()
 for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('UNLINK', base .. 'places$' .. worker) end
-call('UNLINK', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, outcomes, aside)
+call('UNLINK', base .. 'state', newcomers, rotation, full, later, started, running, taken, workers, calls, timers, outcomes, aside)
 call('UNLINK', separated)
-removeFamilies()
+removeExclusionGroups()
 call('SREM', prefix .. 'arp:lined', queue)
-lines.isRemoved = true
+keyQueues.isRemoved = true
 end
-function lines.follow()
-local wanted = sortingText and redis.sha1hex(sortingText)
+function keyQueues.applyRules()
+local wanted = keyRulesText and redis.sha1hex(keyRulesText)
 if state.sorting ~= wanted then
 allowBoundedWrites(texts)
 state.sorting = ''
@@ -1113,29 +1113,29 @@ state.sorting, state.keyed, state.missingKey = wanted, 0, 0
 end
 return true
 end
-function lines.tend(endings, worker)
-lines.worker, lines.unsorted, lines.isOpen = worker, 0, lines.follow()
+function keyQueues.maintain(endings, worker)
+keyQueues.worker, keyQueues.unsorted, keyQueues.isOpen = worker, 0, keyQueues.applyRules()
 local keys = {}
 for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
 local unseen = call('EXISTS', unpack(keys))
-if unseen > 0 or call('EXISTS', texts, workers, timers, families) > 0 then allowBoundedWrites(texts) end
-local isSorting = lines.isOpen
+if unseen > 0 or call('EXISTS', texts, workers, timers, exclusionGroups) > 0 then allowBoundedWrites(texts) end
+local isParking = keyQueues.isOpen
 for at, ending in ipairs(endings) do
 local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
 if length ~= 0 then unseen = unseen - 1 end
 if type(length) == 'number' and length > 0 then
 local mayBeBack = false
-if isSorting then length, mayBeBack = sortList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length) end
-if mayBeBack then lines.isOpen = false end
-lines.unsorted = lines.unsorted + length
+if isParking then length, mayBeBack = parkFromList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length) end
+if mayBeBack then keyQueues.isOpen = false end
+keyQueues.unsorted = keyQueues.unsorted + length
 end
 end
-lines.hasWorkLeft = not lines.isRemoved and (lines.unsorted > 0 or not lines.isOpen)
-if not lines.isOpen then return end
-freePlaces(noteLeftWorker)
-seatDue(PORTION)
-checkFamilies()
-endTimers(PORTION, function(id)
+keyQueues.hasWorkLeft = not keyQueues.isRemoved and (keyQueues.unsorted > 0 or not keyQueues.isOpen)
+if not keyQueues.isOpen then return end
+releasePermits(recordLeftWorker)
+rejoinDueKeys(BATCH_SIZE)
+checkExclusionGroups()
+endTimers(BATCH_SIZE, function(id)
 schedule = schedule or openSchedule()
 return schedule.named(cjson.encode(id))[1] ~= nil
 end)
@@ -1144,7 +1144,7 @@ local DUPLICATES_FIRST_MS = 1000
 local WAITING_MS, EMPTY_MS = 250, 1000
 local MAX_SKIPPED_KEYS = 100
 local SAMPLED_KEYS = 100
-local passed, skippedCount, refusesDuplicates = {}, 0, false
+local skipped, skippedCount, refusesDuplicates = {}, 0, false
 local skippedWithoutKey = 0
 local function takeDuplicate(mayRun)
 local entry, text, removeMerged
@@ -1158,109 +1158,109 @@ if now - state.mergedSince > 2 * DUPLICATES_FIRST_MS then state.mergedSince = no
 removeMerged()
 return text
 end
-function lines.expedite(mark, id)
-local entry = entryOf(mark)
-lines.remove(mark)
+function keyQueues.expedite(entryId, id)
+local entry = entryOf(entryId)
+keyQueues.remove(entryId)
 entry.call, entry.score = nil, nextNumber()
-keep(entry, id)
-if not lines.expedited then
-lines.expedited = {merged = digits(nextNumber())}
-addEnded(lines.expedited, '')
+storeEntry(entry, id)
+if not keyQueues.expedited then
+keyQueues.expedited = {merged = digits(nextNumber())}
+addEnded(keyQueues.expedited, '')
 end
-call('ZADD', setOf(lines.expedited), digits(entry.score), entry.mark)
+call('ZADD', setOf(keyQueues.expedited), digits(entry.score), entry.id)
 end
-local function takeFromNextKey(book, tag, mayRun)
+local function takeFromNextKey(inFlight, tag, mayRun)
 while skippedCount < MAX_SKIPPED_KEYS do
-local set, key, seatScore = nextSeat()
+local set, key, roundScore = nextInRoundRobin()
 if not set then return end
 call('ZREM', set, key)
 local at = key == NO_KEY and skippedWithoutKey or 0
-local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
+local firstTwo = call('ZRANGE', keyQueueOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
 local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
 if entry and mayRun(entry.text) then
-if lines.isDiscarded and lines.isDiscarded(entry.text) then
-call('ZADD', set, digits(seatScore), key)
-return lines.remove(entry.mark)
+if keyQueues.isDiscarded and keyQueues.isDiscarded(entry.text) then
+call('ZADD', set, digits(roundScore), key)
+return keyQueues.remove(entry.id)
 end
-local isDue, roundEnd = isInRound(seatScore)
+local isDue, roundEnd = isInRound(roundScore)
 if not isDue then state[roundEnd] = state.number end
 entry.score = tonumber(firstTwo[2])
-leaveLine(key, entry.mark)
-forget(entry, callLater)
-noteStart(entry, lines.worker, tag)
-if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
-local isSurvivor = entry.call and noteTaken(entry, book, tag)
-return isSurvivor and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
+dequeue(key, entry.id)
+deleteEntry(entry, callLater)
+recordStart(entry, keyQueues.worker, tag)
+if firstTwo[3] then joinRoundRobin(rotation, key, tonumber(firstTwo[4])) end
+local isPrimary = entry.call and recordClaim(entry, inFlight, tag)
+return isPrimary and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
 end
-if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
+if entry and at == 0 then skipped[#skipped + 1] = {set, key, roundScore} end
 if entry and key == NO_KEY and firstTwo[3] then
 skippedWithoutKey = at + 1
-seat(turns, key, tonumber(firstTwo[4]))
+joinRoundRobin(rotation, key, tonumber(firstTwo[4]))
 end
 skippedCount = skippedCount + 1
 end
 end
-function lines.take(book, tag, mayStart, mayRun)
-if not lines.isOpen or lines.isPaused then return end
+function keyQueues.take(inFlight, tag, mayStart, mayRun)
+if not keyQueues.isOpen or keyQueues.isPaused then return end
 local mergedMs = now - state.mergedSince
 local keysGoFirst = mergedMs > DUPLICATES_FIRST_MS and mergedMs <= 2 * DUPLICATES_FIRST_MS
 local text, key
-if mayStart and keysGoFirst then text, key = takeFromNextKey(book, tag, mayRun) end
+if mayStart and keysGoFirst then text, key = takeFromNextKey(inFlight, tag, mayRun) end
 text = text or takeDuplicate(mayRun)
 if text or not mayStart then return text, key end
-return takeFromNextKey(book, tag, mayRun)
+return takeFromNextKey(inFlight, tag, mayRun)
 end
-lines.hasRate = every > 0
-function lines.finish()
+keyQueues.hasRate = intervalUs > 0
+function keyQueues.finish()
 sendWrites()
-for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
-passed = {}
+for _, each in ipairs(skipped) do call('ZADD', each[1], digits(each[3]), each[2]) end
+skipped = {}
 end
-function lines.nextRank()
-if not lines.isOpen then return end
+function keyQueues.nextRank()
+if not keyQueues.isOpen then return end
 if not refusesDuplicates and call('EXISTS', ended) == 1 then return 0 end
-local _, _, score = nextSeat()
+local _, _, score = nextInRoundRobin()
 return score and rankOf(score)
 end
-function lines.nextText()
-local _, key = nextSeat()
-local mark = key and firstIn(lineOf(key))
-local entry = mark and entryOf(mark)
+function keyQueues.nextText()
+local _, key = nextInRoundRobin()
+local entryId = key and firstIn(keyQueueOf(key))
+local entry = entryId and entryOf(entryId)
 return entry and entry.text
 end
-function lines.hasMerged() return lines.isOpen and not lines.isPaused and nextMerged() ~= nil end
-function lines.hasTurns() return lines.isOpen and call('EXISTS', newcomers, turns) > 0 end
-function lines.nextInMs()
+function keyQueues.hasMerged() return keyQueues.isOpen and not keyQueues.isPaused and nextMerged() ~= nil end
+function keyQueues.hasReadyKeys() return keyQueues.isOpen and call('EXISTS', newcomers, rotation) > 0 end
+function keyQueues.nextInMs()
 local _, rateAt = firstIn(later)
 local _, timerAt = firstIn(timers)
 return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
 end
-function lines.againMs()
-if lines.hasWorkLeft then return 0 end
-return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, lines.nextInMs()))
+function keyQueues.againMs()
+if keyQueues.hasWorkLeft then return 0 end
+return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, keyQueues.nextInMs()))
 end
 local function startsOfKey(key, withinMs)
-local byRate = every > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - nextStartOf(key)) / every) + 1 or math.huge
-return math.max(0, math.min(call('ZCARD', lineOf(key)), freePlacesOf(key), byRate))
+local byRate = intervalUs > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - nextStartOf(key)) / intervalUs) + 1 or math.huge
+return math.max(0, math.min(call('ZCARD', keyQueueOf(key)), freePermitsOf(key), byRate))
 end
-function lines.startsWithin(withinMs)
+function keyQueues.startsWithin(withinMs)
 local starts = nextMerged() and 1 or 0
-if most == 0 and every == 0 then return starts + state.lined end
+if maxInFlight == 0 and intervalUs == 0 then return starts + state.lined end
 local ofKeys = startsOfKey(NO_KEY, withinMs)
-for set, upTo in pairs({[newcomers] = '+inf', [turns] = '+inf', [later] = digits(now + withinMs)}) do
+for set, upTo in pairs({[newcomers] = '+inf', [rotation] = '+inf', [later] = digits(now + withinMs)}) do
 local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, SAMPLED_KEYS), 0
 for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
 if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end
 end
 return starts + math.min(ofKeys, state.lined)
 end
-function lines.count() return call('HLEN', texts) end
-function lines.hasRoom() return state.bytes < tonumber(mostBytes or 0) end
-function lines.room() return math.max(0, tonumber(mostBytes or 0) - state.bytes) end
-lines.parkerKey = base .. 'parker'
-function lines.needsParker() return lines.hasRoom() and not lines.hasWorkLeft and call('EXISTS', lines.parkerKey) == 0 end
-lines.state, lines.entryOf = state, entryOf
-function lines.close()
+function keyQueues.count() return call('HLEN', texts) end
+function keyQueues.hasCapacity() return state.bytes < tonumber(maxBytes or 0) end
+function keyQueues.freeBytes() return math.max(0, tonumber(maxBytes or 0) - state.bytes) end
+keyQueues.parkerKey = base .. 'parker'
+function keyQueues.needsParker() return keyQueues.hasCapacity() and not keyQueues.hasWorkLeft and call('EXISTS', keyQueues.parkerKey) == 0 end
+keyQueues.state, keyQueues.entryOf = state, entryOf
+function keyQueues.close()
 local changes = {}
 for at, name in ipairs(fields) do
 if state[name] ~= stored[at] then
@@ -1269,9 +1269,9 @@ changes[#changes + 1] = at <= 2 and state[name] or digits(state[name])
 stored[at] = state[name]
 end
 end
-if #changes > 0 and not lines.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
+if #changes > 0 and not keyQueues.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
 end
-return lines
+return keyQueues
 end
 """
 
@@ -1559,62 +1559,62 @@ TAKE_FROM_RABBIT_LUA = r"""
 local PAUSED_MS, FULL_MS = 1000, 250
 local PERMIT_CHECK_BATCH_SIZE = 200
 local RULES_TTL_SECONDS = 7 * 86400
-local function countPermits(places, most, time)
-local count = redis.call('ZCARD', places)
-if count < most then return count end
+local function countPermits(permits, maxInFlight, time)
+local count = redis.call('ZCARD', permits)
+if count < maxInFlight then return count end
 local checked = {}
-for _, place in ipairs(redis.call('ZRANGE', places, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
-local book, tag = string.match(place, '^([^\n]*)\n(.*)')
-if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
-redis.call('ZREM', places, place)
+for _, permit in ipairs(redis.call('ZRANGE', permits, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
+local inFlight, tag = string.match(permit, '^([^\n]*)\n(.*)')
+if redis.call('HEXISTS', inFlight, tag) == 0 and redis.call('HEXISTS', inFlight, tag .. '!') == 0 then
+redis.call('ZREM', permits, permit)
 count = count - 1
 else
 checked[#checked + 1] = time[1] .. '.' .. string.format('%06d', time[2])
-checked[#checked + 1] = place
+checked[#checked + 1] = permit
 end
 end
-if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', places, unpack(checked)) end
+if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', permits, unpack(checked)) end
 return count
 end
-local function nextStart(key, queue, every, time)
-local burst = math.max(1, math.floor(100 * 1000 / every))
+local function nextStart(key, queue, intervalUs, time)
+local burst = math.max(1, math.floor(100 * 1000 / intervalUs))
 local now = time[1] * 1000000 + time[2]
-return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * every), now
+return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * intervalUs), now
 end
 local function startsOf(key, queue, time)
 local rule = redis.call('HGET', key, queue)
 if not rule then return math.huge, 0 end
-local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
-most, every = tonumber(most or 0), tonumber(every or 0)
+local paused, maxInFlight, intervalUs = string.match(rule, '^(%d+) (%d+) (%d+)')
+maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
 if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
 local starts, waitMs = math.huge, 0
-if most > 0 then
-starts = math.max(0, most - countPermits(key .. ':places:' .. queue, most, time))
+if maxInFlight > 0 then
+starts = math.max(0, maxInFlight - countPermits(key .. ':places:' .. queue, maxInFlight, time))
 if starts == 0 then return 0, FULL_MS end
 end
-if every > 0 then
-local first, now = nextStart(key, queue, every, time)
-starts = math.min(starts, math.max(0, math.floor((now - first) / every) + 1))
+if intervalUs > 0 then
+local first, now = nextStart(key, queue, intervalUs, time)
+starts = math.min(starts, math.max(0, math.floor((now - first) / intervalUs) + 1))
 if starts == 0 then waitMs = math.min(math.ceil((first - now) / 1000), PAUSED_MS) end
-if starts == 0 and every < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
+if starts == 0 and intervalUs < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
 end
 return starts, waitMs
 end
 local function countTaken(key, queue, count)
 redis.call('HINCRBY', key .. ':taken', queue, count)
 end
-local function noteStarts(key, queue, time, book, tags)
+local function recordStarts(key, queue, time, inFlight, tags)
 local rule = redis.call('HGET', key, queue)
 if not rule or #tags == 0 then return end
-local _, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
-most, every = tonumber(most or 0), tonumber(every or 0)
-if most > 0 then
-local places = key .. ':places:' .. queue
-for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
-redis.call('EXPIRE', places, RULES_TTL_SECONDS)
+local _, maxInFlight, intervalUs = string.match(rule, '^(%d+) (%d+) (%d+)')
+maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
+if maxInFlight > 0 then
+local permits = key .. ':places:' .. queue
+for _, tag in ipairs(tags) do redis.call('ZADD', permits, time[1], inFlight .. '\n' .. tag) end
+redis.call('EXPIRE', permits, RULES_TTL_SECONDS)
 end
-if every > 0 then
-local first = nextStart(key, queue, every, time) + #tags * every
+if intervalUs > 0 then
+local first = nextStart(key, queue, intervalUs, time) + #tags * intervalUs
 redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_TTL_SECONDS)
 end
 end
@@ -1697,17 +1697,17 @@ local function isRedisFull(key)
 local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
 return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
 end
-local function useReserve(key, share)
+local function useReserve(key, fraction)
 if not isRedisFull(key) then return true end
 local info = redis.pcall('INFO', 'memory')
 local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
 local limit = bytes('maxmemory')
 local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
-if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (fraction or 1) then return false end
 allowBoundedWrites(key)
 return true
 end
-local book, index = KEYS[1] or '', KEYS[2]
+local inFlight, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 local RELEASED = '!'
@@ -1721,7 +1721,7 @@ local function now() return request.now or serverTime()[1] end
 local function callOrAllow(allow, ...)
 local reply = redis.pcall(...)
 if type(reply) ~= 'table' or not reply.err then return reply end
-allow(book)
+allow(inFlight)
 return redis.call(...)
 end
 local function keyOf(message)
@@ -1730,15 +1730,15 @@ return message.key
 end
 local function stateIn(text)
 if not text then return {} end
-local kind, ways, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = holderRecord, tag = tag}
+local kind, flags, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(flags), flags = flags, inFlight = holderRecord, tag = tag}
 end
-local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
-local function isOwn(state, message) return state.tag == message.tag and state.book == book end
-local function keeperOf(state)
+local function hasFlag(state, flag) return state.isHeld and string.find(state.flags, flag, 1, true) end
+local function isOwn(state, message) return state.tag == message.tag and state.inFlight == inFlight end
+local function requeueSourceOf(state)
 if not state.isHeld then return nil end
-if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
-return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+if redis.call('HEXISTS', state.inFlight, state.tag) == 1 then return hasFlag(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+return redis.call('HEXISTS', state.inFlight, state.tag .. RELEASED) == 1 and 'Book' or nil
 end
 local older = {}
 if worker.olderFormat == 'Attempts' then
@@ -1750,23 +1750,23 @@ message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id ..
 end
 return message.attempt, message.ofNewer
 end
-older.notes = retried
+older.endedKey = retried
 function older.verdictOf(message)
 local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
-return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+return tag and tag ~= ofNewer and redis.call('HEXISTS', inFlight, tag) == 1 and 'Copy'
 end
 function older.isOver(message)
 local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
 return at and at ~= ofNewer
 end
-function older.callAnew(message, isPlain)
+function older.recordNewCall(message, isPlain)
 if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
 end
-function older.noteHeld(message)
+function older.recordHeld(message)
 local attempt, ofNewer = namesOf(message)
 redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
 end
-function older.noteFinished(message, hasRun)
+function older.recordFinished(message, hasRun)
 local attempt, ofNewer = namesOf(message)
 if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
 if message.overSeconds < RETRIED_SECONDS then return end
@@ -1781,7 +1781,7 @@ function older.verdictOf(message)
 if not message.isAgain then return nil end
 for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
 local other = prefix .. 'unacked:' .. name
-local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+local count = other == inFlight and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
 if count > 0 then return 'Held' end
 end
 end
@@ -1791,11 +1791,11 @@ local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag
 local function has(at) return (tonumber(times[at]) or 0) > request.now end
 return has(1) or (has(2) and not has(3))
 end
-function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
-function older.noteHeld(message)
-if message.isAgain then older.callAnew(message) end
+function older.recordNewCall(message) redis.call('ZREM', done, message.tag, message.call) end
+function older.recordHeld(message)
+if message.isAgain then older.recordNewCall(message) end
 end
-function older.noteFinished(message)
+function older.recordFinished(message)
 if message.overSeconds == 0 then return end
 local untilTime = string.format('%d', request.now + message.overSeconds + 1)
 if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
@@ -1803,12 +1803,12 @@ redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', 
 end
 end
 local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
-.. '\n' .. book .. '\n'
-local function noteHeld(message)
+.. '\n' .. inFlight .. '\n'
+local function recordHeld(message)
 local isReturned = message.isLined and not worker.bookReturns
 local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
 redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)
-older.noteHeld(message)
+older.recordHeld(message)
 end
 local COPIES_SECONDS = 600
 local SENDING_SECONDS = 86400
@@ -1820,19 +1820,19 @@ local key = prefix .. 'arp:first-copy:' .. message.queue .. ':' .. string.match(
 return not redis.call('SET', key, message.sending, 'NX', 'EX', SENDING_SECONDS) and redis.call('GET', key) ~= message.sending
 end
 local function hasFinalResult(message, state)
-if not (worker.resultIsLast or says(state, 'resultIsLast')) then return false end
+if not (worker.resultIsLast or hasFlag(state, 'resultIsLast')) then return false end
 local status = string.match(redis.call('GETRANGE', worker.results .. message.id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
 return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
 end
 local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(message)) or 0) end
-local function refusalOfCopy(message, state, keeper)
-if keeper == 'RabbitMQ' then
-if not says(state, 'isAwaited') then
-redis.call('SET', keyOf(message), 'Held' .. state.ways .. ' isAwaited\n' .. state.book .. '\n' .. state.tag, 'KEEPTTL')
+local function refusalOfCopy(message, state, requeueSource)
+if requeueSource == 'RabbitMQ' then
+if not hasFlag(state, 'isAwaited') then
+redis.call('SET', keyOf(message), 'Held' .. state.flags .. ' isAwaited\n' .. state.inFlight .. '\n' .. state.tag, 'KEEPTTL')
 end
 return {verdict = 'Held'}
 end
-if keeper then return {verdict = 'Copy'} end
+if requeueSource then return {verdict = 'Copy'} end
 local ofOlder = older.verdictOf(message)
 if ofOlder then return {verdict = ofOlder} end
 if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
@@ -1844,13 +1844,13 @@ if copies > (message.knownCopies or 0) then return {verdict = 'Unsure', copies =
 local headers = not message.knowsLoss and redis.call('LINDEX', lossKeyOf(message), -1)
 if headers then return {verdict = 'Lost', headers = headers} end
 end
-local function noteCopyBegun(message)
+local function recordCopyStarted(message)
 redis.call('DEL', lossKeyOf(message))
 redis.call('INCR', copiesKeyOf(message))
 redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
 redis.call('SET', prefix .. 'arp:last-copy', table.concat(serverTime(), '.'), 'EX', COPIES_SECONDS)
 end
-local rules, marks, rest = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:rest:' .. worker.pod
+local rules, marks, cordon = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:rest:' .. worker.pod
 local revoked = prefix .. 'arp:eta:revoked'
 local function revokesOf(hasMarks)
 return {prefix = prefix, nowMs = serverTime()[1] * 1000 + serverTime()[2] / 1000, hasRevokes = true, hasMarks = hasMarks}
@@ -1860,82 +1860,82 @@ local function isPlain(message, entry)
 if message.isAgain or message.sending then return false end
 local key = keyOf(message)
 local result = worker.resultIsLast and worker.results .. message.id or key
-local found = redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, rest, older.notes or key, revoked)
+local found = redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, cordon, older.endedKey or key, revoked)
 if found ~= 1 then return found == 0 end
 if hasRevokes == nil then hasRevokes = redis.call('EXISTS', revoked) == 1 end
 return hasRevokes and not isRevokedMessage(revokesOf(false), entry, message.queue, message.id)
 end
-local function refusalOfFirst(message, state, keeper)
+local function refusalOfFirst(message, state, requeueSource)
 local ofOlder = older.verdictOf(message)
-if ofOlder or (keeper and not worker.runsEqualCalls) then return {verdict = ofOlder or 'Copy'} end
+if ofOlder or (requeueSource and not worker.runsEqualCalls) then return {verdict = ofOlder or 'Copy'} end
 local copies = copiesOf(message)
 local mayBeOvertaken = copies > (message.knownCopies or 0)
 or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
 if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
 redis.call('SET', keyOf(message) .. ':none', '', 'XX')
 if state.over then redis.call('DEL', keyOf(message)) end
-older.callAnew(message)
+older.recordNewCall(message)
 end
 local function refusalOfQueue(queue)
-if redis.call('EXISTS', rest) == 1 then return {verdict = 'Shut', againMs = PAUSED_MS} end
+if redis.call('EXISTS', cordon) == 1 then return {verdict = 'Shut', againMs = PAUSED_MS} end
 local starts, againMs = startsOf(rules, queue, serverTime())
 if starts <= 0 then return {verdict = 'Shut', againMs = againMs} end
 end
 local function isParked(queue) return string.find(redis.call('HGET', rules, queue) or '', '{', 1, true) ~= nil end
 local function admit(key) useReserve(key, 0.5) end
 local taken, mayRun = {}, {verdict = 'Run'}
-local function enter(message, entry)
-callOrAllow(admit, 'HSET', book, message.tag, entry)
+local function addInFlight(message, entry)
+callOrAllow(admit, 'HSET', inFlight, message.tag, entry)
 redis.call('ZADD', index, now(), message.tag)
 taken[message.queue] = (taken[message.queue] or 0) + 1
 end
 local function claimFastPath(message, entry)
 local ofOlder = older.verdictOf(message)
 if ofOlder then return {verdict = ofOlder} end
-enter(message, entry)
-older.callAnew(message, true)
-noteHeld(message)
+addInFlight(message, entry)
+older.recordNewCall(message, true)
+recordHeld(message)
 return mayRun
 end
 local function claimWithChecks(message, entry)
 local state = stateIn(redis.call('GET', keyOf(message)))
-local isRecorded = redis.call('HEXISTS', book, message.tag) == 1
-if isRecorded then allowBoundedWrites(book) else admit(book) end
+local isRecorded = redis.call('HEXISTS', inFlight, message.tag) == 1
+if isRecorded then allowBoundedWrites(inFlight) else admit(inFlight) end
 local isRepeated = isRecorded and state.isHeld and isOwn(state, message)
 if not isRecorded and isParked(message.queue) then return {verdict = 'Park'} end
 if not isRepeated then
 if isSecondSending(message) then return {verdict = 'Ended'} end
-local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, keeperOf(state))
+local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, requeueSourceOf(state))
 or (not isRecorded and refusalOfQueue(message.queue))
 if refusal then return refusal end
-if not isRecorded then enter(message, entry) end
-noteHeld(message)
-if message.isAgain then noteCopyBegun(message) end
+if not isRecorded then addInFlight(message, entry) end
+recordHeld(message)
+if message.isAgain then recordCopyStarted(message) end
 end
 if isRevokedMessage(revokesOf(true), entry, message.queue, message.id) then
 recordDiscard(revokesOf(true), entry, message.queue)
 return {verdict = 'Withdrawn'}
 end
-if not (isRecorded or hasExpired(entry, request.nowMs)) then noteStarts(rules, message.queue, serverTime(), book, {message.tag}) end
+if not (isRecorded or hasExpired(entry, request.nowMs)) then recordStarts(rules, message.queue, serverTime(), inFlight, {message.tag}) end
 return mayRun
 end
 local function recordFromKeyQueue(message)
-allowBoundedWrites(book)
-if redis.call('HEXISTS', book, message.tag) == 1 then noteHeld(message) end
+allowBoundedWrites(inFlight)
+if redis.call('HEXISTS', inFlight, message.tag) == 1 then recordHeld(message) end
 return mayRun
 end
-local answers = {}
+local replies = {}
 for at, message in ipairs(request.messages) do
 if not message.tag then
-answers[at] = isParked(message.queue) and {verdict = 'Park'} or refusalOfQueue(message.queue) or mayRun
+replies[at] = isParked(message.queue) and {verdict = 'Park'} or refusalOfQueue(message.queue) or mayRun
 elseif message.isLined then
-answers[at] = recordFromKeyQueue(message)
+replies[at] = recordFromKeyQueue(message)
 else
-answers[at] = (isPlain(message, ARGV[at + 2]) and claimFastPath or claimWithChecks)(message, ARGV[at + 2])
+replies[at] = (isPlain(message, ARGV[at + 2]) and claimFastPath or claimWithChecks)(message, ARGV[at + 2])
 end
 end
 for queue, count in pairs(taken) do countTaken(rules, queue, count) end
-return cjson.encode(answers)
+return cjson.encode(replies)
 """
 FINISH_ON_RABBIT_LUA = r"""
 local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
@@ -1943,17 +1943,17 @@ local function isRedisFull(key)
 local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
 return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
 end
-local function useReserve(key, share)
+local function useReserve(key, fraction)
 if not isRedisFull(key) then return true end
 local info = redis.pcall('INFO', 'memory')
 local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
 local limit = bytes('maxmemory')
 local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
-if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (fraction or 1) then return false end
 allowBoundedWrites(key)
 return true
 end
-local book, index = KEYS[1] or '', KEYS[2]
+local inFlight, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 local RELEASED = '!'
@@ -1967,7 +1967,7 @@ local function now() return request.now or serverTime()[1] end
 local function callOrAllow(allow, ...)
 local reply = redis.pcall(...)
 if type(reply) ~= 'table' or not reply.err then return reply end
-allow(book)
+allow(inFlight)
 return redis.call(...)
 end
 local function keyOf(message)
@@ -1976,15 +1976,15 @@ return message.key
 end
 local function stateIn(text)
 if not text then return {} end
-local kind, ways, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = holderRecord, tag = tag}
+local kind, flags, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(flags), flags = flags, inFlight = holderRecord, tag = tag}
 end
-local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
-local function isOwn(state, message) return state.tag == message.tag and state.book == book end
-local function keeperOf(state)
+local function hasFlag(state, flag) return state.isHeld and string.find(state.flags, flag, 1, true) end
+local function isOwn(state, message) return state.tag == message.tag and state.inFlight == inFlight end
+local function requeueSourceOf(state)
 if not state.isHeld then return nil end
-if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
-return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+if redis.call('HEXISTS', state.inFlight, state.tag) == 1 then return hasFlag(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+return redis.call('HEXISTS', state.inFlight, state.tag .. RELEASED) == 1 and 'Book' or nil
 end
 local older = {}
 if worker.olderFormat == 'Attempts' then
@@ -1996,23 +1996,23 @@ message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id ..
 end
 return message.attempt, message.ofNewer
 end
-older.notes = retried
+older.endedKey = retried
 function older.verdictOf(message)
 local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
-return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+return tag and tag ~= ofNewer and redis.call('HEXISTS', inFlight, tag) == 1 and 'Copy'
 end
 function older.isOver(message)
 local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
 return at and at ~= ofNewer
 end
-function older.callAnew(message, isPlain)
+function older.recordNewCall(message, isPlain)
 if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
 end
-function older.noteHeld(message)
+function older.recordHeld(message)
 local attempt, ofNewer = namesOf(message)
 redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
 end
-function older.noteFinished(message, hasRun)
+function older.recordFinished(message, hasRun)
 local attempt, ofNewer = namesOf(message)
 if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
 if message.overSeconds < RETRIED_SECONDS then return end
@@ -2027,7 +2027,7 @@ function older.verdictOf(message)
 if not message.isAgain then return nil end
 for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
 local other = prefix .. 'unacked:' .. name
-local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+local count = other == inFlight and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
 if count > 0 then return 'Held' end
 end
 end
@@ -2037,11 +2037,11 @@ local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag
 local function has(at) return (tonumber(times[at]) or 0) > request.now end
 return has(1) or (has(2) and not has(3))
 end
-function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
-function older.noteHeld(message)
-if message.isAgain then older.callAnew(message) end
+function older.recordNewCall(message) redis.call('ZREM', done, message.tag, message.call) end
+function older.recordHeld(message)
+if message.isAgain then older.recordNewCall(message) end
 end
-function older.noteFinished(message)
+function older.recordFinished(message)
 if message.overSeconds == 0 then return end
 local untilTime = string.format('%d', request.now + message.overSeconds + 1)
 if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
@@ -2049,38 +2049,38 @@ redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', 
 end
 end
 local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
-.. '\n' .. book .. '\n'
-local function noteHeld(message)
+.. '\n' .. inFlight .. '\n'
+local function recordHeld(message)
 local isReturned = message.isLined and not worker.bookReturns
 local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
 redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)
-older.noteHeld(message)
+older.recordHeld(message)
 end
 local FREE_SECONDS = 600
 local AWAITED_SECONDS = 3600
 local function write(message, seconds, ...)
 local digits = string.format('%d', seconds > 0 and seconds or FREE_SECONDS)
-local text = (seconds > 0 and 'Over ' .. digits or 'Free') .. '\n' .. book .. '\n' .. message.tag
+local text = (seconds > 0 and 'Over ' .. digits or 'Free') .. '\n' .. inFlight .. '\n' .. message.tag
 return callOrAllow(allowBoundedWrites, 'SET', keyOf(message), text, 'EX', digits, ...)
 end
-local function noteFinished(message)
+local function recordFinished(message)
 local seconds = message.overSeconds
 local text = write(message, seconds, 'GET')
-if text == heldHere .. message.tag then return older.noteFinished(message, seconds > 0) end
+if text == heldHere .. message.tag then return older.recordFinished(message, seconds > 0) end
 local before = stateIn(text)
-local longer = before.over or (seconds > 0 and says(before, 'isAwaited') and AWAITED_SECONDS)
+local longer = before.over or (seconds > 0 and hasFlag(before, 'isAwaited') and AWAITED_SECONDS)
 if before.isHeld and not isOwn(before, message) then
 redis.call('SET', keyOf(message), text, 'EX', HELD_SECONDS)
 elseif longer and longer > seconds then
 write(message, longer)
 end
-older.noteFinished(message, false)
+older.recordFinished(message, false)
 end
 for at, message in ipairs(request.messages) do
 if (ARGV[at + 2] or '') ~= '' then callOrAllow(allowBoundedWrites, 'RPUSH', prefix .. 'arp:back', ARGV[at + 2]) end
-if message.call then noteFinished(message) end
+if message.call then recordFinished(message) end
 if message.leavesBook then
-redis.call('HDEL', book, message.tag, message.tag .. RELEASED)
+redis.call('HDEL', inFlight, message.tag, message.tag .. RELEASED)
 redis.call('ZREM', index, message.tag, message.tag .. RELEASED)
 end
 end
@@ -2090,62 +2090,62 @@ KEEP_ON_RABBIT_LUA = r"""
 local PAUSED_MS, FULL_MS = 1000, 250
 local PERMIT_CHECK_BATCH_SIZE = 200
 local RULES_TTL_SECONDS = 7 * 86400
-local function countPermits(places, most, time)
-local count = redis.call('ZCARD', places)
-if count < most then return count end
+local function countPermits(permits, maxInFlight, time)
+local count = redis.call('ZCARD', permits)
+if count < maxInFlight then return count end
 local checked = {}
-for _, place in ipairs(redis.call('ZRANGE', places, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
-local book, tag = string.match(place, '^([^\n]*)\n(.*)')
-if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
-redis.call('ZREM', places, place)
+for _, permit in ipairs(redis.call('ZRANGE', permits, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
+local inFlight, tag = string.match(permit, '^([^\n]*)\n(.*)')
+if redis.call('HEXISTS', inFlight, tag) == 0 and redis.call('HEXISTS', inFlight, tag .. '!') == 0 then
+redis.call('ZREM', permits, permit)
 count = count - 1
 else
 checked[#checked + 1] = time[1] .. '.' .. string.format('%06d', time[2])
-checked[#checked + 1] = place
+checked[#checked + 1] = permit
 end
 end
-if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', places, unpack(checked)) end
+if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', permits, unpack(checked)) end
 return count
 end
-local function nextStart(key, queue, every, time)
-local burst = math.max(1, math.floor(100 * 1000 / every))
+local function nextStart(key, queue, intervalUs, time)
+local burst = math.max(1, math.floor(100 * 1000 / intervalUs))
 local now = time[1] * 1000000 + time[2]
-return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * every), now
+return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * intervalUs), now
 end
 local function startsOf(key, queue, time)
 local rule = redis.call('HGET', key, queue)
 if not rule then return math.huge, 0 end
-local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
-most, every = tonumber(most or 0), tonumber(every or 0)
+local paused, maxInFlight, intervalUs = string.match(rule, '^(%d+) (%d+) (%d+)')
+maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
 if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
 local starts, waitMs = math.huge, 0
-if most > 0 then
-starts = math.max(0, most - countPermits(key .. ':places:' .. queue, most, time))
+if maxInFlight > 0 then
+starts = math.max(0, maxInFlight - countPermits(key .. ':places:' .. queue, maxInFlight, time))
 if starts == 0 then return 0, FULL_MS end
 end
-if every > 0 then
-local first, now = nextStart(key, queue, every, time)
-starts = math.min(starts, math.max(0, math.floor((now - first) / every) + 1))
+if intervalUs > 0 then
+local first, now = nextStart(key, queue, intervalUs, time)
+starts = math.min(starts, math.max(0, math.floor((now - first) / intervalUs) + 1))
 if starts == 0 then waitMs = math.min(math.ceil((first - now) / 1000), PAUSED_MS) end
-if starts == 0 and every < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
+if starts == 0 and intervalUs < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
 end
 return starts, waitMs
 end
 local function countTaken(key, queue, count)
 redis.call('HINCRBY', key .. ':taken', queue, count)
 end
-local function noteStarts(key, queue, time, book, tags)
+local function recordStarts(key, queue, time, inFlight, tags)
 local rule = redis.call('HGET', key, queue)
 if not rule or #tags == 0 then return end
-local _, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
-most, every = tonumber(most or 0), tonumber(every or 0)
-if most > 0 then
-local places = key .. ':places:' .. queue
-for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
-redis.call('EXPIRE', places, RULES_TTL_SECONDS)
+local _, maxInFlight, intervalUs = string.match(rule, '^(%d+) (%d+) (%d+)')
+maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
+if maxInFlight > 0 then
+local permits = key .. ':places:' .. queue
+for _, tag in ipairs(tags) do redis.call('ZADD', permits, time[1], inFlight .. '\n' .. tag) end
+redis.call('EXPIRE', permits, RULES_TTL_SECONDS)
 end
-if every > 0 then
-local first = nextStart(key, queue, every, time) + #tags * every
+if intervalUs > 0 then
+local first = nextStart(key, queue, intervalUs, time) + #tags * intervalUs
 redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_TTL_SECONDS)
 end
 end
@@ -2154,17 +2154,17 @@ local function isRedisFull(key)
 local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
 return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
 end
-local function useReserve(key, share)
+local function useReserve(key, fraction)
 if not isRedisFull(key) then return true end
 local info = redis.pcall('INFO', 'memory')
 local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
 local limit = bytes('maxmemory')
 local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
-if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (fraction or 1) then return false end
 allowBoundedWrites(key)
 return true
 end
-local book, index = KEYS[1] or '', KEYS[2]
+local inFlight, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 local RELEASED = '!'
@@ -2178,7 +2178,7 @@ local function now() return request.now or serverTime()[1] end
 local function callOrAllow(allow, ...)
 local reply = redis.pcall(...)
 if type(reply) ~= 'table' or not reply.err then return reply end
-allow(book)
+allow(inFlight)
 return redis.call(...)
 end
 local function keyOf(message)
@@ -2187,15 +2187,15 @@ return message.key
 end
 local function stateIn(text)
 if not text then return {} end
-local kind, ways, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = holderRecord, tag = tag}
+local kind, flags, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(flags), flags = flags, inFlight = holderRecord, tag = tag}
 end
-local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
-local function isOwn(state, message) return state.tag == message.tag and state.book == book end
-local function keeperOf(state)
+local function hasFlag(state, flag) return state.isHeld and string.find(state.flags, flag, 1, true) end
+local function isOwn(state, message) return state.tag == message.tag and state.inFlight == inFlight end
+local function requeueSourceOf(state)
 if not state.isHeld then return nil end
-if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
-return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+if redis.call('HEXISTS', state.inFlight, state.tag) == 1 then return hasFlag(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+return redis.call('HEXISTS', state.inFlight, state.tag .. RELEASED) == 1 and 'Book' or nil
 end
 local older = {}
 if worker.olderFormat == 'Attempts' then
@@ -2207,23 +2207,23 @@ message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id ..
 end
 return message.attempt, message.ofNewer
 end
-older.notes = retried
+older.endedKey = retried
 function older.verdictOf(message)
 local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
-return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+return tag and tag ~= ofNewer and redis.call('HEXISTS', inFlight, tag) == 1 and 'Copy'
 end
 function older.isOver(message)
 local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
 return at and at ~= ofNewer
 end
-function older.callAnew(message, isPlain)
+function older.recordNewCall(message, isPlain)
 if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
 end
-function older.noteHeld(message)
+function older.recordHeld(message)
 local attempt, ofNewer = namesOf(message)
 redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
 end
-function older.noteFinished(message, hasRun)
+function older.recordFinished(message, hasRun)
 local attempt, ofNewer = namesOf(message)
 if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
 if message.overSeconds < RETRIED_SECONDS then return end
@@ -2238,7 +2238,7 @@ function older.verdictOf(message)
 if not message.isAgain then return nil end
 for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
 local other = prefix .. 'unacked:' .. name
-local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+local count = other == inFlight and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
 if count > 0 then return 'Held' end
 end
 end
@@ -2248,11 +2248,11 @@ local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag
 local function has(at) return (tonumber(times[at]) or 0) > request.now end
 return has(1) or (has(2) and not has(3))
 end
-function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
-function older.noteHeld(message)
-if message.isAgain then older.callAnew(message) end
+function older.recordNewCall(message) redis.call('ZREM', done, message.tag, message.call) end
+function older.recordHeld(message)
+if message.isAgain then older.recordNewCall(message) end
 end
-function older.noteFinished(message)
+function older.recordFinished(message)
 if message.overSeconds == 0 then return end
 local untilTime = string.format('%d', request.now + message.overSeconds + 1)
 if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
@@ -2260,51 +2260,51 @@ redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', 
 end
 end
 local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
-.. '\n' .. book .. '\n'
-local function noteHeld(message)
+.. '\n' .. inFlight .. '\n'
+local function recordHeld(message)
 local isReturned = message.isLined and not worker.bookReturns
 local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
 redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)
-older.noteHeld(message)
+older.recordHeld(message)
 end
-local function keep(message, entry)
+local function restore(message, entry)
 local isReleased = message.isReleased or message.isReleasing
 local tag = isReleased and message.tag .. RELEASED or message.tag
-if redis.call('HEXISTS', book, tag) == 1 then return true end
+if redis.call('HEXISTS', inFlight, tag) == 1 then return true end
 local state = stateIn(redis.call('GET', keyOf(message)))
-local wasUnreleased = isReleased and redis.call('HDEL', book, message.tag) == 1
+local wasUnreleased = isReleased and redis.call('HDEL', inFlight, message.tag) == 1
 if wasUnreleased then redis.call('ZREM', index, message.tag) end
 local isReturned = isOwn(state, message) and (state.isHeld or request.canStop)
-local isOthers = keeperOf(state) or older.verdictOf(message)
+local isOthers = requeueSourceOf(state) or older.verdictOf(message)
 if not (wasUnreleased or message.isReleasing) and (isReturned or (isOthers and request.canStop)) then return false end
-redis.call('HSET', book, tag, entry)
+redis.call('HSET', inFlight, tag, entry)
 redis.call('ZADD', index, now(), tag)
 if wasUnreleased then return true end
-noteStarts(prefix .. 'arp:traffic', message.queue, serverTime(), book, {message.tag})
-if not isOthers then noteHeld(message) end
+recordStarts(prefix .. 'arp:traffic', message.queue, serverTime(), inFlight, {message.tag})
+if not isOthers then recordHeld(message) end
 return true
 end
-allowBoundedWrites(book)
-local answers = {}
-for at, message in ipairs(request.messages) do answers[at] = keep(message, ARGV[at + 2]) end
-return cjson.encode(answers)
+allowBoundedWrites(inFlight)
+local replies = {}
+for at, message in ipairs(request.messages) do replies[at] = restore(message, ARGV[at + 2]) end
+return cjson.encode(replies)
 """
 PARK_FROM_RABBIT_LUA = r"""""" + _OPEN_KEY_QUEUES_LUA + r"""local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
 local function isRedisFull(key)
 local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
 return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
 end
-local function useReserve(key, share)
+local function useReserve(key, fraction)
 if not isRedisFull(key) then return true end
 local info = redis.pcall('INFO', 'memory')
 local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
 local limit = bytes('maxmemory')
 local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
-if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (fraction or 1) then return false end
 allowBoundedWrites(key)
 return true
 end
-local book, index = KEYS[1] or '', KEYS[2]
+local inFlight, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 local RELEASED = '!'
@@ -2318,7 +2318,7 @@ local function now() return request.now or serverTime()[1] end
 local function callOrAllow(allow, ...)
 local reply = redis.pcall(...)
 if type(reply) ~= 'table' or not reply.err then return reply end
-allow(book)
+allow(inFlight)
 return redis.call(...)
 end
 local function keyOf(message)
@@ -2327,15 +2327,15 @@ return message.key
 end
 local function stateIn(text)
 if not text then return {} end
-local kind, ways, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = holderRecord, tag = tag}
+local kind, flags, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(flags), flags = flags, inFlight = holderRecord, tag = tag}
 end
-local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
-local function isOwn(state, message) return state.tag == message.tag and state.book == book end
-local function keeperOf(state)
+local function hasFlag(state, flag) return state.isHeld and string.find(state.flags, flag, 1, true) end
+local function isOwn(state, message) return state.tag == message.tag and state.inFlight == inFlight end
+local function requeueSourceOf(state)
 if not state.isHeld then return nil end
-if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
-return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+if redis.call('HEXISTS', state.inFlight, state.tag) == 1 then return hasFlag(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+return redis.call('HEXISTS', state.inFlight, state.tag .. RELEASED) == 1 and 'Book' or nil
 end
 local older = {}
 if worker.olderFormat == 'Attempts' then
@@ -2347,23 +2347,23 @@ message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id ..
 end
 return message.attempt, message.ofNewer
 end
-older.notes = retried
+older.endedKey = retried
 function older.verdictOf(message)
 local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
-return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+return tag and tag ~= ofNewer and redis.call('HEXISTS', inFlight, tag) == 1 and 'Copy'
 end
 function older.isOver(message)
 local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
 return at and at ~= ofNewer
 end
-function older.callAnew(message, isPlain)
+function older.recordNewCall(message, isPlain)
 if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
 end
-function older.noteHeld(message)
+function older.recordHeld(message)
 local attempt, ofNewer = namesOf(message)
 redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
 end
-function older.noteFinished(message, hasRun)
+function older.recordFinished(message, hasRun)
 local attempt, ofNewer = namesOf(message)
 if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
 if message.overSeconds < RETRIED_SECONDS then return end
@@ -2378,7 +2378,7 @@ function older.verdictOf(message)
 if not message.isAgain then return nil end
 for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
 local other = prefix .. 'unacked:' .. name
-local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+local count = other == inFlight and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
 if count > 0 then return 'Held' end
 end
 end
@@ -2388,11 +2388,11 @@ local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag
 local function has(at) return (tonumber(times[at]) or 0) > request.now end
 return has(1) or (has(2) and not has(3))
 end
-function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
-function older.noteHeld(message)
-if message.isAgain then older.callAnew(message) end
+function older.recordNewCall(message) redis.call('ZREM', done, message.tag, message.call) end
+function older.recordHeld(message)
+if message.isAgain then older.recordNewCall(message) end
 end
-function older.noteFinished(message)
+function older.recordFinished(message)
 if message.overSeconds == 0 then return end
 local untilTime = string.format('%d', request.now + message.overSeconds + 1)
 if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
@@ -2400,12 +2400,12 @@ redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', 
 end
 end
 local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
-.. '\n' .. book .. '\n'
-local function noteHeld(message)
+.. '\n' .. inFlight .. '\n'
+local function recordHeld(message)
 local isReturned = message.isLined and not worker.bookReturns
 local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
 redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)
-older.noteHeld(message)
+older.recordHeld(message)
 end
 local COPIES_SECONDS = 600
 local SENDING_SECONDS = 86400
@@ -2417,19 +2417,19 @@ local key = prefix .. 'arp:first-copy:' .. message.queue .. ':' .. string.match(
 return not redis.call('SET', key, message.sending, 'NX', 'EX', SENDING_SECONDS) and redis.call('GET', key) ~= message.sending
 end
 local function hasFinalResult(message, state)
-if not (worker.resultIsLast or says(state, 'resultIsLast')) then return false end
+if not (worker.resultIsLast or hasFlag(state, 'resultIsLast')) then return false end
 local status = string.match(redis.call('GETRANGE', worker.results .. message.id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
 return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
 end
 local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(message)) or 0) end
-local function refusalOfCopy(message, state, keeper)
-if keeper == 'RabbitMQ' then
-if not says(state, 'isAwaited') then
-redis.call('SET', keyOf(message), 'Held' .. state.ways .. ' isAwaited\n' .. state.book .. '\n' .. state.tag, 'KEEPTTL')
+local function refusalOfCopy(message, state, requeueSource)
+if requeueSource == 'RabbitMQ' then
+if not hasFlag(state, 'isAwaited') then
+redis.call('SET', keyOf(message), 'Held' .. state.flags .. ' isAwaited\n' .. state.inFlight .. '\n' .. state.tag, 'KEEPTTL')
 end
 return {verdict = 'Held'}
 end
-if keeper then return {verdict = 'Copy'} end
+if requeueSource then return {verdict = 'Copy'} end
 local ofOlder = older.verdictOf(message)
 if ofOlder then return {verdict = ofOlder} end
 if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
@@ -2441,7 +2441,7 @@ if copies > (message.knownCopies or 0) then return {verdict = 'Unsure', copies =
 local headers = not message.knowsLoss and redis.call('LINDEX', lossKeyOf(message), -1)
 if headers then return {verdict = 'Lost', headers = headers} end
 end
-local function noteCopyBegun(message)
+local function recordCopyStarted(message)
 redis.call('DEL', lossKeyOf(message))
 redis.call('INCR', copiesKeyOf(message))
 redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
@@ -2458,24 +2458,24 @@ local isRefused = type(redis.pcall('SET', parkedMarkerOf(''), '', 'XX')) == 'tab
 local isShut = isRefused and not (isRedisFull(parkedMarkerOf('')) and useReserve(parkedMarkerOf(''), 0.5))
 for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', parkedMarkerOf(name), ACKNOWLEDGED_SECONDS) end
 for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', parkedMarkerOf(name), '', 'EX', DOUBTED_SECONDS) end
-local lines = openLines(prefix, queue, rule, serverTime())
-local parker, caller = redis.call('GET', lines.parkerKey), request.parker or ''
-if request.aloneMs == 0 and parker == caller then redis.call('DEL', lines.parkerKey) end
+local keyQueues = openKeyQueues(prefix, queue, rule, serverTime())
+local parker, caller = redis.call('GET', keyQueues.parkerKey), request.parker or ''
+if request.aloneMs == 0 and parker == caller then redis.call('DEL', keyQueues.parkerKey) end
 if not hasKeyRules(rule) then
-local answers = {}
-for at in ipairs(request.messages) do answers[at] = {verdict = 'NoRule'} end
-return cjson.encode({answers = answers[1] and answers, listens = true})
+local replies = {}
+for at in ipairs(request.messages) do replies[at] = {verdict = 'NoRule'} end
+return cjson.encode({answers = replies[1] and replies, listens = true})
 end
 local isAlone = not parker or (request.aloneMs or request.parker) and (parker == caller or caller == '') or false
-if isAlone and (request.aloneMs or 0) > 0 then redis.pcall('SET', lines.parkerKey, caller, 'PX', request.aloneMs) end
+if isAlone and (request.aloneMs or 0) > 0 then redis.pcall('SET', keyQueues.parkerKey, caller, 'PX', request.aloneMs) end
 redis.pcall('ZADD', prefix .. 'arp:parked-queues', serverTime()[1], queue)
 local function endingOf(rank) return rank > 0 and '\6\22' .. math.min(rank, 9) or '' end
 local endings = {}
 for rank = 0, 9 do endings[rank + 1] = endingOf(rank) end
-lines.tend(endings)
-if request.maxPriority and not isShut then lines.state.maxPriority = request.maxPriority end
-local wish = cjson.decode(redis.call('HGET', prefix .. 'arp:wishes', queue) or '{}')
-local maxPriority = wish.maxPriority or tonumber((wish.arguments or {})['x-max-priority']) or lines.state.maxPriority
+keyQueues.maintain(endings)
+if request.maxPriority and not isShut then keyQueues.state.maxPriority = request.maxPriority end
+local declaration = cjson.decode(redis.call('HGET', prefix .. 'arp:wishes', queue) or '{}')
+local maxPriority = declaration.maxPriority or tonumber((declaration.arguments or {})['x-max-priority']) or keyQueues.state.maxPriority
 local function isParkedAs(entry, message, text)
 if entry.attempt ~= string.match(message.call, '^(.*)#') then return false end
 local isRead, isSame = pcall(function()
@@ -2485,8 +2485,8 @@ end)
 return isRead and isSame
 end
 local function isAlreadyParked(message, text)
-for _, mark in ipairs(lines.marksOf(message.id, MAX_COMPARED_ENTRIES)) do
-if isParkedAs(lines.entryOf(mark), message, text) then return true end
+for _, entryId in ipairs(keyQueues.entryIdsOf(message.id, MAX_COMPARED_ENTRIES)) do
+if isParkedAs(keyQueues.entryOf(entryId), message, text) then return true end
 end
 end
 local function refusalOf(message, text)
@@ -2497,94 +2497,94 @@ return copies > (message.knownCopies or 0) and {verdict = 'Unsure', copies = cop
 end
 if redis.call('EXISTS', parkedMarkerOf(message.call)) == 1 or isAlreadyParked(message, text) then return {verdict = 'Copy'} end
 local state = stateIn(redis.call('GET', keyOf(message)))
-return refusalOfCopy(message, state, keeperOf(state))
+return refusalOfCopy(message, state, requeueSourceOf(state))
 end
 local function park(message, text)
-local rank, bytes = maxPriority - math.max(0, math.min(message.priority or 0, maxPriority)), lines.state.bytes
-if lines.hasWorkLeft then
+local rank, bytes = maxPriority - math.max(0, math.min(message.priority or 0, maxPriority)), keyQueues.state.bytes
+if keyQueues.hasWorkLeft then
 redis.call('LPUSH', prefix .. queue .. endingOf(rank), text)
 else
-lines.admit(text, {ending = endingOf(rank), rank = rank, isRabbit = true})
-if lines.state.bytes == bytes then return end
+keyQueues.admit(text, {ending = endingOf(rank), rank = rank, isRabbit = true})
+if keyQueues.state.bytes == bytes then return end
 end
 redis.call('SET', parkedMarkerOf(message.call), '', 'EX', DOUBTED_SECONDS)
-if message.isAgain then noteCopyBegun(message) end
+if message.isAgain then recordCopyStarted(message) end
 end
-local answers, hasParked = {}, false
+local replies, hasParked = {}, false
 for at, message in ipairs(request.messages) do
 message.tag, message.queue = string.match(message.call, '^(.*)#'), queue
-answers[at] = (isShut or not (request.exceeds or lines.hasRoom())) and SHUT or refusalOf(message, ARGV[at + 2])
-if not answers[at] then
+replies[at] = (isShut or not (request.exceeds or keyQueues.hasCapacity())) and SHUT or refusalOf(message, ARGV[at + 2])
+if not replies[at] then
 park(message, ARGV[at + 2])
-answers[at], hasParked = {verdict = 'Parked'}, true
+replies[at], hasParked = {verdict = 'Parked'}, true
 end
 end
-if hasParked then ring(prefix .. 'arp:bell:' .. queue) end
-local room = (isShut or lines.hasWorkLeft) and 0 or lines.room()
-if isRefused then room = math.min(room, math.max(0, MAX_BYTES_WHEN_FULL - lines.state.bytes)) end
-local reading = {answers = answers[1] and answers, room = room, listens = room > 0 and isAlone}
-lines.close()
+if hasParked then wakeWorker(prefix .. 'arp:bell:' .. queue) end
+local freeBytes = (isShut or keyQueues.hasWorkLeft) and 0 or keyQueues.freeBytes()
+if isRefused then freeBytes = math.min(freeBytes, math.max(0, MAX_BYTES_WHEN_FULL - keyQueues.state.bytes)) end
+local reading = {answers = replies[1] and replies, room = freeBytes, listens = freeBytes > 0 and isAlone}
+keyQueues.close()
 return cjson.encode(reading)
 """
 TAKE_FROM_REDIS_LUA = r"""""" + _OPEN_KEY_QUEUES_LUA + r"""local PAUSED_MS, FULL_MS = 1000, 250
 local PERMIT_CHECK_BATCH_SIZE = 200
 local RULES_TTL_SECONDS = 7 * 86400
-local function countPermits(places, most, time)
-local count = redis.call('ZCARD', places)
-if count < most then return count end
+local function countPermits(permits, maxInFlight, time)
+local count = redis.call('ZCARD', permits)
+if count < maxInFlight then return count end
 local checked = {}
-for _, place in ipairs(redis.call('ZRANGE', places, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
-local book, tag = string.match(place, '^([^\n]*)\n(.*)')
-if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
-redis.call('ZREM', places, place)
+for _, permit in ipairs(redis.call('ZRANGE', permits, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
+local inFlight, tag = string.match(permit, '^([^\n]*)\n(.*)')
+if redis.call('HEXISTS', inFlight, tag) == 0 and redis.call('HEXISTS', inFlight, tag .. '!') == 0 then
+redis.call('ZREM', permits, permit)
 count = count - 1
 else
 checked[#checked + 1] = time[1] .. '.' .. string.format('%06d', time[2])
-checked[#checked + 1] = place
+checked[#checked + 1] = permit
 end
 end
-if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', places, unpack(checked)) end
+if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', permits, unpack(checked)) end
 return count
 end
-local function nextStart(key, queue, every, time)
-local burst = math.max(1, math.floor(100 * 1000 / every))
+local function nextStart(key, queue, intervalUs, time)
+local burst = math.max(1, math.floor(100 * 1000 / intervalUs))
 local now = time[1] * 1000000 + time[2]
-return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * every), now
+return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * intervalUs), now
 end
 local function startsOf(key, queue, time)
 local rule = redis.call('HGET', key, queue)
 if not rule then return math.huge, 0 end
-local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
-most, every = tonumber(most or 0), tonumber(every or 0)
+local paused, maxInFlight, intervalUs = string.match(rule, '^(%d+) (%d+) (%d+)')
+maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
 if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
 local starts, waitMs = math.huge, 0
-if most > 0 then
-starts = math.max(0, most - countPermits(key .. ':places:' .. queue, most, time))
+if maxInFlight > 0 then
+starts = math.max(0, maxInFlight - countPermits(key .. ':places:' .. queue, maxInFlight, time))
 if starts == 0 then return 0, FULL_MS end
 end
-if every > 0 then
-local first, now = nextStart(key, queue, every, time)
-starts = math.min(starts, math.max(0, math.floor((now - first) / every) + 1))
+if intervalUs > 0 then
+local first, now = nextStart(key, queue, intervalUs, time)
+starts = math.min(starts, math.max(0, math.floor((now - first) / intervalUs) + 1))
 if starts == 0 then waitMs = math.min(math.ceil((first - now) / 1000), PAUSED_MS) end
-if starts == 0 and every < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
+if starts == 0 and intervalUs < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
 end
 return starts, waitMs
 end
 local function countTaken(key, queue, count)
 redis.call('HINCRBY', key .. ':taken', queue, count)
 end
-local function noteStarts(key, queue, time, book, tags)
+local function recordStarts(key, queue, time, inFlight, tags)
 local rule = redis.call('HGET', key, queue)
 if not rule or #tags == 0 then return end
-local _, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
-most, every = tonumber(most or 0), tonumber(every or 0)
-if most > 0 then
-local places = key .. ':places:' .. queue
-for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
-redis.call('EXPIRE', places, RULES_TTL_SECONDS)
+local _, maxInFlight, intervalUs = string.match(rule, '^(%d+) (%d+) (%d+)')
+maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
+if maxInFlight > 0 then
+local permits = key .. ':places:' .. queue
+for _, tag in ipairs(tags) do redis.call('ZADD', permits, time[1], inFlight .. '\n' .. tag) end
+redis.call('EXPIRE', permits, RULES_TTL_SECONDS)
 end
-if every > 0 then
-local first = nextStart(key, queue, every, time) + #tags * every
+if intervalUs > 0 then
+local first = nextStart(key, queue, intervalUs, time) + #tags * intervalUs
 redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_TTL_SECONDS)
 end
 end
@@ -2662,12 +2662,12 @@ local expires = workerNowMs and findValue(text, '"expires":', '^%s*"([^"]*)"')
 local expiresMs = expires and isoTimeMs(expires)
 return expiresMs and expiresMs < workerNowMs and headersIn(text).expires == expires
 end
-local book, index = KEYS[1], KEYS[2]
+local inFlight, index = KEYS[1], KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
-local first, most, atWork = request.first, request.most, request.atWork
-local answer, facts, taken, bytes = {''}, {}, 0, 0
-local room = math.huge
-local function note(name, fact)
+local first, maxMessages, runningCount = request.first, request.most, request.atWork
+local reply, facts, taken, bytes = {''}, {}, 0, 0
+local capacity = math.huge
+local function addFact(name, fact)
 facts[name] = facts[name] or {}
 table.insert(facts[name], fact)
 end
@@ -2681,13 +2681,13 @@ end
 local hasRules = has(worker.rules)
 local revokes = {prefix = worker.lists, hasRevokes = has(revokedKey), hasMarks = has(worker.marks)}
 local mayBeRevoked, hasDeaths = revokes.hasRevokes or revokes.hasMarks, has(worker.deaths)
-if has(worker.rest) then most, facts.rests = 0, true end
+if has(worker.rest) then maxMessages, facts.rests = 0, true end
 if unfound > 0 and first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
 for _, tag in ipairs(request.ended or {}) do
-if type(redis.pcall('HDEL', book, tag)) == 'table' then facts.keepsEnded = true else redis.call('ZREM', index, tag) end
+if type(redis.pcall('HDEL', inFlight, tag)) == 'table' then facts.keepsEnded = true else redis.call('ZREM', index, tag) end
 end
 local queues, listsByStep, isAnyFilled = {}, {}, false
-local function look(queue, s, key)
+local function checkList(queue, s, key)
 local length = redis.pcall('LLEN', key)
 if length ~= 0 and type(length) == 'number' then
 listsByStep[s] = listsByStep[s] or {}
@@ -2703,47 +2703,47 @@ for _, step in ipairs(request.steps) do keys[#keys + 1] = worker.lists .. name .
 end
 return #keys <= 1000 and redis.pcall('EXISTS', unpack(keys)) == 0
 end
-local isIdle = #request.queues > 1 and atWork == 0 and #(request.ended or {}) == 0 and areListsEmpty()
+local isIdle = #request.queues > 1 and runningCount == 0 and #(request.ended or {}) == 0 and areListsEmpty()
 local function scanLists(queue)
 local name, keys = queue.name, {}
-look(queue, 1, worker.lists .. name .. request.steps[1])
-if #request.steps > 1 and (queue.waiting <= most or hasDeaths) then
+checkList(queue, 1, worker.lists .. name .. request.steps[1])
+if #request.steps > 1 and (queue.waiting <= maxMessages or hasDeaths) then
 for s = 2, #request.steps do keys[s - 1] = worker.lists .. name .. request.steps[s] end
 local unseen = redis.call('EXISTS', unpack(keys))
 for at = 1, unseen > 0 and #keys or 0 do
-if unseen > 0 and look(queue, at + 1, keys[at]) then unseen = unseen - 1 end
+if unseen > 0 and checkList(queue, at + 1, keys[at]) then unseen = unseen - 1 end
 end
 end
 end
 local time = hasRules and redis.call('TIME')
 local function addKeyQueuesAsList(queue, step)
-local lines = queue.lines
-local rank, s = lines.nextRank(), 1
+local keyQueues = queue.keyQueues
+local rank, s = keyQueues.nextRank(), 1
 if not rank then return end
 while s < #request.steps and tonumber(string.match(request.steps[s + 1], '%d$') or 0) <= rank do s = s + 1 end
 if s <= step then return end
 listsByStep[s], isAnyFilled = listsByStep[s] or {}, true
 local number = (s - 1) * #request.queues + queue.number
-table.insert(listsByStep[s], {key = lines.base, lines = lines, queue = queue, left = math.huge, number = number, step = s})
+table.insert(listsByStep[s], {key = keyQueues.base, keyQueues = keyQueues, queue = queue, left = math.huge, number = number, step = s})
 return true
 end
 local function scanKeyQueues(queue)
-queue.lines = openLines(worker.lists, queue.name, queue.rule, time)
-queue.lines.tend(request.steps, book .. '\n' .. worker.tagHead)
+queue.keyQueues = openKeyQueues(worker.lists, queue.name, queue.rule, time)
+queue.keyQueues.maintain(request.steps, inFlight .. '\n' .. worker.tagHead)
 addKeyQueuesAsList(queue, 0)
 end
 for q, name in ipairs(request.queues) do
 local queue = {name = name, number = q - 1, waiting = 0, tags = {}, uncounted = 0}
 queues[q], queue.rule = queue, hasRules and redis.call('HGET', worker.rules, name)
 if hasKeyRules(queue.rule) then scanKeyQueues(queue) elseif not isIdle then scanLists(queue) end
-queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.lines and queue.lines.hasRate)
+queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.keyQueues and queue.keyQueues.hasRate)
 end
 time = time or (isAnyFilled and redis.call('TIME'))
 revokes.nowMs = mayBeRevoked and time and time[1] * 1000 + time[2] / 1000
-if isAnyFilled then redis.call('HLEN', book) end
+if isAnyFilled then redis.call('HLEN', inFlight) end
 local function freeSlots()
 if worker.mostBytes and bytes >= worker.mostBytes then return 0 end
-return math.min(most - taken, room - atWork - taken)
+return math.min(maxMessages - taken, capacity - runningCount - taken)
 end
 local function startsLeft(queue)
 queue.starts = queue.starts or (queue.rule and startsOf(worker.rules, queue.name, time) or math.huge)
@@ -2753,7 +2753,7 @@ local function wanted(list) return math.min(list.left, freeSlots(), startsLeft(l
 local entries = {}
 local function recordInFlight()
 if #entries == 0 then return end
-redis.call('HSET', book, unpack(entries))
+redis.call('HSET', inFlight, unpack(entries))
 local scores, count = {}, #entries
 for at = 1, count, 2 do scores[at], scores[at + 1] = time[1], entries[count - at] end
 redis.call('ZADD', index, unpack(scores))
@@ -2789,10 +2789,10 @@ entries[at + 1], entries[at + 2] = tag, '[' .. (isObject(text) and text or cjson
 local reason = discardReason(queue, text)
 if isMerged or reason then queue.uncounted = queue.uncounted + 1 else queue.tags[#queue.tags + 1] = tag end
 if reason == 'Revoked' then
-note('withdrawn', taken)
+addFact('withdrawn', taken)
 recordDiscard(revokes, text, queue.name)
 end
-answer[taken * 2 + 2], answer[taken * 2 + 3] = list.number, text
+reply[taken * 2 + 2], reply[taken * 2 + 3] = list.number, text
 taken, bytes = taken + 1, bytes + #text
 if at >= 998 then recordInFlight() end
 end
@@ -2802,8 +2802,8 @@ local SKIPPED_BYTES_PER_MS, MAX_CLOSED_MS = 16384, 10000
 local function suspicionIn(text)
 local at = string.find(text, '"arpeggio_suspect":', 1, true)
 if not at then return end
-local death, atOnce = string.match(text, '^"arpeggio_suspect":%s*%[%d+,%s*"([^"]*)",%s*(%d+)%]', at)
-if death and redis.call('HEXISTS', worker.deaths, death) == 1 then return death, tonumber(atOnce) end
+local death, maxConcurrent = string.match(text, '^"arpeggio_suspect":%s*%[%d+,%s*"([^"]*)",%s*(%d+)%]', at)
+if death and redis.call('HEXISTS', worker.deaths, death) == 1 then return death, tonumber(maxConcurrent) end
 end
 local function mustFreeSlotsFor(death)
 local key = worker.deaths .. ':' .. death
@@ -2816,72 +2816,72 @@ local forMs = math.min(math.floor(copiedBytes / SKIPPED_BYTES_PER_MS), MAX_CLOSE
 if death and forMs > 0 then redis.pcall('SET', worker.deaths .. ':in:' .. list.key, death, 'PX', forMs) end
 end
 local function deathThatCloses(list)
-local death = atWork > 0 and redis.call('GET', worker.deaths .. ':in:' .. list.key)
+local death = runningCount > 0 and redis.call('GET', worker.deaths .. ':in:' .. list.key)
 return death and redis.call('HEXISTS', worker.deaths, death) == 1 and death
 end
 local function mayRun(list, text)
-local death, atOnce = suspicionIn(text)
-if atWork + taken >= math.min(room, atOnce or room) then
+local death, maxConcurrent = suspicionIn(text)
+if runningCount + taken >= math.min(capacity, maxConcurrent or capacity) then
 list.skipped = list.skipped or {}
 table.insert(list.skipped, text)
 list.isClosed = #list.skipped >= MAX_SKIPPED
 return false
 end
 if death then
-room = math.min(room, atOnce)
-note('suspects', {at = taken, death = death, atOnce = atOnce})
+capacity = math.min(capacity, maxConcurrent)
+addFact('suspects', {at = taken, death = death, atOnce = maxConcurrent})
 end
 return true
 end
-local function putBackSkipped(list)
+local function requeueSkipped(list)
 if not list.skipped then return end
 local copiedBytes = 0
 for at = #list.skipped, 1, -1 do
-if not list.lines then redis.call('RPUSH', list.key, list.skipped[at]) end
+if not list.keyQueues then redis.call('RPUSH', list.key, list.skipped[at]) end
 copiedBytes = copiedBytes + #list.skipped[at]
 end
 facts.leavesSome = true
 closeToBusyWorkers(list, suspicionIn(list.skipped[1]), copiedBytes)
 end
 local function takeSuspectsFirst(list, takeFrom)
-local death, atOnce = deathThatCloses(list), 0
+local death, maxConcurrent = deathThatCloses(list), 0
 if death then
 list.isClosed, facts.leavesSome = true, true
 elseif wanted(list) > 0 then
-local front = (list.lines and list.lines.nextText() or not list.lines and redis.call('LINDEX', list.key, -1)) or ''
-death, atOnce = suspicionIn(front)
-if death and atWork + taken >= atOnce then closeToBusyWorkers(list, death, #front) end
+local front = (list.keyQueues and list.keyQueues.nextText() or not list.keyQueues and redis.call('LINDEX', list.key, -1)) or ''
+death, maxConcurrent = suspicionIn(front)
+if death and runningCount + taken >= maxConcurrent then closeToBusyWorkers(list, death, #front) end
 end
-if death and atWork + taken < atOnce then
-room = math.min(room, atOnce)
+if death and runningCount + taken < maxConcurrent then
+capacity = math.min(capacity, maxConcurrent)
 takeFrom(list, math.huge)
 elseif death and taken == 0 and mustFreeSlotsFor(death) then
-most, facts.leavesSome, facts.makesRoom = 0, true, true
+maxMessages, facts.leavesSome, facts.makesRoom = 0, true, true
 end
 end
 local MAX_DUPLICATE_BYTES = 4 * 1024 * 1024
-local function takeFromKeyQueues(list, share)
+local function takeFromKeyQueues(list, quota)
 local before = taken
 local function mayRunHere(text) return not hasDeaths or mayRun(list, text) end
-if mayBeRevoked or list.queue.hasRate then list.lines.isDiscarded = function(text) return discardReason(list.queue, text) end end
-while not list.isClosed and taken - before < share and freeSlots() > 0 do
+if mayBeRevoked or list.queue.hasRate then list.keyQueues.isDiscarded = function(text) return discardReason(list.queue, text) end end
+while not list.isClosed and taken - before < quota and freeSlots() > 0 do
 local tag = nextTag(list.queue)
-local text, key = list.lines.take(book, tag, startsLeft(list.queue) > 0, mayRunHere)
+local text, key = list.keyQueues.take(inFlight, tag, startsLeft(list.queue) > 0, mayRunHere)
 if not text then break end
-note('lined', taken)
-if worker.wantsKeys then note('keys', key or false) end
+addFact('lined', taken)
+if worker.wantsKeys then addFact('keys', key or false) end
 take(list, text, tag, not key)
 if #queues > 1 and freeSlots() > 0 and addKeyQueuesAsList(list.queue, list.step) then list.isClosed = true end
 if not key and bytes > MAX_DUPLICATE_BYTES then list.isClosed = true end
 end
 return taken - before
 end
-local function takeFrom(list, share)
-if list.lines then return takeFromKeyQueues(list, share) end
+local function takeFrom(list, quota)
+if list.keyQueues then return takeFromKeyQueues(list, quota) end
 local before = taken
 while not list.isClosed do
-local count = math.min(wanted(list), share - (taken - before), worker.mostBytes and 1 or math.huge)
-if count <= 0 and taken - before < share and mayDiscardNext(list) then count = 1 end
+local count = math.min(wanted(list), quota - (taken - before), worker.mostBytes and 1 or math.huge)
+if count <= 0 and taken - before < quota and mayDiscardNext(list) then count = 1 end
 if count <= 0 then break end
 local texts = redis.call('RPOP', list.key, count) or {}
 list.left = #texts < count and 0 or list.left - count
@@ -2897,79 +2897,79 @@ for _, list in ipairs(listsByStep[s] or {}) do visit(list) end
 end
 end
 if isAnyFilled then
-if hasDeaths then eachList(function(list) if most > 0 then takeSuspectsFirst(list, takeFrom) end end) end
+if hasDeaths then eachList(function(list) if maxMessages > 0 then takeSuspectsFirst(list, takeFrom) end end) end
 for s = 1, #request.steps do
 local lists = listsByStep[s]
-local share = lists and worker.takesTurns and #lists > 1 and 1 or math.huge
-while lists and taken < most do
+local quota = lists and worker.takesTurns and #lists > 1 and 1 or math.huge
+while lists and taken < maxMessages do
 local count = 0
-for _, list in ipairs(lists) do count = count + takeFrom(list, share) end
-if count == 0 or share > 1 then break end
+for _, list in ipairs(lists) do count = count + takeFrom(list, quota) end
+if count == 0 or quota > 1 then break end
 end
 end
-if hasDeaths then eachList(putBackSkipped) end
+if hasDeaths then eachList(requeueSkipped) end
 recordInFlight()
 end
 if taken > 0 and worker.enlisting then redis.call('HSETNX', unpack(worker.enlisting)) end
 for _, queue in ipairs(queues) do
 local takenCount = #queue.tags + queue.uncounted
-local hasMessages, isOpen, hasMerged, rule, lines = queue.waiting > takenCount, true, false, queue.rule, queue.lines
+local hasMessages, isOpen, hasMerged, rule, keyQueues = queue.waiting > takenCount, true, false, queue.rule, queue.keyQueues
 if takenCount > 0 then countTaken(worker.rules, queue.name, takenCount) end
-if lines then
-lines.finish()
-hasMessages, hasMerged = lines.hasTurns(), lines.hasMerged()
-facts.againMs = math.min(facts.againMs or math.huge, lines.againMs())
-if worker.parks then note('parking', {queue = queue.name, listens = lines.needsParker()}) end
-lines.close()
+if keyQueues then
+keyQueues.finish()
+hasMessages, hasMerged = keyQueues.hasReadyKeys(), keyQueues.hasMerged()
+facts.againMs = math.min(facts.againMs or math.huge, keyQueues.againMs())
+if worker.parks then addFact('parking', {queue = queue.name, listens = keyQueues.needsParker()}) end
+keyQueues.close()
 end
 if rule then
-noteStarts(worker.rules, queue.name, time, book, queue.tags)
+recordStarts(worker.rules, queue.name, time, inFlight, queue.tags)
 local count, againMs = startsOf(worker.rules, queue.name, time)
 local weight = tonumber(string.match(rule, '^%d+ %d+ %d+ (%d+)'))
-if count < math.huge then note('limited', {queue = queue.name, count = count, againMs = againMs, hasMessages = hasMessages}) end
-if weight then note('weights', {queue = queue.name, weight = weight}) end
-isOpen = count > 0 or (not lines and queue.uncounted > 0)
+if count < math.huge then addFact('limited', {queue = queue.name, count = count, againMs = againMs, hasMessages = hasMessages}) end
+if weight then addFact('weights', {queue = queue.name, weight = weight}) end
+isOpen = count > 0 or (not keyQueues and queue.uncounted > 0)
 end
 local hasMore = (hasMessages and isOpen) or hasMerged
 if hasMore and taken > 0 then facts.hasMore = true end
 if worker.bells then
 redis.call('DEL', worker.bells .. queue.name)
-if hasMore then ring(worker.bells .. queue.name) end
+if hasMore then wakeWorker(worker.bells .. queue.name) end
 end
 end
-answer[1] = cjson.encode(facts)
-return answer
+reply[1] = cjson.encode(facts)
+return reply
 """
 LIST_TAGS_LUA = r"""
 local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
-local book, request = KEYS[1], cjson.decode(ARGV[1])
+local inFlight, request = KEYS[1], cjson.decode(ARGV[1])
 if request.voidBelow and request.voidBelow > tonumber(redis.call('GET', request.void) or '0') then
-allowBoundedWrites(book)
+allowBoundedWrites(inFlight)
 redis.call('SET', request.void, string.format('%d', request.voidBelow), 'EX', 3600)
 end
 local tags = {}
-for _, tag in ipairs(redis.call('HKEYS', book)) do
+for _, tag in ipairs(redis.call('HKEYS', inFlight)) do
 if string.sub(tag, 1, #request.podHead) == request.podHead then tags[#tags + 1] = tag end
 end
 return tags
 """
 REQUEUE_LUA = r"""
-local function ring(bell)
-if redis.call('LPUSH', bell, '1') == 1 then redis.call('EXPIRE', bell, 86400)
-else redis.call('LTRIM', bell, 0, 64 - 1) end
+local function wakeWorker(wakeList)
+if redis.call('LPUSH', wakeList, '1') == 1 then redis.call('EXPIRE', wakeList, 86400)
+else redis.call('LTRIM', wakeList, 0, 64 - 1) end
 end
-local book, index = KEYS[1], KEYS[2]
-local moved, bells = 0, {}
+local inFlight, index = KEYS[1], KEYS[2]
+local moved, wakeLists = 0, {}
 for i = 1, #ARGV, 4 do
-local tag, list, bell, text = unpack(ARGV, i, i + 3)
-if type(redis.pcall('LLEN', list)) == 'number' and redis.call('HDEL', book, tag) == 1 then
+local tag, list, wakeList, text = unpack(ARGV, i, i + 3)
+if type(redis.pcall('LLEN', list)) == 'number' and redis.call('HDEL', inFlight, tag) == 1 then
 redis.call('RPUSH', list, text)
 redis.call('ZREM', index, tag)
-if bell ~= '' then bells[bell] = true end
+if wakeList ~= '' then wakeLists[wakeList] = true end
 moved = moved + 1
 end
 end
-for bell in pairs(bells) do ring(bell) end
+for wakeList in pairs(wakeLists) do wakeWorker(wakeList) end
 return moved
 """
 END_UNIQUE_LUA = r"""""" + _OPEN_KEY_QUEUES_LUA + r"""local prefix, header, id, how, outcome = unpack(ARGV)
@@ -2985,17 +2985,17 @@ if alone.awayUntil then redis.call('ZREM', base .. 'timers', name) end
 return 'Done'
 end
 allowBoundedWrites(base)
-local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
+local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
 if how == 'Gone' or group.running and group.running.isCancelled then outcome = false end
 if how == 'Replaced' then
-lines.noteReplaced(name, id)
+keyQueues.recordReplaced(name, id)
 elseif how == 'Cancelled' then
-lines.noteCancelled(name, id)
-elseif lines.endSurvivor(name, id, outcome, how == 'Unshared') then
+keyQueues.recordCancelled(name, id)
+elseif keyQueues.endPrimary(name, id, outcome, how == 'Unshared') then
 return 'Wanted'
 end
-lines.close()
-if lines.count() > 0 then ring(prefix .. 'arp:bell:' .. queue) end
+keyQueues.close()
+if keyQueues.count() > 0 then wakeWorker(prefix .. 'arp:bell:' .. queue) end
 return 'Done'
 """
 POLL_PRIMARY_LUA = r"""""" + _OPEN_KEY_QUEUES_LUA + r"""local function isoTimeMs(text)
@@ -3076,18 +3076,18 @@ local prefix, header, id, activity = unpack(ARGV)
 local name, queue = string.match(header, '^(%x+) (.+)')
 local base = name and prefix .. 'arp:lines:' .. queue .. '$'
 local group = cjson.decode(name and redis.call('HGET', base .. 'calls', name) or '{}')
-local survivor = group.running
-if not survivor or survivor.id ~= id then
+local primary = group.running
+if not primary or primary.id ~= id then
 local revokedMs = tonumber(redis.call('ZSCORE', prefix .. 'arp:eta:revoked', replacedCallMember(id)))
 local isRevoked = revokedMs and redis.call('TIME')[1] * 1000 - revokedMs < (activity == 'Active' and 10800000 or 30000)
 return cjson.encode(isRevoked and {status = 'Revoked', replacedAt = revokedMs} or {status = 'Ended'})
 end
-local poll = {status = survivor.isRevoked and 'Revoked' or survivor.book and 'Running' or 'Away', replacedAt = survivor.replacedAt}
-if survivor.isReplaced or redis.call('EXISTS', base .. 'merged$' .. survivor.merged) == 1 then
+local poll = {status = primary.isRevoked and 'Revoked' or primary.book and 'Running' or 'Away', replacedAt = primary.replacedAt}
+if primary.isReplaced or redis.call('EXISTS', base .. 'merged$' .. primary.merged) == 1 then
 allowBoundedWrites(base)
-local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
-poll.merged = lines.pollSurvivor(name, group, activity == 'Active')
-lines.close()
+local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
+poll.merged = keyQueues.pollPrimary(name, group, activity == 'Active')
+keyQueues.close()
 end
 return cjson.encode(poll)
 """
@@ -3168,27 +3168,27 @@ end
 local REPLY_TTL_MS = 10000
 local prefix, id = ARGV[1], ARGV[2]
 local replyKey = prefix .. 'arp:lines:' .. '$revoked$' .. id
-local survivor = redis.call('GET', replyKey)
-if not survivor then
+local primary = redis.call('GET', replyKey)
+if not primary then
 local time = redis.call('TIME')
 allowBoundedWrites(replyKey)
 for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'arp:lined')) do
-local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), time)
-local isFound, runningId = lines.revokeGroup(id)
+local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), time)
+local isFound, runningId = keyQueues.revokeGroup(id)
 if isFound then
-survivor = runningId
-lines.close()
-ring(prefix .. 'arp:bell:' .. queue)
+primary = runningId
+keyQueues.close()
+wakeWorker(prefix .. 'arp:bell:' .. queue)
 break
 end
 end
-if survivor then
-redis.call('ZADD', prefix .. 'arp:eta:revoked', time[1] .. string.format('%03d', time[2] / 1000), replacedCallMember(survivor))
+if primary then
+redis.call('ZADD', prefix .. 'arp:eta:revoked', time[1] .. string.format('%03d', time[2] / 1000), replacedCallMember(primary))
 redis.call('PEXPIRE', prefix .. 'arp:eta:revoked', 604800000)
 end
-redis.call('SET', replyKey, survivor or id, 'PX', REPLY_TTL_MS)
+redis.call('SET', replyKey, primary or id, 'PX', REPLY_TTL_MS)
 end
-return survivor and survivor ~= id and {id, survivor} or {id}
+return primary and primary ~= id and {id, primary} or {id}
 """
 COUNT_JOINED_LUA = r"""
 local before = redis.call('HGET', KEYS[1], ARGV[2])
@@ -3226,8 +3226,8 @@ end
 local maxmemory, used = tonumber(ARGV[1]), tonumber(ARGV[2]) or 0
 local isFull = (maxmemory or 0) > 0 and used > maxmemory * 0.9
 local limit = maxmemory or math.max(used, 30000000)
-local mostBytes = 16777216
-if limit > 0 then mostBytes = math.min(mostBytes, limit / 20) end
+local maxBytes = 16777216
+if limit > 0 then maxBytes = math.min(maxBytes, limit / 20) end
 if redis.call('EXISTS', texts, index, sizes, ages) < 4 then redis.call('DEL', texts, index, sizes, ages) end
 for at = 3, #ARGV, 5 do
 local id, task = string.gsub(ARGV[at], '\n', ' '), string.gsub(ARGV[at + 1], '\n', ' ')
@@ -3246,7 +3246,7 @@ end
 end
 dropOlderThan(604800000)
 for _ = 1, 2000 do
-if (tonumber(redis.call('HGET', texts, 'bytes')) or 0) <= mostBytes then break end
+if (tonumber(redis.call('HGET', texts, 'bytes')) or 0) <= maxBytes then break end
 local group = redis.call('ZREVRANGE', sizes, 0, 0)[1]
 if not group then break end
 local oldest = redis.call('ZRANGEBYLEX', index, '[g' .. group .. '\n', '(g' .. group .. '\v', 'LIMIT', 0, 1)[1]
@@ -3281,8 +3281,8 @@ local function decide(uid, step, outcome, resultKey, isChordMember)
 local key = recordKey(prefix, run48Of(uid))
 local index, name, total, done, owner, earlier = unpack(redis.call('HMGET', key, 'index', 'name', 'total', 'done', 'owner', step))
 if owner == 'Operator' then
-local owesErrbacks = outcome == 'Failed' and string.match(earlier or '', '^%S+') == outcome and not hasStoredEnd(resultKey)
-return owesErrbacks and 'Granted' or 'TakenOver'
+local mustSendErrbacks = outcome == 'Failed' and string.match(earlier or '', '^%S+') == outcome and not hasStoredEnd(resultKey)
+return mustSendErrbacks and 'Granted' or 'TakenOver'
 end
 if owner == 'Finished' then return 'Duplicate' end
 if not index then
@@ -3320,13 +3320,13 @@ local function isRedisFull(key)
 local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
 return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
 end
-local function useReserve(key, share)
+local function useReserve(key, fraction)
 if not isRedisFull(key) then return true end
 local info = redis.pcall('INFO', 'memory')
 local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
 local limit = bytes('maxmemory')
 local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
-if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (fraction or 1) then return false end
 allowBoundedWrites(key)
 return true
 end
@@ -3356,35 +3356,35 @@ local function isRedisFull(key)
 local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
 return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
 end
-local function useReserve(key, share)
+local function useReserve(key, fraction)
 if not isRedisFull(key) then return true end
 local info = redis.pcall('INFO', 'memory')
 local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
 local limit = bytes('maxmemory')
 local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
-if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (fraction or 1) then return false end
 allowBoundedWrites(key)
 return true
 end
-local record, bytesKey, batch = KEYS[1], KEYS[2], ARGV[1]
-if #KEYS > 2 and isRedisFull(record) and useReserve(record) then batch = '' end
+local eventList, bytesKey, batch = KEYS[1], KEYS[2], ARGV[1]
+if #KEYS > 2 and isRedisFull(eventList) and useReserve(eventList) then batch = '' end
 for at = 3, #KEYS do
-local note, beganAtMs, keptMs = ARGV[at * 3 - 7], tonumber(ARGV[at * 3 - 6]), ARGV[at * 3 - 5]
+local event, beganAtMs, ttlMs = ARGV[at * 3 - 7], tonumber(ARGV[at * 3 - 6]), ARGV[at * 3 - 5]
 local before = redis.call('GET', KEYS[at]) or ''
 if (tonumber(string.match(before, '"beganAtMs":(%d+)')) or 0) <= beganAtMs then
-redis.call('SET', KEYS[at], note, 'PX', keptMs)
-if note ~= before then redis.call('PUBLISH', KEYS[at], note) end
+redis.call('SET', KEYS[at], event, 'PX', ttlMs)
+if event ~= before then redis.call('PUBLISH', KEYS[at], event) end
 end
 end
 if batch == '' then return end
-if redis.call('LPUSH', record, batch) == 1 then redis.call('DEL', bytesKey) end
+if redis.call('LPUSH', eventList, batch) == 1 then redis.call('DEL', bytesKey) end
 local bytes = redis.call('INCRBY', bytesKey, #batch)
 while bytes > 4194304 do
-local oldest = redis.call('RPOP', record)
+local oldest = redis.call('RPOP', eventList)
 if not oldest then break end
 bytes = redis.call('DECRBY', bytesKey, #oldest)
 end
-redis.call('EXPIRE', record, 86400)
+redis.call('EXPIRE', eventList, 86400)
 redis.call('EXPIRE', bytesKey, 86400)
 """
 SCHEDULE_LUA = r"""
@@ -3405,15 +3405,15 @@ for _, key in ipairs({marked, ofQueue}) do redis.call('EXPIRE', key, 604800) end
 end""" + _OPEN_KEY_QUEUES_LUA + r"""local function revokeParked(prefix, ids, time)
 local MAX_NAMESAKES = 8
 for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'arp:lined')) do
-local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), time)
-for _, id in ipairs(lines.count() > 0 and ids or {}) do
-for _, mark in ipairs(lines.marksOf(id, MAX_NAMESAKES)) do
+local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), time)
+for _, id in ipairs(keyQueues.count() > 0 and ids or {}) do
+for _, entryId in ipairs(keyQueues.entryIdsOf(id, MAX_NAMESAKES)) do
 markRevoked(prefix, id, time, queue)
-lines.expedite(mark, id)
+keyQueues.expedite(entryId, id)
 end
 end
-if lines.expedited then ring(prefix .. 'arp:bell:' .. queue) end
-lines.close()
+if keyQueues.expedited then wakeWorker(prefix .. 'arp:bell:' .. queue) end
+keyQueues.close()
 end
 end
 local function isoTimeMs(text)
@@ -3495,61 +3495,61 @@ local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix
 local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
 local time = redis.call('TIME')
 local now = time[1] * 1000 + time[2] / 1000
-local function whole(number) return string.format('%.0f', math.ceil(number)) end
+local function roundedUp(number) return string.format('%.0f', math.ceil(number)) end
 local function keysOf(queue) return base .. 'entries:' .. queue, base .. 'due:' .. queue, base .. 'lent:' .. queue end
 local function isOff(queue) return redis.call('SISMEMBER', off, queue) == 1 end
 local function firstOf(key) return tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]) or math.huge end
 local function inMs(at) return at == math.huge and -1 or math.max(0, math.ceil(at - now)) end
-local function noteFirst(queue)
-local _, due, lent = keysOf(queue)
+local function updateFirstDue(queue)
+local _, due, leased = keysOf(queue)
 local first = firstOf(due)
 if first < math.huge and isOff(queue) then first = 0 end
-first = math.min(first, firstOf(lent))
-if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, whole(first), queue) end
+first = math.min(first, firstOf(leased))
+if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, roundedUp(first), queue) end
 end
 local function named(start)
 return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\n', '(' .. start .. '\v', 'LIMIT', 0, 200)
 end
-local function placeIn(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
-local function read(queue, mark)
-local entry = redis.call('HGET', (keysOf(queue)), mark)
+local function parseName(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
+local function read(queue, entryId)
+local entry = redis.call('HGET', (keysOf(queue)), entryId)
 if not entry then return end
 local at = string.find(entry, '\n', 1, true)
 local head = cjson.decode(string.sub(entry, 1, at - 1))
 return string.sub(entry, at + 1), head[1], head[2], head[3]
 end
-local function remove(queue, mark, name)
-local entries, due, lent = keysOf(queue)
+local function remove(queue, entryId, name)
+local entries, due, leased = keysOf(queue)
 if name then redis.call('ZREM', names, name) end
-redis.call('HDEL', entries, mark)
-return redis.call('ZREM', due, mark) + redis.call('ZREM', lent, mark)
+redis.call('HDEL', entries, entryId)
+return redis.call('ZREM', due, entryId) + redis.call('ZREM', leased, entryId)
 end
-local function drop(queue, mark) return remove(queue, mark, (select(2, read(queue, mark)))) end
-local function markFor(queue, start)
+local function drop(queue, entryId) return remove(queue, entryId, (select(2, read(queue, entryId)))) end
+local function entryIdFor(queue, start)
 for _, name in ipairs(named(start)) do
-local mark, home = placeIn(name)
-if home == queue then return mark end
+local entryId, itsQueue = parseName(name)
+if itsQueue == queue then return entryId end
 end
-local mark = start
-repeat mark = string.sub(redis.sha1hex(mark), 1, 12) until redis.call('HEXISTS', (keysOf(queue)), mark) == 0
-return mark
+local entryId = start
+repeat entryId = string.sub(redis.sha1hex(entryId), 1, 12) until redis.call('HEXISTS', (keysOf(queue)), entryId) == 0
+return entryId
 end
 local function put(queue, list, start, delayMs, text)
-local entries, due, lent = keysOf(queue)
-local mark = markFor(queue, start)
-local name = start .. '\n' .. mark .. '\n' .. queue
+local entries, due, leased = keysOf(queue)
+local entryId = entryIdFor(queue, start)
+local name = start .. '\n' .. entryId .. '\n' .. queue
 local cutoffMs = tonumber(redis.call('HGET', prefix .. 'arp:revoke-cutoffs', 'headers\n' .. queue))
 cutoffMs = cutoffMs and math.min(cutoffMs, math.floor(now) - 10800000)
-redis.call('HSET', entries, mark, cjson.encode({name, list, cutoffMs}) .. '\n' .. text)
+redis.call('HSET', entries, entryId, cjson.encode({name, list, cutoffMs}) .. '\n' .. text)
 redis.call('ZADD', names, 0, name)
-redis.call('ZADD', due, whole(now + delayMs), mark)
-redis.call('ZREM', lent, mark)
-noteFirst(queue)
+redis.call('ZADD', due, roundedUp(now + delayMs), entryId)
+redis.call('ZREM', leased, entryId)
+updateFirstDue(queue)
 end
-local function giveStartBack(queue)
-local every = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
+local function refundStart(queue)
+local intervalUs = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
 local key = rules .. ':next:' .. queue
-if every > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, whole(every)) end
+if intervalUs > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, roundedUp(intervalUs)) end
 end
 local function isRevoked(id)
 return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
@@ -3558,7 +3558,7 @@ local BATCH_BYTES = 2 * 1024 * 1024
 local REFUSED_RETRY_MS = 1000
 local REQUEST_LOCK_MS = 1000
 local operations = {}
-local function removeOldRevokes() redis.call('ZREMRANGEBYSCORE', revoked, '-inf', whole(now - 604800000)) end
+local function removeOldRevokes() redis.call('ZREMRANGEBYSCORE', revoked, '-inf', roundedUp(now - 604800000)) end
 local function markIfRevoked(queue, text, cutoffMs)
 local id = hasRevokedHeader({prefix = prefix, nowMs = now, cutoffMs = cutoffMs or 0}, text, queue) and taskIdIn(text)
 if id then markRevoked(prefix, id, time, queue) end
@@ -3569,7 +3569,7 @@ redis.call('ZREMRANGEBYRANK', revoked, 0, -MAX_REVOKED - 1)
 redis.call('PEXPIRE', revoked, 604800000)
 end
 function operations.store()
-local books, index, verdicts = ARGV[3], ARGV[4], {}
+local inFlight, index, verdicts = ARGV[3], ARGV[4], {}
 local revokes = {prefix = prefix, nowMs = now, hasRevokes = true, hasMarks = true}
 for i = 5, #ARGV, 7 do
 local queue, list, id, copy, tag, delayMs, text = unpack(ARGV, i, i + 6)
@@ -3577,10 +3577,10 @@ local verdict = isRevokedMessage(revokes, text, queue, id) and 'Revoked' or isOf
 verdicts[#verdicts + 1] = verdict
 if verdict == 'Revoked' then recordDiscard(revokes, text, queue) end
 if verdict == 'Stored' then
-local wasHeld = tag ~= '' and redis.call('HDEL', books, tag) == 1
+local wasHeld = tag ~= '' and redis.call('HDEL', inFlight, tag) == 1
 if wasHeld then
 redis.call('ZREM', index, tag)
-giveStartBack(queue)
+refundStart(queue)
 end
 if wasHeld or list == '' then put(queue, list, cjson.encode(id) .. '\n' .. cjson.encode(copy), delayMs, text) end
 end
@@ -3590,24 +3590,24 @@ end
 function operations.release()
 local LEASE_TIMEOUT_MS = 30000
 local wanted = #ARGV > 2 and {unpack(ARGV, 3)} or redis.call('ZRANGEBYSCORE', queues, '-inf', now, 'LIMIT', 0, 20)
-local left, bytes, receipt, loans, first = 200, 0, whole(now + LEASE_TIMEOUT_MS), {}, math.huge
+local remaining, bytes, receipt, leases, first = 200, 0, roundedUp(now + LEASE_TIMEOUT_MS), {}, math.huge
 local function move(queue, from, upTo)
-local _, due, lent = keysOf(queue)
+local _, due, leased = keysOf(queue)
 local hasRevokes = redis.call('EXISTS', revoked) == 1
-for _, mark in ipairs(redis.call('ZRANGEBYSCORE', from, '-inf', upTo, 'LIMIT', 0, left)) do
+for _, entryId in ipairs(redis.call('ZRANGEBYSCORE', from, '-inf', upTo, 'LIMIT', 0, remaining)) do
 if bytes > BATCH_BYTES then return end
-local text, name, list, cutoffMs = read(queue, mark)
+local text, name, list, cutoffMs = read(queue, entryId)
 if text and hasRevokes then markIfRevoked(queue, text, cutoffMs) end
-left, bytes = left - 1, bytes + #(text or '')
+remaining, bytes = remaining - 1, bytes + #(text or '')
 if list == '' then
-redis.call('ZREM', due, mark)
-redis.call('ZADD', lent, receipt, mark)
-loans[#loans + 1] = {queue, mark, text, from == lent and 1 or 0}
+redis.call('ZREM', due, entryId)
+redis.call('ZADD', leased, receipt, entryId)
+leases[#leases + 1] = {queue, entryId, text, from == leased and 1 or 0}
 elseif list and type(redis.pcall('LLEN', list)) ~= 'number' then
-redis.call('ZREM', due, mark)
-redis.call('ZADD', lent, whole(now + REFUSED_RETRY_MS), mark)
+redis.call('ZREM', due, entryId)
+redis.call('ZADD', leased, roundedUp(now + REFUSED_RETRY_MS), entryId)
 else
-remove(queue, mark, name)
+remove(queue, entryId, name)
 if list then redis.call('LPUSH', list, text) end
 end
 end
@@ -3616,30 +3616,30 @@ for _, queue in ipairs(wanted) do
 local function firstAt() return tonumber(redis.call('ZSCORE', queues, queue)) or math.huge end
 local at = firstAt()
 if at <= now then
-local _, due, lent = keysOf(queue)
+local _, due, leased = keysOf(queue)
 allowBoundedWrites(queues)
-move(queue, lent, now)
+move(queue, leased, now)
 move(queue, due, isOff(queue) and '+inf' or now)
-noteFirst(queue)
-ring(prefix .. 'arp:bell:' .. queue)
+updateFirstDue(queue)
+wakeWorker(prefix .. 'arp:bell:' .. queue)
 at = firstAt()
 end
 first = math.min(first, at)
 end
-return {inMs(#ARGV > 2 and first or firstOf(queues)), receipt, loans}
+return {inMs(#ARGV > 2 and first or firstOf(queues)), receipt, leases}
 end
 function operations.confirm()
 for i = 4, #ARGV, 3 do
-local queue, mark, isSent = unpack(ARGV, i, i + 2)
-local _, due, lent = keysOf(queue)
-if tonumber(redis.call('ZSCORE', lent, mark)) == tonumber(ARGV[3]) then
+local queue, entryId, isSent = unpack(ARGV, i, i + 2)
+local _, due, leased = keysOf(queue)
+if tonumber(redis.call('ZSCORE', leased, entryId)) == tonumber(ARGV[3]) then
 if isSent == '1' then
-drop(queue, mark)
+drop(queue, entryId)
 else
-redis.call('ZREM', lent, mark)
-redis.call('ZADD', due, whole(now + REFUSED_RETRY_MS), mark)
+redis.call('ZREM', leased, entryId)
+redis.call('ZADD', due, roundedUp(now + REFUSED_RETRY_MS), entryId)
 end
-noteFirst(queue)
+updateFirstDue(queue)
 end
 end
 end
@@ -3648,12 +3648,12 @@ removeOldRevokes()
 local request = base .. 'revoking:' .. redis.sha1hex(table.concat(ARGV, '\n', 3))
 if #ARGV > 12 and not redis.call('SET', request, '', 'NX', 'PX', REQUEST_LOCK_MS) then return end
 for i = 3, #ARGV do
-redis.call('ZADD', revoked, whole(now), ARGV[i])
+redis.call('ZADD', revoked, roundedUp(now), ARGV[i])
 for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
-local mark, queue = placeIn(name)
+local entryId, queue = parseName(name)
 markRevoked(prefix, ARGV[i], time, queue)
-redis.call('ZADD', (select(2, keysOf(queue))), 'XX', 0, mark)
-noteFirst(queue)
+redis.call('ZADD', (select(2, keysOf(queue))), 'XX', 0, entryId)
+updateFirstDue(queue)
 end
 end
 limitRevokes()
@@ -3664,7 +3664,7 @@ removeOldRevokes()
 local stamps = cjson.decode(ARGV[3])
 for name, values in pairs(type(stamps) == 'table' and stamps or {}) do
 if type(name) == 'number' then name, values = string.match(tostring(values), '^([^=]*)=([^=]*)') end
-for _, member in ipairs(stampMembers(name, values)) do redis.call('ZADD', revoked, whole(now), member) end
+for _, member in ipairs(stampMembers(name, values)) do redis.call('ZADD', revoked, roundedUp(now), member) end
 end
 limitRevokes()
 end
@@ -3679,10 +3679,10 @@ function operations.withdraw()
 local found = {}
 for i = 3, redis.call('EXISTS', names) == 1 and #ARGV or 0 do
 for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
-local mark, queue = placeIn(name)
-if redis.call('ZSCORE', (select(2, keysOf(queue))), mark) then
-remove(queue, mark, name)
-noteFirst(queue)
+local entryId, queue = parseName(name)
+if redis.call('ZSCORE', (select(2, keysOf(queue))), entryId) then
+remove(queue, entryId, name)
+updateFirstDue(queue)
 found[#found + 1] = ARGV[i]
 end
 end
@@ -3691,38 +3691,38 @@ return found
 end
 function operations.drop()
 local queue, dropped, bytes = ARGV[3], 0, 0
-local entries, due, lent = keysOf(queue)
-local from = redis.call('EXISTS', due) == 1 and due or lent
-for _, mark in ipairs(redis.call('ZRANGE', from, 0, 200 - 1)) do
+local entries, due, leased = keysOf(queue)
+local from = redis.call('EXISTS', due) == 1 and due or leased
+for _, entryId in ipairs(redis.call('ZRANGE', from, 0, 200 - 1)) do
 if bytes > BATCH_BYTES then break end
-bytes = bytes + redis.call('HSTRLEN', entries, mark)
-dropped = dropped + drop(queue, mark)
+bytes = bytes + redis.call('HSTRLEN', entries, entryId)
+dropped = dropped + drop(queue, entryId)
 end
-noteFirst(queue)
+updateFirstDue(queue)
 return dropped
 end
 function operations.turn()
 allowBoundedWrites(off)
 redis.call(ARGV[4] == '1' and 'SREM' or 'SADD', off, ARGV[3])
 redis.call('EXPIRE', off, 7776000)
-noteFirst(ARGV[3])
+updateFirstDue(ARGV[3])
 end
 function operations.count()
-local counts, closed = {}, {}
+local counts, disabled = {}, {}
 for i = 3, #ARGV do
 local count = redis.call('HLEN', (keysOf(ARGV[i])))
 if count > 0 then counts[#counts + 1] = {ARGV[i], count} end
-if isOff(ARGV[i]) then closed[#closed + 1] = ARGV[i] end
+if isOff(ARGV[i]) then disabled[#disabled + 1] = ARGV[i] end
 end
-return {inMs(firstOf(queues)), counts, closed}
+return {inMs(firstOf(queues)), counts, disabled}
 end
 function operations.read()
 local queue, found, bytes = ARGV[3], {}, 0
 local last = ARGV[4] + math.min(ARGV[5], 200) - 1
-for _, mark in ipairs(redis.call('ZRANGE', (select(2, keysOf(queue))), ARGV[4], last)) do
+for _, entryId in ipairs(redis.call('ZRANGE', (select(2, keysOf(queue))), ARGV[4], last)) do
 if bytes > BATCH_BYTES then break end
-local text = read(queue, mark) or ''
-found[#found + 1], bytes = {mark, text}, bytes + #text
+local text = read(queue, entryId) or ''
+found[#found + 1], bytes = {entryId, text}, bytes + #text
 end
 return found
 end
@@ -3730,13 +3730,13 @@ function operations.inspect()
 local MAX_INSPECTED = 1000
 local texts, bytes = {}, 0
 for i = 4, #ARGV do
-local speaker = base .. 'speaker:' .. ARGV[i]
-local marks = redis.call('ZRANGE', (select(2, keysOf(ARGV[i]))), 0, MAX_INSPECTED - 1)
-if marks[1] and (redis.call('GET', speaker) or ARGV[3]) == ARGV[3] then
-redis.call('SET', speaker, ARGV[3], 'PX', REQUEST_LOCK_MS)
-for _, mark in ipairs(marks) do
+local reporter = base .. 'speaker:' .. ARGV[i]
+local entryIds = redis.call('ZRANGE', (select(2, keysOf(ARGV[i]))), 0, MAX_INSPECTED - 1)
+if entryIds[1] and (redis.call('GET', reporter) or ARGV[3]) == ARGV[3] then
+redis.call('SET', reporter, ARGV[3], 'PX', REQUEST_LOCK_MS)
+for _, entryId in ipairs(entryIds) do
 if #texts == MAX_INSPECTED or bytes > BATCH_BYTES then return texts end
-texts[#texts + 1] = read(ARGV[i], mark) or ''
+texts[#texts + 1] = read(ARGV[i], entryId) or ''
 bytes = bytes + #texts[#texts]
 end
 end
@@ -3749,62 +3749,62 @@ RECORD_ON_RABBIT_LUA = r"""
 local PAUSED_MS, FULL_MS = 1000, 250
 local PERMIT_CHECK_BATCH_SIZE = 200
 local RULES_TTL_SECONDS = 7 * 86400
-local function countPermits(places, most, time)
-local count = redis.call('ZCARD', places)
-if count < most then return count end
+local function countPermits(permits, maxInFlight, time)
+local count = redis.call('ZCARD', permits)
+if count < maxInFlight then return count end
 local checked = {}
-for _, place in ipairs(redis.call('ZRANGE', places, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
-local book, tag = string.match(place, '^([^\n]*)\n(.*)')
-if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
-redis.call('ZREM', places, place)
+for _, permit in ipairs(redis.call('ZRANGE', permits, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
+local inFlight, tag = string.match(permit, '^([^\n]*)\n(.*)')
+if redis.call('HEXISTS', inFlight, tag) == 0 and redis.call('HEXISTS', inFlight, tag .. '!') == 0 then
+redis.call('ZREM', permits, permit)
 count = count - 1
 else
 checked[#checked + 1] = time[1] .. '.' .. string.format('%06d', time[2])
-checked[#checked + 1] = place
+checked[#checked + 1] = permit
 end
 end
-if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', places, unpack(checked)) end
+if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', permits, unpack(checked)) end
 return count
 end
-local function nextStart(key, queue, every, time)
-local burst = math.max(1, math.floor(100 * 1000 / every))
+local function nextStart(key, queue, intervalUs, time)
+local burst = math.max(1, math.floor(100 * 1000 / intervalUs))
 local now = time[1] * 1000000 + time[2]
-return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * every), now
+return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * intervalUs), now
 end
 local function startsOf(key, queue, time)
 local rule = redis.call('HGET', key, queue)
 if not rule then return math.huge, 0 end
-local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
-most, every = tonumber(most or 0), tonumber(every or 0)
+local paused, maxInFlight, intervalUs = string.match(rule, '^(%d+) (%d+) (%d+)')
+maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
 if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
 local starts, waitMs = math.huge, 0
-if most > 0 then
-starts = math.max(0, most - countPermits(key .. ':places:' .. queue, most, time))
+if maxInFlight > 0 then
+starts = math.max(0, maxInFlight - countPermits(key .. ':places:' .. queue, maxInFlight, time))
 if starts == 0 then return 0, FULL_MS end
 end
-if every > 0 then
-local first, now = nextStart(key, queue, every, time)
-starts = math.min(starts, math.max(0, math.floor((now - first) / every) + 1))
+if intervalUs > 0 then
+local first, now = nextStart(key, queue, intervalUs, time)
+starts = math.min(starts, math.max(0, math.floor((now - first) / intervalUs) + 1))
 if starts == 0 then waitMs = math.min(math.ceil((first - now) / 1000), PAUSED_MS) end
-if starts == 0 and every < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
+if starts == 0 and intervalUs < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
 end
 return starts, waitMs
 end
 local function countTaken(key, queue, count)
 redis.call('HINCRBY', key .. ':taken', queue, count)
 end
-local function noteStarts(key, queue, time, book, tags)
+local function recordStarts(key, queue, time, inFlight, tags)
 local rule = redis.call('HGET', key, queue)
 if not rule or #tags == 0 then return end
-local _, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
-most, every = tonumber(most or 0), tonumber(every or 0)
-if most > 0 then
-local places = key .. ':places:' .. queue
-for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
-redis.call('EXPIRE', places, RULES_TTL_SECONDS)
+local _, maxInFlight, intervalUs = string.match(rule, '^(%d+) (%d+) (%d+)')
+maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
+if maxInFlight > 0 then
+local permits = key .. ':places:' .. queue
+for _, tag in ipairs(tags) do redis.call('ZADD', permits, time[1], inFlight .. '\n' .. tag) end
+redis.call('EXPIRE', permits, RULES_TTL_SECONDS)
 end
-if every > 0 then
-local first = nextStart(key, queue, every, time) + #tags * every
+if intervalUs > 0 then
+local first = nextStart(key, queue, intervalUs, time) + #tags * intervalUs
 redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_TTL_SECONDS)
 end
 end
@@ -3813,17 +3813,17 @@ local function isRedisFull(key)
 local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
 return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
 end
-local function useReserve(key, share)
+local function useReserve(key, fraction)
 if not isRedisFull(key) then return true end
 local info = redis.pcall('INFO', 'memory')
 local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
 local limit = bytes('maxmemory')
 local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
-if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (fraction or 1) then return false end
 allowBoundedWrites(key)
 return true
 end
-local book, index = KEYS[1] or '', KEYS[2]
+local inFlight, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 local RELEASED = '!'
@@ -3837,7 +3837,7 @@ local function now() return request.now or serverTime()[1] end
 local function callOrAllow(allow, ...)
 local reply = redis.pcall(...)
 if type(reply) ~= 'table' or not reply.err then return reply end
-allow(book)
+allow(inFlight)
 return redis.call(...)
 end
 local function keyOf(message)
@@ -3846,15 +3846,15 @@ return message.key
 end
 local function stateIn(text)
 if not text then return {} end
-local kind, ways, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
-return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = holderRecord, tag = tag}
+local kind, flags, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(flags), flags = flags, inFlight = holderRecord, tag = tag}
 end
-local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
-local function isOwn(state, message) return state.tag == message.tag and state.book == book end
-local function keeperOf(state)
+local function hasFlag(state, flag) return state.isHeld and string.find(state.flags, flag, 1, true) end
+local function isOwn(state, message) return state.tag == message.tag and state.inFlight == inFlight end
+local function requeueSourceOf(state)
 if not state.isHeld then return nil end
-if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
-return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+if redis.call('HEXISTS', state.inFlight, state.tag) == 1 then return hasFlag(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+return redis.call('HEXISTS', state.inFlight, state.tag .. RELEASED) == 1 and 'Book' or nil
 end
 local older = {}
 if worker.olderFormat == 'Attempts' then
@@ -3866,23 +3866,23 @@ message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id ..
 end
 return message.attempt, message.ofNewer
 end
-older.notes = retried
+older.endedKey = retried
 function older.verdictOf(message)
 local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
-return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+return tag and tag ~= ofNewer and redis.call('HEXISTS', inFlight, tag) == 1 and 'Copy'
 end
 function older.isOver(message)
 local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
 return at and at ~= ofNewer
 end
-function older.callAnew(message, isPlain)
+function older.recordNewCall(message, isPlain)
 if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
 end
-function older.noteHeld(message)
+function older.recordHeld(message)
 local attempt, ofNewer = namesOf(message)
 redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
 end
-function older.noteFinished(message, hasRun)
+function older.recordFinished(message, hasRun)
 local attempt, ofNewer = namesOf(message)
 if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
 if message.overSeconds < RETRIED_SECONDS then return end
@@ -3897,7 +3897,7 @@ function older.verdictOf(message)
 if not message.isAgain then return nil end
 for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
 local other = prefix .. 'unacked:' .. name
-local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+local count = other == inFlight and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
 if count > 0 then return 'Held' end
 end
 end
@@ -3907,11 +3907,11 @@ local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag
 local function has(at) return (tonumber(times[at]) or 0) > request.now end
 return has(1) or (has(2) and not has(3))
 end
-function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
-function older.noteHeld(message)
-if message.isAgain then older.callAnew(message) end
+function older.recordNewCall(message) redis.call('ZREM', done, message.tag, message.call) end
+function older.recordHeld(message)
+if message.isAgain then older.recordNewCall(message) end
 end
-function older.noteFinished(message)
+function older.recordFinished(message)
 if message.overSeconds == 0 then return end
 local untilTime = string.format('%d', request.now + message.overSeconds + 1)
 if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
@@ -3919,29 +3919,29 @@ redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', 
 end
 end
 local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
-.. '\n' .. book .. '\n'
-local function noteHeld(message)
+.. '\n' .. inFlight .. '\n'
+local function recordHeld(message)
 local isReturned = message.isLined and not worker.bookReturns
 local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
 redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)
-older.noteHeld(message)
+older.recordHeld(message)
 end
 local BATCHING_SECONDS = 86400
 local MAX_WITHDRAWN = 500
 local rules, marked, revoked = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:eta:revoked'
-local isFull = isRedisFull(book)
-if isFull then allowBoundedWrites(book) end
+local isFull = isRedisFull(inFlight)
+if isFull then allowBoundedWrites(inFlight) end
 for at, message in ipairs(request.messages) do
-redis.call('HSET', book, message.tag, ARGV[at + 2])
+redis.call('HSET', inFlight, message.tag, ARGV[at + 2])
 redis.call('ZADD', index, now(), message.tag)
-older.callAnew(message, true)
-noteHeld(message)
-noteStarts(rules, message.queue, serverTime(), book, {message.tag})
+older.recordNewCall(message, true)
+recordHeld(message)
+recordStarts(rules, message.queue, serverTime(), inFlight, {message.tag})
 end
 for queue, count in pairs(request.taken) do countTaken(rules, queue, count) end
 local queues, withdrawn = {}, {}
-local isResting = redis.call('EXISTS', prefix .. 'arp:rest:' .. worker.pod) == 1
-if not (isResting or isFull) and redis.call('ZCARD', marked) + redis.call('ZCARD', revoked) <= MAX_WITHDRAWN then
+local isCordoned = redis.call('EXISTS', prefix .. 'arp:rest:' .. worker.pod) == 1
+if not (isCordoned or isFull) and redis.call('ZCARD', marked) + redis.call('ZCARD', revoked) <= MAX_WITHDRAWN then
 withdrawn = redis.call('ZRANGE', marked, 0, -1)
 for _, member in ipairs(redis.call('ZRANGE', revoked, 0, -1)) do withdrawn[#withdrawn + 1] = member end
 for _, queue in ipairs(request.queues) do
@@ -3953,8 +3953,8 @@ if #queues > 0 then redis.call('SET', prefix .. 'arp:batching:' .. request.incar
 return cjson.encode({queues = queues, withdrawn = withdrawn, lastCopy = redis.call('GET', prefix .. 'arp:last-copy') or ''})
 """
 STORE_IF_FREE_LUA = r"""
-local standing = redis.call('GET', KEYS[1])
-if standing then return standing end
+local existing = redis.call('GET', KEYS[1])
+if existing then return existing end
 for _, key in ipairs(KEYS) do
 if ARGV[2] == '0' then redis.call('SET', key, ARGV[1]) else redis.call('SETEX', key, ARGV[2], ARGV[1]) end
 end

@@ -7,9 +7,9 @@ local function isProtocolHeader(name)
 end
 
 local function isIgnoredHeader(name, rule)
-  local function folded(text) return (string.gsub(string.lower(text), '%-', '_')) end
-  name = folded(name)
-  for pattern in string.gmatch('IGNORED_HEADERS ' .. folded(table.concat(rule.ignoreHeaders or {}, ' ')), '%S+') do
+  local function normalized(text) return (string.gsub(string.lower(text), '%-', '_')) end
+  name = normalized(name)
+  for pattern in string.gmatch('IGNORED_HEADERS ' .. normalized(table.concat(rule.ignoreHeaders or {}, ' ')), '%S+') do
     local isPrefix = string.byte(pattern, -1) == 42
     if pattern == (isPrefix and string.sub(name, 1, #pattern - 1) .. '*' or name) then return true end
   end

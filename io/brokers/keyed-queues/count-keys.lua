@@ -9,24 +9,24 @@
 
 --include read-parked.lua
 
-local PORTION, SAMPLES, SAMPLE_BYTES = 100, 32, 1024 * 1024
+local BATCH_SIZE, SAMPLES, SAMPLE_BYTES = 100, 32, 1024 * 1024
 local parked = openParked(ARGV[1], ARGV[2])
-local base, call = parked.lines.base, redis.call
+local base, call = parked.keyQueues.base, redis.call
 local cursors, keys, calls, seen = {}, {}, {}, {}
 
 local function countKey(key)
-  key = parked.lines.plainKeyOf(key)
+  key = parked.keyQueues.plainKeyOf(key)
   if seen[key] then return end
-  local other = parked.lines.otherSpellingOf(key)
+  local other = parked.keyQueues.otherEncodingOf(key)
   local waiting = call('ZCARD', base .. 'line$' .. key) + (other and call('ZCARD', base .. 'line$' .. other) or 0)
-  keys[#keys + 1], seen[key] = {key, waiting, parked.lines.runningOf(key)}, true
+  keys[#keys + 1], seen[key] = {key, waiting, parked.keyQueues.runningOf(key)}, true
 end
 
 local function countCall(name, text)
   local group = cjson.decode(text)
-  local function mergedInto(survivor) return survivor and call('ZCARD', base .. 'merged$' .. survivor.merged) or 0 end
+  local function mergedInto(primary) return primary and call('ZCARD', base .. 'merged$' .. primary.merged) or 0 end
   local outside, merged = group.waiting and not group.waiting.isLined and 1 or 0, mergedInto(group.waiting) + mergedInto(group.running)
-  if outside + merged > 0 then calls[#calls + 1] = {name, parked.lines.plainKeyOf(group.key), outside, merged} end
+  if outside + merged > 0 then calls[#calls + 1] = {name, parked.keyQueues.plainKeyOf(group.key), outside, merged} end
 end
 
 -- A scan may miss a key that moves between the round-robin sets meanwhile. Sampling the messages also finds the keys
@@ -37,7 +37,7 @@ if not ARGV[3] then
   local count, bytes = call('ZCARD', base .. 'order'), 0
   for at = 0, count - 1, math.max(1, math.ceil(count / SAMPLES)) do
     if bytes > SAMPLE_BYTES then break end
-    local entry = parked.lines.entryOf(call('ZRANGE', base .. 'order', at, at)[1])
+    local entry = parked.keyQueues.entryOf(call('ZRANGE', base .. 'order', at, at)[1])
     countKey(entry.key)
     bytes = bytes + #entry.text
   end
@@ -45,7 +45,7 @@ end
 
 for at, name in ipairs({'newcomers', 'turns', 'full', 'later', 'running', 'calls'}) do
   local cursor = ARGV[2 + at] or '0'
-  local page = cursor == '-' and {'0', {}} or call(at <= 4 and 'ZSCAN' or 'HSCAN', base .. name, cursor, 'COUNT', PORTION)
+  local page = cursor == '-' and {'0', {}} or call(at <= 4 and 'ZSCAN' or 'HSCAN', base .. name, cursor, 'COUNT', BATCH_SIZE)
   local count = name == 'calls' and countCall or countKey
   for each = 1, #page[2], 2 do count(page[2][each], page[2][each + 1]) end
   cursors[at] = page[1] == '0' and '-' or page[1]

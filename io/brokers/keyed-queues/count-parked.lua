@@ -7,6 +7,6 @@
 --include read-parked.lua
 
 local parked = openParked(ARGV[1], ARGV[2])
-local lines = parked.lines
-if not parked.hasRules and redis.call('EXISTS', lines.base .. 'state') == 0 then return false end
-return {lines.count(), lines.state.merged, parked.hasRules and not lines.hasRoom() and 1 or 0}
+local keyQueues = parked.keyQueues
+if not parked.hasRules and redis.call('EXISTS', keyQueues.base .. 'state') == 0 then return false end
+return {keyQueues.count(), keyQueues.state.merged, parked.hasRules and not keyQueues.hasCapacity() and 1 or 0}

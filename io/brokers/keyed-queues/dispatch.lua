@@ -12,8 +12,8 @@ local MAX_SKIPPED_KEYS = 100
 -- The number of keys whose demand is counted. The demand of the others is extrapolated.
 local SAMPLED_KEYS = 100
 
--- The round-robin entries whose first message this worker may not run. `lines.finish` restores them.
-local passed, skippedCount, refusesDuplicates = {}, 0, false
+-- The round-robin entries whose first message this worker may not run. `keyQueues.finish` restores them.
+local skipped, skippedCount, refusesDuplicates = {}, 0, false
 -- Messages without a key have no guaranteed order, so the worker gets those behind one that it may not run.
 local skippedWithoutKey = 0
 
@@ -32,46 +32,46 @@ end
 
 -- Takes a message out of its per-key queue or deduplication group, and dispatches it like a duplicate: immediately, and
 -- outside all limits. The caller must make sure that no worker runs it.
-function lines.expedite(mark, id)
-  local entry = entryOf(mark)
-  lines.remove(mark)
+function keyQueues.expedite(entryId, id)
+  local entry = entryOf(entryId)
+  keyQueues.remove(entryId)
   entry.call, entry.score = nil, nextNumber()
-  keep(entry, id)
-  if not lines.expedited then
-    lines.expedited = {merged = digits(nextNumber())}
-    addEnded(lines.expedited, '')
+  storeEntry(entry, id)
+  if not keyQueues.expedited then
+    keyQueues.expedited = {merged = digits(nextNumber())}
+    addEnded(keyQueues.expedited, '')
   end
-  call('ZADD', setOf(lines.expedited), digits(entry.score), entry.mark)
+  call('ZADD', setOf(keyQueues.expedited), digits(entry.score), entry.id)
 end
 
-local function takeFromNextKey(book, tag, mayRun)
+local function takeFromNextKey(inFlight, tag, mayRun)
   while skippedCount < MAX_SKIPPED_KEYS do
-    local set, key, seatScore = nextSeat()
+    local set, key, roundScore = nextInRoundRobin()
     if not set then return end
     call('ZREM', set, key)
     local at = key == NO_KEY and skippedWithoutKey or 0
-    local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
+    local firstTwo = call('ZRANGE', keyQueueOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
-      if lines.isDiscarded and lines.isDiscarded(entry.text) then
+      if keyQueues.isDiscarded and keyQueues.isDiscarded(entry.text) then
         -- A discarded message costs its key no round-robin position, no permit and none of its rate.
-        call('ZADD', set, digits(seatScore), key)
-        return lines.remove(entry.mark)
+        call('ZADD', set, digits(roundScore), key)
+        return keyQueues.remove(entry.id)
       end
-      local isDue, roundEnd = isInRound(seatScore)
+      local isDue, roundEnd = isInRound(roundScore)
       if not isDue then state[roundEnd] = state.number end
       entry.score = tonumber(firstTwo[2])
-      leaveLine(key, entry.mark)
-      forget(entry, callLater)
-      noteStart(entry, lines.worker, tag)
-      if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
-      local isSurvivor = entry.call and noteTaken(entry, book, tag)
-      return isSurvivor and withHeader(entry.text, 'UNIQUE_HEADER', entry.call .. ' ' .. queue) or entry.text, key
+      dequeue(key, entry.id)
+      deleteEntry(entry, callLater)
+      recordStart(entry, keyQueues.worker, tag)
+      if firstTwo[3] then joinRoundRobin(rotation, key, tonumber(firstTwo[4])) end
+      local isPrimary = entry.call and recordClaim(entry, inFlight, tag)
+      return isPrimary and withHeader(entry.text, 'UNIQUE_HEADER', entry.call .. ' ' .. queue) or entry.text, key
     end
-    if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
+    if entry and at == 0 then skipped[#skipped + 1] = {set, key, roundScore} end
     if entry and key == NO_KEY and firstTwo[3] then
       skippedWithoutKey = at + 1
-      seat(turns, key, tonumber(firstTwo[4]))
+      joinRoundRobin(rotation, key, tonumber(firstTwo[4]))
     end
     skippedCount = skippedCount + 1
   end
@@ -79,68 +79,68 @@ end
 
 -- Returns the text of the next message, which the caller adds to its in-flight record under this tag, and its key if it
 -- will run. Without `mayStart` it returns only duplicates, to which no limit applies. `mayRun` filters each text first.
--- The caller may set `lines.isDiscarded` to a function that says whether the worker will discard a text.
-function lines.take(book, tag, mayStart, mayRun)
-  if not lines.isOpen or lines.isPaused then return end
+-- The caller may set `keyQueues.isDiscarded` to a function that says whether the worker will discard a text.
+function keyQueues.take(inFlight, tag, mayStart, mayRun)
+  if not keyQueues.isOpen or keyQueues.isPaused then return end
   local mergedMs = now - state.mergedSince
   local keysGoFirst = mergedMs > DUPLICATES_FIRST_MS and mergedMs <= 2 * DUPLICATES_FIRST_MS
   local text, key
-  if mayStart and keysGoFirst then text, key = takeFromNextKey(book, tag, mayRun) end
+  if mayStart and keysGoFirst then text, key = takeFromNextKey(inFlight, tag, mayRun) end
   text = text or takeDuplicate(mayRun)
   if text or not mayStart then return text, key end
-  return takeFromNextKey(book, tag, mayRun)
+  return takeFromNextKey(inFlight, tag, mayRun)
 end
 
-lines.hasRate = every > 0
+keyQueues.hasRate = intervalUs > 0
 
-function lines.finish()
+function keyQueues.finish()
   sendWrites()
-  for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
-  passed = {}
+  for _, each in ipairs(skipped) do call('ZADD', each[1], digits(each[3]), each[2]) end
+  skipped = {}
 end
 
 -- Returns the priority rank of the message that would be dispatched next. Nil if there is none.
-function lines.nextRank()
-  if not lines.isOpen then return end
+function keyQueues.nextRank()
+  if not keyQueues.isOpen then return end
   if not refusesDuplicates and call('EXISTS', ended) == 1 then return 0 end
-  local _, _, score = nextSeat()
+  local _, _, score = nextInRoundRobin()
   return score and rankOf(score)
 end
 
-function lines.nextText()
-  local _, key = nextSeat()
-  local mark = key and firstIn(lineOf(key))
-  local entry = mark and entryOf(mark)
+function keyQueues.nextText()
+  local _, key = nextInRoundRobin()
+  local entryId = key and firstIn(keyQueueOf(key))
+  local entry = entryId and entryOf(entryId)
   return entry and entry.text
 end
 
-function lines.hasMerged() return lines.isOpen and not lines.isPaused and nextMerged() ~= nil end
-function lines.hasTurns() return lines.isOpen and call('EXISTS', newcomers, turns) > 0 end
+function keyQueues.hasMerged() return keyQueues.isOpen and not keyQueues.isPaused and nextMerged() ~= nil end
+function keyQueues.hasReadyKeys() return keyQueues.isOpen and call('EXISTS', newcomers, rotation) > 0 end
 
 -- Returns the milliseconds until a rate limit or a debounce lets a task start. Infinite if no task waits for one.
-function lines.nextInMs()
+function keyQueues.nextInMs()
   local _, rateAt = firstIn(later)
   local _, timerAt = firstIn(timers)
   return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
 end
 
 -- Returns the milliseconds after which a worker with a free slot should poll again.
-function lines.againMs()
-  if lines.hasWorkLeft then return 0 end
-  return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, lines.nextInMs()))
+function keyQueues.againMs()
+  if keyQueues.hasWorkLeft then return 0 end
+  return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, keyQueues.nextInMs()))
 end
 
 local function startsOfKey(key, withinMs)
-  local byRate = every > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - nextStartOf(key)) / every) + 1 or math.huge
-  return math.max(0, math.min(call('ZCARD', lineOf(key)), freePlacesOf(key), byRate))
+  local byRate = intervalUs > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - nextStartOf(key)) / intervalUs) + 1 or math.huge
+  return math.max(0, math.min(call('ZCARD', keyQueueOf(key)), freePermitsOf(key), byRate))
 end
 
 -- Returns how many tasks the per-key limits allow to start within this time. All duplicates count as one.
-function lines.startsWithin(withinMs)
+function keyQueues.startsWithin(withinMs)
   local starts = nextMerged() and 1 or 0
-  if most == 0 and every == 0 then return starts + state.lined end
+  if maxInFlight == 0 and intervalUs == 0 then return starts + state.lined end
   local ofKeys = startsOfKey(NO_KEY, withinMs)
-  for set, upTo in pairs({[newcomers] = '+inf', [turns] = '+inf', [later] = digits(now + withinMs)}) do
+  for set, upTo in pairs({[newcomers] = '+inf', [rotation] = '+inf', [later] = digits(now + withinMs)}) do
     local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, SAMPLED_KEYS), 0
     for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
     if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end

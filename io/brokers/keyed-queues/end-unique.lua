@@ -31,15 +31,15 @@ if isAlone and redis.call('EXISTS', base .. 'merged$' .. alone.merged, base .. '
 end
 
 allowBoundedWrites(base)
-local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
+local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
 if how == 'Gone' or group.running and group.running.isCancelled then outcome = false end
 if how == 'Replaced' then
-  lines.noteReplaced(name, id)
+  keyQueues.recordReplaced(name, id)
 elseif how == 'Cancelled' then
-  lines.noteCancelled(name, id)
-elseif lines.endSurvivor(name, id, outcome, how == 'Unshared') then
+  keyQueues.recordCancelled(name, id)
+elseif keyQueues.endPrimary(name, id, outcome, how == 'Unshared') then
   return 'Wanted'
 end
-lines.close()
-if lines.count() > 0 then ring(prefix .. 'WAKE_LIST_KEY' .. queue) end
+keyQueues.close()
+if keyQueues.count() > 0 then wakeWorker(prefix .. 'WAKE_LIST_KEY' .. queue) end
 return 'Done'

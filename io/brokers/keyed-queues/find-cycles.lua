@@ -12,8 +12,8 @@ local MAX_CYCLES, MAX_WORKERS, MAX_HOLDERS, MAX_BLOCKED_KEYS = 5, 500, 2000, 50
 -- (`exclusion-groups.lua`).
 local MAX_MESSAGES, MAX_BYTES, MAX_MERGED, MAX_EXCLUSION_MEMBERS = 2000, 4 * 1024 * 1024, 20, 100
 
-local lines, call, cycles = openParked(ARGV[1], ARGV[2]).lines, redis.call, {}
-local base, messagesLeft, bytesLeft = lines.base, MAX_MESSAGES, MAX_BYTES
+local keyQueues, call, cycles = openParked(ARGV[1], ARGV[2]).keyQueues, redis.call, {}
+local base, messagesLeft, bytesLeft = keyQueues.base, MAX_MESSAGES, MAX_BYTES
 
 -- Returns the ids of the tasks that hold permits, by key, and the names of their deduplication groups.
 local function readHolders()
@@ -22,7 +22,7 @@ local function readHolders()
     if count >= MAX_HOLDERS then break end
     for _, permit in ipairs(call('HVALS', base .. 'places$' .. worker)) do
       local key, attempt, name = unpack(cjson.decode(permit))
-      key = lines.plainKeyOf(key)
+      key = keyQueues.plainKeyOf(key)
       idsByKey[key] = idsByKey[key] or {}
       table.insert(idsByKey[key], string.match(attempt, '^(.*)%.%d+$') or '')
       if type(name) == 'string' then groupNames[#groupNames + 1] = name end
@@ -33,12 +33,12 @@ local function readHolders()
 end
 
 -- Returns, for each of the ids, the first of these messages that descends from it.
-local function descendantsOf(ids, marks)
+local function descendantsOf(ids, entryIds)
   local wanted, found = {}, {}
   for _, id in ipairs(ids) do wanted[id] = true end
-  for _, mark in ipairs(marks) do
+  for _, entryId in ipairs(entryIds) do
     if messagesLeft <= 0 or bytesLeft <= 0 then break end
-    local text = (lines.entryOf(mark) or {text = ''}).text
+    local text = (keyQueues.entryOf(entryId) or {text = ''}).text
     messagesLeft, bytesLeft = messagesLeft - 1, bytesLeft - #text
     local isJson, envelope = pcall(cjson.decode, text)
     local headers = isJson and type(envelope) == 'table' and envelope.headers
@@ -72,26 +72,26 @@ local function groupOf(name) return cjson.decode(call('HGET', base .. 'calls', n
 local function checkGroup(name)
   local group = groupOf(name)
   if not group.running then return end
-  local id, marks = group.running.id, {group.waiting and group.waiting.mark}
-  for _, survivor in ipairs({group.running, group.waiting}) do
-    for _, mark in ipairs(call('ZRANGE', base .. 'merged$' .. survivor.merged, 0, MAX_MERGED - 1)) do marks[#marks + 1] = mark end
+  local id, entryIds = group.running.id, {group.waiting and group.waiting.mark}
+  for _, primary in ipairs({group.running, group.waiting}) do
+    for _, entryId in ipairs(call('ZRANGE', base .. 'merged$' .. primary.merged, 0, MAX_MERGED - 1)) do entryIds[#entryIds + 1] = entryId end
   end
-  local equal = descendantsOf({id}, marks)[id]
+  local equal = descendantsOf({id}, entryIds)[id]
   if equal then return addCycle('Unique', id, equal) end
-  marks = {}
+  entryIds = {}
   for _, member in ipairs(call('ZRANGE', base .. 'family$' .. (group.family or name), 0, MAX_EXCLUSION_MEMBERS - 1)) do
     local waiting = groupOf(member).waiting
-    if waiting then marks[#marks + 1] = waiting.mark end
+    if waiting then entryIds[#entryIds + 1] = waiting.mark end
   end
-  addCycle(group.isOrdered and 'PerKey' or 'Unique', id, descendantsOf({id}, marks)[id])
+  addCycle(group.isOrdered and 'PerKey' or 'Unique', id, descendantsOf({id}, entryIds)[id])
 end
 
-if lines.count() == 0 then return cycles end
+if keyQueues.count() == 0 then return cycles end
 local idsByKey, groupNames = readHolders()
 local blockedKeys = call('ZRANGE', base .. 'full', 0, MAX_BLOCKED_KEYS - 1)
 for _, key in ipairs(blockedKeys) do
-  local ids = idsByKey[lines.plainKeyOf(key)]
-  if ids and #ids == lines.runningOf(key) then checkKey(key, ids, math.floor(MAX_MESSAGES / 2 / #blockedKeys)) end
+  local ids = idsByKey[keyQueues.plainKeyOf(key)]
+  if ids and #ids == keyQueues.runningOf(key) then checkKey(key, ids, math.floor(MAX_MESSAGES / 2 / #blockedKeys)) end
 end
 for _, name in ipairs(groupNames) do
   if messagesLeft > 0 and #cycles < MAX_CYCLES then checkGroup(name) end

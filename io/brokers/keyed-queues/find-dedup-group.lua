@@ -17,15 +17,15 @@ end
 -- Whether a message continues the running primary, as its retry or a part of its replacement. Its headers may have
 -- changed on the way.
 local function continues(group, message)
-  local survivor = group and group.running
-  if not survivor then return false end
-  return survivor.id == message.id and message.isRetry or lines.isPartOfReplacement(group, message)
+  local primary = group and group.running
+  if not primary then return false end
+  return primary.id == message.id and message.isRetry or keyQueues.isPartOfReplacement(group, message)
 end
 
 local function firstNameInUse(names)
   for _, name in ipairs(names) do
     local group = groupOf(name)
-    if group or hasFamily(name) then return name, group end
+    if group or hasExclusionGroup(name) then return name, group end
   end
   return names[1]
 end
@@ -33,27 +33,27 @@ end
 -- The first of several equal calls is stored under the name that version 0.4.0 computes, whatever its headers are, so
 -- that workers of that version find its group.
 local function findAmongEqualCalls(message, names, headers)
-  local family, group = firstNameInUse(names)
-  local isFamily = hasFamily(family)
-  if not (group or isFamily) then return family, nil, {headers = headers} end
-  local owner = isFamily and headOf(family) or family
-  local ownerGroup = owner == family and group or groupOf(owner)
+  local exclusion, group = firstNameInUse(names)
+  local hasExclusion = hasExclusionGroup(exclusion)
+  if not (group or hasExclusion) then return exclusion, nil, {headers = headers} end
+  local owner = hasExclusion and headOf(exclusion) or exclusion
+  local ownerGroup = owner == exclusion and group or groupOf(owner)
   if continues(ownerGroup, message) then return owner, ownerGroup end
-  if group and group.headers == headers then return family, group end
-  local name = redis.sha1hex(family .. (headers or ''))
+  if group and group.headers == headers then return exclusion, group end
+  local name = redis.sha1hex(exclusion .. (headers or ''))
   local header = ownerGroup and differingHeader(ownerGroup.headers, headers)
-  return name, groupOf(name), {headers = headers, family = family, separatedBy = header}
+  return name, groupOf(name), {headers = headers, family = exclusion, separatedBy = header}
 end
 
 -- With `strictOrder` every message has a group, so that its key waits for its retries. A call that is not unique is
 -- alone in its group.
 local function findInStrictOrder(message, key, names, headers)
-  local family = redis.sha1hex('order' .. plainKeyOf(key))
-  local owner = headOf(family)
+  local exclusion = redis.sha1hex('order' .. plainKeyOf(key))
+  local owner = headOf(exclusion)
   local ownerGroup = groupOf(owner)
   if continues(ownerGroup, message) and not ownerGroup.running.isReplaced then return owner, ownerGroup end
-  local fields = {headers = headers, family = family, isOrdered = true}
-  if not names then return redis.sha1hex(family .. digits(nextNumber())), nil, fields end
+  local fields = {headers = headers, family = exclusion, isOrdered = true}
+  if not names then return redis.sha1hex(exclusion .. digits(nextNumber())), nil, fields end
   fields.sharedName = names[1]
   if ownerGroup and ownerGroup.sharedName == names[1] then fields.separatedBy = differingHeader(ownerGroup.headers, headers) end
   for at, name in ipairs(names) do names[at] = headers and redis.sha1hex(name .. headers) or name end
@@ -74,10 +74,10 @@ end
 -- Creates a group without storing it. If the first group of its exclusion group was alone so far, that one becomes the
 -- owner.
 local function newGroup(key, fields, task)
-  local first = not fields.isOrdered and fields.family and not hasFamily(fields.family) and groupOf(fields.family)
+  local first = not fields.isOrdered and fields.family and not hasExclusionGroup(fields.family) and groupOf(fields.family)
   if first then
-    updateFamily(fields.family, fields.family, '+inf')
-    if first.waiting then lines.putBack(first.waiting.mark) end
+    updateExclusionGroup(fields.family, fields.family, '+inf')
+    if first.waiting then keyQueues.restore(first.waiting.mark) end
     settleGroup(fields.family, first)
   end
   recordSeparated(task, fields.separatedBy)
@@ -86,7 +86,7 @@ end
 
 -- Adds the counters to a `KeyQueuesReading` that reveal a misconfigured rule: missing keys, and calls that headers kept
 -- separate.
-function lines.addRuleCounts(reading)
+function keyQueues.addRuleCounts(reading)
   reading.keyed, reading.missingKey = state.keyed > 0 and state.keyed or nil, state.missingKey > 0 and state.missingKey or nil
   local all = call('HGETALL', separated)
   for at = 1, #all, 2 do

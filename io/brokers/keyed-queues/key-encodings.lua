@@ -1,9 +1,8 @@
 -- Part of `open-key-queues.lua`: makes equal values count as one key, however a client has encoded them. kombu sends a UUID,
--- date, time or Decimal as a tagged object, while a URL or a webhook gives a plain string. The code calls these
--- encodings spellings.
+-- date, time or Decimal as a tagged object, while a URL or a webhook gives a plain string.
 --
 -- Keys and call names are stored as they were sent, because workers of 0.4.0 compute them that way and must find the
--- same permits. Each lookup therefore also tries the other spellings.
+-- same permits. Each lookup therefore also tries the other encodings.
 
 local UUID = '^' .. string.rep('%x', 8) .. string.rep('%-%x%x%x%x', 4) .. string.rep('%x', 8) .. '$'
 
@@ -29,32 +28,32 @@ local function tagged(text)
   return kind and '{"__type__":"' .. kind .. '","__value__":"' .. text .. '"}'
 end
 
-local otherSpellings = {}
+local otherEncodings = {}
 
--- Returns the other spelling of a `perKey` key. Nil if it has only one.
-local function otherSpellingOf(key)
-  if otherSpellings[key] == nil then
+-- Returns the other encoding of a `perKey` key. Nil if it has only one.
+local function otherEncodingOf(key)
+  if otherEncodings[key] == nil then
     local text = string.sub(key, 2)
     local other = untagged(text) or tagged(text)
-    otherSpellings[key] = other and '=' .. other or false
+    otherEncodings[key] = other and '=' .. other or false
   end
-  return otherSpellings[key] or nil
+  return otherEncodings[key] or nil
 end
 
--- Returns the spelling of a key that is shown to users.
-local function plainKeyOf(key) return string.byte(key, 2) == 123 and otherSpellingOf(key) or key end
+-- Returns the encoding of a key that is shown to users.
+local function plainKeyOf(key) return string.byte(key, 2) == 123 and otherEncodingOf(key) or key end
 
--- Returns the `canonical` forms of all values that count as the same key as this one. The value's own spelling comes
+-- Returns the `canonical` forms of all values that count as the same key as this one. The value's own encoding comes
 -- first.
-local function spellingsOf(value)
-  local own, text = canonical(value), textOf(value)
+local function encodingsOf(value)
+  local original, text = canonical(value), textOf(value)
   text = untagged(text) or text
-  local spellings = {own}
+  local encodings = {original}
   local asJson = (text == 'true' or text == 'false' or string.find(text, '^[%[{]') or tonumber(text)) and text
-  for _, spelling in ipairs({cjson.encode(text), asJson or false, tagged(text) or false}) do
-    if spelling and spelling ~= own then spellings[#spellings + 1] = spelling end
+  for _, encoding in ipairs({cjson.encode(text), asJson or false, tagged(text) or false}) do
+    if encoding and encoding ~= original then encodings[#encodings + 1] = encoding end
   end
-  return spellings
+  return encodings
 end
 
 -- Returns the names under which equal calls may be stored, the message's own first. If the message cannot be
@@ -63,12 +62,12 @@ local function callNamesOf(message, key, rule)
   if key == UNREADABLE then return end
   local isRead, value = pcall(rule.key and firstValueOf or allArgumentsOf, message, rule)
   if not isRead or value == nil then return nil, isRead end
-  local names, spellings = {}, rule.key and spellingsOf(value) or {canonical(value)}
-  for _, spelledKey in ipairs({key, otherSpellingOf(key)}) do
-    local head = cjson.encode({message.task, spelledKey})
-    for _, spelling in ipairs(spellings) do names[#names + 1] = redis.sha1hex(head .. spelling) end
+  local names, encodings = {}, rule.key and encodingsOf(value) or {canonical(value)}
+  for _, encodedKey in ipairs({key, otherEncodingOf(key)}) do
+    local head = cjson.encode({message.task, encodedKey})
+    for _, encoding in ipairs(encodings) do names[#names + 1] = redis.sha1hex(head .. encoding) end
   end
   return names
 end
 
-lines.otherSpellingOf, lines.plainKeyOf = otherSpellingOf, plainKeyOf
+keyQueues.otherEncodingOf, keyQueues.plainKeyOf = otherEncodingOf, plainKeyOf

@@ -12,16 +12,16 @@
 
 local request = cjson.decode(ARGV[1])
 local prefix, queue = request.prefix, request.queue
-local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
-lines.tend(request.endings)
-if lines.isOpen and lines.putBackDue(200) then lines.hasWorkLeft = true end
-local bell, nextInMs = prefix .. 'WAKE_LIST_KEY' .. queue, lines.nextInMs()
-if (lines.hasTurns() or lines.hasMerged()) and redis.call('EXISTS', bell) == 0 then ring(bell) end
+local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
+keyQueues.maintain(request.endings)
+if keyQueues.isOpen and keyQueues.restoreDue(200) then keyQueues.hasWorkLeft = true end
+local wakeList, nextInMs = prefix .. 'WAKE_LIST_KEY' .. queue, keyQueues.nextInMs()
+if (keyQueues.hasReadyKeys() or keyQueues.hasMerged()) and redis.call('EXISTS', wakeList) == 0 then wakeWorker(wakeList) end
 local reading = {
-  parked = lines.count(), unsorted = lines.unsorted, startable = lines.startsWithin(request.withinMs),
-  merged = lines.isRemoved and 0 or lines.state.merged, hasWorkLeft = lines.hasWorkLeft, hasRoom = lines.hasRoom(),
+  parked = keyQueues.count(), unsorted = keyQueues.unsorted, startable = keyQueues.startsWithin(request.withinMs),
+  merged = keyQueues.isRemoved and 0 or keyQueues.state.merged, hasWorkLeft = keyQueues.hasWorkLeft, hasRoom = keyQueues.hasCapacity(),
   nextInMs = nextInMs < math.huge and nextInMs or nil,
 }
-lines.addRuleCounts(reading)
-lines.close()
+keyQueues.addRuleCounts(reading)
+keyQueues.close()
 return cjson.encode(reading)

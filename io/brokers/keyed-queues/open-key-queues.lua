@@ -1,11 +1,11 @@
 -- The core of keyed queues (`perKey` or `unique`). Messages are moved out of the queue's Redis lists and parked in one
--- queue per key (a `line` in keys and variables), so that the next message of any key can be reached. The workers'
+-- queue per key (`line` in Redis keys and fields), so that the next message of any key can be reached. The workers'
 -- claim scripts and the operator's scripts include this file. `core/traffic/key-rules.ts` defines the rules.
 --
 -- The Redis keys, after the prefix `BrokerKeys.keyQueues`:
--- - state: a hash of counters and settings, described in `openLines`.
--- - texts: a hash, entry id (`mark`) → the JSON `[key, list ending, attempt, call]`, a newline, and the message. The
---   entry id is the task id, unless another parked message has that task id too.
+-- - state: a hash of counters and settings, described in `openKeyQueues`.
+-- - texts: a hash, entry id → the JSON `[key, list ending, attempt, call]`, a newline, and the message. The entry id
+--   (`mark` in stored fields) is the task id, unless another parked message has that task id too.
 -- - namesakes: a lexically sorted set of those other entry ids, which are `<id>`, a newline and `<number>`.
 -- - order: a sorted set of all entry ids, scored by `rank * RANK + arrival number`. The rank is the priority.
 -- - line$<key>: a per-key queue. A sorted set of the entry ids that wait only for their key to be served.
@@ -27,7 +27,7 @@ local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true)
 -- Returns an object for the per-key queues of one queue. Call its `close` last. Without key rules, it only returns
 -- parked messages to the lists. All functions are defined inside this one, so that queues without keys do not pay for
 -- creating them.
-local function openLines(prefix, queue, rule, time)
+local function openKeyQueues(prefix, queue, rule, time)
   local base, call, format = prefix .. 'KEY_QUEUES_KEY' .. queue .. '$', redis.call, string.format
   local texts, order, namesakes = base .. 'texts', base .. 'order', base .. 'namesakes'
   local nowUs = time[1] * 1000000 + time[2]
@@ -35,10 +35,10 @@ local function openLines(prefix, queue, rule, time)
   local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
   local function digits(number) return format('%d', number) end
 
-  local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
-  most, every = tonumber(most or 0), tonumber(every or 0)
+  local paused, maxInFlight, intervalUs, maxBytes, keyRulesText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
+  maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
   -- A 0 after the JSON means that the queue is paused only for workers of 0.4.0 (`encodeTrafficRules`).
-  local lines = {base = base, isPaused = paused == '1' and string.byte(rule, -1) ~= 48}
+  local keyQueues = {base = base, isPaused = paused == '1' and string.byte(rule, -1) ~= 48}
 
   -- The fields of the hash `state`:
   -- - sorting: the digest of the rules under which the messages were parked. Empty while they return to the lists.
@@ -89,38 +89,38 @@ local function openLines(prefix, queue, rule, time)
   end
 
   -- Returns the parked message with this entry id, or nil.
-  local function entryOf(mark)
-    local entry = call('HGET', texts, mark)
+  local function entryOf(entryId)
+    local entry = call('HGET', texts, entryId)
     if not entry then return end
     local at = string.find(entry, '\n', 1, true)
     local head = cjson.decode(string.sub(entry, 1, at - 1))
-    return {mark = mark, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
+    return {id = entryId, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
   end
 
-  -- Stores an entry and assigns its entry id (`mark`). The entry needs a `score`.
-  local function keep(entry, id)
+  -- Stores an entry and assigns its `id`. The entry needs a `score`.
+  local function storeEntry(entry, taskId)
     local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
-    entry.mark = id
-    while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. format('\n%014d', nextNumber()) end
-    if entry.mark ~= id then call('ZADD', namesakes, '0', entry.mark) end
-    call('ZADD', order, digits(entry.score), entry.mark)
+    entry.id = taskId
+    while call('HSETNX', texts, entry.id, value) == 0 do entry.id = taskId .. format('\n%014d', nextNumber()) end
+    if entry.id ~= taskId then call('ZADD', namesakes, '0', entry.id) end
+    call('ZADD', order, digits(entry.score), entry.id)
     state.bytes = state.bytes + #entry.text
   end
 
-  local function forget(entry, write)
+  local function deleteEntry(entry, write)
     write = write or call
-    write('HDEL', texts, entry.mark)
-    write('ZREM', order, entry.mark)
-    if string.find(entry.mark, '\n', 1, true) then call('ZREM', namesakes, entry.mark) end
+    write('HDEL', texts, entry.id)
+    write('ZREM', order, entry.id)
+    if string.find(entry.id, '\n', 1, true) then call('ZREM', namesakes, entry.id) end
     state.bytes = state.bytes - #entry.text
   end
 
   -- Returns up to `maxEntries` entry ids of the messages with this task id. Those in `namesakes` come first, newest
   -- first.
-  function lines.marksOf(id, mostMarks)
-    local marks = call('ZREVRANGEBYLEX', namesakes, '(' .. id .. '\v', '[' .. id .. '\n', 'LIMIT', 0, mostMarks)
-    if #marks < mostMarks and call('HEXISTS', texts, id) == 1 then marks[#marks + 1] = id end
-    return marks
+  function keyQueues.entryIdsOf(taskId, maxEntries)
+    local entryIds = call('ZREVRANGEBYLEX', namesakes, '(' .. taskId .. '\v', '[' .. taskId .. '\n', 'LIMIT', 0, maxEntries)
+    if #entryIds < maxEntries and call('HEXISTS', texts, taskId) == 1 then entryIds[#entryIds + 1] = taskId end
+    return entryIds
   end
 
 --include read-message.lua
@@ -135,15 +135,15 @@ local function openLines(prefix, queue, rule, time)
 --include park-by-key.lua
 --include dispatch.lua
 
-  function lines.count() return call('HLEN', texts) end
-  function lines.hasRoom() return state.bytes < tonumber(mostBytes or 0) end
-  function lines.room() return math.max(0, tonumber(mostBytes or 0) - state.bytes) end
+  function keyQueues.count() return call('HLEN', texts) end
+  function keyQueues.hasCapacity() return state.bytes < tonumber(maxBytes or 0) end
+  function keyQueues.freeBytes() return math.max(0, tonumber(maxBytes or 0) - state.bytes) end
   -- `needsParker` says whether a worker should move messages here from RabbitMQ.
-  lines.parkerKey = base .. 'parker'
-  function lines.needsParker() return lines.hasRoom() and not lines.hasWorkLeft and call('EXISTS', lines.parkerKey) == 0 end
-  lines.state, lines.entryOf = state, entryOf
+  keyQueues.parkerKey = base .. 'parker'
+  function keyQueues.needsParker() return keyQueues.hasCapacity() and not keyQueues.hasWorkLeft and call('EXISTS', keyQueues.parkerKey) == 0 end
+  keyQueues.state, keyQueues.entryOf = state, entryOf
 
-  function lines.close()
+  function keyQueues.close()
     local changes = {}
     for at, name in ipairs(fields) do
       if state[name] ~= stored[at] then
@@ -152,8 +152,8 @@ local function openLines(prefix, queue, rule, time)
         stored[at] = state[name]
       end
     end
-    if #changes > 0 and not lines.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
+    if #changes > 0 and not keyQueues.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
   end
 
-  return lines
+  return keyQueues
 end

@@ -12,13 +12,13 @@ local MAX_NAMESAKES = 8
 
 local prefix, queue, discards, found = ARGV[1], ARGV[2], ARGV[3] == 'Discard', {}
 local asideMs, time = tonumber(ARGV[3]), redis.call('TIME')
-local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)
-for at = 4, lines.count() > 0 and #ARGV or 0 do
-  for _, mark in ipairs(lines.marksOf(ARGV[at], discards and MESSAGE_BATCH_SIZE - #found or asideMs and MAX_NAMESAKES or 1)) do
+local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)
+for at = 4, keyQueues.count() > 0 and #ARGV or 0 do
+  for _, entryId in ipairs(keyQueues.entryIdsOf(ARGV[at], discards and MESSAGE_BATCH_SIZE - #found or asideMs and MAX_NAMESAKES or 1)) do
     found[#found + 1] = ARGV[at]
-    if discards then lines.remove(mark) end
-    if asideMs == 0 then lines.putBack(mark) elseif asideMs then lines.setAside(mark, asideMs) end
+    if discards then keyQueues.remove(entryId) end
+    if asideMs == 0 then keyQueues.restore(entryId) elseif asideMs then keyQueues.setAside(entryId, asideMs) end
   end
 end
-lines.close()
+keyQueues.close()
 return found

@@ -12,8 +12,8 @@ local prefix, header, id, activity = unpack(ARGV)
 local name, queue = string.match(header, '^(%x+) (.+)')
 local base = name and prefix .. 'KEY_QUEUES_KEY' .. queue .. '$'
 local group = cjson.decode(name and redis.call('HGET', base .. 'calls', name) or '{}')
-local survivor = group.running
-if not survivor or survivor.id ~= id then
+local primary = group.running
+if not primary or primary.id ~= id then
   -- A discarded task of a revoked replacement ends the group, but the call still needs its result and other tasks may
   -- be running. An idle worker gets this reply only briefly, because it polls until the call has ended.
   local revokedMs = tonumber(redis.call('ZSCORE', prefix .. 'REVOKED_KEY', replacedCallMember(id)))
@@ -21,11 +21,11 @@ if not survivor or survivor.id ~= id then
   return cjson.encode(isRevoked and {status = 'Revoked', replacedAt = revokedMs} or {status = 'Ended'})
 end
 
-local poll = {status = survivor.isRevoked and 'Revoked' or survivor.book and 'Running' or 'Away', replacedAt = survivor.replacedAt}
-if survivor.isReplaced or redis.call('EXISTS', base .. 'merged$' .. survivor.merged) == 1 then
+local poll = {status = primary.isRevoked and 'Revoked' or primary.book and 'Running' or 'Away', replacedAt = primary.replacedAt}
+if primary.isReplaced or redis.call('EXISTS', base .. 'merged$' .. primary.merged) == 1 then
   allowBoundedWrites(base)
-  local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
-  poll.merged = lines.pollSurvivor(name, group, activity == 'Active')
-  lines.close()
+  local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
+  poll.merged = keyQueues.pollPrimary(name, group, activity == 'Active')
+  keyQueues.close()
 end
 return cjson.encode(poll)

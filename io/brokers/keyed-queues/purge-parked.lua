@@ -6,13 +6,13 @@
 
 --include read-parked.lua
 
-local PORTION, PORTION_BYTES = 250, 4 * 1024 * 1024
+local BATCH_SIZE, BATCH_BYTES = 250, 4 * 1024 * 1024
 local parked = openParked(ARGV[1], ARGV[2])
-local lines = parked.lines
-local high, bytes = tonumber(ARGV[3]) or lines.state.number, 0
-local marks = parked.marksAfter(0, 0, high, PORTION)
-for at = #marks - 1, 1, -2 do
-  if bytes < PORTION_BYTES then bytes = bytes + #lines.remove(marks[at]) end
+local keyQueues = parked.keyQueues
+local high, bytes = tonumber(ARGV[3]) or keyQueues.state.number, 0
+local entryIds = parked.entryIdsAfter(0, 0, high, BATCH_SIZE)
+for at = #entryIds - 1, 1, -2 do
+  if bytes < BATCH_BYTES then bytes = bytes + #keyQueues.remove(entryIds[at]) end
 end
-lines.close()
-return marks[1] and high or 0
+keyQueues.close()
+return entryIds[1] and high or 0

@@ -6,35 +6,35 @@
 local function openParked(prefix, queue)
   local call, format, RANK = redis.call, string.format, 2 ^ 44
   local rule, time = call('HGET', prefix .. 'RULES_KEY', queue), call('TIME')
-  local lines = openLines(prefix, queue, rule, time)
-  local base, nowUs = lines.base, time[1] * 1000000 + time[2]
-  local most, every = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ %d (%d+) (%d+)')
-  most, every = tonumber(most or 0), tonumber(every or 0)
-  local parked = {lines = lines, hasRules = hasKeyRules(rule)}
+  local keyQueues = openKeyQueues(prefix, queue, rule, time)
+  local base, nowUs = keyQueues.base, time[1] * 1000000 + time[2]
+  local maxInFlight, intervalUs = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ %d (%d+) (%d+)')
+  maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
+  local parked = {keyQueues = keyQueues, hasRules = hasKeyRules(rule)}
 
   -- Returns the next entry ids after a score, all of one priority rank, whose arrival numbers are above `low` and at
   -- most `high`. Each id is followed by its score.
-  function parked.marksAfter(score, low, high, mostMarks)
+  function parked.entryIdsAfter(score, low, high, maxEntries)
     while true do
       local first = call('ZRANGEBYSCORE', base .. 'order', format('(%d', score), '+inf', 'WITHSCORES', 'LIMIT', 0, 1)
       if not first[1] then return {} end
       local start = first[2] - first[2] % RANK
       local from, to = format('(%d', math.max(score, start + low)), format('%d', start + high)
-      local marks = call('ZRANGEBYSCORE', base .. 'order', from, to, 'WITHSCORES', 'LIMIT', 0, mostMarks)
-      if marks[1] then return marks end
+      local entryIds = call('ZRANGEBYSCORE', base .. 'order', from, to, 'WITHSCORES', 'LIMIT', 0, maxEntries)
+      if entryIds[1] then return entryIds end
       score = start + RANK - 1
     end
   end
 
   local function factsInKeyQueue(key, ahead)
-    local running = lines.runningOf(key)
+    local running = keyQueues.runningOf(key)
     local facts = {reason = 'Turn', ahead = ahead, running = running}
     if key == '' then return facts end
-    local startUs = every > 0 and lines.lastStartOf(key) + every or 0
-    if most > 0 and running >= most then
-      facts.reason, facts.maxInFlight = 'MaxInFlight', most
+    local startUs = intervalUs > 0 and keyQueues.lastStartOf(key) + intervalUs or 0
+    if maxInFlight > 0 and running >= maxInFlight then
+      facts.reason, facts.maxInFlight = 'MaxInFlight', maxInFlight
     elseif startUs > nowUs then
-      facts.reason, facts.soonestMs = 'RateLimit', (startUs - nowUs + ahead * every) / 1000
+      facts.reason, facts.soonestMs = 'RateLimit', (startUs - nowUs + ahead * intervalUs) / 1000
     end
     return facts
   end
@@ -52,10 +52,10 @@ local function openParked(prefix, queue)
   local function factsInDedupGroup(entry)
     local group = cjson.decode(entry.call and call('HGET', base .. 'calls', entry.call) or '{}')
     local waiting, running = group.waiting, group.running
-    local waitsOnlyForKey = not entry.call or waiting and waiting.mark == entry.mark and (waiting.isLined or waiting.isAside)
-    if waitsOnlyForKey and call('ZSCORE', base .. 'aside', entry.mark) then return {reason = 'Suspended'} end
-    local function has(survivor) return survivor and call('ZSCORE', base .. 'merged$' .. survivor.merged, entry.mark) end
-    if waiting and waiting.mark == entry.mark then
+    local waitsOnlyForKey = not entry.call or waiting and waiting.mark == entry.id and (waiting.isLined or waiting.isAside)
+    if waitsOnlyForKey and call('ZSCORE', base .. 'aside', entry.id) then return {reason = 'Suspended'} end
+    local function has(primary) return primary and call('ZSCORE', base .. 'merged$' .. primary.merged, entry.id) end
+    if waiting and waiting.mark == entry.id then
       local inMs = waiting.dueAt - nowUs / 1000
       if running then return {reason = 'EqualTask', survivor = running.id} end
       if inMs <= 0 and not call('ZSCORE', base .. 'timers', entry.call) then return factsInExclusionGroup(entry, group) end
@@ -67,9 +67,9 @@ local function openParked(prefix, queue)
 
   -- Returns what a message waits for, as `ParkedFacts` in JSON.
   function parked.factsOf(entry)
-    local ahead = call('ZRANK', base .. 'line$' .. entry.key, entry.mark)
+    local ahead = call('ZRANK', base .. 'line$' .. entry.key, entry.id)
     local facts = ahead and factsInKeyQueue(entry.key, ahead) or factsInDedupGroup(entry)
-    facts.key = lines.plainKeyOf(entry.key)
+    facts.key = keyQueues.plainKeyOf(entry.key)
     return cjson.encode(facts)
   end
 

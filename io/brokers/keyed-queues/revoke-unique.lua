@@ -13,26 +13,26 @@ local REPLY_TTL_MS = 10000
 
 local prefix, id = ARGV[1], ARGV[2]
 local replyKey = prefix .. 'KEY_QUEUES_KEY' .. '$revoked$' .. id
-local survivor = redis.call('GET', replyKey)
-if not survivor then
+local primary = redis.call('GET', replyKey)
+if not primary then
   local time = redis.call('TIME')
   allowBoundedWrites(replyKey)
   for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'KEYED_QUEUES_KEY')) do
-    local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)
-    local isFound, runningId = lines.revokeGroup(id)
+    local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)
+    local isFound, runningId = keyQueues.revokeGroup(id)
     if isFound then
-      survivor = runningId
-      lines.close()
-      ring(prefix .. 'WAKE_LIST_KEY' .. queue)
+      primary = runningId
+      keyQueues.close()
+      wakeWorker(prefix .. 'WAKE_LIST_KEY' .. queue)
       break
     end
   end
   -- The tasks of the primary's replacement may wait in any queue and outlast the group, so the revoke is stored for
   -- them.
-  if survivor then
-    redis.call('ZADD', prefix .. 'REVOKED_KEY', time[1] .. string.format('%03d', time[2] / 1000), replacedCallMember(survivor))
+  if primary then
+    redis.call('ZADD', prefix .. 'REVOKED_KEY', time[1] .. string.format('%03d', time[2] / 1000), replacedCallMember(primary))
     redis.call('PEXPIRE', prefix .. 'REVOKED_KEY', MAX_REVOKE_AGE_MS)
   end
-  redis.call('SET', replyKey, survivor or id, 'PX', REPLY_TTL_MS)
+  redis.call('SET', replyKey, primary or id, 'PX', REPLY_TTL_MS)
 end
-return survivor and survivor ~= id and {id, survivor} or {id}
+return primary and primary ~= id and {id, primary} or {id}

@@ -8,26 +8,26 @@
 --include ../redis/waiting/search-reply.lua
 
 local parked = openParked(ARGV[1], queue)
-local lines, score = parked.lines, tonumber(ARGV[3])
+local keyQueues, score = parked.keyQueues, tonumber(ARGV[3])
 local low, high = string.match(ARGV[4], '^(%d*) ?(%d*)')
-low, high = tonumber(low) or 0, tonumber(high) or lines.state.number
+low, high = tonumber(low) or 0, tonumber(high) or keyQueues.state.number
 -- The per-key queues were deleted meanwhile, so the arrival numbers have restarted.
 if low > high then low = 0 end
 
 -- Removing a message costs much more than reading it, so a drop uses smaller pages.
-local marks, entries, texts, bytes = parked.marksAfter(score, low, high, dropName == '' and PAGE / 2 or PAGE / 4), {}, {}, 0
-if not marks[1] then return {0, string.format('%d', high), lines.count(), 0, '', {}, 0, 1} end
-for at = 1, #marks / 2 do
+local entryIds, entries, texts, bytes = parked.entryIdsAfter(score, low, high, dropName == '' and PAGE / 2 or PAGE / 4), {}, {}, 0
+if not entryIds[1] then return {0, string.format('%d', high), keyQueues.count(), 0, '', {}, 0, 1} end
+for at = 1, #entryIds / 2 do
   if bytes > pageBytes then break end
-  entries[at] = lines.entryOf(marks[2 * at - 1])
+  entries[at] = keyQueues.entryOf(entryIds[2 * at - 1])
   texts[at], bytes = entries[at].text, bytes + #entries[at].text
 end
-local passed = redis.call('ZRANK', lines.base .. 'order', marks[1])
-local made = answer(texts, function(at) return mark(texts[at]) end)
-for _, found in ipairs(made.found) do found[5], found[6] = found[5] or false, parked.factsOf(entries[found[1]]) end
+local passed = redis.call('ZRANK', keyQueues.base .. 'order', entryIds[1])
+local page = summarize(texts, function(at) return fingerprintOf(texts[at]) end)
+for _, found in ipairs(page.found) do found[5], found[6] = found[5] or false, parked.factsOf(entries[found[1]]) end
 -- Remove the newest first, so that a duplicate does not become the primary just before it is dropped too.
-for at = made.last, 1, -1 do
-  if made.dropped[at] then lines.remove(entries[at].mark) end
+for at = page.last, 1, -1 do
+  if page.dropped[at] then keyQueues.remove(entries[at].id) end
 end
-lines.close()
-return {tonumber(marks[2 * made.last]) or score, string.format('%d %d', low, high), passed, passed, made.lines, made.found, made.stayed, 0}
+keyQueues.close()
+return {tonumber(entryIds[2 * page.last]) or score, string.format('%d %d', low, high), passed, passed, page.lines, page.found, page.stayed, 0}

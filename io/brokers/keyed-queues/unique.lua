@@ -1,5 +1,5 @@
 -- Part of `open-key-queues.lua`: deduplicates equal calls (`unique`). They form a deduplication group, whose primary
--- (`survivor` in the code) runs. The duplicates (`merged`) stay parked until the primary's worker reports the outcome
+-- runs. The duplicates (`merged`) stay parked until the primary's worker reports the outcome
 -- (`end-unique.lua`). They are then dispatched to workers with that outcome in a header.
 --
 -- - calls: a hash, the name that equal calls share → their group as a JSON object:
@@ -11,9 +11,9 @@
 --   - waiting: the primary that has not started. It has its entry id (`mark`), its `score` in the per-key queue,
 --     `since`, `dueAt`, `isLined` once it is in that queue, and `merged`, the number of its set of duplicates. It has
 --     `eta` if it waits for one. For `isAside` see `set-aside.lua`.
---   - running: the primary that has started. It has `id`, `retries`, `merged`, and its location: `book` and `tag` while
---     in flight, `mark` if it is parked again, or `awayUntil` while its location is unknown. `wasScheduled` is set if
---     it was last seen in the schedule.
+--   - running: the primary that has started. It has `id`, `retries`, `merged`, and its location: its in-flight record
+--     (`book`) and `tag` while in flight, `mark` if it is parked again, or `awayUntil` while its location is unknown.
+--     `wasScheduled` is set if it was last seen in the schedule.
 -- - timers: a sorted set of group names, scored by the millisecond of `dueAt` or `awayUntil`.
 -- - merged$<number>: a sorted set of the entry ids of duplicates, scored by arrival number.
 -- - ended: a list of the numbers of the sets whose primary has ended, the oldest first.
@@ -30,97 +30,97 @@ local cleanupBudget = 1000
 local BEHIND_HEADER = 'arpeggio_behind'
 
 local calls, timers, ended, outcomes = base .. 'calls', base .. 'timers', base .. 'ended', base .. 'outcomes'
-local function setOf(survivor) return base .. 'merged$' .. survivor.merged end
+local function setOf(primary) return base .. 'merged$' .. primary.merged end
 
 local function groupOf(name)
   local text = name and call('HGET', calls, name)
   return text and cjson.decode(text) or nil
 end
 
-local function familyOf(name, group) return group.family or hasFamily(name) and name end
+local function exclusionGroupOf(name, group) return group.family or hasExclusionGroup(name) and name end
 
 -- Under `strictOrder` a replaced primary releases its key, because its replacement may need that key.
 local function scoreInExclusionGroup(group)
-  local waiting, survivor = group.waiting, group.running
-  if survivor then return group.isOrdered and survivor.isReplaced and '+inf' or OWNER end
+  local waiting, primary = group.waiting, group.running
+  if primary then return group.isOrdered and primary.isReplaced and '+inf' or OWNER end
   return waiting and (waiting.isLined and OWNER or waiting.dueAt <= now and not waiting.isAside and waiting.score or '+inf')
 end
 
 -- Adds the waiting primary to its per-key queue if it is due and its exclusion group allows it. Then stores the group.
 local function settleGroup(name, group)
   local waiting, at = group.waiting, group.running and group.running.awayUntil
-  local family = familyOf(name, group)
-  local nextOwner = family and updateFamily(family, name, scoreInExclusionGroup(group))
+  local exclusion = exclusionGroupOf(name, group)
+  local nextOwner = exclusion and updateExclusionGroup(exclusion, name, scoreInExclusionGroup(group))
   if waiting and not waiting.isLined and not group.running then
     if waiting.dueAt > now then
       at = waiting.dueAt
-    elseif not family or nextOwner == name then
-      lineUp(group.key, waiting.mark, tonumber(waiting.score))
+    elseif not exclusion or nextOwner == name then
+      enqueue(group.key, waiting.mark, tonumber(waiting.score))
       waiting.isLined = true
-      nextOwner = family and updateFamily(family, name, OWNER)
+      nextOwner = exclusion and updateExclusionGroup(exclusion, name, OWNER)
     end
   end
   if at then call('ZADD', timers, digits(at), name) else call('ZREM', timers, name) end
   if waiting or group.running then call('HSET', calls, name, cjson.encode(group)) else call('HDEL', calls, name) end
-  if nextOwner then return settleGroup(nextOwner, groupOf(nextOwner) or {family = family}) end
+  if nextOwner then return settleGroup(nextOwner, groupOf(nextOwner) or {family = exclusion}) end
 end
 
 -- A worker of 0.4.0 ends a group without updating its exclusion group. So a batch of exclusion groups is checked a few
 -- times a second.
 local EXCLUSION_CHECK_MS, EXCLUSION_BATCH_SIZE = 250, 50
-local function checkFamilies()
+local function checkExclusionGroups()
   if now - state.checkedAt < EXCLUSION_CHECK_MS then return end
-  for _, family in ipairs(call('ZRANGE', families, 0, EXCLUSION_BATCH_SIZE - 1)) do
-    local head = headOf(family) or family
+  for _, exclusion in ipairs(call('ZRANGE', exclusionGroups, 0, EXCLUSION_BATCH_SIZE - 1)) do
+    local head = headOf(exclusion) or exclusion
     state.checkedAt = now
-    call('ZADD', families, digits(now), family)
-    if call('HEXISTS', calls, head) == 0 then settleGroup(head, {family = family}) end
+    call('ZADD', exclusionGroups, digits(now), exclusion)
+    if call('HEXISTS', calls, head) == 0 then settleGroup(head, {family = exclusion}) end
   end
 end
 
 -- Gives the duplicates a new primary, after theirs has ended without an outcome.
-local function replacePrimary(group, gone)
+local function replacePrimary(group, former)
   if group.waiting then
-    local from, to = setOf(gone), setOf(group.waiting)
+    local from, to = setOf(former), setOf(group.waiting)
     -- Only the smaller set moves, or each of many revoked primaries would copy a large one.
-    if call('ZCARD', from) > call('ZCARD', to) then from, to, group.waiting.merged = to, from, gone.merged end
+    if call('ZCARD', from) > call('ZCARD', to) then from, to, group.waiting.merged = to, from, former.merged end
     local moved = call('ZRANGE', from, 0, -1, 'WITHSCORES')
     for at = 1, #moved, 2 do call('ZADD', to, moved[at + 1], moved[at]) end
     return call('UNLINK', from)
   end
-  local successor = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
+  local successor = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(former))
   if not successor[1] then return end
   local score = rankOf(tonumber(call('ZSCORE', order, successor[1]))) * RANK + tonumber(successor[2])
   local eta = group.includesScheduled and etaOf(readMessage(entryOf(successor[1]).text).headers) or 0
-  local dueAt = not gone.eta and gone.dueAt or now
+  local dueAt = not former.eta and former.dueAt or now
   group.waiting = {
-    mark = successor[1], score = digits(score), since = now, dueAt = math.max(dueAt, eta), eta = eta > dueAt and eta or nil, merged = gone.merged,
+    mark = successor[1], score = digits(score), since = now, dueAt = math.max(dueAt, eta), eta = eta > dueAt and eta or nil, merged = former.merged,
   }
 end
 
 local function loseRunning(group)
-  local gone = group.running
+  local former = group.running
   group.running = nil
-  replacePrimary(group, gone)
+  replacePrimary(group, former)
 end
 
-local function merge(survivor, mark)
-  call('ZADD', setOf(survivor), digits(tonumber(call('ZSCORE', order, mark)) % RANK), mark)
+local function merge(primary, entryId)
+  call('ZADD', setOf(primary), digits(tonumber(call('ZSCORE', order, entryId)) % RANK), entryId)
   state.merged = state.merged + 1
 end
 
 -- Whether a message is the running primary again: its retry, or its message after a requeue or the death of its worker.
-local function isSurvivorBack(group, message)
-  local survivor = group and group.running
-  if not survivor or survivor.id ~= message.id or survivor.mark then return false end
-  if survivor.isReplaced then return message.isRetry or lines.isPartOfReplacement(group, message) end
-  return message.retries > survivor.retries or not survivor.book or not isHeld(survivor.book, survivor.tag)
+local function isPrimaryBack(group, message)
+  local primary = group and group.running
+  if not primary or primary.id ~= message.id or primary.mark then return false end
+  if primary.isReplaced then return message.isRetry or keyQueues.isPartOfReplacement(group, message) end
+  return message.retries > primary.retries or not primary.book or not isHeld(primary.book, primary.tag)
 end
 
-local function noteWhere(name, group, where)
-  local survivor = group.running
-  survivor.book, survivor.tag, survivor.mark, survivor.awayUntil = where.book, where.tag, where.mark, where.awayUntil
-  survivor.wasScheduled = where.wasScheduled
+local function recordLocation(name, group, location)
+  local primary = group.running
+  primary.book, primary.tag, primary.mark, primary.awayUntil = location.book, location.tag, location.mark, location.awayUntil
+  primary.wasScheduled = location.wasScheduled
   settleGroup(name, group)
 end
 
@@ -129,87 +129,87 @@ end
 -- end.
 local function admitCall(group, entry, unique, message)
   local waiting = group.waiting
-  if group.running and group.running.id == message.headers[BEHIND_HEADER] then return merge(group.running, entry.mark) end
-  if (waiting or group.running) and message.isRetry then return merge(waiting or group.running, entry.mark) end
+  if group.running and group.running.id == message.headers[BEHIND_HEADER] then return merge(group.running, entry.id) end
+  if (waiting or group.running) and message.isRetry then return merge(waiting or group.running, entry.id) end
   group.keepsLast, group.includesScheduled = unique.keepsLast, unique.includeScheduled
   -- A task that sends itself again wants to run again. Merging that call would end its loop after one iteration.
   local joinsRunning = not waiting and group.running and not group.keepsLast and message.headers.parent_id ~= group.running.id
-  if joinsRunning then return merge(group.running, entry.mark) end
+  if joinsRunning then return merge(group.running, entry.id) end
   if not waiting then
-    waiting = {mark = entry.mark, score = digits(entry.score), since = now, merged = digits(nextNumber())}
+    waiting = {mark = entry.id, score = digits(entry.score), since = now, merged = digits(nextNumber())}
     group.waiting = waiting
   else
-    if waiting.isLined then leaveLine(group.key, waiting.mark) end
-    merge(waiting, group.keepsLast and waiting.mark or entry.mark)
+    if waiting.isLined then dequeue(group.key, waiting.mark) end
+    merge(waiting, group.keepsLast and waiting.mark or entry.id)
     -- The call keeps the position of its first message, or a steady stream of updates would delay it forever.
-    waiting.mark, waiting.isLined, waiting.isAside = group.keepsLast and entry.mark or waiting.mark, nil, nil
+    waiting.mark, waiting.isLined, waiting.isAside = group.keepsLast and entry.id or waiting.mark, nil, nil
     waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
   end
   local dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
-  local eta = waiting.mark ~= entry.mark and waiting.eta or waiting.mark == entry.mark and entry.eta or 0
+  local eta = waiting.mark ~= entry.id and waiting.eta or waiting.mark == entry.id and entry.eta or 0
   waiting.dueAt, waiting.eta = math.max(dueAt, eta), eta > dueAt and eta or nil
   settleGroup(entry.call, group)
 end
 
 -- Records that a worker has claimed a message. Returns whether the message is a primary.
-local function noteTaken(entry, book, tag)
+local function recordClaim(entry, inFlight, tag)
   local group = groupOf(entry.call)
   if not group then return false end
   local id, retries = string.match(entry.attempt, '^(.*)%.([^.]*)$')
-  if group.waiting and group.waiting.mark == entry.mark then
+  if group.waiting and group.waiting.mark == entry.id then
     group.running, group.waiting = {id = id, merged = group.waiting.merged}, nil
-  elseif not (group.running and group.running.mark == entry.mark) then
+  elseif not (group.running and group.running.mark == entry.id) then
     return false
   end
   group.running.retries = tonumber(retries) or 0
-  noteWhere(entry.call, group, {book = book, tag = tag})
+  recordLocation(entry.call, group, {book = inFlight, tag = tag})
   return true
 end
 
-local function noteLeftWorker(name, book, tag)
+local function recordLeftWorker(name, inFlight, tag)
   local group = groupOf(name)
-  local survivor = group and group.running
-  if survivor and survivor.book == book and survivor.tag == tag then noteWhere(name, group, {awayUntil = now + AWAY_MS}) end
+  local primary = group and group.running
+  if primary and primary.book == inFlight and primary.tag == tag then recordLocation(name, group, {awayUntil = now + AWAY_MS}) end
 end
 
 -- Removes a message from its group when it is deleted or unparked instead of claimed.
 local function leaveGroup(entry)
   local group = groupOf(entry.call)
   if not group then return end
-  local waiting, survivor = group.waiting, group.running
-  if waiting and waiting.mark == entry.mark then
+  local waiting, primary = group.waiting, group.running
+  if waiting and waiting.mark == entry.id then
     group.waiting = nil
     replacePrimary(group, waiting)
-  elseif survivor and survivor.mark == entry.mark then
+  elseif primary and primary.mark == entry.id then
     loseRunning(group)
   else
-    if waiting then call('ZREM', setOf(waiting), entry.mark) end
-    if survivor then call('ZREM', setOf(survivor), entry.mark) end
+    if waiting then call('ZREM', setOf(waiting), entry.id) end
+    if primary then call('ZREM', setOf(primary), entry.id) end
   end
   settleGroup(entry.call, group)
 end
 
 -- Returns the text of a message that is unparked because the rules have changed. With `Last`, duplicates of a running
 -- primary get a header, or they would come back as newer than that primary.
-local function textToSortAnew(entry)
+local function textToRepark(entry)
   local group = groupOf(entry.call)
-  local survivor = group and group.keepsLast and group.running
-  if not survivor then return entry.text end
-  if survivor.mark == entry.mark then noteWhere(entry.call, group, {awayUntil = now + AWAY_MS}) end
-  return call('ZSCORE', setOf(survivor), entry.mark) and withHeader(entry.text, BEHIND_HEADER, survivor.id) or entry.text
+  local primary = group and group.keepsLast and group.running
+  if not primary then return entry.text end
+  if primary.mark == entry.id then recordLocation(entry.call, group, {awayUntil = now + AWAY_MS}) end
+  return call('ZSCORE', setOf(primary), entry.id) and withHeader(entry.text, BEHIND_HEADER, primary.id) or entry.text
 end
 
 -- Fires due timers. A missing primary is not yet lost if it has left the schedule since the last check, because it may
 -- be in transit through RabbitMQ. It may also be among the messages that are not parked yet.
-local function endTimers(mostTimers, isInSchedule)
-  for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
+local function endTimers(maxTimers, isInSchedule)
+  for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, maxTimers)) do
     local group = groupOf(name) or {}
-    local survivor = group.running
-    if survivor and survivor.awayUntil then
-      local mayCome = survivor.wasScheduled or lines.unsorted > 0
-      survivor.wasScheduled = isInSchedule(survivor.id) or nil
-      local forMs = survivor.wasScheduled and SCHEDULED_MS or mayCome and AWAY_MS
-      if forMs then survivor.awayUntil = now + forMs else loseRunning(group) end
+    local primary = group.running
+    if primary and primary.awayUntil then
+      local mayCome = primary.wasScheduled or keyQueues.unsorted > 0
+      primary.wasScheduled = isInSchedule(primary.id) or nil
+      local forMs = primary.wasScheduled and SCHEDULED_MS or mayCome and AWAY_MS
+      if forMs then primary.awayUntil = now + forMs else loseRunning(group) end
     end
     settleGroup(name, group)
   end
@@ -232,38 +232,38 @@ local function nextMerged()
     local number = call('LINDEX', ended, '0')
     if not number then return end
     local set = setOf({merged = number})
-    local mark, arrival = firstIn(set)
+    local entryId, arrival = firstIn(set)
     -- A withdrawn message is still in the set, and another message may have its entry id by now.
-    if mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival then return mark, number end
-    if mark then
-      call('ZREM', set, mark)
+    if entryId and (tonumber(call('ZSCORE', order, entryId)) or 0) % RANK == arrival then return entryId, number end
+    if entryId then
+      call('ZREM', set, entryId)
     else
       call('LPOP', ended)
       call('HDEL', outcomes, number)
     end
     cleanupBudget = cleanupBudget - 1
   end
-  lines.hasWorkLeft = true
+  keyQueues.hasWorkLeft = true
 end
 
 -- Returns that duplicate, its text with the outcome, and a function that removes it.
 local function readMerged()
-  local mark, number = nextMerged()
-  if not mark then return end
-  local entry, outcome = entryOf(mark), call('HGET', outcomes, number) or ''
+  local entryId, number = nextMerged()
+  if not entryId then return end
+  local entry, outcome = entryOf(entryId), call('HGET', outcomes, number) or ''
   -- Remove `expires` and `eta`: the call was made in time, however long its primary took, and it has nothing more to
   -- wait for.
   local text = outcome == '' and entry.text or withHeader(withoutField(withoutField(entry.text, 'expires'), 'eta'), 'MERGED_HEADER', outcome)
   return entry, text, function()
-    call('ZREM', setOf({merged = number}), mark)
-    forget(entry)
+    call('ZREM', setOf({merged = number}), entryId)
+    deleteEntry(entry)
   end
 end
 
 -- Ends the running primary. `outcome` is the outcome's text, nil if the worker has not serialized it yet, or false if
 -- the task has ended without one. Returns whether the worker must call again with the text. See `end-unique.lua` for
 -- `isUnshared`.
-function lines.endSurvivor(name, id, outcome, isUnshared)
+function keyQueues.endPrimary(name, id, outcome, isUnshared)
   local group = groupOf(name)
   if not (group and group.running and group.running.id == id) then return false end
   -- If the primary's worker was wrongly declared dead, its message is parked again. That copy must not run concurrently
@@ -273,7 +273,7 @@ function lines.endSurvivor(name, id, outcome, isUnshared)
   if isAwaited and outcome == nil then return true end
   allowBoundedWrites(texts)
   if copy then
-    leaveLine(group.key, copy)
+    dequeue(group.key, copy)
     merge(group.running, copy)
   end
   if isAwaited and outcome and (group.keepsLast or not isUnshared) then

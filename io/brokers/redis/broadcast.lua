@@ -14,6 +14,6 @@ redis.pcall('ZADD', KEYS[2], 'GT', ARGV[3], ARGV[2])
 redis.call('DEL', KEYS[3])
 redis.call('LPUSH', KEYS[3], '')
 redis.call('EXPIRE', KEYS[3], ARGV[4])
-local heard = 0
-for i = 6, #ARGV do heard = redis.call('PUBLISH', ARGV[5], ARGV[i]) end
-return heard
+local receivers = 0
+for i = 6, #ARGV do receivers = redis.call('PUBLISH', ARGV[5], ARGV[i]) end
+return receivers

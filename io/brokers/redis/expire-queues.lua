@@ -1,11 +1,14 @@
--- Ends what queues leave behind once no operator has seen their TaskQueues for ORPHANED_SECONDS. Several connections may
--- share these keys, so a queue that the caller lacks may still have a TaskQueue.
--- KEYS: the queues by when they were last seen, those without a schedule, the counts of taken messages, the declarations.
--- ARGV: what the keys of dead letters begin with, the same for bells, 1 if the server evicts keys, then the queues
--- that have a TaskQueue.
+-- Expires the keys that a queue leaves behind once no operator has seen its TaskQueue for `ORPHANED_SECONDS`. Several
+-- connections may share these keys, so a queue that the caller does not list may still have a TaskQueue.
+--
+-- KEYS: the queues by when they were last seen, those without a schedule, the counts of claimed messages, the queue
+-- declarations.
+-- ARGV: the key prefix of dead letters, that of wake-up lists, 1 if the server evicts keys, then the queues that have a
+-- TaskQueue.
 -- Returns for each other queue with dead letters its name, their number, and the seconds since it was seen.
+
 --include ../../redis/bounded-writes.lua
-local seen, off, taken, wishes = unpack(KEYS)
+local seen, off, taken, declarations = unpack(KEYS)
 local now, isPresent, orphans = tonumber(redis.call('TIME')[1]), {}, {}
 -- An expiry would let a server with a volatile-* policy evict the key. There, this script deletes it when it is due.
 local function expire(key, seconds)
@@ -25,7 +28,7 @@ for at = 1, #flat, 2 do
   local queue, absentSeconds = flat[at], now - flat[at + 1]
   if not isPresent[queue] then
     expire(ARGV[1] .. queue, ORPHANED_SECONDS - absentSeconds)
-    -- Older workers give a bell no expiry.
+    -- Older workers set no expiry on a wake-up list.
     redis.call('EXPIRE', ARGV[2] .. queue, ORPHANED_SECONDS - absentSeconds)
     local count = redis.call('LLEN', ARGV[1] .. queue)
     if count > 0 then orphans[#orphans + 1] = {queue, count, absentSeconds} end
@@ -34,7 +37,7 @@ for at = 1, #flat, 2 do
     redis.call('ZREM', seen, queue)
     redis.call('SREM', off, queue)
     redis.call('HDEL', taken, queue)
-    redis.call('HDEL', wishes, queue)
+    redis.call('HDEL', declarations, queue)
   end
 end
 for _, key in ipairs(KEYS) do expire(key, ORPHANED_SECONDS) end

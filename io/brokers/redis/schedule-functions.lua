@@ -2,7 +2,7 @@
 -- script must define `prefix` before it includes this file.
 --
 -- The keys, after the prefix `BrokerKeys.schedule`:
--- - `entries:<queue>`: a hash, entry id (`mark`) → the JSON `[name, list, cutoff]`, a newline, and the message. The
+-- - `entries:<queue>`: a hash, entry id → the JSON `[name, list, cutoff]`, a newline, and the message. The
 --   optional cutoff is the millisecond up to which revokes of headers had expired when the message was stored
 --   (`revokes/discards.lua`).
 -- - `due:<queue>`: a sorted set of entry ids, scored by the millisecond at which each is due.
@@ -17,63 +17,63 @@ local base, marked, rules = prefix .. 'SCHEDULE_KEY', prefix .. 'MARKED_KEY', pr
 local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
 local time = redis.call('TIME')
 local now = time[1] * 1000 + time[2] / 1000
-local function whole(number) return string.format('%.0f', math.ceil(number)) end
+local function roundedUp(number) return string.format('%.0f', math.ceil(number)) end
 local function keysOf(queue) return base .. 'entries:' .. queue, base .. 'due:' .. queue, base .. 'lent:' .. queue end
 local function isOff(queue) return redis.call('SISMEMBER', off, queue) == 1 end
 local function firstOf(key) return tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]) or math.huge end
 local function inMs(at) return at == math.huge and -1 or math.max(0, math.ceil(at - now)) end
-local function noteFirst(queue)
-  local _, due, lent = keysOf(queue)
+local function updateFirstDue(queue)
+  local _, due, leased = keysOf(queue)
   local first = firstOf(due)
   if first < math.huge and isOff(queue) then first = 0 end
-  first = math.min(first, firstOf(lent))
-  if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, whole(first), queue) end
+  first = math.min(first, firstOf(leased))
+  if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, roundedUp(first), queue) end
 end
 local function named(start)
   return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\n', '(' .. start .. '\v', 'LIMIT', 0, MESSAGE_BATCH_SIZE)
 end
-local function placeIn(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
-local function read(queue, mark)
-  local entry = redis.call('HGET', (keysOf(queue)), mark)
+local function parseName(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
+local function read(queue, entryId)
+  local entry = redis.call('HGET', (keysOf(queue)), entryId)
   if not entry then return end
   local at = string.find(entry, '\n', 1, true)
   local head = cjson.decode(string.sub(entry, 1, at - 1))
   return string.sub(entry, at + 1), head[1], head[2], head[3]
 end
-local function remove(queue, mark, name)
-  local entries, due, lent = keysOf(queue)
+local function remove(queue, entryId, name)
+  local entries, due, leased = keysOf(queue)
   if name then redis.call('ZREM', names, name) end
-  redis.call('HDEL', entries, mark)
-  return redis.call('ZREM', due, mark) + redis.call('ZREM', lent, mark)
+  redis.call('HDEL', entries, entryId)
+  return redis.call('ZREM', due, entryId) + redis.call('ZREM', leased, entryId)
 end
-local function drop(queue, mark) return remove(queue, mark, (select(2, read(queue, mark)))) end
-local function markFor(queue, start)
+local function drop(queue, entryId) return remove(queue, entryId, (select(2, read(queue, entryId)))) end
+local function entryIdFor(queue, start)
   for _, name in ipairs(named(start)) do
-    local mark, home = placeIn(name)
-    if home == queue then return mark end
+    local entryId, itsQueue = parseName(name)
+    if itsQueue == queue then return entryId end
   end
-  local mark = start
-  repeat mark = string.sub(redis.sha1hex(mark), 1, MARK_LENGTH) until redis.call('HEXISTS', (keysOf(queue)), mark) == 0
-  return mark
+  local entryId = start
+  repeat entryId = string.sub(redis.sha1hex(entryId), 1, MARK_LENGTH) until redis.call('HEXISTS', (keysOf(queue)), entryId) == 0
+  return entryId
 end
 local function put(queue, list, start, delayMs, text)
-  local entries, due, lent = keysOf(queue)
-  local mark = markFor(queue, start)
-  local name = start .. '\n' .. mark .. '\n' .. queue
+  local entries, due, leased = keysOf(queue)
+  local entryId = entryIdFor(queue, start)
+  local name = start .. '\n' .. entryId .. '\n' .. queue
   local cutoffMs = tonumber(redis.call('HGET', prefix .. 'REVOKE_CUTOFFS_KEY', 'headers\n' .. queue))
   cutoffMs = cutoffMs and math.min(cutoffMs, math.floor(now) - REVOKED_MS)
-  redis.call('HSET', entries, mark, cjson.encode({name, list, cutoffMs}) .. '\n' .. text)
+  redis.call('HSET', entries, entryId, cjson.encode({name, list, cutoffMs}) .. '\n' .. text)
   redis.call('ZADD', names, 0, name)
-  redis.call('ZADD', due, whole(now + delayMs), mark)
+  redis.call('ZADD', due, roundedUp(now + delayMs), entryId)
   -- The message may be stored again before its publisher has confirmed it. The confirmation must not remove it then.
-  redis.call('ZREM', lent, mark)
-  noteFirst(queue)
+  redis.call('ZREM', leased, entryId)
+  updateFirstDue(queue)
 end
 -- Refunds the rate limit: claiming the message counted as a start, but its task has not started.
-local function giveStartBack(queue)
-  local every = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
+local function refundStart(queue)
+  local intervalUs = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
   local key = rules .. ':next:' .. queue
-  if every > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, whole(every)) end
+  if intervalUs > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, roundedUp(intervalUs)) end
 end
 local function isRevoked(id)
   return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - REVOKED_MS

@@ -30,7 +30,7 @@ local REQUEST_LOCK_MS = 1000
 local operations = {}
 
 -- This removal must come before any other write, because a full Redis lets a script continue once it has written.
-local function removeOldRevokes() redis.call('ZREMRANGEBYSCORE', revoked, '-inf', whole(now - MAX_REVOKE_AGE_MS)) end
+local function removeOldRevokes() redis.call('ZREMRANGEBYSCORE', revoked, '-inf', roundedUp(now - MAX_REVOKE_AGE_MS)) end
 
 -- A message that leaves the schedule may be older than the cutoff of its queue, so a revoke of its headers becomes a
 -- mark.
@@ -50,7 +50,7 @@ end
 -- message its queue, list, id, copy, tag (empty if it is not in the record), milliseconds until it is due, and text.
 -- Returns `Stored`, `Revoked` or `Off` for each.
 function operations.store()
-  local books, index, verdicts = ARGV[3], ARGV[4], {}
+  local inFlight, index, verdicts = ARGV[3], ARGV[4], {}
   local revokes = {prefix = prefix, nowMs = now, hasRevokes = true, hasMarks = true}
   for i = 5, #ARGV, 7 do
     local queue, list, id, copy, tag, delayMs, text = unpack(ARGV, i, i + 6)
@@ -58,10 +58,10 @@ function operations.store()
     verdicts[#verdicts + 1] = verdict
     if verdict == 'Revoked' then recordDiscard(revokes, text, queue) end
     if verdict == 'Stored' then
-      local wasHeld = tag ~= '' and redis.call('HDEL', books, tag) == 1
+      local wasHeld = tag ~= '' and redis.call('HDEL', inFlight, tag) == 1
       if wasHeld then
         redis.call('ZREM', index, tag)
-        giveStartBack(queue)
+        refundStart(queue)
       end
       -- On Redis, a message that has left the in-flight record is already in its queue or in the schedule.
       if wasHeld or list == '' then put(queue, list, cjson.encode(id) .. '\n' .. cjson.encode(copy), delayMs, text) end
@@ -77,24 +77,24 @@ function operations.release()
   -- A leased message that is not confirmed is due again after this time. RabbitMQ confirms within half of it.
   local LEASE_TIMEOUT_MS = 30000
   local wanted = #ARGV > 2 and {unpack(ARGV, 3)} or redis.call('ZRANGEBYSCORE', queues, '-inf', now, 'LIMIT', 0, 20)
-  local left, bytes, receipt, loans, first = MESSAGE_BATCH_SIZE, 0, whole(now + LEASE_TIMEOUT_MS), {}, math.huge
+  local remaining, bytes, receipt, leases, first = MESSAGE_BATCH_SIZE, 0, roundedUp(now + LEASE_TIMEOUT_MS), {}, math.huge
   local function move(queue, from, upTo)
-    local _, due, lent = keysOf(queue)
+    local _, due, leased = keysOf(queue)
     local hasRevokes = redis.call('EXISTS', revoked) == 1
-    for _, mark in ipairs(redis.call('ZRANGEBYSCORE', from, '-inf', upTo, 'LIMIT', 0, left)) do
+    for _, entryId in ipairs(redis.call('ZRANGEBYSCORE', from, '-inf', upTo, 'LIMIT', 0, remaining)) do
       if bytes > BATCH_BYTES then return end
-      local text, name, list, cutoffMs = read(queue, mark)
+      local text, name, list, cutoffMs = read(queue, entryId)
       if text and hasRevokes then markIfRevoked(queue, text, cutoffMs) end
-      left, bytes = left - 1, bytes + #(text or '')
+      remaining, bytes = remaining - 1, bytes + #(text or '')
       if list == '' then
-        redis.call('ZREM', due, mark)
-        redis.call('ZADD', lent, receipt, mark)
-        loans[#loans + 1] = {queue, mark, text, from == lent and 1 or 0}
+        redis.call('ZREM', due, entryId)
+        redis.call('ZADD', leased, receipt, entryId)
+        leases[#leases + 1] = {queue, entryId, text, from == leased and 1 or 0}
       elseif list and type(redis.pcall('LLEN', list)) ~= 'number' then
-        redis.call('ZREM', due, mark)
-        redis.call('ZADD', lent, whole(now + REFUSED_RETRY_MS), mark)
+        redis.call('ZREM', due, entryId)
+        redis.call('ZADD', leased, roundedUp(now + REFUSED_RETRY_MS), entryId)
       else
-        remove(queue, mark, name)
+        remove(queue, entryId, name)
         if list then redis.call('LPUSH', list, text) end
       end
     end
@@ -103,33 +103,33 @@ function operations.release()
     local function firstAt() return tonumber(redis.call('ZSCORE', queues, queue)) or math.huge end
     local at = firstAt()
     if at <= now then
-      local _, due, lent = keysOf(queue)
+      local _, due, leased = keysOf(queue)
       allowBoundedWrites(queues)
-      move(queue, lent, now)
+      move(queue, leased, now)
       move(queue, due, isOff(queue) and '+inf' or now)
-      noteFirst(queue)
-      ring(prefix .. 'WAKE_LIST_KEY' .. queue)
+      updateFirstDue(queue)
+      wakeWorker(prefix .. 'WAKE_LIST_KEY' .. queue)
       at = firstAt()
     end
     first = math.min(first, at)
   end
-  return {inMs(#ARGV > 2 and first or firstOf(queues)), receipt, loans}
+  return {inMs(#ARGV > 2 and first or firstOf(queues)), receipt, leases}
 end
 
 -- Ends the leases of `release`. Arguments: the receipt, then for each message its queue, its entry id, and 1 if
 -- RabbitMQ has it or 0 if it certainly does not.
 function operations.confirm()
   for i = 4, #ARGV, 3 do
-    local queue, mark, isSent = unpack(ARGV, i, i + 2)
-    local _, due, lent = keysOf(queue)
-    if tonumber(redis.call('ZSCORE', lent, mark)) == tonumber(ARGV[3]) then
+    local queue, entryId, isSent = unpack(ARGV, i, i + 2)
+    local _, due, leased = keysOf(queue)
+    if tonumber(redis.call('ZSCORE', leased, entryId)) == tonumber(ARGV[3]) then
       if isSent == '1' then
-        drop(queue, mark)
+        drop(queue, entryId)
       else
-        redis.call('ZREM', lent, mark)
-        redis.call('ZADD', due, whole(now + REFUSED_RETRY_MS), mark)
+        redis.call('ZREM', leased, entryId)
+        redis.call('ZADD', due, roundedUp(now + REFUSED_RETRY_MS), entryId)
       end
-      noteFirst(queue)
+      updateFirstDue(queue)
     end
   end
 end
@@ -142,12 +142,12 @@ function operations.revoke()
   local request = base .. 'revoking:' .. redis.sha1hex(table.concat(ARGV, '\n', 3))
   if #ARGV > 12 and not redis.call('SET', request, '', 'NX', 'PX', REQUEST_LOCK_MS) then return end
   for i = 3, #ARGV do
-    redis.call('ZADD', revoked, whole(now), ARGV[i])
+    redis.call('ZADD', revoked, roundedUp(now), ARGV[i])
     for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
-      local mark, queue = placeIn(name)
+      local entryId, queue = parseName(name)
       markRevoked(prefix, ARGV[i], time, queue)
-      redis.call('ZADD', (select(2, keysOf(queue))), 'XX', 0, mark)
-      noteFirst(queue)
+      redis.call('ZADD', (select(2, keysOf(queue))), 'XX', 0, entryId)
+      updateFirstDue(queue)
     end
   end
   limitRevokes()
@@ -161,7 +161,7 @@ function operations.revokeStamps()
   local stamps = cjson.decode(ARGV[3])
   for name, values in pairs(type(stamps) == 'table' and stamps or {}) do
     if type(name) == 'number' then name, values = string.match(tostring(values), '^([^=]*)=([^=]*)') end
-    for _, member in ipairs(stampMembers(name, values)) do redis.call('ZADD', revoked, whole(now), member) end
+    for _, member in ipairs(stampMembers(name, values)) do redis.call('ZADD', revoked, roundedUp(now), member) end
   end
   limitRevokes()
 end
@@ -181,10 +181,10 @@ function operations.withdraw()
   local found = {}
   for i = 3, redis.call('EXISTS', names) == 1 and #ARGV or 0 do
     for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
-      local mark, queue = placeIn(name)
-      if redis.call('ZSCORE', (select(2, keysOf(queue))), mark) then
-        remove(queue, mark, name)
-        noteFirst(queue)
+      local entryId, queue = parseName(name)
+      if redis.call('ZSCORE', (select(2, keysOf(queue))), entryId) then
+        remove(queue, entryId, name)
+        updateFirstDue(queue)
         found[#found + 1] = ARGV[i]
       end
     end
@@ -195,14 +195,14 @@ end
 -- Deletes one batch of a queue's messages, and returns how many. Argument: the queue.
 function operations.drop()
   local queue, dropped, bytes = ARGV[3], 0, 0
-  local entries, due, lent = keysOf(queue)
-  local from = redis.call('EXISTS', due) == 1 and due or lent
-  for _, mark in ipairs(redis.call('ZRANGE', from, 0, MESSAGE_BATCH_SIZE - 1)) do
+  local entries, due, leased = keysOf(queue)
+  local from = redis.call('EXISTS', due) == 1 and due or leased
+  for _, entryId in ipairs(redis.call('ZRANGE', from, 0, MESSAGE_BATCH_SIZE - 1)) do
     if bytes > BATCH_BYTES then break end
-    bytes = bytes + redis.call('HSTRLEN', entries, mark)
-    dropped = dropped + drop(queue, mark)
+    bytes = bytes + redis.call('HSTRLEN', entries, entryId)
+    dropped = dropped + drop(queue, entryId)
   end
-  noteFirst(queue)
+  updateFirstDue(queue)
   return dropped
 end
 
@@ -211,19 +211,19 @@ function operations.turn()
   allowBoundedWrites(off)
   redis.call(ARGV[4] == '1' and 'SREM' or 'SADD', off, ARGV[3])
   redis.call('EXPIRE', off, ORPHANED_SECONDS)
-  noteFirst(ARGV[3])
+  updateFirstDue(ARGV[3])
 end
 
 -- Returns the milliseconds until any message is due or -1, `[queue, count]` for the queues that have messages, and the
 -- queues whose schedule is disabled. Arguments: the queues.
 function operations.count()
-  local counts, closed = {}, {}
+  local counts, disabled = {}, {}
   for i = 3, #ARGV do
     local count = redis.call('HLEN', (keysOf(ARGV[i])))
     if count > 0 then counts[#counts + 1] = {ARGV[i], count} end
-    if isOff(ARGV[i]) then closed[#closed + 1] = ARGV[i] end
+    if isOff(ARGV[i]) then disabled[#disabled + 1] = ARGV[i] end
   end
-  return {inMs(firstOf(queues)), counts, closed}
+  return {inMs(firstOf(queues)), counts, disabled}
 end
 
 -- Returns `[entry id, text]` for one page of a queue's messages. Arguments: the queue, how many messages to skip, and
@@ -231,10 +231,10 @@ end
 function operations.read()
   local queue, found, bytes = ARGV[3], {}, 0
   local last = ARGV[4] + math.min(ARGV[5], MESSAGE_BATCH_SIZE) - 1
-  for _, mark in ipairs(redis.call('ZRANGE', (select(2, keysOf(queue))), ARGV[4], last)) do
+  for _, entryId in ipairs(redis.call('ZRANGE', (select(2, keysOf(queue))), ARGV[4], last)) do
     if bytes > BATCH_BYTES then break end
-    local text = read(queue, mark) or ''
-    found[#found + 1], bytes = {mark, text}, bytes + #text
+    local text = read(queue, entryId) or ''
+    found[#found + 1], bytes = {entryId, text}, bytes + #text
   end
   return found
 end
@@ -246,13 +246,13 @@ function operations.inspect()
   local MAX_INSPECTED = 1000
   local texts, bytes = {}, 0
   for i = 4, #ARGV do
-    local speaker = base .. 'speaker:' .. ARGV[i]
-    local marks = redis.call('ZRANGE', (select(2, keysOf(ARGV[i]))), 0, MAX_INSPECTED - 1)
-    if marks[1] and (redis.call('GET', speaker) or ARGV[3]) == ARGV[3] then
-      redis.call('SET', speaker, ARGV[3], 'PX', REQUEST_LOCK_MS)
-      for _, mark in ipairs(marks) do
+    local reporter = base .. 'speaker:' .. ARGV[i]
+    local entryIds = redis.call('ZRANGE', (select(2, keysOf(ARGV[i]))), 0, MAX_INSPECTED - 1)
+    if entryIds[1] and (redis.call('GET', reporter) or ARGV[3]) == ARGV[3] then
+      redis.call('SET', reporter, ARGV[3], 'PX', REQUEST_LOCK_MS)
+      for _, entryId in ipairs(entryIds) do
         if #texts == MAX_INSPECTED or bytes > BATCH_BYTES then return texts end
-        texts[#texts + 1] = read(ARGV[i], mark) or ''
+        texts[#texts + 1] = read(ARGV[i], entryId) or ''
         bytes = bytes + #texts[#texts]
       end
     end

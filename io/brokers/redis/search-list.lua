@@ -7,11 +7,11 @@
 -- Returns false if the cursor's element has moved. Otherwise returns the text and SHA-1 of each further element, as
 -- many as fit but at least one. The text of an element that is too large is empty.
 local passed = tonumber(ARGV[1])
-local left = redis.call('LLEN', KEYS[1]) - passed
-if left < 0 or (passed > 0 and redis.sha1hex(redis.call('LINDEX', KEYS[1], left)) ~= ARGV[2]) then return false end
-local count, found, bytes = math.min(left, tonumber(ARGV[3])), {}, 0
+local remaining = redis.call('LLEN', KEYS[1]) - passed
+if remaining < 0 or (passed > 0 and redis.sha1hex(redis.call('LINDEX', KEYS[1], remaining)) ~= ARGV[2]) then return false end
+local count, found, bytes = math.min(remaining, tonumber(ARGV[3])), {}, 0
 if count == 0 then return found end
-local texts = redis.call('LRANGE', KEYS[1], left - count, left - 1)
+local texts = redis.call('LRANGE', KEYS[1], remaining - count, remaining - 1)
 for at = #texts, 1, -1 do
   bytes = bytes + #texts[at]
   if #found > 0 and bytes > tonumber(ARGV[4]) then break end

@@ -13,6 +13,6 @@ for i = 1, #ARGV, 4 do
     if ARGV[i + 1 + k] == '' then redis.call('HDEL', KEYS[k], ARGV[i])
     else redis.call('HSET', KEYS[k], ARGV[i], ARGV[i + 1 + k]) end
   end
-  ring(ARGV[i + 1])
+  wakeWorker(ARGV[i + 1])
 end
 return #ARGV / 4

@@ -18,10 +18,10 @@ local BATCH_SIZE = 1000
 
 local prefix, time = ARGV[1], redis.call('TIME')
 local revoked, marked, cutoffs = prefix .. 'REVOKED_KEY', prefix .. 'MARKED_KEY', prefix .. 'REVOKE_CUTOFFS_KEY'
-local nowMs, left = time[1] * 1000 + math.floor(time[2] / 1000), BATCH_SIZE
+local nowMs, remaining = time[1] * 1000 + math.floor(time[2] / 1000), BATCH_SIZE
 local function digits(number) return string.format('%.0f', number) end
-local function linesKey(queue, name) return prefix .. 'KEY_QUEUES_KEY' .. queue .. '$' .. name end
-local function isParked(queue, id) return redis.call('HEXISTS', linesKey(queue, 'texts'), id) == 1 end
+local function keyQueuesKey(queue, name) return prefix .. 'KEY_QUEUES_KEY' .. queue .. '$' .. name end
+local function isParked(queue, id) return redis.call('HEXISTS', keyQueuesKey(queue, 'texts'), id) == 1 end
 local function cutoffOf(field) return tonumber(redis.call('HGET', cutoffs, field)) or 0 end
 
 local function raiseCutoff(field, toMs)
@@ -30,9 +30,9 @@ end
 
 -- Calls `visit` with the members of a sorted set up to a score, as far as the batch allows.
 local function eachBefore(key, beforeMs, visit)
-  local found = redis.call('ZRANGEBYSCORE', key, '-inf', digits(beforeMs), 'WITHSCORES', 'LIMIT', 0, math.max(0, left))
+  local found = redis.call('ZRANGEBYSCORE', key, '-inf', digits(beforeMs), 'WITHSCORES', 'LIMIT', 0, math.max(0, remaining))
   for at = 1, #found, 2 do visit(found[at], tonumber(found[at + 1])) end
-  left = left - #found / 2
+  remaining = remaining - #found / 2
 end
 
 -- Removes the mark of a revoke, but not that of a cancel or of a later revoke.
@@ -67,12 +67,12 @@ end
 
 -- A parked message can be found by its id, so it gets a mark instead of delaying the cutoff.
 local function raiseIdCutoff(queue, toMs)
-  if redis.call('EXISTS', linesKey(queue, 'texts')) == 1 then
+  if redis.call('EXISTS', keyQueuesKey(queue, 'texts')) == 1 then
     local ending = redis.call('ZRANGEBYSCORE', revoked, '(' .. digits(cutoffOf(queue)), digits(toMs))
     for _, id in ipairs(ending) do
       if isParked(queue, id) then markRevoked(prefix, id, time, queue) end
     end
-    left = left - #ending
+    remaining = remaining - #ending
   end
   raiseCutoff(queue, toMs)
 end
@@ -81,7 +81,7 @@ end
 local function oldestArrival(queue)
   local RANK, oldest, from = 2 ^ 44, math.huge, 0
   while true do
-    local score = tonumber(redis.call('ZRANGEBYSCORE', linesKey(queue, 'order'), digits(from), '+inf', 'WITHSCORES', 'LIMIT', 0, 1)[2])
+    local score = tonumber(redis.call('ZRANGEBYSCORE', keyQueuesKey(queue, 'order'), digits(from), '+inf', 'WITHSCORES', 'LIMIT', 0, 1)[2])
     if not score then return oldest end
     oldest, from = math.min(oldest, score % RANK), score - score % RANK + RANK
   end
@@ -92,7 +92,7 @@ end
 local function raiseHeaderCutoff(queue, toMs)
   local field, checkpointField, oldest = 'headers\n' .. queue, 'checkpoint\n' .. queue, oldestArrival(queue)
   if oldest == math.huge then return raiseCutoff(field, toMs) end
-  local sorting, latest = unpack(redis.call('HMGET', linesKey(queue, 'state'), 'sorting', 'number'))
+  local sorting, latest = unpack(redis.call('HMGET', keyQueuesKey(queue, 'state'), 'sorting', 'number'))
   local wantedMs, number, sortedBy = string.match(redis.call('HGET', cutoffs, checkpointField) or '', '^(%d+) (%d+) (.*)')
   if sortedBy == sorting and tonumber(number) <= tonumber(latest) then
     if oldest <= tonumber(number) then return end
@@ -105,7 +105,7 @@ end
 redis.call('ZREMRANGEBYSCORE', revoked, '-inf', digits(nowMs - MAX_REVOKE_AGE_MS))
 
 for at = 2, redis.call('EXISTS', revoked) == 1 and #ARGV or 0, 2 do
-  if left <= 0 then break end
+  if remaining <= 0 then break end
   local queue, activity = ARGV[at], ARGV[at + 1]
   removeDiscarded(queue, nowMs - (activity == 'Idle' and READING_AGE_MS or REVOKED_MS))
   if activity ~= 'Backlog' then
@@ -124,4 +124,4 @@ if not newestMs then
 end
 -- Workers of 0.4.0 shorten the key's TTL to three hours whenever they store a revoke.
 for _, key in ipairs({revoked, cutoffs}) do redis.call('PEXPIREAT', key, digits(newestMs + MAX_REVOKE_AGE_MS)) end
-return left <= 0 and 1 or 0
+return remaining <= 0 and 1 or 0

@@ -9,14 +9,14 @@ local function revokeParked(prefix, ids, time)
   -- Further messages with the same id are recognized when they are dispatched.
   local MAX_NAMESAKES = 8
   for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'KEYED_QUEUES_KEY')) do
-    local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)
-    for _, id in ipairs(lines.count() > 0 and ids or {}) do
-      for _, mark in ipairs(lines.marksOf(id, MAX_NAMESAKES)) do
+    local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)
+    for _, id in ipairs(keyQueues.count() > 0 and ids or {}) do
+      for _, entryId in ipairs(keyQueues.entryIdsOf(id, MAX_NAMESAKES)) do
         markRevoked(prefix, id, time, queue)
-        lines.expedite(mark, id)
+        keyQueues.expedite(entryId, id)
       end
     end
-    if lines.expedited then ring(prefix .. 'WAKE_LIST_KEY' .. queue) end
-    lines.close()
+    if keyQueues.expedited then wakeWorker(prefix .. 'WAKE_LIST_KEY' .. queue) end
+    keyQueues.close()
   end
 end

@@ -22,8 +22,8 @@ local function use(key, folder)
 end
 
 -- Returns the members of `sharers` that start with a folder, or with a folder and a size.
-local function sharing(start, most)
-  return redis.call('ZRANGEBYLEX', sharers, '[' .. start .. ' ', '(' .. start .. '!', 'LIMIT', 0, most)
+local function sharing(start, maxCount)
+  return redis.call('ZRANGEBYLEX', sharers, '[' .. start .. ' ', '(' .. start .. '!', 'LIMIT', 0, maxCount)
 end
 
 -- Returns the field of `newest` for an entry's origin.

@@ -9,7 +9,7 @@ for at = 2, #ARGV do
   if at > 2 and size > tonumber(ARGV[1]) then break end
   local state = redis.call('HGET', states, name)
   local uid = state and redis.call('HGET', uids, name)
-  local canvas = uid and redis.call('HGET', apart, uid)
+  local canvas = uid and redis.call('HGET', offloaded, uid)
   size = size + #(state or '') + #(canvas or '')
   local found = {redis.call('HGET', heads, name), redis.call('HGET', specs, name), state, uid, canvas}
   for each = 1, 5 do texts[#texts + 1] = found[each] or '' end

@@ -7,7 +7,7 @@
 --include keys.lua
 --include ../../redis/reserve.lua
 local isFull = isRedisFull(heads)
-local left = tonumber(ARGV[5])
+local remaining = tonumber(ARGV[5])
 local function dropAll(names)
   if #names == 0 then return end
   local dropped = drop(names)
@@ -15,27 +15,27 @@ local function dropAll(names)
     local before, after = string.match(ARGV[at], '^(.*)%*(.-)$')
     for _, uid in ipairs(dropped) do redis.call('EXPIRE', before .. (uid or '') .. after, DROPPED_RUN_SECONDS) end
   end
-  left = left - #names
+  remaining = remaining - #names
 end
 local function dropOldest(order, count)
-  count = math.min(count, left)
+  count = math.min(count, remaining)
   if count > 0 then dropAll(redis.call('ZRANGE', order, 0, count - 1)) end
 end
-dropAll(redis.call('ZRANGEBYSCORE', expiry, '-inf', ARGV[1], 'LIMIT', 0, left))
+dropAll(redis.call('ZRANGEBYSCORE', expiry, '-inf', ARGV[1], 'LIMIT', 0, remaining))
 dropOldest(succeeded, redis.call('ZCARD', succeeded) - tonumber(ARGV[2]))
--- In a full Redis, runs that have succeeded make room for those that wait, unless they are owed a Workflow.
+-- In a full Redis, succeeded runs are deleted to free memory for waiting ones, unless they were promised a Workflow.
 if isFull then
-  local names = redis.call('ZDIFF', 2, succeeded, owed)
-  dropAll({unpack(names, 1, math.min(#names, left))})
+  local names = redis.call('ZDIFF', 2, succeeded, promised)
+  dropAll({unpack(names, 1, math.min(#names, remaining))})
 end
 dropOldest(failed, redis.call('ZCARD', failed) - tonumber(ARGV[3]))
-local room = tonumber(ARGV[4]) - tonumber(redis.call('GET', bytes) or '0')
+local budget = tonumber(ARGV[4]) - tonumber(redis.call('GET', bytes) or '0')
 for _, order in ipairs({succeeded, failed}) do
-  while grown > room and left > 0 and redis.call('EXISTS', order) == 1 do dropOldest(order, 1) end
+  while growth > budget and remaining > 0 and redis.call('EXISTS', order) == 1 do dropOldest(order, 1) end
 end
-if grown ~= 0 then redis.call('INCRBY', bytes, grown) end
+if growth ~= 0 then redis.call('INCRBY', bytes, growth) end
 local ttl = redis.call('TTL', bytes)
-if ttl ~= -2 and ttl < ARGV[6] / 2 and redis.call('EXISTS', live, small, apart) == 0 then
+if ttl ~= -2 and ttl < ARGV[6] / 2 and redis.call('EXISTS', live, small, offloaded) == 0 then
   for _, key in ipairs(KEYS) do redis.call('EXPIRE', key, ARGV[6]) end
 end
-return ARGV[5] - left
+return ARGV[5] - remaining

@@ -35,11 +35,11 @@ end
 
 if (redis.call('GET', revision) or '') ~= ARGV[1] then return 'Outdated' end
 -- New runs may use only half of the reserve. The rest is for finishing them.
-local share = 1
+local fraction = 1
 for at = 7, #ARGV, 6 do
-  if ARGV[at] == 'Add' then share = ADMISSION_SHARE end
+  if ARGV[at] == 'Add' then fraction = ADMISSION_SHARE end
 end
-useReserve(revision, share)
+useReserve(revision, fraction)
 redis.call('SET', revision, ARGV[2])
 local now, refused = ARGV[3], {}
 redis.call('ZREMRANGEBYSCORE', taken, '-inf', '(' .. ARGV[5])
@@ -53,27 +53,27 @@ for at = 7, #ARGV, 6 do
     refused[#refused + 1] = (at - 7) / 6
   elseif kind == 'Add' or kind == 'Adopt' or kind == 'Restore' or kind == 'TakeOver' then
     local spec, uid, canvas = ARGV[at + 3], ARGV[at + 4], kind ~= 'TakeOver' and ARGV[at + 5] or ''
-    if kind ~= 'Add' then unshelve(name) end
+    if kind ~= 'Add' then removeFromIndexes(name) end
     put(heads, name, head)
     put(specs, name, spec)
-    if canvas ~= '' then redis.call('HSET', apart, uid, canvas) end
-    if redis.call('HSET', uids, name, uid) == 1 then grown = grown + redis.call('HSTRLEN', apart, uid) end
+    if canvas ~= '' then redis.call('HSET', offloaded, uid, canvas) end
+    if redis.call('HSET', uids, name, uid) == 1 then growth = growth + redis.call('HSTRLEN', offloaded, uid) end
     redis.call('ZADD', live, now, name)
     redis.call('ZADD', taken, now, name)
   elseif kind == 'Change' then
     put(heads, name, head)
   elseif kind == 'End' then
-    local shelf, expiresAt, isOwed = ARGV[at + 3], ARGV[at + 4], ARGV[at + 5] ~= ''
+    local outcome, expiresAt, isPromised = ARGV[at + 3], ARGV[at + 4], ARGV[at + 5] ~= ''
     put(heads, name, head)
     redis.call('ZREM', live, name)
-    redis.call('ZADD', shelf == 'Succeeded' and succeeded or failed, now, name)
+    redis.call('ZADD', outcome == 'Succeeded' and succeeded or failed, now, name)
     redis.call('ZADD', expiry, expiresAt, name)
-    if isOwed then redis.call('ZADD', owed, now, name) end
+    if isPromised then redis.call('ZADD', promised, now, name) end
   elseif kind == 'Remove' then
     drop({name})
     redis.call('ZREM', taken, name)
   else
-    redis.call('ZREM', asked, name)
+    redis.call('ZREM', requests, name)
   end
 end
 finish(ARGV[4], ARGV[5])

@@ -13,8 +13,8 @@ local function forgetUncopied(run)
   local at = redis.call('ZSCORE', runs, run)
   if at then redis.call('SREM', uncopied, run .. string.format(' %.0f', tonumber(at))) end
 end
-local function dropOldest(order, most, hashes)
-  local excess = redis.call('ZCARD', order) - most
+local function dropOldest(order, maxCount, hashes)
+  local excess = redis.call('ZCARD', order) - maxCount
   if excess <= 0 then return end
   local oldest = redis.call('ZRANGE', order, 0, math.min(excess, maxDropped) - 1)
   if order == runs and redis.call('EXISTS', uncopied) == 1 then

@@ -4,8 +4,8 @@
 -- KEYS: the key of the result, and optionally a second key that is also set, but not published.
 -- ARGV: the result, and its TTL in seconds (0: forever).
 
-local standing = redis.call('GET', KEYS[1])
-if standing then return standing end
+local existing = redis.call('GET', KEYS[1])
+if existing then return existing end
 for _, key in ipairs(KEYS) do
   if ARGV[2] == '0' then redis.call('SET', key, ARGV[1]) else redis.call('SETEX', key, ARGV[2], ARGV[1]) end
 end

@@ -9,14 +9,14 @@
 useReserve(KEYS[1], 1)
 --include store-functions.lua
 
-local answers, ttls, keepsEndsFrom = {}, cjson.decode(ARGV[1]), cjson.decode(ARGV[#ARGV])
+local replies, ttls, keepsEndsFrom = {}, cjson.decode(ARGV[1]), cjson.decode(ARGV[#ARGV])
 local function ended(key, from)
   local status = string.match(redis.call('GETRANGE', key, 0, 63), '^{%s*"status":%s*"([^"]*)"')
   if status ~= 'FAILURE' and status ~= 'REVOKED' then return false end
   return tonumber(string.match(redis.call('GETRANGE', key, -64, -1), ', "END_NUMBER_FIELD": (%d+)}$') or 0) >= from
 end
 for i, key in ipairs(KEYS) do
-  local isKept = keepsEndsFrom[i] and ended(key, keepsEndsFrom[i])
-  answers[i] = isKept and 0 or store(key, ttls[i], ARGV[i + 1])
+  local keepsEnd = keepsEndsFrom[i] and ended(key, keepsEndsFrom[i])
+  replies[i] = keepsEnd and 0 or store(key, ttls[i], ARGV[i + 1])
 end
-return answers
+return replies

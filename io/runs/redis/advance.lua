@@ -18,7 +18,7 @@
 --include ../../redis/reserve.lua
 useReserve(KEYS[1], 1)
 
-local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
+local head, slots, retained, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local known = redis.call('HMGET', head, 'rev', 'cancelled', 'maps')
 local expanded = known[3]
 --include stored-run.lua
@@ -29,7 +29,7 @@ if tonumber(ARGV[1]) < fence then return {'StaleFence', tostring(fence)} end
 if known[1] ~= ARGV[2] then return {'StaleRev', unpack(stored())} end
 if known[2] ~= '' and ARGV[5] == '1' then return {'Cancelled', unpack(stored())} end
 local home, round = ARGV[4], ARGV[6]
-local queues, ledger, expansions, stretches, records =
+local queues, backlogCounts, expansions, slotRanges, records =
   tonumber(ARGV[10]), tonumber(ARGV[11]), tonumber(ARGV[12]), tonumber(ARGV[13]), tonumber(ARGV[14])
 local firstQueue = 15
 -- Check the type of every list before the first write.
@@ -45,7 +45,7 @@ if db ~= home then redis.call('SELECT', home) end
 local p = firstQueue + queues * 4
 
 if tonumber(ARGV[1]) > fence then redis.call('SET', KEYS[5], ARGV[1]) end
-for _ = 1, ledger do
+for _ = 1, backlogCounts do
   local uid = redis.call('HGET', head, 'uid')
   if ARGV[p + 1] == '0' then
     redis.call('HDEL', ARGV[9] .. ARGV[p], uid)
@@ -59,33 +59,33 @@ end
 
 -- The ranges of steps inside maps that expand a second time. Their retained texts are deleted, and so are those of the
 -- tasks that a new round runs again.
-local anew = {}
+local reexpanded = {}
 for i = p, p + (expansions - 1) * 5, 5 do
   local map = string.match(ARGV[i], '^m:(%d+)$')
   local before = map and redis.call('HGET', head, ARGV[i])
-  if before then anew[#anew + 1] = {map + 0, map + tonumber(string.match(before, '%d+$'))} end
+  if before then reexpanded[#reexpanded + 1] = {map + 0, map + tonumber(string.match(before, '%d+$'))} end
 end
-local function isForgotten(step, member)
+local function isObsolete(step, member)
   if round ~= '' and (string.byte(ARGV[7], slotOf(step, member) * 8 + 1) or 0) < 16 then return true end
-  for _, map in ipairs(anew) do
+  for _, map in ipairs(reexpanded) do
     if step > map[1] and step <= map[2] then return true end
   end
   return false
 end
-if round ~= '' or #anew > 0 then
-  local gone = {}
-  for _, field in ipairs(redis.call('HKEYS', kept)) do
+if round ~= '' or #reexpanded > 0 then
+  local obsolete = {}
+  for _, field in ipairs(redis.call('HKEYS', retained)) do
     local step, member = string.match(field, '^(%d+):(%d+)$')
-    if isForgotten(tonumber(step), tonumber(member)) then gone[#gone + 1] = field end
+    if isObsolete(tonumber(step), tonumber(member)) then obsolete[#obsolete + 1] = field end
   end
-  for i = 1, #gone, 1000 do redis.call('HDEL', kept, unpack(gone, i, math.min(i + 999, #gone))) end
+  for i = 1, #obsolete, 1000 do redis.call('HDEL', retained, unpack(obsolete, i, math.min(i + 999, #obsolete))) end
 end
 if round ~= '' then
   redis.call('SET', slots, ARGV[7])
   local before = redis.call('HGET', head, 'roundsAt')
   redis.call('HSET', head, 'cancelled', '', 'retried', ARGV[8], 'roundsAt', before == '' and round or before .. ' ' .. round)
   redis.call('HINCRBY', head, 'round', 1)
-  for _, key in ipairs({head, slots, kept, outbox}) do redis.call('PERSIST', key) end
+  for _, key in ipairs({head, slots, retained, outbox}) do redis.call('PERSIST', key) end
 end
 for _ = 1, expansions do
   redis.call('HSET', head, ARGV[p], ARGV[p + 1] .. ' ' .. ARGV[p + 2] .. ' ' .. ARGV[p + 3])
@@ -99,24 +99,24 @@ for _ = 1, expansions do
   if ARGV[p + 4] ~= '' then
     local version = string.match(redis.call('HGET', head, 'planVersion'), '^%d+')
     redis.call('HSET', head, groups, ARGV[p + 4], 'planVersion', version .. 'GROUPED_PLAN_SUFFIX')
-  elseif #anew > 0 then
+  elseif #reexpanded > 0 then
     redis.call('HDEL', head, groups)
   end
   p = p + 5
 end
 
 -- Record the outcomes. A slot whose first byte is 16 or more already has one, which stays.
-local firstStretch = p
-p = p + stretches * 4
+local firstSlotRange = p
+p = p + slotRanges * 4
 local texts = {}
-local function keep(at, text)
+local function retain(at, text)
   texts[#texts + 1] = fieldOf(at)
   texts[#texts + 1] = text
-  if #texts >= 2000 then redis.call('HSET', kept, unpack(texts)) texts = {} end
+  if #texts >= 2000 then redis.call('HSET', retained, unpack(texts)) texts = {} end
 end
 for _ = 1, records do
   local at, count, slot = tonumber(ARGV[p]), tonumber(ARGV[p + 1]), struct.pack('>I4I4', ARGV[p + 2], ARGV[p + 3])
-  local keeps = ARGV[p + 4] == '1'
+  local retains = ARGV[p + 4] == '1'
   p = p + 5
   local old = redis.call('GETRANGE', slots, at * 8, (at + count) * 8 - 1)
   local from = 0
@@ -124,14 +124,14 @@ for _ = 1, records do
     if i == count or (string.byte(old, i * 8 + 1) or 0) >= 16 then
       if i > from then redis.call('SETRANGE', slots, (at + from) * 8, string.rep(slot, i - from)) end
       from = i + 1
-    elseif keeps then
-      keep(at + i, ARGV[p + i])
+    elseif retains then
+      retain(at + i, ARGV[p + i])
     end
   end
-  if keeps then p = p + count end
+  if retains then p = p + count end
 end
-if #texts > 0 then redis.call('HSET', kept, unpack(texts)) end
-for i = firstStretch, firstStretch + (stretches - 1) * 4, 4 do
+if #texts > 0 then redis.call('HSET', retained, unpack(texts)) end
+for i = firstSlotRange, firstSlotRange + (slotRanges - 1) * 4, 4 do
   redis.call('SETRANGE', slots, ARGV[i] * 8, string.rep(struct.pack('>I4I4', ARGV[i + 2], ARGV[i + 3]), ARGV[i + 1]))
 end
 if ARGV[3] ~= '' and known[2] == '' then redis.call('HSET', head, 'cancelled', ARGV[3]) end
@@ -140,7 +140,7 @@ local rev = redis.call('HINCRBY', head, 'rev', 1)
 --include ../../brokers/redis/wake-worker.lua
 -- Push the messages, to their lists or to the outbox.
 for i = firstQueue, firstQueue + (queues - 1) * 4, 4 do
-  local list, bell, count, push = ARGV[i + 1], ARGV[i + 2], tonumber(ARGV[i + 3]), 'LPUSH'
+  local list, wakeList, count, push = ARGV[i + 1], ARGV[i + 2], tonumber(ARGV[i + 3]), 'LPUSH'
   if count < 0 then count, push = -count, 'RPUSH' end
   if list == '' then
     if db ~= home then redis.call('SELECT', home) db = home end
@@ -148,7 +148,7 @@ for i = firstQueue, firstQueue + (queues - 1) * 4, 4 do
   else
     if ARGV[i] ~= db then redis.call('SELECT', ARGV[i]) db = ARGV[i] end
     redis.call(push, list, unpack(ARGV, p, p + count - 1))
-    ring(bell)
+    wakeWorker(wakeList)
   end
   p = p + count
 end

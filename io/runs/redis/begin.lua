@@ -11,7 +11,7 @@
 --include ../../redis/reserve.lua
 useReserve(KEYS[1], 1)
 
-local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
+local head, slots, retained, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 --include stored-run.lua
 --include namespace-index.lua
 local fence = tonumber(redis.call('GET', KEYS[6]) or '0')
@@ -33,13 +33,13 @@ else
   if not run48 then return {'Crowded'} end
   local now = redis.call('TIME')
   local ms = string.format('%.0f', now[1] * 1000 + math.floor(now[2] / 1000))
-  redis.call('DEL', head, kept, outbox)
+  redis.call('DEL', head, retained, outbox)
   redis.call('SET', slots, '')
   redis.call('HSET', head, 'uid', ARGV[2], 'run48', run48, 'rev', 0, 'round', 0, 'roundsAt', '', 'retried', 0, 'planVersion', ARGV[3],
     'digest', ARGV[4], 'cancelled', '', 'begunAtMs', ms)
   isNew = '1'
 end
 if tonumber(ARGV[1]) > fence then redis.call('SET', KEYS[6], ARGV[1]) end
-enterIndex(KEYS[7], ARGV[2])
+addToIndex(KEYS[7], ARGV[2])
 if redis.call('EXISTS', KEYS[8]) == 1 then return {'Compacted'} end
 return {'Begun', isNew, unpack(stored())}

@@ -1,9 +1,9 @@
 -- Deletes a run's backlog count for every queue that its head names.
 
-local function leaveLedger(head, ledgers, uid)
+local function clearBacklogCounts(head, backlogPrefix, uid)
   for _, field in ipairs(redis.call('HKEYS', head)) do
     if string.sub(field, 1, 2) == 'q:' then
-      redis.call('HDEL', ledgers .. string.sub(field, 3), uid)
+      redis.call('HDEL', backlogPrefix .. string.sub(field, 3), uid)
       redis.call('HDEL', head, field)
     end
   end

@@ -15,5 +15,5 @@ if owner == ARGV[1] then redis.call('HDEL', KEYS[5], ARGV[2]) end
 local hasEndedBefore = not owner and redis.call('TTL', KEYS[1]) >= 0
 if not hasEndedBefore and (not owner or owner == ARGV[1]) then redis.call('SET', KEYS[6], ARGV[1], 'EX', ARGV[3]) end
 for i = 1, 4 do redis.call('EXPIRE', KEYS[i], ARGV[3]) end
-leaveLedger(KEYS[1], ARGV[4], ARGV[1])
+clearBacklogCounts(KEYS[1], ARGV[4], ARGV[1])
 return {'Ended'}

@@ -1,6 +1,6 @@
 -- Adds a run to the index of its namespace. The garbage collector renews the expiry.
 
-local function enterIndex(index, uid)
+local function addToIndex(index, uid)
   redis.call('HSET', index, uid, '')
   redis.call('EXPIRE', index, RECORD_SECONDS)
 end

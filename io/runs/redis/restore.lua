@@ -11,7 +11,7 @@
 --include ../../redis/reserve.lua
 useReserve(KEYS[1], 1)
 
-local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
+local head, slots, retained, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 --include stored-run.lua
 --include clear-backlog-counts.lua
 --include namespace-index.lua
@@ -23,14 +23,14 @@ local owner = redis.call('HGET', KEYS[6], ARGV[4])
 if owner and owner ~= ARGV[3] then return {'Crowded', owner} end
 redis.call('HSET', KEYS[6], ARGV[4], ARGV[3])
 if tonumber(ARGV[1]) > fence then redis.call('SET', KEYS[5], ARGV[1]) end
-enterIndex(KEYS[7], ARGV[3])
-leaveLedger(head, ARGV[6], ARGV[3])
+addToIndex(KEYS[7], ARGV[3])
+clearBacklogCounts(head, ARGV[6], ARGV[3])
 redis.call('DEL', head, slots, outbox)
-local stays, gone = {}, {}
+local stays, obsolete = {}, {}
 for i = #ARGV - ARGV[11] + 1, #ARGV do stays[ARGV[i]] = true end
-for _, field in ipairs(redis.call('HKEYS', kept)) do if not stays[field] then gone[#gone + 1] = field end end
-for i = 1, #gone, 1000 do redis.call('HDEL', kept, unpack(gone, i, math.min(i + 999, #gone))) end
-redis.call('PERSIST', kept)
+for _, field in ipairs(redis.call('HKEYS', retained)) do if not stays[field] then obsolete[#obsolete + 1] = field end end
+for i = 1, #obsolete, 1000 do redis.call('HDEL', retained, unpack(obsolete, i, math.min(i + 999, #obsolete))) end
+redis.call('PERSIST', retained)
 local p = 12
 local function write(command, key, count)
   for i = p, p + count - 1, 1000 do redis.call(command, key, unpack(ARGV, i, math.min(i + 999, p + count - 1))) end
@@ -38,7 +38,7 @@ local function write(command, key, count)
 end
 write('HSET', head, tonumber(ARGV[7]))
 redis.call('SET', slots, ARGV[5])
-write('HSET', kept, tonumber(ARGV[8]))
+write('HSET', retained, tonumber(ARGV[8]))
 write('RPUSH', outbox, tonumber(ARGV[9]))
 for i = p, p + ARGV[10] - 1, 2 do redis.call('HSET', ARGV[6] .. ARGV[i], ARGV[3], ARGV[i + 1]) end
 return {'Restored', ARGV[2]}

@@ -6,28 +6,28 @@
 -- the length.
 local function texts()
   local MAX_TEXT_BYTES, MAX_TOTAL_BYTES = 256 * 1024, 2 * 1024 * 1024
-  local given, asked, left = {}, {}, MAX_TOTAL_BYTES
-  local function give()
-    if #asked == 0 then return end
-    for i, text in ipairs(redis.call('HMGET', kept, unpack(asked))) do
-      given[#given + 1] = asked[i]
-      given[#given + 1] = text
+  local found, pending, remaining = {}, {}, MAX_TOTAL_BYTES
+  local function fetchPending()
+    if #pending == 0 then return end
+    for i, text in ipairs(redis.call('HMGET', retained, unpack(pending))) do
+      found[#found + 1] = pending[i]
+      found[#found + 1] = text
     end
-    asked = {}
+    pending = {}
   end
-  for _, field in ipairs(redis.call('HKEYS', kept)) do
-    local length = redis.call('HSTRLEN', kept, field)
-    if length <= MAX_TEXT_BYTES and length <= left then
-      left = left - length
-      asked[#asked + 1] = field
-      if #asked == 1000 then give() end
+  for _, field in ipairs(redis.call('HKEYS', retained)) do
+    local length = redis.call('HSTRLEN', retained, field)
+    if length <= MAX_TEXT_BYTES and length <= remaining then
+      remaining = remaining - length
+      pending[#pending + 1] = field
+      if #pending == 1000 then fetchPending() end
     else
-      given[#given + 1] = field
-      given[#given + 1] = length
+      found[#found + 1] = field
+      found[#found + 1] = length
     end
   end
-  give()
-  return given
+  fetchPending()
+  return found
 end
 
 local function stored()

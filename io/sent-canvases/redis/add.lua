@@ -24,7 +24,7 @@ local function deleteEndedResults(ids)
   end
 end
 
-local function add(name, uid, steps, meta, message, owed, backlog, reusedIds)
+local function add(name, uid, steps, meta, message, promised, backlog, reusedIds)
   local run48 = run48Of(uid)
   local known = redis.call('HGET', index .. 'records', name)
   if known then return known == run48 and 'Added' or 'Taken' end
@@ -35,10 +35,10 @@ local function add(name, uid, steps, meta, message, owed, backlog, reusedIds)
   redis.call('HSET', key, 'index', index, 'name', name, 'at', now, 'total', steps, 'meta', meta, 'message', message)
   redis.call('EXPIRE', key, RECORD_SECONDS)
   redis.call('HSET', index .. 'records', name, run48)
-  if owed ~= '' then
-    redis.call('HSET', key, 'owed', owed)
-    redis.call('ZADD', index .. 'owed:' .. owed, now, name)
-    redis.call('EXPIRE', index .. 'owed:' .. owed, RECORD_SECONDS)
+  if promised ~= '' then
+    redis.call('HSET', key, 'owed', promised)
+    redis.call('ZADD', index .. 'owed:' .. promised, now, name)
+    redis.call('EXPIRE', index .. 'owed:' .. promised, RECORD_SECONDS)
   end
   if backlog ~= '' then
     redis.call('HSET', key, 'backlog', backlog)

@@ -30,8 +30,8 @@ local function decide(uid, step, outcome, resultKey, isChordMember)
   if owner == 'Operator' then
     -- The takeover treats the stored result of a claimed failure as proof that its errbacks were sent, so they must be
     -- sent first.
-    local owesErrbacks = outcome == 'Failed' and string.match(earlier or '', '^%S+') == outcome and not hasStoredEnd(resultKey)
-    return owesErrbacks and 'Granted' or 'TakenOver'
+    local mustSendErrbacks = outcome == 'Failed' and string.match(earlier or '', '^%S+') == outcome and not hasStoredEnd(resultKey)
+    return mustSendErrbacks and 'Granted' or 'TakenOver'
   end
   if owner == 'Finished' then return 'Duplicate' end
   if not index then

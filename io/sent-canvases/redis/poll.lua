@@ -10,12 +10,12 @@
 --include remove-from-indexes.lua
 
 local prefix, index, request = ARGV[1], ARGV[2], cjson.decode(ARGV[3])
-local records, isRead, backlog, owed = {}, {}, {}, {}
+local records, isRead, backlog, promised = {}, {}, {}, {}
 local live = redis.call('ZCARD', index .. 'driven')
 if live == 0 then
   -- Expired records leave stale counts behind.
   if redis.call('EXISTS', index .. 'counts') == 1 then redis.call('DEL', index .. 'counts', index .. 'attention', index .. 'backlog') end
-  return {nowMs(), 0, 0, '0', '0', records, backlog, owed}
+  return {nowMs(), 0, 0, '0', '0', records, backlog, promised}
 end
 
 local function visit(run)
@@ -28,8 +28,8 @@ local function visit(run)
   return text
 end
 
-local asking = redis.call('SPOP', index .. 'attention', request.attentionBatchSize)
-for _, name in ipairs(asking) do visit(name) end
+local flagged = redis.call('SPOP', index .. 'attention', request.attentionBatchSize)
+for _, name in ipairs(flagged) do visit(name) end
 for _, run in ipairs(request.hints) do visit(run) end
 local scan = request.scan
 if scan.count > 0 then
@@ -53,12 +53,12 @@ end
 
 for at, taskQueue in ipairs(request.taskQueues) do
   local key = index .. 'owed:' .. taskQueue
-  owed[at] = redis.call('ZRANGE', key, 0, request.headsBatchSize - 1)
-  if #owed[at] > 0 then
+  promised[at] = redis.call('ZRANGE', key, 0, request.headsBatchSize - 1)
+  if #promised[at] > 0 then
     renew(key)
-    if not redis.call('ZSCORE', index .. 'driven', owed[at][1]) then redis.call('ZREM', key, owed[at][1]) end
+    if not redis.call('ZSCORE', index .. 'driven', promised[at][1]) then redis.call('ZREM', key, promised[at][1]) end
   end
 end
 
 local total, done = unpack(redis.call('HMGET', index .. 'counts', 'total', 'done'))
-return {nowMs(), #asking == request.attentionBatchSize and 1 or 0, live, total or '0', done or '0', records, backlog, owed}
+return {nowMs(), #flagged == request.attentionBatchSize and 1 or 0, live, total or '0', done or '0', records, backlog, promised}

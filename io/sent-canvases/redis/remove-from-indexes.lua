@@ -22,12 +22,12 @@ local function unlist(index, runs)
   for at, run in ipairs(runs) do
     names[at] = run.name
     if redis.call('ZREM', index .. 'driven', run.name) == 1 then
-      local total, done, owed, backlog = unpack(redis.call('HMGET', run.key, 'total', 'done', 'owed', 'backlog'))
+      local total, done, promised, backlog = unpack(redis.call('HMGET', run.key, 'total', 'done', 'owed', 'backlog'))
       counts.bytes = counts.bytes + redis.call('HSTRLEN', run.key, 'message')
       counts.total, counts.done = counts.total + (total or 0), counts.done + (done or 0)
-      if owed then redis.call('ZREM', index .. 'owed:' .. owed, run.name) end
+      if promised then redis.call('ZREM', index .. 'owed:' .. promised, run.name) end
       if backlog then redis.call('ZREM', index .. 'backlog', backlog) end
-      live[#live + 1], run.owed = run, owed
+      live[#live + 1], run.owed = run, promised
     end
   end
   callWithAll('SREM', index .. 'attention', names)

@@ -77,6 +77,7 @@ export function releasedTypeScriptTakers(): (client: Redis, podUid: string) => P
     new RegExp(`${name}=redisScript\\(\`([^\`]*)\``)
       .exec(bundle)![1]!
       .replace('${trafficFunctions}', readFileSync(join(REPOSITORY, 'io/brokers/queue-rules.lua'), 'utf8'))
+      .replace('noteStarts(', 'recordStarts(')
       .replaceAll('${RETRIED_SECONDS}', '3600');
   const verdicts = ['Run', 'Withdrawn', 'Copy', 'Ended', 'Shut'] as const;
   const [enter, recordEndsWithoutProof] = [scriptOf('enterAll'), scriptOf('noteAllRetried')];

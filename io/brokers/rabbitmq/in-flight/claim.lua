@@ -1,5 +1,5 @@
 -- Claims messages that RabbitMQ has delivered to a worker: decides for each whether its task may start, and if so adds
--- it to the worker's in-flight record (`book`) in Redis. The script is idempotent. `calls.lua` describes the keys and
+-- it to the worker's in-flight record in Redis. The script is idempotent. `calls.lua` describes the keys and
 -- `worker`. The texts are the entries for the record.
 --
 -- - request.nowMs: optional. The time by the worker's clock, by which messages expire.
@@ -29,7 +29,7 @@
 --include calls.lua
 --include copies.lua
 
-local rules, marks, rest = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:rest:' .. worker.pod
+local rules, marks, cordon = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:rest:' .. worker.pod
 
 local revoked = prefix .. 'REVOKED_KEY'
 
@@ -44,15 +44,15 @@ local function isPlain(message, entry)
   if message.isAgain or message.sending then return false end
   local key = keyOf(message)
   local result = worker.resultIsLast and worker.results .. message.id or key
-  local found = redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, rest, older.notes or key, revoked)
+  local found = redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, cordon, older.endedKey or key, revoked)
   if found ~= 1 then return found == 0 end
   if hasRevokes == nil then hasRevokes = redis.call('EXISTS', revoked) == 1 end
   return hasRevokes and not isRevokedMessage(revokesOf(false), entry, message.queue, message.id)
 end
 
-local function refusalOfFirst(message, state, keeper)
+local function refusalOfFirst(message, state, requeueSource)
   local ofOlder = older.verdictOf(message)
-  if ofOlder or (keeper and not worker.runsEqualCalls) then return {verdict = ofOlder or 'Copy'} end
+  if ofOlder or (requeueSource and not worker.runsEqualCalls) then return {verdict = ofOlder or 'Copy'} end
   local copies = copiesOf(message)
   local mayBeOvertaken = copies > (message.knownCopies or 0)
     or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
@@ -62,11 +62,11 @@ local function refusalOfFirst(message, state, keeper)
   redis.call('SET', keyOf(message) .. ':none', '', 'XX')
   -- If this call is requeued, the recorded end of the earlier one must not stop it.
   if state.over then redis.call('DEL', keyOf(message)) end
-  older.callAnew(message)
+  older.recordNewCall(message)
 end
 
 local function refusalOfQueue(queue)
-  if redis.call('EXISTS', rest) == 1 then return {verdict = 'Shut', againMs = PAUSED_MS} end
+  if redis.call('EXISTS', cordon) == 1 then return {verdict = 'Shut', againMs = PAUSED_MS} end
   local starts, againMs = startsOf(rules, queue, serverTime())
   if starts <= 0 then return {verdict = 'Shut', againMs = againMs} end
 end
@@ -79,8 +79,8 @@ local function isParked(queue) return string.find(redis.call('HGET', rules, queu
 local function admit(key) useReserve(key, ADMISSION_SHARE) end
 
 local taken, mayRun = {}, {verdict = 'Run'}
-local function enter(message, entry)
-  callOrAllow(admit, 'HSET', book, message.tag, entry)
+local function addInFlight(message, entry)
+  callOrAllow(admit, 'HSET', inFlight, message.tag, entry)
   redis.call('ZADD', index, now(), message.tag)
   taken[message.queue] = (taken[message.queue] or 0) + 1
 end
@@ -88,54 +88,54 @@ end
 local function claimFastPath(message, entry)
   local ofOlder = older.verdictOf(message)
   if ofOlder then return {verdict = ofOlder} end
-  enter(message, entry)
-  older.callAnew(message, true)
-  noteHeld(message)
+  addInFlight(message, entry)
+  older.recordNewCall(message, true)
+  recordHeld(message)
   return mayRun
 end
 
 local function claimWithChecks(message, entry)
   local state = stateIn(redis.call('GET', keyOf(message)))
   -- A message that was requeued through Redis is already in the in-flight record, and has its permit.
-  local isRecorded = redis.call('HEXISTS', book, message.tag) == 1
-  if isRecorded then allowBoundedWrites(book) else admit(book) end
+  local isRecorded = redis.call('HEXISTS', inFlight, message.tag) == 1
+  if isRecorded then allowBoundedWrites(inFlight) else admit(inFlight) end
   local isRepeated = isRecorded and state.isHeld and isOwn(state, message)
   if not isRecorded and isParked(message.queue) then return {verdict = 'Park'} end
   if not isRepeated then
     if isSecondSending(message) then return {verdict = 'Ended'} end
-    local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, keeperOf(state))
+    local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, requeueSourceOf(state))
       or (not isRecorded and refusalOfQueue(message.queue))
     if refusal then return refusal end
-    if not isRecorded then enter(message, entry) end
-    noteHeld(message)
-    if message.isAgain then noteCopyBegun(message) end
+    if not isRecorded then addInFlight(message, entry) end
+    recordHeld(message)
+    if message.isAgain then recordCopyStarted(message) end
   end
   -- A message that the worker will discard counts toward no limit.
   if isRevokedMessage(revokesOf(true), entry, message.queue, message.id) then
     recordDiscard(revokesOf(true), entry, message.queue)
     return {verdict = 'Withdrawn'}
   end
-  if not (isRecorded or hasExpired(entry, request.nowMs)) then noteStarts(rules, message.queue, serverTime(), book, {message.tag}) end
+  if not (isRecorded or hasExpired(entry, request.nowMs)) then recordStarts(rules, message.queue, serverTime(), inFlight, {message.tag}) end
   return mayRun
 end
 
 -- Copies of a parked message were dropped when it was parked. The call is recorded for copies that arrive later, and
 -- for `restore-record.lua`.
 local function recordFromKeyQueue(message)
-  allowBoundedWrites(book)
-  if redis.call('HEXISTS', book, message.tag) == 1 then noteHeld(message) end
+  allowBoundedWrites(inFlight)
+  if redis.call('HEXISTS', inFlight, message.tag) == 1 then recordHeld(message) end
   return mayRun
 end
 
-local answers = {}
+local replies = {}
 for at, message in ipairs(request.messages) do
   if not message.tag then
-    answers[at] = isParked(message.queue) and {verdict = 'Park'} or refusalOfQueue(message.queue) or mayRun
+    replies[at] = isParked(message.queue) and {verdict = 'Park'} or refusalOfQueue(message.queue) or mayRun
   elseif message.isLined then
-    answers[at] = recordFromKeyQueue(message)
+    replies[at] = recordFromKeyQueue(message)
   else
-    answers[at] = (isPlain(message, ARGV[at + 2]) and claimFastPath or claimWithChecks)(message, ARGV[at + 2])
+    replies[at] = (isPlain(message, ARGV[at + 2]) and claimFastPath or claimWithChecks)(message, ARGV[at + 2])
   end
 end
 for queue, count in pairs(taken) do countTaken(rules, queue, count) end
-return cjson.encode(answers)
+return cjson.encode(replies)

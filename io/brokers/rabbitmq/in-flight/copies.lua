@@ -16,21 +16,21 @@ end
 
 -- A result proves the end only if a worker that stores it last is involved: the caller, or the one that held the call.
 local function hasFinalResult(message, state)
-  if not (worker.resultIsLast or says(state, 'resultIsLast')) then return false end
+  if not (worker.resultIsLast or hasFlag(state, 'resultIsLast')) then return false end
   local status = string.match(redis.call('GETRANGE', worker.results .. message.id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
   return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
 end
 
 local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(message)) or 0) end
 
-local function refusalOfCopy(message, state, keeper)
-  if keeper == 'RabbitMQ' then
-    if not says(state, 'isAwaited') then
-      redis.call('SET', keyOf(message), 'Held' .. state.ways .. ' isAwaited\n' .. state.book .. '\n' .. state.tag, 'KEEPTTL')
+local function refusalOfCopy(message, state, requeueSource)
+  if requeueSource == 'RabbitMQ' then
+    if not hasFlag(state, 'isAwaited') then
+      redis.call('SET', keyOf(message), 'Held' .. state.flags .. ' isAwaited\n' .. state.inFlight .. '\n' .. state.tag, 'KEEPTTL')
     end
     return {verdict = 'Held'}
   end
-  if keeper then return {verdict = 'Copy'} end
+  if requeueSource then return {verdict = 'Copy'} end
   local ofOlder = older.verdictOf(message)
   if ofOlder then return {verdict = ofOlder} end
   if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
@@ -43,7 +43,7 @@ local function refusalOfCopy(message, state, keeper)
   if headers then return {verdict = 'Lost', headers = headers} end
 end
 
-local function noteCopyBegun(message)
+local function recordCopyStarted(message)
   redis.call('DEL', lossKeyOf(message))
   redis.call('INCR', copiesKeyOf(message))
   redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)

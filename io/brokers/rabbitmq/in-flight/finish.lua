@@ -19,31 +19,31 @@ local AWAITED_SECONDS = 3600
 
 local function write(message, seconds, ...)
   local digits = string.format('%d', seconds > 0 and seconds or FREE_SECONDS)
-  local text = (seconds > 0 and 'Over ' .. digits or 'Free') .. '\n' .. book .. '\n' .. message.tag
+  local text = (seconds > 0 and 'Over ' .. digits or 'Free') .. '\n' .. inFlight .. '\n' .. message.tag
   return callOrAllow(allowBoundedWrites, 'SET', keyOf(message), text, 'EX', digits, ...)
 end
 
-local function noteFinished(message)
+local function recordFinished(message)
   local seconds = message.overSeconds
   -- The call nearly always belongs to this worker, so one command writes and reads. The other cases are corrected
   -- below.
   local text = write(message, seconds, 'GET')
-  if text == heldHere .. message.tag then return older.noteFinished(message, seconds > 0) end
+  if text == heldHere .. message.tag then return older.recordFinished(message, seconds > 0) end
   local before = stateIn(text)
-  local longer = before.over or (seconds > 0 and says(before, 'isAwaited') and AWAITED_SECONDS)
+  local longer = before.over or (seconds > 0 and hasFlag(before, 'isAwaited') and AWAITED_SECONDS)
   if before.isHeld and not isOwn(before, message) then
     redis.call('SET', keyOf(message), text, 'EX', HELD_SECONDS)
   elseif longer and longer > seconds then
     write(message, longer)
   end
-  older.noteFinished(message, false)
+  older.recordFinished(message, false)
 end
 
 for at, message in ipairs(request.messages) do
   if (ARGV[at + 2] or '') ~= '' then callOrAllow(allowBoundedWrites, 'RPUSH', prefix .. 'arp:back', ARGV[at + 2]) end
-  if message.call then noteFinished(message) end
+  if message.call then recordFinished(message) end
   if message.leavesBook then
-    redis.call('HDEL', book, message.tag, message.tag .. RELEASED)
+    redis.call('HDEL', inFlight, message.tag, message.tag .. RELEASED)
     redis.call('ZREM', index, message.tag, message.tag .. RELEASED)
   end
 end

@@ -1,12 +1,12 @@
--- FOR WORKERS OF 0.3.0 AND BEFORE, which know no keys of calls. Each runtime had keys of its own, and
--- `worker.olderFormat` names those that this worker reads and writes as well. Once no such worker can be on a queue,
--- delete this file, every use of `older`, and the keys in `sample-etas.ts` and `renew-keys.ts`.
+-- Part of `calls.lua`: keeps workers of 0.3.0 and before working, which do not know the keys of calls. Each runtime had
+-- keys of its own, and `worker.olderFormat` names those that this worker also reads and writes. Once no such worker can
+-- be on a queue, delete this file, every use of `older`, and the keys in `sample-etas.ts` and `renew-keys.ts`.
 --
---   older.notes      optional: a key without which `isOver` is false for a first delivery
---   older.verdictOf  `Copy` or `Held` if an older worker has the message
---   older.isOver     whether an older worker has noted its task as over
---   older.callAnew   a new call with its id has come
---   older.noteHeld, older.noteFinished
+-- - older.endedKey: optional. Unless this key exists, `isOver` is false for a first delivery.
+-- - older.verdictOf: returns `Copy` or `Held` if an older worker has the message.
+-- - older.isOver: returns whether an older worker has recorded the end of its task.
+-- - older.recordNewCall: records that a new call with the same id has arrived.
+-- - older.recordHeld, older.recordFinished: record that this worker holds the message, or has finished with it.
 
 local older = {}
 
@@ -21,23 +21,23 @@ if worker.olderFormat == 'Attempts' then
     end
     return message.attempt, message.ofNewer
   end
-  older.notes = retried
+  older.endedKey = retried
   function older.verdictOf(message)
     local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
-    return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+    return tag and tag ~= ofNewer and redis.call('HEXISTS', inFlight, tag) == 1 and 'Copy'
   end
   function older.isOver(message)
     local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
     return at and at ~= ofNewer
   end
-  function older.callAnew(message, isPlain)
+  function older.recordNewCall(message, isPlain)
     if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
   end
-  function older.noteHeld(message)
+  function older.recordHeld(message)
     local attempt, ofNewer = namesOf(message)
     redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
   end
-  function older.noteFinished(message, hasRun)
+  function older.recordFinished(message, hasRun)
     local attempt, ofNewer = namesOf(message)
     if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
     if message.overSeconds < RETRIED_SECONDS then return end
@@ -55,7 +55,7 @@ else
     if not message.isAgain then return nil end
     for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
       local other = prefix .. 'unacked:' .. name
-      local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+      local count = other == inFlight and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
       if count > 0 then return 'Held' end
     end
   end
@@ -65,11 +65,11 @@ else
     local function has(at) return (tonumber(times[at]) or 0) > request.now end
     return has(1) or (has(2) and not has(3))
   end
-  function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
-  function older.noteHeld(message)
-    if message.isAgain then older.callAnew(message) end
+  function older.recordNewCall(message) redis.call('ZREM', done, message.tag, message.call) end
+  function older.recordHeld(message)
+    if message.isAgain then older.recordNewCall(message) end
   end
-  function older.noteFinished(message)
+  function older.recordFinished(message)
     if message.overSeconds == 0 then return end
     -- Whole seconds, because Redis parses every non-integer score of a small sorted set for each member that it adds.
     local untilTime = string.format('%d', request.now + message.overSeconds + 1)

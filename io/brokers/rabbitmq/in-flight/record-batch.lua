@@ -24,22 +24,22 @@ local MAX_WITHDRAWN = 500
 local rules, marked, revoked = prefix .. 'RULES_KEY', prefix .. 'MARKED_KEY', prefix .. 'REVOKED_KEY'
 
 -- While Redis is full the permission is refused, so that `claim.lua` decides whether a task starts.
-local isFull = isRedisFull(book)
-if isFull then allowBoundedWrites(book) end
+local isFull = isRedisFull(inFlight)
+if isFull then allowBoundedWrites(inFlight) end
 
 for at, message in ipairs(request.messages) do
-  redis.call('HSET', book, message.tag, ARGV[at + 2])
+  redis.call('HSET', inFlight, message.tag, ARGV[at + 2])
   redis.call('ZADD', index, now(), message.tag)
-  older.callAnew(message, true)
-  noteHeld(message)
+  older.recordNewCall(message, true)
+  recordHeld(message)
   -- The queue may have got a limit since the last batch.
-  noteStarts(rules, message.queue, serverTime(), book, {message.tag})
+  recordStarts(rules, message.queue, serverTime(), inFlight, {message.tag})
 end
 for queue, count in pairs(request.taken) do countTaken(rules, queue, count) end
 
 local queues, withdrawn = {}, {}
-local isResting = redis.call('EXISTS', prefix .. 'arp:rest:' .. worker.pod) == 1
-if not (isResting or isFull) and redis.call('ZCARD', marked) + redis.call('ZCARD', revoked) <= MAX_WITHDRAWN then
+local isCordoned = redis.call('EXISTS', prefix .. 'arp:rest:' .. worker.pod) == 1
+if not (isCordoned or isFull) and redis.call('ZCARD', marked) + redis.call('ZCARD', revoked) <= MAX_WITHDRAWN then
   withdrawn = redis.call('ZRANGE', marked, 0, -1)
   for _, member in ipairs(redis.call('ZRANGE', revoked, 0, -1)) do withdrawn[#withdrawn + 1] = member end
   for _, queue in ipairs(request.queues) do

@@ -1,4 +1,4 @@
--- Restores the messages of running tasks to a worker's in-flight record (`book`), after Redis has lost data. Only for
+-- Restores the messages of running tasks to a worker's in-flight record, after Redis has lost data. Only for
 -- RabbitMQ. `calls.lua` describes the keys and `worker`. The texts are the entries for the record.
 --
 -- - request.canStop: the worker stops a task that another worker has started. Otherwise both are recorded.
@@ -13,27 +13,27 @@
 --include ../../queue-rules.lua
 --include calls.lua
 
-local function keep(message, entry)
+local function restore(message, entry)
   local isReleased = message.isReleased or message.isReleasing
   local tag = isReleased and message.tag .. RELEASED or message.tag
-  if redis.call('HEXISTS', book, tag) == 1 then return true end
+  if redis.call('HEXISTS', inFlight, tag) == 1 then return true end
   local state = stateIn(redis.call('GET', keyOf(message)))
-  local wasUnreleased = isReleased and redis.call('HDEL', book, message.tag) == 1
+  local wasUnreleased = isReleased and redis.call('HDEL', inFlight, message.tag) == 1
   if wasUnreleased then redis.call('ZREM', index, message.tag) end
   -- A data loss would have removed the call's key too. Tags repeat in some records, so a recorded end may be an old
   -- one.
   local isReturned = isOwn(state, message) and (state.isHeld or request.canStop)
-  local isOthers = keeperOf(state) or older.verdictOf(message)
+  local isOthers = requeueSourceOf(state) or older.verdictOf(message)
   if not (wasUnreleased or message.isReleasing) and (isReturned or (isOthers and request.canStop)) then return false end
-  redis.call('HSET', book, tag, entry)
+  redis.call('HSET', inFlight, tag, entry)
   redis.call('ZADD', index, now(), tag)
   if wasUnreleased then return true end
-  noteStarts(prefix .. 'arp:traffic', message.queue, serverTime(), book, {message.tag})
-  if not isOthers then noteHeld(message) end
+  recordStarts(prefix .. 'arp:traffic', message.queue, serverTime(), inFlight, {message.tag})
+  if not isOthers then recordHeld(message) end
   return true
 end
 
-allowBoundedWrites(book)
-local answers = {}
-for at, message in ipairs(request.messages) do answers[at] = keep(message, ARGV[at + 2]) end
-return cjson.encode(answers)
+allowBoundedWrites(inFlight)
+local replies = {}
+for at, message in ipairs(request.messages) do replies[at] = restore(message, ARGV[at + 2]) end
+return cjson.encode(replies)

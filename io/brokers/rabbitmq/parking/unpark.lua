@@ -13,13 +13,13 @@
 --   oldest come last.
 -- - Again: an earlier call has returned them too.
 
-local MOST, BATCH_BYTES = 500, 2 * 1024 * 1024
+local BATCH_SIZE, BATCH_BYTES = 500, 2 * 1024 * 1024
 -- How long a queue is watched. A worker may requeue a message from a per-key queue long after those were deleted.
 local WATCHED_SECONDS = 7 * 86400
 
 local request, call = cjson.decode(ARGV[1]), redis.call
 local prefix, queue = request.prefix, request.queue
-local function isLined(name) return string.find(call('HGET', prefix .. 'RULES_KEY', name) or '', '{', 1, true) ~= nil end
+local function isKeyed(name) return string.find(call('HGET', prefix .. 'RULES_KEY', name) or '', '{', 1, true) ~= nil end
 local function listsOf(name)
   local lists = {}
   for at, ending in ipairs(request.endings) do lists[at] = prefix .. name .. ending end
@@ -31,7 +31,7 @@ if not queue then
   local all = call('ZRANGE', watched, 0, -1, 'WITHSCORES')
   for at = 1, #all, 2 do
     local name = all[at]
-    if not isLined(name) and call('EXISTS', prefix .. 'UNPARKED_KEY' .. name, unpack(listsOf(name))) > 0 then
+    if not isKeyed(name) and call('EXISTS', prefix .. 'UNPARKED_KEY' .. name, unpack(listsOf(name))) > 0 then
       found[#found + 1] = name
     elseif call('TIME')[1] - all[at + 1] > WATCHED_SECONDS then
       redis.pcall('ZREM', watched, name)
@@ -42,20 +42,20 @@ end
 
 local sending = prefix .. 'UNPARKED_KEY' .. queue
 -- In both directions the removal comes first, because a full Redis lets a script continue once it has written.
-if isLined(queue) then
+if isKeyed(queue) then
   for _ = 1, call('LLEN', sending) do call('RPUSH', prefix .. queue, call('RPOP', sending)) end
   return {'Lined'}
 end
-if call('EXISTS', sending) == 1 then return {'Again', unpack(call('LRANGE', sending, 0, MOST - 1))} end
-local answer, bytes = {'First'}, 0
-if call('SISMEMBER', prefix .. 'KEYED_QUEUES_KEY', queue) == 1 then return answer end
+if call('EXISTS', sending) == 1 then return {'Again', unpack(call('LRANGE', sending, 0, BATCH_SIZE - 1))} end
+local reply, bytes = {'First'}, 0
+if call('SISMEMBER', prefix .. 'KEYED_QUEUES_KEY', queue) == 1 then return reply end
 for _, list in ipairs(listsOf(queue)) do
-  while #answer <= MOST and bytes < BATCH_BYTES do
+  while #reply <= BATCH_SIZE and bytes < BATCH_BYTES do
     local text = redis.pcall('RPOP', list)
     if type(text) ~= 'string' then break end
     call('RPUSH', sending, text)
-    answer[#answer + 1], bytes = text, bytes + #text
+    reply[#reply + 1], bytes = text, bytes + #text
   end
 end
-if #answer > 1 then call('ZADD', prefix .. 'PARKED_QUEUES_KEY', 'NX', call('TIME')[1], queue) end
-return answer
+if #reply > 1 then call('ZADD', prefix .. 'PARKED_QUEUES_KEY', 'NX', call('TIME')[1], queue) end
+return reply

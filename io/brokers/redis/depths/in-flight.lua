@@ -15,16 +15,16 @@ local MAX_IN_FLIGHT = 500000
 local MAX_EXTERNAL_READS, MAX_LARGE_EXTERNAL_READS, LARGE_MESSAGE_BYTES = 1000, 8, 4096
 
 local function readUnackedSets(names, tagsLeft)
-  local books = add('books', {})
+  local unackedSets = add('books', {})
   for _, name in ipairs(names) do
     local count = redis.call('HLEN', prefix .. 'unacked:' .. name)
     local reported = redis.call('ZSCORE', prefix .. 'unacked_index:' .. name, 'arp:reported')
-    local book = count <= tagsLeft and redis.call('HKEYS', prefix .. 'unacked:' .. name) or {}
-    tagsLeft = tagsLeft - #book
-    table.insert(book, 1, count)
-    table.insert(book, 1, reported and string.format('%.0f', redis.call('TIME')[1] - reported) or '')
-    table.insert(book, 1, name)
-    books[#books + 1] = book
+    local set = count <= tagsLeft and redis.call('HKEYS', prefix .. 'unacked:' .. name) or {}
+    tagsLeft = tagsLeft - #set
+    table.insert(set, 1, count)
+    table.insert(set, 1, reported and string.format('%.0f', redis.call('TIME')[1] - reported) or '')
+    table.insert(set, 1, name)
+    unackedSets[#unackedSets + 1] = set
   end
 end
 
@@ -35,19 +35,19 @@ local function queueIn(entry)
   return isText and name
 end
 
-local function readSharedRecord(book)
+local function readSharedRecord(inFlight)
   local taken, others = add('taken', {}), add('servedElsewhere', {})
   local counts, owners, known, unread, longUnread = {}, {}, {}, MAX_EXTERNAL_READS, MAX_LARGE_EXTERNAL_READS
-  for _, tag in ipairs(redis.call('HKEYS', book)) do
+  for _, tag in ipairs(redis.call('HKEYS', inFlight)) do
     local owner = string.match(tag, '^arp:([^:]+:.+):[^:]*$')
     if owner then
       if not counts[owner] then owners[#owners + 1] = owner end
       counts[owner] = (counts[owner] or 0) + 1
     elseif unread > 0 and string.sub(tag, 1, 4) ~= 'arp:' then
       unread = unread - 1
-      local isLong = redis.call('HSTRLEN', book, tag) > LARGE_MESSAGE_BYTES
+      local isLong = redis.call('HSTRLEN', inFlight, tag) > LARGE_MESSAGE_BYTES
       if isLong then longUnread = longUnread - 1 end
-      local queue = (not isLong or longUnread >= 0) and queueIn(redis.call('HGET', book, tag))
+      local queue = (not isLong or longUnread >= 0) and queueIn(redis.call('HGET', inFlight, tag))
       if queue and not known[queue] then known[queue], others[#others + 1] = true, queue end
     end
   end
@@ -66,8 +66,8 @@ end
 local function readHeld()
   local names, held = redis.call('HKEYS', prefix .. 'arp:books'), 0
   if not isAnyHeld(names) then
-    local books = add('books', {})
-    for at, name in ipairs(names) do books[at] = {name, '', 0} end
+    local unackedSets = add('books', {})
+    for at, name in ipairs(names) do unackedSets[at] = {name, '', 0} end
     add('taken', {})
     return
   end

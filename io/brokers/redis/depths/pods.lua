@@ -13,7 +13,7 @@ local function getAll(keys)
 end
 
 local function readPods(uids)
-  local leases, resting = add('leases', {}), add('resting', {})
+  local leases, cordoned = add('leases', {}), add('resting', {})
   local function keysOf(keyOf)
     local keys = {}
     for at, uid in ipairs(uids) do keys[at] = prefix .. keyOf(uid, at) end
@@ -21,14 +21,14 @@ local function readPods(uids)
   end
   local starts = getAll(keysOf(function(uid) return 'arp:i:' .. uid end))
   local texts = getAll(keysOf(function(uid, at) return 'arp:w:' .. uid .. '.' .. (starts[at] or '') end))
-  local rests = keysOf(function(uid) return 'arp:rest:' .. uid end)
-  local isAnyCordoned = anyOf(rests)
+  local cordons = keysOf(function(uid) return 'arp:rest:' .. uid end)
+  local isAnyCordoned = anyOf(cordons)
   for at, uid in ipairs(uids) do
     if starts[at] and texts[at] then append(leases, uid, texts[at]) end
-    local cordonMs = isAnyCordoned and redis.call('PTTL', rests[at]) or 0
+    local cordonMs = isAnyCordoned and redis.call('PTTL', cordons[at]) or 0
     -- A worker that records its tasks in batches may have a task that this reading lacks, even if it no longer reports.
     -- So it does not count as cordoned yet.
-    local isResting = cordonMs > 0 and redis.call('EXISTS', prefix .. 'BATCHING_KEY' .. uid .. '.' .. (starts[at] or '')) == 0
-    if isResting then append(resting, uid, cordonMs) end
+    local isCordoned = cordonMs > 0 and redis.call('EXISTS', prefix .. 'BATCHING_KEY' .. uid .. '.' .. (starts[at] or '')) == 0
+    if isCordoned then append(cordoned, uid, cordonMs) end
   end
 end

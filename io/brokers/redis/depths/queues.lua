@@ -9,17 +9,17 @@
 
 --include ../../keyed-queues/open-key-queues.lua
 
-local linedQueues, isLined = redis.call('SMEMBERS', prefix .. 'KEYED_QUEUES_KEY'), {}
-for _, queue in ipairs(linedQueues) do isLined[queue] = true end
+local keyedQueues, isKeyed = redis.call('SMEMBERS', prefix .. 'KEYED_QUEUES_KEY'), {}
+for _, queue in ipairs(keyedQueues) do isKeyed[queue] = true end
 
 local function readKeyQueues(queue, unsorted)
-  local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
+  local keyQueues = openKeyQueues(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
   -- The per-key queues are only read here, so it does not matter under which rules their messages were parked.
-  lines.isOpen = true
-  return lines.addRuleCounts({
-    parked = lines.count(), unsorted = unsorted, startable = lines.startsWithin(request.soonMs), merged = lines.state.merged,
-    fullKeys = redis.call('ZCARD', lines.base .. 'full'), hasMerged = lines.hasMerged(), isFull = not lines.hasRoom() or nil,
-    keyless = redis.call('ZCARD', lines.base .. 'line$') + redis.call('ZCARD', lines.base .. 'line$?'),
+  keyQueues.isOpen = true
+  return keyQueues.addRuleCounts({
+    parked = keyQueues.count(), unsorted = unsorted, startable = keyQueues.startsWithin(request.soonMs), merged = keyQueues.state.merged,
+    fullKeys = redis.call('ZCARD', keyQueues.base .. 'full'), hasMerged = keyQueues.hasMerged(), isFull = not keyQueues.hasCapacity() or nil,
+    keyless = redis.call('ZCARD', keyQueues.base .. 'line$') + redis.call('ZCARD', keyQueues.base .. 'line$?'),
   })
 end
 
@@ -30,7 +30,7 @@ end
 
 local function readQueues(queues)
   local waiting, takenEver, lists, dead = add('waiting', {}), add('takenEver', {}), add('lists', {}), add('dead', {})
-  local lines = add('lines', {})
+  local keyQueueDepths = add('lines', {})
   local totals = #queues > 0 and redis.call('HMGET', prefix .. 'arp:traffic:taken', unpack(queues))
   local keysByQueue, allKeys = {}, {}
   for q, queue in ipairs(queues) do
@@ -49,10 +49,10 @@ local function readQueues(queues)
       if k == 1 and count > 0 then append(dead, queue, count) end
       if k > 2 and count > 0 then append(lists, queue, keys[k]) end
     end
-    if isLined[queue] then
+    if isKeyed[queue] then
       local depth = readKeyQueues(queue, waiting[q])
       waiting[q] = waiting[q] + depth.parked
-      append(lines, queue, cjson.encode(depth))
+      append(keyQueueDepths, queue, cjson.encode(depth))
     end
   end
 end

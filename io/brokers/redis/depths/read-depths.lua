@@ -12,11 +12,11 @@
 -- it says otherwise.
 
 local request = cjson.decode(ARGV[1])
-local prefix, answer = request.prefix, {}
+local prefix, reply = request.prefix, {}
 
 local function add(name, value)
-  answer[#answer + 1] = name
-  answer[#answer + 1] = value
+  reply[#reply + 1] = name
+  reply[#reply + 1] = value
   return value
 end
 
@@ -55,7 +55,7 @@ readQueues(request.queues)
 if request.podUids then
   readHeld()
   if anyOf({prefix .. 'arp:unknown', prefix .. 'arp:traffic', prefix .. 'arp:traffic:failed'}) then readRules() end
-  add('linedQueues', linedQueues)
+  add('linedQueues', keyedQueues)
   readPods(request.podUids)
 end
-return answer
+return reply

@@ -1,53 +1,56 @@
--- Moves messages from their lists into a worker's book in one step, so that no crash can lose one. The workers of both
--- runtimes call it: `redis-claims.ts`, and `on_redis/fetcher.py` of the launcher.
+-- Claims messages for a worker: moves them from their lists into its in-flight record atomically, so that no crash can
+-- lose one. The workers of both runtimes call it: `redis-claims.ts`, and `on_redis/fetcher.py` of the launcher.
 --
--- KEYS: the book, a hash of `[message, "", queue]` by tag as kombu writes it; and its index, the tags by time.
+-- KEYS: the in-flight record, a hash of `[message, "", queue]` by tag as kombu writes it; and its index, the tags by
+-- time.
 -- ARGV: two JSON objects, `worker` and `request`.
---   worker.tagHead     a tag is this, the queue, `:` and a number
---   worker.lists       a list's key is this, the queue and a step
---   worker.marks, .rest, .deaths, .rules, .void   keys: see `BrokerKeys`
---   worker.bells       optional: what the keys of bells begin with, for a worker that waits for them
---   worker.enlisting   optional: the HSETNX that makes a book of its own known
---   worker.takesTurns  optional: one message of each queue in turn, as kombu takes them. Otherwise all of the first
---   worker.mostBytes   optional: no further message is taken once the answer is so long
---   worker.parks       optional: RabbitMQ is the broker, so the answer has `parking`
---   worker.wantsKeys   optional: the answer has `keys`
---   request.queues     in the order in which they are served
---   request.steps      the endings of a queue's lists, the most urgent first
---   request.first      the number in the first tag
---   request.most       how many messages at most
---   request.atWork     how many tasks the worker has already
---   request.nowMs      optional: the time by the worker's clock, by which messages expire
---   request.ended      optional: tags that leave the book first, because their tasks have ended
+-- - worker.tagHead: the prefix of its tags. The queue, `:` and a number follow.
+-- - worker.lists: the key prefix of lists. The queue and a priority step follow.
+-- - worker.marks, .rest, .deaths, .rules, .void: the `BrokerKeys` `marked`, `cordon`, `deaths`, `traffic` and
+--   `voidedClaims`.
+-- - worker.bells: optional. The key prefix of wake-up lists, for a worker that waits on them.
+-- - worker.enlisting: optional. The arguments of the HSETNX that registers its own unacked set.
+-- - worker.takesTurns: optional. Claim round-robin, one message of each queue, as kombu does. Otherwise the first queue
+--   is emptied first.
+-- - worker.mostBytes: optional. No further message is claimed once the reply has this size.
+-- - worker.parks: optional. RabbitMQ is the broker, so the reply has `parking`.
+-- - worker.wantsKeys: optional. The reply has `keys`.
+-- - request.queues: in the order in which they are served.
+-- - request.steps: the suffixes of a queue's lists, the most urgent first.
+-- - request.first: the number in the first tag.
+-- - request.most: the maximum number of messages.
+-- - request.atWork: how many tasks the worker already has.
+-- - request.nowMs: optional. The time by the worker's clock, by which messages expire.
+-- - request.ended: optional. Tags to remove from the in-flight record first, because their tasks have ended.
 --
 -- Returns a JSON object, and then for each message the number of its list (step * queues + queue, all from 0) and its
--- text. The object has only the fields that say something. `at` is the place of a message in the answer, from 0.
---   rests       the pod rests, so nothing is taken
---   keepsEnded  Redis has refused to remove the ended ones
---   hasMore     more messages can be taken at once
---   leavesSome  there are suspects that this worker may not take now
---   makesRoom   it must take nothing else until it has room for one of them
---   suspects    [{at, death, atOnce}]
---   withdrawn   [at] of the messages whose task was revoked or cancelled
---   limited     [{queue, count, againMs, hasMessages}]: how many tasks may still begin, and if none, when to look again
---   weights     [{queue, weight}]
---   lined       [at] of the messages that come from the lines of a queue with `perKey` or `unique`
---   keys        for each of those its key, or false if it was merged or will be discarded
---   parking     [{queue, listens}] for each such queue: whether to take its messages from RabbitMQ, for `park.lua`
---   againMs     with such a queue: ask again after this time, or when a task has ended, even if no list gets a message
+-- text. The object omits empty fields. `at` is the index of a message in the reply, from 0.
+-- - rests: the pod is cordoned, so nothing is claimed.
+-- - keepsEnded: Redis has refused to remove the tags of `request.ended`.
+-- - hasMore: more messages can be claimed immediately.
+-- - leavesSome: there are suspects that this worker may not claim now.
+-- - makesRoom: the worker must claim nothing else until it has capacity for one of them.
+-- - suspects: `[{at, death, atOnce}]`. `atOnce` is the maximum concurrency while that suspect runs.
+-- - withdrawn: `[at]` of the messages whose task was revoked or cancelled.
+-- - limited: `[{queue, count, againMs, hasMessages}]`: how many tasks may still start, and if none, when to poll again.
+-- - weights: `[{queue, weight}]`.
+-- - lined: `[at]` of the messages that come from the per-key queues of a queue with `perKey` or `unique`.
+-- - keys: for each of those its key, or false if it is a duplicate or will be discarded.
+-- - parking: `[{queue, listens}]` for each keyed queue: whether to consume it from RabbitMQ, for `park.lua`.
+-- - againMs: with a keyed queue, poll again after this time or when a task has ended, even if no list gets a message.
 
 --include ../../keyed-queues/open-key-queues.lua
 --include ../../queue-rules.lua
 --include ../../revokes/discards.lua
 
-local book, index = KEYS[1], KEYS[2]
+local inFlight, index = KEYS[1], KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
-local first, most, atWork = request.first, request.most, request.atWork
-local answer, facts, taken, bytes = {''}, {}, 0, 0
+local first, maxMessages, runningCount = request.first, request.most, request.atWork
+local reply, facts, taken, bytes = {''}, {}, 0, 0
 -- How many tasks the worker may run concurrently, given the suspects that it claims.
-local room = math.huge
+local capacity = math.huge
 
-local function note(name, fact)
+local function addFact(name, fact)
   facts[name] = facts[name] or {}
   table.insert(facts[name], fact)
 end
@@ -63,18 +66,18 @@ end
 local hasRules = has(worker.rules)
 local revokes = {prefix = worker.lists, hasRevokes = has(revokedKey), hasMarks = has(worker.marks)}
 local mayBeRevoked, hasDeaths = revokes.hasRevokes or revokes.hasMarks, has(worker.deaths)
-if has(worker.rest) then most, facts.rests = 0, true end
+if has(worker.rest) then maxMessages, facts.rests = 0, true end
 -- The worker has abandoned this request, and nobody would read the reply (`list-tags.lua`).
 if unfound > 0 and first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
 
 -- `pcall`, so that a server that refuses writes can still report that nothing waits.
 for _, tag in ipairs(request.ended or {}) do
-  if type(redis.pcall('HDEL', book, tag)) == 'table' then facts.keepsEnded = true else redis.call('ZREM', index, tag) end
+  if type(redis.pcall('HDEL', inFlight, tag)) == 'table' then facts.keepsEnded = true else redis.call('ZREM', index, tag) end
 end
 
 -- The lists that have messages, by priority step. A key of another type counts as empty.
 local queues, listsByStep, isAnyFilled = {}, {}, false
-local function look(queue, s, key)
+local function checkList(queue, s, key)
   local length = redis.pcall('LLEN', key)
   if length ~= 0 and type(length) == 'number' then
     listsByStep[s] = listsByStep[s] or {}
@@ -91,16 +94,16 @@ local function areListsEmpty()
   end
   return #keys <= 1000 and redis.pcall('EXISTS', unpack(keys)) == 0
 end
-local isIdle = #request.queues > 1 and atWork == 0 and #(request.ended or {}) == 0 and areListsEmpty()
+local isIdle = #request.queues > 1 and runningCount == 0 and #(request.ended or {}) == 0 and areListsEmpty()
 local function scanLists(queue)
   local name, keys = queue.name, {}
-  look(queue, 1, worker.lists .. name .. request.steps[1])
+  checkList(queue, 1, worker.lists .. name .. request.steps[1])
   -- Behind a backlog, only a suspect could be reached in a less urgent list.
-  if #request.steps > 1 and (queue.waiting <= most or hasDeaths) then
+  if #request.steps > 1 and (queue.waiting <= maxMessages or hasDeaths) then
     for s = 2, #request.steps do keys[s - 1] = worker.lists .. name .. request.steps[s] end
     local unseen = redis.call('EXISTS', unpack(keys))
     for at = 1, unseen > 0 and #keys or 0 do
-      if unseen > 0 and look(queue, at + 1, keys[at]) then unseen = unseen - 1 end
+      if unseen > 0 and checkList(queue, at + 1, keys[at]) then unseen = unseen - 1 end
     end
   end
 end
@@ -108,35 +111,35 @@ local time = hasRules and redis.call('TIME')
 -- Adds a queue's per-key queues in place of all its lists, at the priority step of their next message. Returns whether
 -- that step comes after `step`.
 local function addKeyQueuesAsList(queue, step)
-  local lines = queue.lines
-  local rank, s = lines.nextRank(), 1
+  local keyQueues = queue.keyQueues
+  local rank, s = keyQueues.nextRank(), 1
   if not rank then return end
   while s < #request.steps and tonumber(string.match(request.steps[s + 1], '%d$') or 0) <= rank do s = s + 1 end
   if s <= step then return end
   listsByStep[s], isAnyFilled = listsByStep[s] or {}, true
   local number = (s - 1) * #request.queues + queue.number
-  table.insert(listsByStep[s], {key = lines.base, lines = lines, queue = queue, left = math.huge, number = number, step = s})
+  table.insert(listsByStep[s], {key = keyQueues.base, keyQueues = keyQueues, queue = queue, left = math.huge, number = number, step = s})
   return true
 end
 local function scanKeyQueues(queue)
-  queue.lines = openLines(worker.lists, queue.name, queue.rule, time)
-  queue.lines.tend(request.steps, book .. '\n' .. worker.tagHead)
+  queue.keyQueues = openKeyQueues(worker.lists, queue.name, queue.rule, time)
+  queue.keyQueues.maintain(request.steps, inFlight .. '\n' .. worker.tagHead)
   addKeyQueuesAsList(queue, 0)
 end
 for q, name in ipairs(request.queues) do
   local queue = {name = name, number = q - 1, waiting = 0, tags = {}, uncounted = 0}
   queues[q], queue.rule = queue, hasRules and redis.call('HGET', worker.rules, name)
   if hasKeyRules(queue.rule) then scanKeyQueues(queue) elseif not isIdle then scanLists(queue) end
-  queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.lines and queue.lines.hasRate)
+  queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.keyQueues and queue.keyQueues.hasRate)
 end
 time = time or (isAnyFilled and redis.call('TIME'))
 revokes.nowMs = mayBeRevoked and time and time[1] * 1000 + time[2] / 1000
 -- If the in-flight record has another type, the script fails here, before it has claimed anything.
-if isAnyFilled then redis.call('HLEN', book) end
+if isAnyFilled then redis.call('HLEN', inFlight) end
 
 local function freeSlots()
   if worker.mostBytes and bytes >= worker.mostBytes then return 0 end
-  return math.min(most - taken, room - atWork - taken)
+  return math.min(maxMessages - taken, capacity - runningCount - taken)
 end
 
 local function startsLeft(queue)
@@ -150,7 +153,7 @@ local function wanted(list) return math.min(list.left, freeSlots(), startsLeft(l
 local entries = {}
 local function recordInFlight()
   if #entries == 0 then return end
-  redis.call('HSET', book, unpack(entries))
+  redis.call('HSET', inFlight, unpack(entries))
   -- Redis searches a small sorted set from its start, so the latest tag is inserted first. Scores are whole seconds,
   -- because Redis would parse every fractional score of such a set for each member that it adds.
   local scores, count = {}, #entries
@@ -200,10 +203,10 @@ local function take(list, text, tag, isMerged)
   local reason = discardReason(queue, text)
   if isMerged or reason then queue.uncounted = queue.uncounted + 1 else queue.tags[#queue.tags + 1] = tag end
   if reason == 'Revoked' then
-    note('withdrawn', taken)
+    addFact('withdrawn', taken)
     recordDiscard(revokes, text, queue.name)
   end
-  answer[taken * 2 + 2], answer[taken * 2 + 3] = list.number, text
+  reply[taken * 2 + 2], reply[taken * 2 + 3] = list.number, text
   taken, bytes = taken + 1, bytes + #text
   -- Lua can pass only a few thousand arguments in one call.
   if at >= 998 then recordInFlight() end
@@ -214,16 +217,16 @@ end
 -- Each duplicate carries a copy of a result, which may be large.
 local MAX_DUPLICATE_BYTES = 4 * 1024 * 1024
 
-local function takeFromKeyQueues(list, share)
+local function takeFromKeyQueues(list, quota)
   local before = taken
   local function mayRunHere(text) return not hasDeaths or mayRun(list, text) end
-  if mayBeRevoked or list.queue.hasRate then list.lines.isDiscarded = function(text) return discardReason(list.queue, text) end end
-  while not list.isClosed and taken - before < share and freeSlots() > 0 do
+  if mayBeRevoked or list.queue.hasRate then list.keyQueues.isDiscarded = function(text) return discardReason(list.queue, text) end end
+  while not list.isClosed and taken - before < quota and freeSlots() > 0 do
     local tag = nextTag(list.queue)
-    local text, key = list.lines.take(book, tag, startsLeft(list.queue) > 0, mayRunHere)
+    local text, key = list.keyQueues.take(inFlight, tag, startsLeft(list.queue) > 0, mayRunHere)
     if not text then break end
-    note('lined', taken)
-    if worker.wantsKeys then note('keys', key or false) end
+    addFact('lined', taken)
+    if worker.wantsKeys then addFact('keys', key or false) end
     take(list, text, tag, not key)
     -- Other queues may have something more urgent than the next message here.
     if #queues > 1 and freeSlots() > 0 and addKeyQueuesAsList(list.queue, list.step) then list.isClosed = true end
@@ -232,13 +235,13 @@ local function takeFromKeyQueues(list, share)
   return taken - before
 end
 
--- Claims up to `share` messages from a list, and returns how many.
-local function takeFrom(list, share)
-  if list.lines then return takeFromKeyQueues(list, share) end
+-- Claims up to `quota` messages from a list, and returns how many.
+local function takeFrom(list, quota)
+  if list.keyQueues then return takeFromKeyQueues(list, quota) end
   local before = taken
   while not list.isClosed do
-    local count = math.min(wanted(list), share - (taken - before), worker.mostBytes and 1 or math.huge)
-    if count <= 0 and taken - before < share and mayDiscardNext(list) then count = 1 end
+    local count = math.min(wanted(list), quota - (taken - before), worker.mostBytes and 1 or math.huge)
+    if count <= 0 and taken - before < quota and mayDiscardNext(list) then count = 1 end
     if count <= 0 then break end
     -- There may be fewer: with the separator `:`, the queues `a` and `a:3` share a list.
     local texts = redis.call('RPOP', list.key, count) or {}
@@ -257,17 +260,17 @@ local function eachList(visit)
 end
 
 if isAnyFilled then
-  if hasDeaths then eachList(function(list) if most > 0 then takeSuspectsFirst(list, takeFrom) end end) end
+  if hasDeaths then eachList(function(list) if maxMessages > 0 then takeSuspectsFirst(list, takeFrom) end end) end
   for s = 1, #request.steps do
     local lists = listsByStep[s]
-    local share = lists and worker.takesTurns and #lists > 1 and 1 or math.huge
-    while lists and taken < most do
+    local quota = lists and worker.takesTurns and #lists > 1 and 1 or math.huge
+    while lists and taken < maxMessages do
       local count = 0
-      for _, list in ipairs(lists) do count = count + takeFrom(list, share) end
-      if count == 0 or share > 1 then break end
+      for _, list in ipairs(lists) do count = count + takeFrom(list, quota) end
+      if count == 0 or quota > 1 then break end
     end
   end
-  if hasDeaths then eachList(putBackSkipped) end
+  if hasDeaths then eachList(requeueSkipped) end
   recordInFlight()
 end
 -- Register the unacked set again, since the operator deletes the empty set of a worker that has not reported.
@@ -275,30 +278,30 @@ if taken > 0 and worker.enlisting then redis.call('HSETNX', unpack(worker.enlist
 
 for _, queue in ipairs(queues) do
   local takenCount = #queue.tags + queue.uncounted
-  local hasMessages, isOpen, hasMerged, rule, lines = queue.waiting > takenCount, true, false, queue.rule, queue.lines
+  local hasMessages, isOpen, hasMerged, rule, keyQueues = queue.waiting > takenCount, true, false, queue.rule, queue.keyQueues
   if takenCount > 0 then countTaken(worker.rules, queue.name, takenCount) end
-  if lines then
-    lines.finish()
-    hasMessages, hasMerged = lines.hasTurns(), lines.hasMerged()
-    facts.againMs = math.min(facts.againMs or math.huge, lines.againMs())
-    if worker.parks then note('parking', {queue = queue.name, listens = lines.needsParker()}) end
-    lines.close()
+  if keyQueues then
+    keyQueues.finish()
+    hasMessages, hasMerged = keyQueues.hasReadyKeys(), keyQueues.hasMerged()
+    facts.againMs = math.min(facts.againMs or math.huge, keyQueues.againMs())
+    if worker.parks then addFact('parking', {queue = queue.name, listens = keyQueues.needsParker()}) end
+    keyQueues.close()
   end
   if rule then
-    noteStarts(worker.rules, queue.name, time, book, queue.tags)
+    recordStarts(worker.rules, queue.name, time, inFlight, queue.tags)
     local count, againMs = startsOf(worker.rules, queue.name, time)
     local weight = tonumber(string.match(rule, '^%d+ %d+ %d+ (%d+)'))
-    if count < math.huge then note('limited', {queue = queue.name, count = count, againMs = againMs, hasMessages = hasMessages}) end
-    if weight then note('weights', {queue = queue.name, weight = weight}) end
-    isOpen = count > 0 or (not lines and queue.uncounted > 0)
+    if count < math.huge then addFact('limited', {queue = queue.name, count = count, againMs = againMs, hasMessages = hasMessages}) end
+    if weight then addFact('weights', {queue = queue.name, weight = weight}) end
+    isOpen = count > 0 or (not keyQueues and queue.uncounted > 0)
   end
   local hasMore = (hasMessages and isOpen) or hasMerged
   if hasMore and taken > 0 then facts.hasMore = true end
   -- The wake-up list has woken this worker. If messages remain, wake the next one.
   if worker.bells then
     redis.call('DEL', worker.bells .. queue.name)
-    if hasMore then ring(worker.bells .. queue.name) end
+    if hasMore then wakeWorker(worker.bells .. queue.name) end
   end
 end
-answer[1] = cjson.encode(facts)
-return answer
+reply[1] = cjson.encode(facts)
+return reply

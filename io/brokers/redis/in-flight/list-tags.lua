@@ -1,5 +1,5 @@
--- Returns the delivery tags that an in-flight record (`book`) has for one pod, so that its worker can compare them with
--- the messages that it really holds.
+-- Returns the delivery tags that an in-flight record has for one pod, so that its worker can compare them with the
+-- messages that it really holds.
 --
 -- KEYS: the in-flight record.
 -- ARGV: a JSON object.
@@ -10,13 +10,13 @@
 
 --include ../../../redis/bounded-writes.lua
 
-local book, request = KEYS[1], cjson.decode(ARGV[1])
+local inFlight, request = KEYS[1], cjson.decode(ARGV[1])
 if request.voidBelow and request.voidBelow > tonumber(redis.call('GET', request.void) or '0') then
-  allowBoundedWrites(book)
+  allowBoundedWrites(inFlight)
   redis.call('SET', request.void, string.format('%d', request.voidBelow), 'EX', 3600)
 end
 local tags = {}
-for _, tag in ipairs(redis.call('HKEYS', book)) do
+for _, tag in ipairs(redis.call('HKEYS', inFlight)) do
   if string.sub(tag, 1, #request.podHead) == request.podHead then tags[#tags + 1] = tag end
 end
 return tags

@@ -13,12 +13,12 @@ if tonumber(redis.call('GET', KEYS[4]) or '0') < tonumber(ARGV[3]) then redis.ca
 if #ARGV < 4 then return {} end
 local time = redis.call('TIME')
 local score = time[1] .. '.' .. string.format('%06d', time[2])
-local gone = {}
+local lost = {}
 for i = 4, #ARGV do
   if redis.call('HEXISTS', KEYS[2], ARGV[i]) == 1 then
     redis.call('ZADD', KEYS[3], 'XX', score, ARGV[i])
   else
-    gone[#gone + 1] = ARGV[i]
+    lost[#lost + 1] = ARGV[i]
   end
 end
-return gone
+return lost

@@ -34,11 +34,11 @@ local function forAll(first, count, command, key)
   end
   return sum
 end
-local kept = {}
+local maxDead = {}
 for i = firstDead, firstDead + dead * 3 - 1, 3 do
   local default = string.sub(ARGV[i + 2], 1, 1) == '!' and MAX_DEAD_LETTERS or 0
-  kept[i] = tonumber(redis.call('HGET', KEYS[3], string.sub(ARGV[i + 2], 2)) or default)
-  if kept[i] > 0 then redis.call('LLEN', ARGV[i]) end
+  maxDead[i] = tonumber(redis.call('HGET', KEYS[3], string.sub(ARGV[i + 2], 2)) or default)
+  if maxDead[i] > 0 then redis.call('LLEN', ARGV[i]) end
 end
 -- A full Redis that has used up its reserve still accepts writes that are no larger than the acknowledged messages.
 local firstTag = firstDead + dead * 3
@@ -60,18 +60,18 @@ if results > 0 then
   end
   if ARGV[2] ~= ARGV[1] then redis.call('SELECT', ARGV[1]) end
 end
-local at, rung = 8, {}
+local at, wakeLists = 8, {}
 for _ = 1, publications do
   redis.call('LPUSH', ARGV[at], ARGV[at + 2])
-  rung[ARGV[at + 1]] = true
+  wakeLists[ARGV[at + 1]] = true
   at = at + 3
 end
-for bell in pairs(rung) do ring(bell) end
+for wakeList in pairs(wakeLists) do wakeWorker(wakeList) end
 at = firstDead
 for _ = 1, dead do
-  if kept[at] > 0 then
+  if maxDead[at] > 0 then
     redis.call('LPUSH', ARGV[at], ARGV[at + 1])
-    redis.call('LTRIM', ARGV[at], 0, kept[at] - 1)
+    redis.call('LTRIM', ARGV[at], 0, maxDead[at] - 1)
   end
   at = at + 3
 end

@@ -15,8 +15,8 @@ local SKIPPED_BYTES_PER_MS, MAX_CLOSED_MS = 16384, 10000
 local function suspicionIn(text)
   local at = string.find(text, '"arpeggio_suspect":', 1, true)
   if not at then return end
-  local death, atOnce = string.match(text, '^"arpeggio_suspect":%s*%[%d+,%s*"([^"]*)",%s*(%d+)%]', at)
-  if death and redis.call('HEXISTS', worker.deaths, death) == 1 then return death, tonumber(atOnce) end
+  local death, maxConcurrent = string.match(text, '^"arpeggio_suspect":%s*%[%d+,%s*"([^"]*)",%s*(%d+)%]', at)
+  if death and redis.call('HEXISTS', worker.deaths, death) == 1 then return death, tonumber(maxConcurrent) end
 end
 
 local function mustFreeSlotsFor(death)
@@ -32,33 +32,33 @@ local function closeToBusyWorkers(list, death, copiedBytes)
 end
 
 local function deathThatCloses(list)
-  local death = atWork > 0 and redis.call('GET', worker.deaths .. ':in:' .. list.key)
+  local death = runningCount > 0 and redis.call('GET', worker.deaths .. ':in:' .. list.key)
   return death and redis.call('HEXISTS', worker.deaths, death) == 1 and death
 end
 
 -- Decides whether this worker may run a message that was popped from its list. If not, it is retained for
--- `putBackSkipped`.
+-- `requeueSkipped`.
 local function mayRun(list, text)
-  local death, atOnce = suspicionIn(text)
-  if atWork + taken >= math.min(room, atOnce or room) then
+  local death, maxConcurrent = suspicionIn(text)
+  if runningCount + taken >= math.min(capacity, maxConcurrent or capacity) then
     list.skipped = list.skipped or {}
     table.insert(list.skipped, text)
     list.isClosed = #list.skipped >= MAX_SKIPPED
     return false
   end
   if death then
-    room = math.min(room, atOnce)
-    note('suspects', {at = taken, death = death, atOnce = atOnce})
+    capacity = math.min(capacity, maxConcurrent)
+    addFact('suspects', {at = taken, death = death, atOnce = maxConcurrent})
   end
   return true
 end
 
-local function putBackSkipped(list)
+local function requeueSkipped(list)
   if not list.skipped then return end
   local copiedBytes = 0
   for at = #list.skipped, 1, -1 do
     -- A parked message stays in its per-key queue until it is claimed, so it need not be pushed back.
-    if not list.lines then redis.call('RPUSH', list.key, list.skipped[at]) end
+    if not list.keyQueues then redis.call('RPUSH', list.key, list.skipped[at]) end
     copiedBytes = copiedBytes + #list.skipped[at]
   end
   facts.leavesSome = true
@@ -66,18 +66,18 @@ local function putBackSkipped(list)
 end
 
 local function takeSuspectsFirst(list, takeFrom)
-  local death, atOnce = deathThatCloses(list), 0
+  local death, maxConcurrent = deathThatCloses(list), 0
   if death then
     list.isClosed, facts.leavesSome = true, true
   elseif wanted(list) > 0 then
-    local front = (list.lines and list.lines.nextText() or not list.lines and redis.call('LINDEX', list.key, -1)) or ''
-    death, atOnce = suspicionIn(front)
-    if death and atWork + taken >= atOnce then closeToBusyWorkers(list, death, #front) end
+    local front = (list.keyQueues and list.keyQueues.nextText() or not list.keyQueues and redis.call('LINDEX', list.key, -1)) or ''
+    death, maxConcurrent = suspicionIn(front)
+    if death and runningCount + taken >= maxConcurrent then closeToBusyWorkers(list, death, #front) end
   end
-  if death and atWork + taken < atOnce then
-    room = math.min(room, atOnce)
+  if death and runningCount + taken < maxConcurrent then
+    capacity = math.min(capacity, maxConcurrent)
     takeFrom(list, math.huge)
   elseif death and taken == 0 and mustFreeSlotsFor(death) then
-    most, facts.leavesSome, facts.makesRoom = 0, true, true
+    maxMessages, facts.leavesSome, facts.makesRoom = 0, true, true
   end
 end

@@ -12,10 +12,10 @@ for i = 1, #ARGV, 3 do
   redis.call('LLEN', ARGV[i])
   redis.call('LLEN', ARGV[i + 1])
 end
-local rung = {}
+local wakeLists = {}
 for i = 1, #ARGV, 3 do
   redis.call('LPUSH', ARGV[i], ARGV[i + 2])
-  rung[ARGV[i + 1]] = true
+  wakeLists[ARGV[i + 1]] = true
 end
-for bell in pairs(rung) do ring(bell) end
+for wakeList in pairs(wakeLists) do wakeWorker(wakeList) end
 return #ARGV / 3

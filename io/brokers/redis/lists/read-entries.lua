@@ -15,9 +15,9 @@ for i = 1, tonumber(ARGV[2]) do
   if not text or bytes > BATCH_BYTES then break end
   bytes = bytes + #text
   if #text <= WHOLE_BYTES then
-    found[i] = {mark(text), #text, text}
+    found[i] = {fingerprintOf(text), #text, text}
   else
-    found[i] = {mark(text), #text, string.sub(text, 1, HEAD_BYTES), string.sub(text, -TAIL_BYTES)}
+    found[i] = {fingerprintOf(text), #text, string.sub(text, 1, HEAD_BYTES), string.sub(text, -TAIL_BYTES)}
   end
 end
 return found

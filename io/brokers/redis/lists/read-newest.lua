@@ -7,16 +7,16 @@
 -- How many bytes one command reads, if messages are of similar length.
 local BATCH_BYTES = 1024 * 1024
 
-local most, mostBytes, look = tonumber(ARGV[1]), tonumber(ARGV[2]), 1
+local maxMessages, maxBytes, batchSize = tonumber(ARGV[1]), tonumber(ARGV[2]), 1
 local texts, bytes = {}, 0
-while #texts < most do
-  local part = redis.call('LRANGE', KEYS[1], #texts, math.min(#texts + look, most) - 1)
+while #texts < maxMessages do
+  local part = redis.call('LRANGE', KEYS[1], #texts, math.min(#texts + batchSize, maxMessages) - 1)
   for _, text in ipairs(part) do
     bytes = bytes + #text
-    if bytes > mostBytes then return {0, texts} end
+    if bytes > maxBytes then return {0, texts} end
     texts[#texts + 1] = text
   end
-  if #part < look and #texts < most then return {1, texts} end
-  look = math.max(1, math.min(500, math.floor(BATCH_BYTES * #texts / math.max(1, bytes))))
+  if #part < batchSize and #texts < maxMessages then return {1, texts} end
+  batchSize = math.max(1, math.min(500, math.floor(BATCH_BYTES * #texts / math.max(1, bytes))))
 end
 return {0, texts}

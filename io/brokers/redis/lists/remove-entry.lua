@@ -9,7 +9,7 @@
 for i = 1, tonumber(ARGV[2]) do
   local text = redis.call('LINDEX', KEYS[1], -ARGV[1] - i)
   if not text then return -1 end
-  if mark(text) == ARGV[3] then
+  if fingerprintOf(text) == ARGV[3] then
     redis.call('LREM', KEYS[1], -1, text)
     return 1
   end

@@ -18,7 +18,7 @@
 for i = 1, tonumber(ARGV[2]) do
   local text = redis.call('LINDEX', KEYS[1], -ARGV[1] - i)
   if not text then return -1 end
-  if mark(text) == ARGV[3] then
+  if fingerprintOf(text) == ARGV[3] then
     local letter = cjson.decode(text)
     local at = string.find(letter.text, '"headers":', 1, true) or #letter.text + 1
     -- The body is split off, because matching a pattern against a long one would take seconds.
@@ -45,7 +45,7 @@ for i = 1, tonumber(ARGV[2]) do
       change('^("headers":%s*{)(%s*")', '%1' .. header .. '[1,"' .. letter.at .. '"],%2')
     end
     redis.call('LPUSH', KEYS[2], body .. rest)
-    if KEYS[3] then ring(KEYS[3]) end
+    if KEYS[3] then wakeWorker(KEYS[3]) end
     redis.call('LREM', KEYS[1], -1, text)
     return 1
   end

@@ -1,5 +1,5 @@
 -- Searches one page of a queue's Redis list (KEYS[1]), from its oldest message toward its newest, and optionally
--- deletes the matches. The cursor is the number of messages read so far and the fingerprint (`mark`) of the last one.
+-- deletes the matches. The cursor is the number of messages read so far and the fingerprint of the last one.
 -- Workers keep claiming from that end, so the script first locates that message again.
 --
 -- Returns the next cursor, and nothing more if the message was not located yet. Otherwise it also returns how many
@@ -11,33 +11,33 @@ local length = redis.call('LLEN', list)
 local function nth(number) return redis.call('LINDEX', list, -math.max(1, math.min(number, length))) or '' end
 local near = nth(passed)
 -- Redis copies all that is requested, so large messages come in short pages.
-local most = math.max(1, math.min(PAGE, math.floor(pageBytes / math.max(1, #near, #nth(passed + 1), #nth(passed + PAGE)))))
+local pageSize = math.max(1, math.min(PAGE, math.floor(pageBytes / math.max(1, #near, #nth(passed + 1), #nth(passed + PAGE)))))
 local function findAnchor(high, low)
   for from = high, low, -200 do
     for at, text in ipairs(redis.call('LRANGE', list, -from, -math.max(low, from - 199))) do
-      if mark(text) == anchor then return from - at + 1 end
+      if fingerprintOf(text) == anchor then return from - at + 1 end
     end
   end
 end
-if passed > 0 and (passed > length or mark(near) ~= anchor) then
+if passed > 0 and (passed > length or fingerprintOf(near) ~= anchor) then
   -- A requeued message moves the cursor's message the other way.
-  local high = math.min(length, passed + math.floor(most / 16))
-  local low = math.max(1, high - most + 1)
+  local high = math.min(length, passed + math.floor(pageSize / 16))
+  local low = math.max(1, high - pageSize + 1)
   passed = findAnchor(high, low)
   if not passed and low > 1 then return {low - 1, anchor} end
   -- The cursor's message has left the list. If workers claimed it, they have claimed all before it too.
   passed = passed or 0
 end
-local newestFirst, texts = passed < length and redis.call('LRANGE', list, -math.min(length, passed + most), -passed - 1) or {}, {}
+local newestFirst, texts = passed < length and redis.call('LRANGE', list, -math.min(length, passed + pageSize), -passed - 1) or {}, {}
 for at = 1, #newestFirst do texts[at] = newestFirst[#newestFirst + 1 - at] end
 -- Limit the removals, because each write walks to its position from the nearer end of the list.
 local distance = math.min(passed, length - passed)
-if dropName ~= '' then room = math.min(room, math.max(16, math.floor(25000000 / (distance + 1)))) end
-local made, count = answer(texts, function(at) return mark(texts[at]) end), 0
-for at in pairs(made.dropped) do
+if dropName ~= '' then maxMatches = math.min(maxMatches, math.max(16, math.floor(25000000 / (distance + 1)))) end
+local page, count = summarize(texts, function(at) return fingerprintOf(texts[at]) end), 0
+for at in pairs(page.dropped) do
   redis.call('LSET', list, -passed - at, dropName)
   count = count + 1
 end
 if count > 0 then redis.call('LREM', list, distance == passed and -count or count, dropName) end
-if made.lastKept > 0 then anchor = mark(texts[made.lastKept]) end
-return {passed + made.last - count, anchor, passed, countBefore(2) + passed, made.lines, made.found, made.stayed, passed + made.last >= length and 1 or 0}
+if page.lastKept > 0 then anchor = fingerprintOf(texts[page.lastKept]) end
+return {passed + page.last - count, anchor, passed, countBefore(2) + passed, page.lines, page.found, page.stayed, passed + page.last >= length and 1 or 0}

@@ -1,12 +1,12 @@
 -- Shared code of the scripts that search a queue's waiting, parked and scheduled messages for `redis-search.ts`. It
--- summarizes each message that they read as one line (fingerprint or `mark`, task name, id), and returns the wanted
+-- summarizes each message that they read as one line (fingerprint, task name, id), and returns the wanted
 -- messages. For a drop, which deletes them, it also stores them until their results are written.
 --
--- ARGV: the key prefix, the queue, the two parts of the cursor, 1 to include marks in the summaries, the name of a drop
--- or an empty string, the maximum number of messages to return, and the summaries of the wanted messages.
+-- ARGV: the key prefix, the queue, the two parts of the cursor, 1 to include fingerprints in the summaries, the name of a
+-- drop or an empty string, the maximum number of messages to return, and the summaries of the wanted messages.
 -- KEYS: the lists whose messages come before these, as the parked ones do.
 --include ../../../redis/reserve.lua
-local queue, withMarks, dropName, room = ARGV[2], ARGV[5] == '1', ARGV[6], tonumber(ARGV[7])
+local queue, withFingerprints, dropName, maxMatches = ARGV[2], ARGV[5] == '1', ARGV[6], tonumber(ARGV[7])
 local PAGE, pageBytes = 1000, 1024 * 1024
 --include ../lists/fingerprint.lua
 local function decoded(text)
@@ -43,39 +43,39 @@ local function isUnreadableMember(text)
   local headers = part(afterBody(text), 'headers')
   return type(headers.group) == 'string' and not headers.KEY_HEADER
 end
-local function shown(text, its, offset)
-  if #text <= WHOLE_BYTES then return {offset, its, #text, text} end
-  return {offset, its, #text, string.sub(text, 1, HEAD_BYTES), string.sub(text, -TAIL_BYTES)}
+local function matchOf(text, fingerprint, offset)
+  if #text <= WHOLE_BYTES then return {offset, fingerprint, #text, text} end
+  return {offset, fingerprint, #text, string.sub(text, 1, HEAD_BYTES), string.sub(text, -TAIL_BYTES)}
 end
 local drops = ARGV[1] .. 'DROPS_KEY'
 if dropName ~= '' then useReserve(drops) end
 -- Dropped messages stay here until their results are stored. A full Redis that has no reserve for those refuses this first
 -- write, and so the whole drop.
 local function hold(text)
-  local kept = #text <= FETCHED_BYTES and text or cjson.encode({headers = part(afterBody(text), 'headers')})
-  if redis.call('RPUSH', drops .. ':' .. dropName, kept) == 1 then redis.call('ZADD', drops, redis.call('TIME')[1], dropName) end
+  local stored = #text <= FETCHED_BYTES and text or cjson.encode({headers = part(afterBody(text), 'headers')})
+  if redis.call('RPUSH', drops .. ':' .. dropName, stored) == 1 then redis.call('ZADD', drops, redis.call('TIME')[1], dropName) end
 end
 local function countBefore(first)
   local count = redis.call('HLEN', ARGV[1] .. 'KEY_QUEUES_KEY' .. queue .. '$texts')
   for i = first, #KEYS do count = count + redis.call('LLEN', KEYS[i]) end
   return count
 end
--- Summarizes each text as a line of mark, name and id, separated by tabs. If summaries are wanted, it stops at the last
--- wanted one that fits into the reply. Returns the summaries, the wanted messages, which offsets are dropped, and how
+-- Summarizes each text as a line of fingerprint, name and id, separated by tabs. If summaries are wanted, it stops at
+-- the last wanted one that fits into the reply. Returns the summaries, the wanted messages, which offsets are dropped, and how
 -- many could not be dropped.
-local function answer(texts, markAt)
+local function summarize(texts, fingerprintAt)
   local wanted, lines, found, dropped, stayed, last = {}, {}, {}, {}, 0, #ARGV > 7 and 0 or #texts
   for i = 8, #ARGV do wanted[ARGV[i]] = true end
   for at, text in ipairs(texts) do
-    if #found == room then break end
+    if #found == maxMatches then break end
     local task, id = nameAndId(text)
-    lines[at] = (withMarks and markAt(at) or '') .. '\t' .. task .. '\t' .. id
+    lines[at] = (withFingerprints and fingerprintAt(at) or '') .. '\t' .. task .. '\t' .. id
     if wanted[lines[at]] then
       last = at
       if dropName ~= '' and isUnreadableMember(text) then
         stayed = stayed + 1
       else
-        found[#found + 1] = shown(text, markAt(at), at)
+        found[#found + 1] = matchOf(text, fingerprintAt(at), at)
         if dropName ~= '' then
           hold(text)
           dropped[at] = true

@@ -8,17 +8,17 @@ local _, due = keysOf(queue)
 local dueAt, anchor = tonumber(ARGV[3]), ARGV[4]
 local isCursorValid = tonumber(redis.call('ZSCORE', due, anchor)) == dueAt
 local passed = isCursorValid and redis.call('ZRANK', due, anchor) + 1 or redis.call('ZCOUNT', due, '-inf', '(' .. ARGV[3])
-local length, marks, texts, bytes = redis.call('ZCARD', due), redis.call('ZRANGE', due, passed, passed + PAGE / 2 - 1), {}, 0
-for at, each in ipairs(marks) do
+local length, entryIds, texts, bytes = redis.call('ZCARD', due), redis.call('ZRANGE', due, passed, passed + PAGE / 2 - 1), {}, 0
+for at, each in ipairs(entryIds) do
   if bytes > pageBytes then break end
   texts[at] = read(queue, each) or ''
   bytes = bytes + #texts[at]
 end
-local made = answer(texts, function(at) return marks[at] end)
-for at in pairs(made.dropped) do drop(queue, marks[at]) end
-if next(made.dropped) then noteFirst(queue) end
-if made.lastKept > 0 then
-  anchor = marks[made.lastKept]
+local page = summarize(texts, function(at) return entryIds[at] end)
+for at in pairs(page.dropped) do drop(queue, entryIds[at]) end
+if next(page.dropped) then updateFirstDue(queue) end
+if page.lastKept > 0 then
+  anchor = entryIds[page.lastKept]
   dueAt = tonumber(redis.call('ZSCORE', due, anchor))
 end
-return {dueAt, anchor, passed, countBefore(1) + passed, made.lines, made.found, made.stayed, passed + made.last >= length and 1 or 0}
+return {dueAt, anchor, passed, countBefore(1) + passed, page.lines, page.found, page.stayed, passed + page.last >= length and 1 or 0}

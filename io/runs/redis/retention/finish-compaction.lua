@@ -4,7 +4,7 @@
 -- key of its tombstone if no worker will try to claim a step any more, or else ''.
 --include ended-run.lua
 if ARGV[5] == '1' then
-  redis.call('UNLINK', kept)
+  redis.call('UNLINK', retained)
   redis.call('HSET', head, 'final', '1')
 end
 -- A tombstone is the record of a worker-driven run with only the field `owner` (`io/canvas-runs/redis/write.lua`).

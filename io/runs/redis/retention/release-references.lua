@@ -1,9 +1,9 @@
 -- Deletes a batch of a compacted run's references to stored task results (`reference.lua`), and restores the original
 -- expiry of those results.
--- KEYS: head, kept, references. ARGV: a cursor, and '1' to copy the results back into the run. Returns the next cursor,
--- or false when no reference remains.
+-- KEYS: head, retained texts, references. ARGV: a cursor, and '1' to copy the results back into the run.
+-- Returns the next cursor, or false when no reference remains.
 --include reference.lua
-local head, kept, references = unpack(KEYS)
+local head, retained, references = unpack(KEYS)
 local rev = ARGV[2] == '1' and redis.call('HGET', head, 'rev')
 local cursor, flat = unpack(redis.call('HSCAN', references, ARGV[1], 'COUNT', 200))
 local bytes = 0
@@ -13,7 +13,7 @@ for at = 1, #flat, 2 do
   -- After a change of the run, the field may belong to another attempt.
   local text = reference.rev == rev and readValue(reference.key, reference.length)
   if text then
-    redis.call('HSET', kept, flat[at], text)
+    redis.call('HSET', retained, flat[at], text)
     bytes = bytes + #text
   end
   if reference.expiresAtMs ~= '0' then redis.call('PEXPIREAT', reference.key, reference.expiresAtMs) end

@@ -6,7 +6,7 @@
 --include reference.lua
 
 -- Shorter texts are not worth replacing: a reference takes about half of this.
-local shortestText = 256
+local minTextBytes = 256
 local time, runMs = redis.call('TIME'), redis.call('PTTL', head)
 local nowMs = time[1] * 1000 + math.floor(time[2] / 1000)
 if runMs < 0 then runMs = RECORD_SECONDS * 1000 end
@@ -14,15 +14,15 @@ if runMs < 0 then runMs = RECORD_SECONDS * 1000 end
 local handled, bytes = 0, 0
 for at = 4, #ARGV, 2 do
   local field, key = ARGV[at], ARGV[at + 1]
-  local length = redis.call('HSTRLEN', kept, field)
-  if length >= shortestText and readValue(key, length) == redis.call('HGET', kept, field) then
+  local length = redis.call('HSTRLEN', retained, field)
+  if length >= minTextBytes and readValue(key, length) == redis.call('HGET', retained, field) then
     local resultMs, expiresAtMs = redis.call('PTTL', key), 0
     if resultMs >= 0 and resultMs < runMs then
       expiresAtMs = nowMs + resultMs
       redis.call('PEXPIRE', key, runMs)
     end
     redis.call('HSET', references, field, string.format('%s %d %.0f ', rev, length, expiresAtMs) .. key)
-    redis.call('HDEL', kept, field)
+    redis.call('HDEL', retained, field)
   end
   handled, bytes = handled + 1, bytes + length
   if bytes > FETCHED_BYTES then break end
