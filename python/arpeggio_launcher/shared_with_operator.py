@@ -8,15 +8,16 @@ end
 local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
 local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
 local function openKeyQueues(prefix, queue, rule, time)
+local function openStore(keyQueues, prefix, queue, rule, time)
 local base, call, format = prefix .. 'arp:lines:' .. queue .. '$', redis.call, string.format
 local texts, order, namesakes = base .. 'texts', base .. 'order', base .. 'namesakes'
 local nowUs = time[1] * 1000000 + time[2]
 local now = math.floor(nowUs / 1000)
-local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
 local function digits(number) return format('%d', number) end
-local paused, maxInFlight, intervalUs, maxBytes, keyRulesText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
+local paused, maxInFlight, intervalUs, maxBytes, keyRulesText =
+string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
 maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
-local keyQueues = {base = base, isPaused = paused == '1' and string.byte(rule, -1) ~= 48}
+keyQueues.isPaused = paused == '1' and string.byte(rule, -1) ~= 48
 local fields = {
 'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority', 'keyed', 'missingKey',
 'checkedAt',
@@ -76,6 +77,38 @@ local entryIds = call('ZREVRANGEBYLEX', namesakes, '(' .. taskId .. '\v', '[' ..
 if #entryIds < maxEntries and call('HEXISTS', texts, taskId) == 1 then entryIds[#entryIds + 1] = taskId end
 return entryIds
 end
+function keyQueues.count() return call('HLEN', texts) end
+function keyQueues.hasCapacity() return state.bytes < tonumber(maxBytes or 0) end
+function keyQueues.freeBytes() return math.max(0, tonumber(maxBytes or 0) - state.bytes) end
+keyQueues.parkerKey = base .. 'parker'
+function keyQueues.needsParker()
+return keyQueues.hasCapacity() and not keyQueues.hasWorkLeft and call('EXISTS', keyQueues.parkerKey) == 0
+end
+keyQueues.base, keyQueues.state, keyQueues.entryOf = base, state, entryOf
+function keyQueues.close()
+local changes = {}
+for at, name in ipairs(fields) do
+if state[name] ~= stored[at] then
+changes[#changes + 1] = name
+changes[#changes + 1] = at <= 2 and state[name] or digits(state[name])
+stored[at] = state[name]
+end
+end
+if #changes > 0 and not keyQueues.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
+end
+return {
+prefix = prefix, queue = queue, base = base, textsKey = texts, orderKey = order, state = state,
+now = now, nowUs = nowUs,
+maxInFlight = maxInFlight, intervalUs = intervalUs,
+keyRulesText = keyRulesText,
+RANK = 2 ^ 44, NO_KEY = '', UNREADABLE = '?',
+digits = digits, readField = readField, nextNumber = nextNumber, callLater = callLater, sendWrites = sendWrites,
+entryOf = entryOf, storeEntry = storeEntry, deleteEntry = deleteEntry,
+}
+end
+local function openMessageReader(store)
+local format = string.format
+local NO_KEY, UNREADABLE = store.NO_KEY, store.UNREADABLE
 local MAX_BODY_BYTES = 1024 * 1024
 local MAX_KEY_BYTES = 200
 local LONG_NUMBER = string.rep('%d', 16)
@@ -224,6 +257,14 @@ local replaced = withField(text, name, json)
 local at = not replaced and findField(text, 'headers', '{')
 return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. json .. ',' .. string.sub(text, at + 1) or replaced or text
 end
+return {
+decodeExactly = decodeExactly, canonical = canonical, tableIn = tableIn, isDoubtful = isDoubtful,
+allArgumentsOf = allArgumentsOf, firstValueOf = firstValueOf, textOf = textOf, keyOf = keyOf, etaOf = etaOf,
+readMessage = readMessage, isSentBack = isSentBack, withField = withField, withHeader = withHeader,
+}
+end
+local function openKeyEncodings(keyQueues, store, messages)
+local UNREADABLE = store.UNREADABLE
 local UUID = '^' .. string.rep('%x', 8) .. string.rep('%-%x%x%x%x', 4) .. string.rep('%x', 8) .. '$'
 local function untagged(text)
 if string.byte(text) ~= 123 then return end
@@ -254,7 +295,7 @@ return otherEncodings[key] or nil
 end
 local function plainKeyOf(key) return string.byte(key, 2) == 123 and otherEncodingOf(key) or key end
 local function encodingsOf(value)
-local original, text = canonical(value), textOf(value)
+local original, text = messages.canonical(value), messages.textOf(value)
 text = untagged(text) or text
 local encodings = {original}
 local asJson = (text == 'true' or text == 'false' or string.find(text, '^[%[{]') or tonumber(text)) and text
@@ -265,9 +306,9 @@ return encodings
 end
 local function callNamesOf(message, key, rule)
 if key == UNREADABLE then return end
-local isRead, value = pcall(rule.key and firstValueOf or allArgumentsOf, message, rule)
+local isRead, value = pcall(rule.key and messages.firstValueOf or messages.allArgumentsOf, message, rule)
 if not isRead or value == nil then return nil, isRead end
-local names, encodings = {}, rule.key and encodingsOf(value) or {canonical(value)}
+local names, encodings = {}, rule.key and encodingsOf(value) or {messages.canonical(value)}
 for _, encodedKey in ipairs({key, otherEncodingOf(key)}) do
 local head = cjson.encode({message.task, encodedKey})
 for _, encoding in ipairs(encodings) do names[#names + 1] = redis.sha1hex(head .. encoding) end
@@ -275,6 +316,9 @@ end
 return names
 end
 keyQueues.otherEncodingOf, keyQueues.plainKeyOf = otherEncodingOf, plainKeyOf
+return {otherEncodingOf = otherEncodingOf, plainKeyOf = plainKeyOf, callNamesOf = callNamesOf}
+end
+local function openApplicationHeaders(messages)
 local function isProtocolHeader(name)
 return string.find(' lang task id shadow eta expires group group_index retries timelimit root_id parent_id argsrepr kwargsrepr origin ignore_result replaced_task_nesting stamped_headers compression redelivered periodic_task_name meth chord chain callbacks errbacks reply_to delivery_info hostname time_limit soft_time_limit ', ' ' .. name .. ' ', 1, true) ~= nil and not string.find(name, ' ', 1, true)
 end
@@ -296,8 +340,8 @@ end
 if (name == 'stamps' or name == 'headers') and type(value) == 'table' then
 if not isIgnored[name] and next(value) then collectHeaders(value, rule, found, true) end
 elseif value ~= cjson.null and not isIgnored[name] then
-found.isDoubtful = found.isDoubtful or isDoubtful(value)
-found[#found + 1] = redis.sha1hex(canonical(value)) .. cjson.encode(tostring(name))
+found.isDoubtful = found.isDoubtful or messages.isDoubtful(value)
+found[#found + 1] = redis.sha1hex(messages.canonical(value)) .. cjson.encode(tostring(name))
 end
 end
 return found
@@ -306,7 +350,7 @@ local function applicationHeadersOf(message, rule)
 rule.isIgnored = rule.isIgnored or {}
 local found = collectHeaders(message.headers, rule, {})
 if found.isDoubtful then
-local isRead, envelope = pcall(decodeExactly, message.text)
+local isRead, envelope = pcall(messages.decodeExactly, message.text)
 if isRead then found = collectHeaders(envelope.headers, rule, {}) end
 end
 table.sort(found)
@@ -322,6 +366,12 @@ end
 end
 return first
 end
+return {applicationHeadersOf = applicationHeadersOf, differingHeader = differingHeader}
+end
+local function openRoundRobin(keyQueues, store, encodings)
+local call, format = redis.call, string.format
+local prefix, base, state, now, nowUs = store.prefix, store.base, store.state, store.now, store.nowUs
+local digits, maxInFlight, intervalUs, RANK, NO_KEY = store.digits, store.maxInFlight, store.intervalUs, store.RANK, store.NO_KEY
 local PERMIT_CHECK_MS, MAX_CHECKED_WORKERS = 200, 20
 local MAX_PRUNED_STARTS = 5000
 local newcomers, rotation, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
@@ -333,17 +383,17 @@ local first = call('ZRANGE', set, '0', '0', 'WITHSCORES')
 return first[1], tonumber(first[2])
 end
 local function runningOf(key)
-local other = otherEncodingOf(key)
+local other = encodings.otherEncodingOf(key)
 local counts = call('HMGET', running, key, other or key)
 return (counts[1] or 0) + (other and counts[2] or 0), other and counts[2]
 end
 local function lastStartOf(key)
-local starts = call('ZMSCORE', started, key, otherEncodingOf(key) or key)
+local starts = call('ZMSCORE', started, key, encodings.otherEncodingOf(key) or key)
 return math.max(tonumber(starts[1]) or 0, tonumber(starts[2]) or 0)
 end
 keyQueues.runningOf, keyQueues.lastStartOf = runningOf, lastStartOf
 local function encodingInUse(key)
-local other = otherEncodingOf(key)
+local other = encodings.otherEncodingOf(key)
 return other and call('EXISTS', keyQueueOf(other)) == 1 and call('EXISTS', keyQueueOf(key)) == 0 and other or key
 end
 local function freePermitsOf(key)
@@ -357,14 +407,16 @@ return math.max(lastStartOf(key) + intervalUs, nowUs - burstUs)
 end
 local function isHeldBack(key)
 if freePermitsOf(key) <= 0 then
-if otherEncodingOf(key) and select(2, runningOf(key)) then return call('ZADD', later, digits(now + PERMIT_CHECK_MS), key) end
+if encodings.otherEncodingOf(key) and select(2, runningOf(key)) then
+return call('ZADD', later, digits(now + PERMIT_CHECK_MS), key)
+end
 return call('ZADD', full, '0', key)
 end
 local startUs = nextStartOf(key)
 return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
 end
 local function joinRoundRobin(set, key, score)
-if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + nextNumber()), key) end
+if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + store.nextNumber()), key) end
 end
 local function rejoinRoundRobin(key)
 local _, score = firstIn(keyQueueOf(key))
@@ -387,7 +439,7 @@ for _, set in ipairs({newcomers, rotation, full, later}) do call('ZREM', set, ke
 end
 local function isInRound(score)
 local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
-return score % RANK <= (state[name] or readField(name)), name
+return score % RANK <= (state[name] or store.readField(name)), name
 end
 local function nextInRoundRobin()
 local newKey, newScore = firstIn(newcomers)
@@ -402,10 +454,12 @@ return newcomers, newKey, newScore
 end
 local function recordStart(entry, worker, tag)
 local key = entry.key
-callLater('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
+store.callLater('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
 call('HINCRBY', running, key, '1')
 local startUs = nextStartOf(key)
-if entry.attempt ~= '' then callLater('HSET', taken, entry.attempt, format('%d\n%d\n', entry.score, startUs) .. worker .. '\n' .. tag) end
+if entry.attempt ~= '' then
+store.callLater('HSET', taken, entry.attempt, format('%d\n%d\n', entry.score, startUs) .. worker .. '\n' .. tag)
+end
 if startUs > 0 then call('ZADD', started, digits(startUs), key) end
 if keyQueues.recordedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
 keyQueues.recordedWorker = worker
@@ -423,7 +477,8 @@ local function checkSoon(worker)
 if not requeuingWorkers[worker] then requeuingWorkers[worker], requeuingWorkers[#requeuingWorkers + 1] = true, worker end
 end
 local function scoreIfBack(attempt)
-local score, startUs, worker, inFlight, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
+local score, startUs, worker, inFlight, tag =
+string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
 if not score or isHeld(inFlight, tag) then return end
 checkSoon(worker)
 return tonumber(score), tag, tonumber(startUs)
@@ -438,14 +493,14 @@ if hasEarly and isHeld(inFlight, tag) or not hasEarly and call('HEXISTS', inFlig
 count = count + 1
 else
 local key, attempt, name = unpack(cjson.decode(all[at + 1]))
-callLater('HDEL', permits, tag)
-callLater('HDEL', taken, attempt)
-if call('HINCRBY', running, key, '-1') <= 0 then callLater('HDEL', running, key) end
+store.callLater('HDEL', permits, tag)
+store.callLater('HDEL', taken, attempt)
+if call('HINCRBY', running, key, '-1') <= 0 then store.callLater('HDEL', running, key) end
 if maxInFlight > 0 and call('ZREM', full, key) == 1 then rejoinRoundRobin(key) end
 if name then onUniqueLeft(name, inFlight, tag) end
 end
 end
-sendWrites()
+store.sendWrites()
 if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
 end
 local function releasePermits(onUniqueLeft)
@@ -458,7 +513,7 @@ end
 local function rejoinDueKeys(maxKeys)
 local limits = maxInFlight .. ' ' .. digits(intervalUs)
 if state.limits ~= limits then
-allowBoundedWrites(texts)
+store.allowBoundedWrites(store.textsKey)
 call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
 call('DEL', full)
 if intervalUs == 0 then call('UNLINK', started) end
@@ -471,6 +526,19 @@ end
 local outdated = intervalUs > 0 and call('ZCOUNT', started, '-inf', digits(nowUs - intervalUs - burstUs)) or 0
 if outdated > 0 then call('ZREMRANGEBYRANK', started, 0, math.min(outdated, MAX_PRUNED_STARTS) - 1) end
 end
+return {
+newcomersKey = newcomers, rotationKey = rotation, fullKey = full, laterKey = later, startedKey = started,
+runningKey = running, takenKey = taken, workersKey = workers, keyQueueOf = keyQueueOf, rankOf = rankOf,
+firstIn = firstIn, encodingInUse = encodingInUse, freePermitsOf = freePermitsOf, nextStartOf = nextStartOf,
+isHeldBack = isHeldBack, joinRoundRobin = joinRoundRobin, enqueue = enqueue, dequeue = dequeue,
+leaveRoundRobinIfEmpty = leaveRoundRobinIfEmpty, isInRound = isInRound, nextInRoundRobin = nextInRoundRobin,
+recordStart = recordStart, refundStart = refundStart, isHeld = isHeld, scoreIfBack = scoreIfBack,
+releasePermits = releasePermits, rejoinDueKeys = rejoinDueKeys,
+}
+end
+local function openExclusionGroups(store, roundRobin)
+local call = redis.call
+local base, now, digits = store.base, store.now, store.digits
 local OWNER = -1
 local exclusionGroups = base .. 'families'
 local hasAnyGroup
@@ -478,11 +546,11 @@ local function hasExclusionGroup(name)
 if hasAnyGroup == nil then hasAnyGroup = call('EXISTS', exclusionGroups) == 1 end
 return hasAnyGroup and call('EXISTS', base .. 'family$' .. name) == 1
 end
-local function headOf(exclusion) return firstIn(base .. 'family$' .. exclusion) end
+local function headOf(exclusion) return roundRobin.firstIn(base .. 'family$' .. exclusion) end
 local function updateExclusionGroup(exclusion, name, score)
 local set = base .. 'family$' .. exclusion
 if score then call('ZADD', set, score, name) else call('ZREM', set, name) end
-local head, headScore = firstIn(set)
+local head, headScore = roundRobin.firstIn(set)
 if not head then
 call('ZREM', exclusionGroups, exclusion)
 return
@@ -495,6 +563,14 @@ local function removeExclusionGroups()
 for _, exclusion in ipairs(call('ZRANGE', exclusionGroups, 0, -1)) do call('UNLINK', base .. 'family$' .. exclusion) end
 call('UNLINK', exclusionGroups)
 end
+return {
+OWNER = OWNER, groupsKey = exclusionGroups, hasExclusionGroup = hasExclusionGroup, headOf = headOf,
+updateExclusionGroup = updateExclusionGroup, removeExclusionGroups = removeExclusionGroups,
+}
+end
+local function openDeduplication(keyQueues, store, messages, roundRobin, exclusions)
+local call = redis.call
+local base, state, now, digits, RANK = store.base, store.state, store.now, store.digits, store.RANK
 local AWAY_MS = 5000
 local SCHEDULED_MS = 15000
 local cleanupBudget = 1000
@@ -505,23 +581,23 @@ local function groupOf(name)
 local text = name and call('HGET', calls, name)
 return text and cjson.decode(text) or nil
 end
-local function exclusionGroupOf(name, group) return group.family or hasExclusionGroup(name) and name end
+local function exclusionGroupOf(name, group) return group.family or exclusions.hasExclusionGroup(name) and name end
 local function scoreInExclusionGroup(group)
 local waiting, primary = group.waiting, group.running
-if primary then return group.isOrdered and primary.isReplaced and '+inf' or OWNER end
-return waiting and (waiting.isLined and OWNER or waiting.dueAt <= now and not waiting.isAside and waiting.score or '+inf')
+if primary then return group.isOrdered and primary.isReplaced and '+inf' or exclusions.OWNER end
+return waiting and (waiting.isLined and exclusions.OWNER or waiting.dueAt <= now and not waiting.isAside and waiting.score or '+inf')
 end
 local function settleGroup(name, group)
 local waiting, at = group.waiting, group.running and group.running.awayUntil
 local exclusion = exclusionGroupOf(name, group)
-local nextOwner = exclusion and updateExclusionGroup(exclusion, name, scoreInExclusionGroup(group))
+local nextOwner = exclusion and exclusions.updateExclusionGroup(exclusion, name, scoreInExclusionGroup(group))
 if waiting and not waiting.isLined and not group.running then
 if waiting.dueAt > now then
 at = waiting.dueAt
 elseif not exclusion or nextOwner == name then
-enqueue(group.key, waiting.mark, tonumber(waiting.score))
+roundRobin.enqueue(group.key, waiting.mark, tonumber(waiting.score))
 waiting.isLined = true
-nextOwner = exclusion and updateExclusionGroup(exclusion, name, OWNER)
+nextOwner = exclusion and exclusions.updateExclusionGroup(exclusion, name, exclusions.OWNER)
 end
 end
 if at then call('ZADD', timers, digits(at), name) else call('ZREM', timers, name) end
@@ -531,10 +607,10 @@ end
 local EXCLUSION_CHECK_MS, EXCLUSION_BATCH_SIZE = 250, 50
 local function checkExclusionGroups()
 if now - state.checkedAt < EXCLUSION_CHECK_MS then return end
-for _, exclusion in ipairs(call('ZRANGE', exclusionGroups, 0, EXCLUSION_BATCH_SIZE - 1)) do
-local head = headOf(exclusion) or exclusion
+for _, exclusion in ipairs(call('ZRANGE', exclusions.groupsKey, 0, EXCLUSION_BATCH_SIZE - 1)) do
+local head = exclusions.headOf(exclusion) or exclusion
 state.checkedAt = now
-call('ZADD', exclusionGroups, digits(now), exclusion)
+call('ZADD', exclusions.groupsKey, digits(now), exclusion)
 if call('HEXISTS', calls, head) == 0 then settleGroup(head, {family = exclusion}) end
 end
 end
@@ -548,11 +624,12 @@ return call('UNLINK', from)
 end
 local successor = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(former))
 if not successor[1] then return end
-local score = rankOf(tonumber(call('ZSCORE', order, successor[1]))) * RANK + tonumber(successor[2])
-local eta = group.includesScheduled and etaOf(readMessage(entryOf(successor[1]).text).headers) or 0
+local score = roundRobin.rankOf(tonumber(call('ZSCORE', store.orderKey, successor[1]))) * RANK + tonumber(successor[2])
+local eta = group.includesScheduled and messages.etaOf(messages.readMessage(store.entryOf(successor[1]).text).headers) or 0
 local dueAt = not former.eta and former.dueAt or now
 group.waiting = {
-mark = successor[1], score = digits(score), since = now, dueAt = math.max(dueAt, eta), eta = eta > dueAt and eta or nil, merged = former.merged,
+mark = successor[1], score = digits(score), since = now, dueAt = math.max(dueAt, eta), eta = eta > dueAt and eta or nil,
+merged = former.merged,
 }
 end
 local function loseRunning(group)
@@ -561,14 +638,23 @@ group.running = nil
 replacePrimary(group, former)
 end
 local function merge(primary, entryId)
-call('ZADD', setOf(primary), digits(tonumber(call('ZSCORE', order, entryId)) % RANK), entryId)
+call('ZADD', setOf(primary), digits(tonumber(call('ZSCORE', store.orderKey, entryId)) % RANK), entryId)
 state.merged = state.merged + 1
+end
+local function isPartOfReplacement(group, message)
+local primary, header = group and group.running, message.headers['arpeggio_replaced_calls']
+if not (primary and primary.isReplaced and type(header) == 'string') then return false end
+local isJson, replaced = pcall(cjson.decode, header)
+for _, each in ipairs(messages.tableIn(isJson and replaced)) do
+if messages.tableIn(each)[2] == primary.id then return true end
+end
+return false
 end
 local function isPrimaryBack(group, message)
 local primary = group and group.running
 if not primary or primary.id ~= message.id or primary.mark then return false end
-if primary.isReplaced then return message.isRetry or keyQueues.isPartOfReplacement(group, message) end
-return message.retries > primary.retries or not primary.book or not isHeld(primary.book, primary.tag)
+if primary.isReplaced then return message.isRetry or isPartOfReplacement(group, message) end
+return message.retries > primary.retries or not primary.book or not roundRobin.isHeld(primary.book, primary.tag)
 end
 local function recordLocation(name, group, location)
 local primary = group.running
@@ -584,10 +670,10 @@ group.keepsLast, group.includesScheduled = unique.keepsLast, unique.includeSched
 local joinsRunning = not waiting and group.running and not group.keepsLast and message.headers.parent_id ~= group.running.id
 if joinsRunning then return merge(group.running, entry.id) end
 if not waiting then
-waiting = {mark = entry.id, score = digits(entry.score), since = now, merged = digits(nextNumber())}
+waiting = {mark = entry.id, score = digits(entry.score), since = now, merged = digits(store.nextNumber())}
 group.waiting = waiting
 else
-if waiting.isLined then dequeue(group.key, waiting.mark) end
+if waiting.isLined then roundRobin.dequeue(group.key, waiting.mark) end
 merge(waiting, group.keepsLast and waiting.mark or entry.id)
 waiting.mark, waiting.isLined, waiting.isAside = group.keepsLast and entry.id or waiting.mark, nil, nil
 waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
@@ -635,7 +721,7 @@ local group = groupOf(entry.call)
 local primary = group and group.keepsLast and group.running
 if not primary then return entry.text end
 if primary.mark == entry.id then recordLocation(entry.call, group, {awayUntil = now + AWAY_MS}) end
-return call('ZSCORE', setOf(primary), entry.id) and withHeader(entry.text, BEHIND_HEADER, primary.id) or entry.text
+return call('ZSCORE', setOf(primary), entry.id) and messages.withHeader(entry.text, BEHIND_HEADER, primary.id) or entry.text
 end
 local function endTimers(maxTimers, isInSchedule)
 for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, maxTimers)) do
@@ -655,7 +741,7 @@ call('HSET', outcomes, set.merged, outcome)
 call('RPUSH', ended, set.merged)
 end
 local function withoutField(text, name)
-local changed = withField(text, name, 'null')
+local changed = messages.withField(text, name, 'null')
 return changed and withoutField(changed, name) or text
 end
 local function nextMerged()
@@ -663,8 +749,8 @@ while cleanupBudget > 0 do
 local number = call('LINDEX', ended, '0')
 if not number then return end
 local set = setOf({merged = number})
-local entryId, arrival = firstIn(set)
-if entryId and (tonumber(call('ZSCORE', order, entryId)) or 0) % RANK == arrival then return entryId, number end
+local entryId, arrival = roundRobin.firstIn(set)
+if entryId and (tonumber(call('ZSCORE', store.orderKey, entryId)) or 0) % RANK == arrival then return entryId, number end
 if entryId then
 call('ZREM', set, entryId)
 else
@@ -678,11 +764,12 @@ end
 local function readMerged()
 local entryId, number = nextMerged()
 if not entryId then return end
-local entry, outcome = entryOf(entryId), call('HGET', outcomes, number) or ''
-local text = outcome == '' and entry.text or withHeader(withoutField(withoutField(entry.text, 'expires'), 'eta'), 'arpeggio_merged', outcome)
+local entry, outcome = store.entryOf(entryId), call('HGET', outcomes, number) or ''
+local text = outcome == '' and entry.text
+or messages.withHeader(withoutField(withoutField(entry.text, 'expires'), 'eta'), 'arpeggio_merged', outcome)
 return entry, text, function()
 call('ZREM', setOf({merged = number}), entryId)
-deleteEntry(entry)
+store.deleteEntry(entry)
 end
 end
 function keyQueues.endPrimary(name, id, outcome, isUnshared)
@@ -691,9 +778,9 @@ if not (group and group.running and group.running.id == id) then return false en
 local copy = group.running.mark
 local isAwaited = copy or call('EXISTS', setOf(group.running)) == 1
 if isAwaited and outcome == nil then return true end
-allowBoundedWrites(texts)
+store.allowBoundedWrites(store.textsKey)
 if copy then
-dequeue(group.key, copy)
+roundRobin.dequeue(group.key, copy)
 merge(group.running, copy)
 end
 if isAwaited and outcome and (group.keepsLast or not isUnshared) then
@@ -705,6 +792,63 @@ end
 settleGroup(name, group)
 return false
 end
+return {
+SCHEDULED_MS = SCHEDULED_MS, callsKey = calls, timersKey = timers, endedKey = ended, outcomesKey = outcomes,
+setOf = setOf, groupOf = groupOf, exclusionGroupOf = exclusionGroupOf, settleGroup = settleGroup,
+checkExclusionGroups = checkExclusionGroups, isPartOfReplacement = isPartOfReplacement,
+isPrimaryBack = isPrimaryBack, recordLocation = recordLocation, admitCall = admitCall, recordClaim = recordClaim,
+recordLeftWorker = recordLeftWorker, leaveGroup = leaveGroup, textToRepark = textToRepark, endTimers = endTimers,
+addEnded = addEnded, nextMerged = nextMerged, readMerged = readMerged,
+}
+end
+local function openSetAside(keyQueues, store, roundRobin, dedup)
+local call = redis.call
+local base, now, digits = store.base, store.now, store.digits
+local aside = base .. 'aside'
+local function positionOf(entry)
+if not entry.call then return tonumber(call('ZSCORE', store.orderKey, entry.id)) end
+local group = dedup.groupOf(entry.call) or {}
+local waiting = group.waiting
+if waiting and waiting.mark == entry.id and waiting.isLined then return tonumber(waiting.score), group end
+end
+local function isAwaited(name, group)
+return call('EXISTS', dedup.setOf(group.waiting)) == 1 or not group.isOrdered and dedup.exclusionGroupOf(name, group)
+end
+local function setAsideInExclusionGroup(entry, isAside)
+local group = dedup.groupOf(entry.call)
+local waiting = group and group.isOrdered and group.waiting
+if not (waiting and waiting.mark == entry.id) or isAside and isAwaited(entry.call, group) then return false end
+if waiting.isLined then roundRobin.dequeue(entry.key, entry.id) end
+waiting.isLined, waiting.isAside = nil, isAside or nil
+dedup.settleGroup(entry.call, group)
+roundRobin.leaveRoundRobinIfEmpty(entry.key)
+return true
+end
+function keyQueues.setAside(entryId, forMs)
+if not call('ZSCORE', aside, entryId) and not setAsideInExclusionGroup(store.entryOf(entryId), true) then
+local entry = store.entryOf(entryId)
+local score, group = positionOf(entry)
+if not (score and call('ZSCORE', roundRobin.keyQueueOf(entry.key), entryId)) or group and isAwaited(entry.call, group) then return end
+roundRobin.dequeue(entry.key, entryId)
+roundRobin.leaveRoundRobinIfEmpty(entry.key)
+end
+call('ZADD', aside, digits(now + forMs), entryId)
+end
+function keyQueues.restore(entryId)
+local entry = call('ZREM', aside, entryId) == 1 and store.entryOf(entryId)
+local score = entry and not setAsideInExclusionGroup(entry, false) and positionOf(entry)
+if score then roundRobin.enqueue(entry.key, entryId, score) end
+end
+function keyQueues.restoreDue(maxEntries)
+local entryIds = call('ZRANGEBYSCORE', aside, '-inf', digits(now), 'LIMIT', 0, maxEntries)
+for _, entryId in ipairs(entryIds) do keyQueues.restore(entryId) end
+return #entryIds == maxEntries
+end
+return {asideKey = aside}
+end
+local function openGroupFinder(keyQueues, store, encodings, appHeaders, exclusions, dedup)
+local call = redis.call
+local base, state, digits = store.base, store.state, store.digits
 local separated = base .. 'separated'
 local SEPARATED_SECONDS = 86400
 local function recordSeparated(task, header)
@@ -716,52 +860,55 @@ end
 local function continues(group, message)
 local primary = group and group.running
 if not primary then return false end
-return primary.id == message.id and message.isRetry or keyQueues.isPartOfReplacement(group, message)
+return primary.id == message.id and message.isRetry or dedup.isPartOfReplacement(group, message)
 end
 local function firstNameInUse(names)
 for _, name in ipairs(names) do
-local group = groupOf(name)
-if group or hasExclusionGroup(name) then return name, group end
+local group = dedup.groupOf(name)
+if group or exclusions.hasExclusionGroup(name) then return name, group end
 end
 return names[1]
 end
 local function findAmongEqualCalls(message, names, headers)
 local exclusion, group = firstNameInUse(names)
-local hasExclusion = hasExclusionGroup(exclusion)
+local hasExclusion = exclusions.hasExclusionGroup(exclusion)
 if not (group or hasExclusion) then return exclusion, nil, {headers = headers} end
-local owner = hasExclusion and headOf(exclusion) or exclusion
-local ownerGroup = owner == exclusion and group or groupOf(owner)
+local owner = hasExclusion and exclusions.headOf(exclusion) or exclusion
+local ownerGroup = owner == exclusion and group or dedup.groupOf(owner)
 if continues(ownerGroup, message) then return owner, ownerGroup end
 if group and group.headers == headers then return exclusion, group end
 local name = redis.sha1hex(exclusion .. (headers or ''))
-local header = ownerGroup and differingHeader(ownerGroup.headers, headers)
-return name, groupOf(name), {headers = headers, family = exclusion, separatedBy = header}
+local header = ownerGroup and appHeaders.differingHeader(ownerGroup.headers, headers)
+return name, dedup.groupOf(name), {headers = headers, family = exclusion, separatedBy = header}
 end
 local function findInStrictOrder(message, key, names, headers)
-local exclusion = redis.sha1hex('order' .. plainKeyOf(key))
-local owner = headOf(exclusion)
-local ownerGroup = groupOf(owner)
+local exclusion = redis.sha1hex('order' .. encodings.plainKeyOf(key))
+local owner = exclusions.headOf(exclusion)
+local ownerGroup = dedup.groupOf(owner)
 if continues(ownerGroup, message) and not ownerGroup.running.isReplaced then return owner, ownerGroup end
 local fields = {headers = headers, family = exclusion, isOrdered = true}
-if not names then return redis.sha1hex(exclusion .. digits(nextNumber())), nil, fields end
+if not names then return redis.sha1hex(exclusion .. digits(store.nextNumber())), nil, fields end
 fields.sharedName = names[1]
-if ownerGroup and ownerGroup.sharedName == names[1] then fields.separatedBy = differingHeader(ownerGroup.headers, headers) end
+if ownerGroup and ownerGroup.sharedName == names[1] then
+fields.separatedBy = appHeaders.differingHeader(ownerGroup.headers, headers)
+end
 for at, name in ipairs(names) do names[at] = headers and redis.sha1hex(name .. headers) or name end
 local name, group = firstNameInUse(names)
 if group and group.headers ~= headers then name, group = firstNameInUse({redis.sha1hex(name)}) end
 return name, group, fields
 end
 local function findGroup(message, key, names, rule, isOrdered)
-local headers = names and applicationHeadersOf(message, rule)
+local headers = names and appHeaders.applicationHeadersOf(message, rule)
 if isOrdered then return findInStrictOrder(message, key, names, headers) end
 if names then return findAmongEqualCalls(message, names, headers) end
 end
 local function newGroup(key, fields, task)
-local first = not fields.isOrdered and fields.family and not hasExclusionGroup(fields.family) and groupOf(fields.family)
+local first = not fields.isOrdered and fields.family and not exclusions.hasExclusionGroup(fields.family)
+and dedup.groupOf(fields.family)
 if first then
-updateExclusionGroup(fields.family, fields.family, '+inf')
+exclusions.updateExclusionGroup(fields.family, fields.family, '+inf')
 if first.waiting then keyQueues.restore(first.waiting.mark) end
-settleGroup(fields.family, first)
+dedup.settleGroup(fields.family, first)
 end
 recordSeparated(task, fields.separatedBy)
 return {key = key, headers = fields.headers, family = fields.family, isOrdered = fields.isOrdered, sharedName = fields.sharedName}
@@ -776,41 +923,37 @@ reading.separatedByHeader[all[at]] = {header = header, calls = tonumber(count)}
 end
 return reading
 end
+return {separatedKey = separated, continues = continues, findGroup = findGroup, newGroup = newGroup}
+end
+local function openRunningPrimary(keyQueues, store, messages, roundRobin, dedup)
+local call = redis.call
+local base, now, digits, RANK = store.base, store.now, store.digits, store.RANK
 local function leaseEndOf(primary) return now + (primary.isCancelled and 30000 or 3600000) end
 local function cancel(primary)
 primary.isCancelled = true
 if primary.isReplaced and primary.awayUntil then primary.awayUntil = leaseEndOf(primary) end
 end
 function keyQueues.recordCancelled(name, id)
-local group = groupOf(name)
+local group = dedup.groupOf(name)
 if not (group and group.running and group.running.id == id) then return end
 cancel(group.running)
-settleGroup(name, group)
+dedup.settleGroup(name, group)
 end
 function keyQueues.recordReplaced(name, id)
-local group = groupOf(name)
+local group = dedup.groupOf(name)
 local primary = group and group.running
 if not primary or primary.id ~= id then return end
 primary.isReplaced, primary.replacedAt = true, now
-recordLocation(name, group, primary.mark and {mark = primary.mark} or {awayUntil = leaseEndOf(primary)})
-end
-function keyQueues.isPartOfReplacement(group, message)
-local primary, header = group and group.running, message.headers['arpeggio_replaced_calls']
-if not (primary and primary.isReplaced and type(header) == 'string') then return false end
-local isJson, replaced = pcall(cjson.decode, header)
-for _, each in ipairs(tableIn(isJson and replaced)) do
-if tableIn(each)[2] == primary.id then return true end
-end
-return false
+dedup.recordLocation(name, group, primary.mark and {mark = primary.mark} or {awayUntil = leaseEndOf(primary)})
 end
 local function nextDuplicateIds(primary)
 local PAGE_SIZE, NEWEST, MAX_BYTES = 200, 50, 1024 * 1024
-local set, ids = setOf(primary), {}
+local set, ids = dedup.setOf(primary), {}
 local function collect(entryIds)
 local bytes = 0
 for at, entryId in ipairs(entryIds) do
-local entry = entryOf(entryId)
-local message = entry and readMessage(entry.text)
+local entry = store.entryOf(entryId)
+local message = entry and messages.readMessage(entry.text)
 local isWanted = message and message.headers.ignore_result ~= true and not message.headers['arpeggio_key']
 if isWanted and message.id ~= primary.id then ids[#ids + 1] = message.id end
 bytes = bytes + (entry and #entry.text or 0)
@@ -829,27 +972,27 @@ local primary = group.running
 if isActive and primary.isReplaced and primary.awayUntil then primary.awayUntil = leaseEndOf(primary) end
 local ids = {}
 if now - (primary.polledAt or 0) >= 1000 * 0.9 then ids, primary.polledAt = nextDuplicateIds(primary), now end
-settleGroup(name, group)
+dedup.settleGroup(name, group)
 return ids[1] and ids or nil
 end
 local function groupNameOf(id)
 local MAX_RETRIES, MAX_PAGES = 100, 20
 for _, entryId in ipairs(keyQueues.entryIdsOf(id, 8)) do
-local name = entryOf(entryId).call
-local group = groupOf(name) or {}
+local name = store.entryOf(entryId).call
+local group = dedup.groupOf(name) or {}
 for _, primary in pairs({group.waiting, group.running}) do
-if primary.mark == entryId or call('ZSCORE', setOf(primary), entryId) then return name end
+if primary.mark == entryId or call('ZSCORE', dedup.setOf(primary), entryId) then return name end
 end
 end
 local function isPrimaryOf(text) return text and (cjson.decode(text).running or {}).id == id end
 for retries = 0, MAX_RETRIES do
-local worker, tag = string.match(call('HGET', taken, id .. '.' .. retries) or '', '^%d+\n%d+\n([^\n]*\n[^\n]*)\n(.*)')
+local worker, tag = string.match(call('HGET', roundRobin.takenKey, id .. '.' .. retries) or '', '^%d+\n%d+\n([^\n]*\n[^\n]*)\n(.*)')
 local name = worker and cjson.decode(call('HGET', base .. 'places$' .. worker, tag) or '[]')[3]
-if name and isPrimaryOf(call('HGET', calls, name)) then return name end
+if name and isPrimaryOf(call('HGET', dedup.callsKey, name)) then return name end
 end
 local cursor, quoted = '0', cjson.encode(id)
 for _ = 1, MAX_PAGES do
-local page = call('HSCAN', calls, cursor, 'COUNT', 1000)
+local page = call('HSCAN', dedup.callsKey, cursor, 'COUNT', 1000)
 for at = 2, #page[2], 2 do
 if string.find(page[2][at], quoted, 1, true) and isPrimaryOf(page[2][at]) then return page[2][at - 1] end
 end
@@ -860,7 +1003,7 @@ end
 function keyQueues.revokeGroup(id)
 local name = groupNameOf(id)
 if not name then return false end
-local group = groupOf(name)
+local group = dedup.groupOf(name)
 local waiting, primary = group.waiting, group.running
 local outcome = cjson.encode({
 into = primary and primary.id or id, status = 'FAILURE', isRevoked = true,
@@ -868,62 +1011,27 @@ result = {exc_type = 'TaskRevokedError', exc_message = {'revoked'}, exc_module =
 })
 local function revoke(each)
 if each.mark then
-dequeue(group.key, each.mark)
-leaveRoundRobinIfEmpty(group.key)
-call('ZADD', setOf(each), digits(tonumber(call('ZSCORE', order, each.mark)) % RANK), each.mark)
+roundRobin.dequeue(group.key, each.mark)
+roundRobin.leaveRoundRobinIfEmpty(group.key)
+call('ZADD', dedup.setOf(each), digits(tonumber(call('ZSCORE', store.orderKey, each.mark)) % RANK), each.mark)
 end
-addEnded(each, outcome)
+dedup.addEnded(each, outcome)
 end
 if waiting then revoke(waiting) end
 if primary then
 revoke(primary)
 cancel(primary)
-primary.isRevoked, primary.merged = true, digits(nextNumber())
+primary.isRevoked, primary.merged = true, digits(store.nextNumber())
 end
 group.waiting, group.running = nil, primary and not primary.mark and primary or nil
-settleGroup(name, group)
+dedup.settleGroup(name, group)
 return true, primary and primary.id
 end
-local aside = base .. 'aside'
-local function positionOf(entry)
-if not entry.call then return tonumber(call('ZSCORE', order, entry.id)) end
-local group = groupOf(entry.call) or {}
-local waiting = group.waiting
-if waiting and waiting.mark == entry.id and waiting.isLined then return tonumber(waiting.score), group end
 end
-local function isAwaited(name, group)
-return call('EXISTS', setOf(group.waiting)) == 1 or not group.isOrdered and exclusionGroupOf(name, group)
-end
-local function setAsideInExclusionGroup(entry, isAside)
-local group = groupOf(entry.call)
-local waiting = group and group.isOrdered and group.waiting
-if not (waiting and waiting.mark == entry.id) or isAside and isAwaited(entry.call, group) then return false end
-if waiting.isLined then dequeue(entry.key, entry.id) end
-waiting.isLined, waiting.isAside = nil, isAside or nil
-settleGroup(entry.call, group)
-leaveRoundRobinIfEmpty(entry.key)
-return true
-end
-function keyQueues.setAside(entryId, forMs)
-if not call('ZSCORE', aside, entryId) and not setAsideInExclusionGroup(entryOf(entryId), true) then
-local entry = entryOf(entryId)
-local score, group = positionOf(entry)
-if not (score and call('ZSCORE', keyQueueOf(entry.key), entryId)) or group and isAwaited(entry.call, group) then return end
-dequeue(entry.key, entryId)
-leaveRoundRobinIfEmpty(entry.key)
-end
-call('ZADD', aside, digits(now + forMs), entryId)
-end
-function keyQueues.restore(entryId)
-local entry = call('ZREM', aside, entryId) == 1 and entryOf(entryId)
-local score = entry and not setAsideInExclusionGroup(entry, false) and positionOf(entry)
-if score then enqueue(entry.key, entryId, score) end
-end
-function keyQueues.restoreDue(maxEntries)
-local entryIds = call('ZRANGEBYSCORE', aside, '-inf', digits(now), 'LIMIT', 0, maxEntries)
-for _, entryId in ipairs(entryIds) do keyQueues.restore(entryId) end
-return #entryIds == maxEntries
-end
+local function openParking(keyQueues, store, messages, encodings, roundRobin, exclusions, dedup, setAside, finder)
+local call = redis.call
+local prefix, queue, base, state, now = store.prefix, store.queue, store.base, store.state, store.now
+local nowUs, digits, RANK, NO_KEY = store.nowUs, store.digits, store.RANK, store.NO_KEY
 local BATCH_SIZE, BATCH_BYTES = 200, 256 * 1024
 local keyRules, schedule
 local function openSchedule()
@@ -993,60 +1101,62 @@ end
 return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
 end
 local function isScheduled(message, list)
-local eta = message.id and etaOf(message.headers)
+local eta = message.id and messages.etaOf(message.headers)
 if not eta or eta <= now then return false end
 schedule = schedule or openSchedule()
 if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
-local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
+local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(store.nextNumber())
 schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
 return true
 end
 local function isRevokedAndEarly(message)
-if (etaOf(message.headers) or 0) <= now then return false end
+if (messages.etaOf(message.headers) or 0) <= now then return false end
 schedule = schedule or openSchedule()
 return schedule.isRevoked(message.id)
 end
 function keyQueues.admit(text, from)
-keyRules = keyRules or cjson.decode(keyRulesText)
-local message = readMessage(text)
-local key = keyOf(message, keyRules)
+keyRules = keyRules or cjson.decode(store.keyRulesText)
+local message = messages.readMessage(text)
+local key = messages.keyOf(message, keyRules)
 local unique = message.id and keyRules.unique[message.task or false]
 local names, lacksKey
-if unique then names, lacksKey = callNamesOf(message, key, unique) end
-local name, group, fields = findGroup(message, key, names, unique, keyRules.strictOrder and message.id and key ~= NO_KEY)
-local isPrimary = isPrimaryBack(group, message)
-if not isPrimary and continues(group, message) and group.running.isReplaced then name, group = nil, nil end
-key = group and group.key or encodingInUse(key)
+if unique then names, lacksKey = encodings.callNamesOf(message, key, unique) end
+local name, group, fields = finder.findGroup(message, key, names, unique, keyRules.strictOrder and message.id and key ~= NO_KEY)
+local isPrimary = dedup.isPrimaryBack(group, message)
+if not isPrimary and finder.continues(group, message) and group.running.isReplaced then name, group = nil, nil end
+key = group and group.key or roundRobin.encodingInUse(key)
 local waitsHere = names and name and unique.includeScheduled and not (isPrimary or message.isRetry)
 if waitsHere and isRevokedAndEarly(message) then name, waitsHere = nil, false end
 if not waitsHere and isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
-if isPrimary then recordLocation(name, group, {awayUntil = now + SCHEDULED_MS, wasScheduled = true}) end
+if isPrimary then dedup.recordLocation(name, group, {awayUntil = now + dedup.SCHEDULED_MS, wasScheduled = true}) end
 return false
 end
-local before, tag, startUs = scoreIfBack(message.attempt)
+local before, tag, startUs = roundRobin.scoreIfBack(message.attempt)
 local hasYielded, isRequeued = false, false
-if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
-if before and (hasYielded and not isRequeued or message.headers['arpeggio_unbegun'] == tag) then refundStart(key, startUs) end
+if before then hasYielded, isRequeued = messages.isSentBack(message.headers, tag) end
+if before and (hasYielded and not isRequeued or message.headers['arpeggio_unbegun'] == tag) then
+roundRobin.refundStart(key, startUs)
+end
 local keepsPosition = not (isRequeued or hasYielded and key == NO_KEY)
 local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
-entry.eta = waitsHere and etaOf(message.headers)
+entry.eta = waitsHere and messages.etaOf(message.headers)
 if (keyRules.key or unique and unique.key) and not (before or message.isRetry) then
 state.keyed = state.keyed + 1
 if lacksKey or keyRules.key and key == NO_KEY then state.missingKey = state.missingKey + 1 end
 end
-entry.score = keepsPosition and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
-storeEntry(entry, message.id or '?')
+entry.score = keepsPosition and before or (before and roundRobin.rankOf(before) or from.rank) * RANK + store.nextNumber()
+store.storeEntry(entry, message.id or '?')
 if type(message.headers['arpeggio_merged']) == 'string' then
-local set = {merged = digits(nextNumber())}
-call('ZADD', setOf(set), digits(entry.score % RANK), entry.id)
-addEnded(set, '')
+local set = {merged = digits(store.nextNumber())}
+call('ZADD', dedup.setOf(set), digits(entry.score % RANK), entry.id)
+dedup.addEnded(set, '')
 elseif name and not isPrimary then
 local merged = state.merged
-admitCall(group or newGroup(key, fields, message.task), entry, names and unique or {}, message)
-if state.merged > merged then call('HDEL', separated, message.task or '') end
+dedup.admitCall(group or finder.newGroup(key, fields, message.task), entry, names and unique or {}, message)
+if state.merged > merged then call('HDEL', finder.separatedKey, message.task or '') end
 else
-enqueue(key, entry.id, entry.score, before and not hasYielded)
-if isPrimary then recordLocation(name, group, {mark = entry.id}) end
+roundRobin.enqueue(key, entry.id, entry.score, before and not hasYielded)
+if isPrimary then dedup.recordLocation(name, group, {mark = entry.id}) end
 end
 return before ~= nil
 end
@@ -1060,55 +1170,60 @@ isBack = keyQueues.admit(text, from)
 count, bytes, maxLength = count + 1, bytes - #text, math.max(maxLength, #text)
 end
 call('LTRIM', list, 0, -count - 1)
-remaining, length, page = count > 0 and remaining - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / maxLength)))
+remaining, length, page =
+count > 0 and remaining - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / maxLength)))
 end
 return length, length > 0 and isBack
 end
 local function remove(entry)
-dequeue(entry.key, entry.id)
-call('ZREM', aside, entry.id)
-leaveGroup(entry)
-deleteEntry(entry)
-leaveRoundRobinIfEmpty(entry.key)
+roundRobin.dequeue(entry.key, entry.id)
+call('ZREM', setAside.asideKey, entry.id)
+dedup.leaveGroup(entry)
+store.deleteEntry(entry)
+roundRobin.leaveRoundRobinIfEmpty(entry.key)
 end
 function keyQueues.remove(entryId)
-local entry = entryOf(entryId)
+local entry = store.entryOf(entryId)
 if entry then remove(entry) end
 return entry and entry.text
 end
 local function unparkBatch()
 local bytes = BATCH_BYTES
 for _ = 1, BATCH_SIZE do
-local entry, text, removeMerged = readMerged()
-local entryId = call('EXISTS', ended) == 0 and call('ZRANGE', order, '-1', '-1')[1]
-entry = entry or entryId and entryOf(entryId)
+local entry, text, removeMerged = dedup.readMerged()
+local entryId = call('EXISTS', dedup.endedKey) == 0 and call('ZRANGE', store.orderKey, '-1', '-1')[1]
+entry = entry or entryId and store.entryOf(entryId)
 if not entry then break end
-text = text or keyRulesText and textToRepark(entry) or entry.text
+text = text or store.keyRulesText and dedup.textToRepark(entry) or entry.text
 call('RPUSH', prefix .. queue .. entry.ending, text)
 if removeMerged then removeMerged() else remove(entry) end
 bytes = bytes - #text
 if bytes <= 0 then break end
 end
-wakeWorker(prefix .. 'arp:bell:' .. queue)
+store.wakeWorker(prefix .. 'arp:bell:' .. queue)
 end
 local function removeAll()
-for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('UNLINK', base .. 'places$' .. worker) end
-call('UNLINK', base .. 'state', newcomers, rotation, full, later, started, running, taken, workers, calls, timers, outcomes, aside)
-call('UNLINK', separated)
-removeExclusionGroups()
+for _, worker in ipairs(call('ZRANGE', roundRobin.workersKey, 0, -1)) do call('UNLINK', base .. 'places$' .. worker) end
+call(
+'UNLINK', base .. 'state', roundRobin.newcomersKey, roundRobin.rotationKey, roundRobin.fullKey,
+roundRobin.laterKey, roundRobin.startedKey, roundRobin.runningKey, roundRobin.takenKey, roundRobin.workersKey,
+dedup.callsKey, dedup.timersKey, dedup.outcomesKey, setAside.asideKey
+)
+call('UNLINK', finder.separatedKey)
+exclusions.removeExclusionGroups()
 call('SREM', prefix .. 'arp:lined', queue)
 keyQueues.isRemoved = true
 end
 function keyQueues.applyRules()
-local wanted = keyRulesText and redis.sha1hex(keyRulesText)
+local wanted = store.keyRulesText and redis.sha1hex(store.keyRulesText)
 if state.sorting ~= wanted then
-allowBoundedWrites(texts)
+store.allowBoundedWrites(store.textsKey)
 state.sorting = ''
-if call('EXISTS', texts, ended) > 0 then unparkBatch() end
-if call('EXISTS', texts, ended) > 0 then return false end
+if call('EXISTS', store.textsKey, dedup.endedKey) > 0 then unparkBatch() end
+if call('EXISTS', store.textsKey, dedup.endedKey) > 0 then return false end
 if not wanted then return removeAll() end
 call('SADD', prefix .. 'arp:lined', queue)
-call('UNLINK', separated)
+call('UNLINK', finder.separatedKey)
 state.sorting, state.keyed, state.missingKey = wanted, 0, 0
 end
 return true
@@ -1118,28 +1233,37 @@ keyQueues.worker, keyQueues.unsorted, keyQueues.isOpen = worker, 0, keyQueues.ap
 local keys = {}
 for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
 local unseen = call('EXISTS', unpack(keys))
-if unseen > 0 or call('EXISTS', texts, workers, timers, exclusionGroups) > 0 then allowBoundedWrites(texts) end
+if unseen > 0 or call('EXISTS', store.textsKey, roundRobin.workersKey, dedup.timersKey, exclusions.groupsKey) > 0 then
+store.allowBoundedWrites(store.textsKey)
+end
 local isParking = keyQueues.isOpen
 for at, ending in ipairs(endings) do
 local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
 if length ~= 0 then unseen = unseen - 1 end
 if type(length) == 'number' and length > 0 then
 local mayBeBack = false
-if isParking then length, mayBeBack = parkFromList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length) end
+if isParking then
+length, mayBeBack = parkFromList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length)
+end
 if mayBeBack then keyQueues.isOpen = false end
 keyQueues.unsorted = keyQueues.unsorted + length
 end
 end
 keyQueues.hasWorkLeft = not keyQueues.isRemoved and (keyQueues.unsorted > 0 or not keyQueues.isOpen)
 if not keyQueues.isOpen then return end
-releasePermits(recordLeftWorker)
-rejoinDueKeys(BATCH_SIZE)
-checkExclusionGroups()
-endTimers(BATCH_SIZE, function(id)
+roundRobin.releasePermits(dedup.recordLeftWorker)
+roundRobin.rejoinDueKeys(BATCH_SIZE)
+dedup.checkExclusionGroups()
+dedup.endTimers(BATCH_SIZE, function(id)
 schedule = schedule or openSchedule()
 return schedule.named(cjson.encode(id))[1] ~= nil
 end)
 end
+end
+local function openDispatch(keyQueues, store, messages, roundRobin, dedup)
+local call = redis.call
+local queue, state, now, nowUs = store.queue, store.state, store.now, store.nowUs
+local digits, maxInFlight, intervalUs, NO_KEY = store.digits, store.maxInFlight, store.intervalUs, store.NO_KEY
 local DUPLICATES_FIRST_MS = 1000
 local WAITING_MS, EMPTY_MS = 250, 1000
 local MAX_SKIPPED_KEYS = 100
@@ -1148,7 +1272,7 @@ local skipped, skippedCount, refusesDuplicates = {}, 0, false
 local skippedWithoutKey = 0
 local function takeDuplicate(mayRun)
 local entry, text, removeMerged
-if not refusesDuplicates then entry, text, removeMerged = readMerged() end
+if not refusesDuplicates then entry, text, removeMerged = dedup.readMerged() end
 refusesDuplicates = not (entry and mayRun(text))
 if refusesDuplicates then
 state.mergedSince = 0
@@ -1159,43 +1283,43 @@ removeMerged()
 return text
 end
 function keyQueues.expedite(entryId, id)
-local entry = entryOf(entryId)
+local entry = store.entryOf(entryId)
 keyQueues.remove(entryId)
-entry.call, entry.score = nil, nextNumber()
-storeEntry(entry, id)
+entry.call, entry.score = nil, store.nextNumber()
+store.storeEntry(entry, id)
 if not keyQueues.expedited then
-keyQueues.expedited = {merged = digits(nextNumber())}
-addEnded(keyQueues.expedited, '')
+keyQueues.expedited = {merged = digits(store.nextNumber())}
+dedup.addEnded(keyQueues.expedited, '')
 end
-call('ZADD', setOf(keyQueues.expedited), digits(entry.score), entry.id)
+call('ZADD', dedup.setOf(keyQueues.expedited), digits(entry.score), entry.id)
 end
 local function takeFromNextKey(inFlight, tag, mayRun)
 while skippedCount < MAX_SKIPPED_KEYS do
-local set, key, roundScore = nextInRoundRobin()
+local set, key, roundScore = roundRobin.nextInRoundRobin()
 if not set then return end
 call('ZREM', set, key)
 local at = key == NO_KEY and skippedWithoutKey or 0
-local firstTwo = call('ZRANGE', keyQueueOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
-local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
+local firstTwo = call('ZRANGE', roundRobin.keyQueueOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
+local entry = firstTwo[1] and not roundRobin.isHeldBack(key) and store.entryOf(firstTwo[1])
 if entry and mayRun(entry.text) then
 if keyQueues.isDiscarded and keyQueues.isDiscarded(entry.text) then
 call('ZADD', set, digits(roundScore), key)
 return keyQueues.remove(entry.id)
 end
-local isDue, roundEnd = isInRound(roundScore)
+local isDue, roundEnd = roundRobin.isInRound(roundScore)
 if not isDue then state[roundEnd] = state.number end
 entry.score = tonumber(firstTwo[2])
-dequeue(key, entry.id)
-deleteEntry(entry, callLater)
-recordStart(entry, keyQueues.worker, tag)
-if firstTwo[3] then joinRoundRobin(rotation, key, tonumber(firstTwo[4])) end
-local isPrimary = entry.call and recordClaim(entry, inFlight, tag)
-return isPrimary and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
+roundRobin.dequeue(key, entry.id)
+store.deleteEntry(entry, store.callLater)
+roundRobin.recordStart(entry, keyQueues.worker, tag)
+if firstTwo[3] then roundRobin.joinRoundRobin(roundRobin.rotationKey, key, tonumber(firstTwo[4])) end
+local isPrimary = entry.call and dedup.recordClaim(entry, inFlight, tag)
+return isPrimary and messages.withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
 end
 if entry and at == 0 then skipped[#skipped + 1] = {set, key, roundScore} end
 if entry and key == NO_KEY and firstTwo[3] then
 skippedWithoutKey = at + 1
-joinRoundRobin(rotation, key, tonumber(firstTwo[4]))
+roundRobin.joinRoundRobin(roundRobin.rotationKey, key, tonumber(firstTwo[4]))
 end
 skippedCount = skippedCount + 1
 end
@@ -1212,65 +1336,65 @@ return takeFromNextKey(inFlight, tag, mayRun)
 end
 keyQueues.hasRate = intervalUs > 0
 function keyQueues.finish()
-sendWrites()
+store.sendWrites()
 for _, each in ipairs(skipped) do call('ZADD', each[1], digits(each[3]), each[2]) end
 skipped = {}
 end
 function keyQueues.nextRank()
 if not keyQueues.isOpen then return end
-if not refusesDuplicates and call('EXISTS', ended) == 1 then return 0 end
-local _, _, score = nextInRoundRobin()
-return score and rankOf(score)
+if not refusesDuplicates and call('EXISTS', dedup.endedKey) == 1 then return 0 end
+local _, _, score = roundRobin.nextInRoundRobin()
+return score and roundRobin.rankOf(score)
 end
 function keyQueues.nextText()
-local _, key = nextInRoundRobin()
-local entryId = key and firstIn(keyQueueOf(key))
-local entry = entryId and entryOf(entryId)
+local _, key = roundRobin.nextInRoundRobin()
+local entryId = key and roundRobin.firstIn(roundRobin.keyQueueOf(key))
+local entry = entryId and store.entryOf(entryId)
 return entry and entry.text
 end
-function keyQueues.hasMerged() return keyQueues.isOpen and not keyQueues.isPaused and nextMerged() ~= nil end
-function keyQueues.hasReadyKeys() return keyQueues.isOpen and call('EXISTS', newcomers, rotation) > 0 end
+function keyQueues.hasMerged() return keyQueues.isOpen and not keyQueues.isPaused and dedup.nextMerged() ~= nil end
+function keyQueues.hasReadyKeys() return keyQueues.isOpen and call('EXISTS', roundRobin.newcomersKey, roundRobin.rotationKey) > 0 end
 function keyQueues.nextInMs()
-local _, rateAt = firstIn(later)
-local _, timerAt = firstIn(timers)
+local _, rateAt = roundRobin.firstIn(roundRobin.laterKey)
+local _, timerAt = roundRobin.firstIn(dedup.timersKey)
 return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
 end
 function keyQueues.againMs()
 if keyQueues.hasWorkLeft then return 0 end
-return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, keyQueues.nextInMs()))
+return call('EXISTS', store.textsKey) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, keyQueues.nextInMs()))
 end
 local function startsOfKey(key, withinMs)
-local byRate = intervalUs > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - nextStartOf(key)) / intervalUs) + 1 or math.huge
-return math.max(0, math.min(call('ZCARD', keyQueueOf(key)), freePermitsOf(key), byRate))
+local byRate = intervalUs > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - roundRobin.nextStartOf(key)) / intervalUs) + 1
+or math.huge
+return math.max(0, math.min(call('ZCARD', roundRobin.keyQueueOf(key)), roundRobin.freePermitsOf(key), byRate))
 end
 function keyQueues.startsWithin(withinMs)
-local starts = nextMerged() and 1 or 0
+local starts = dedup.nextMerged() and 1 or 0
 if maxInFlight == 0 and intervalUs == 0 then return starts + state.lined end
 local ofKeys = startsOfKey(NO_KEY, withinMs)
-for set, upTo in pairs({[newcomers] = '+inf', [rotation] = '+inf', [later] = digits(now + withinMs)}) do
+for set, upTo in pairs({[roundRobin.newcomersKey] = '+inf', [roundRobin.rotationKey] = '+inf',
+[roundRobin.laterKey] = digits(now + withinMs)}) do
 local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, SAMPLED_KEYS), 0
 for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
 if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end
 end
 return starts + math.min(ofKeys, state.lined)
 end
-function keyQueues.count() return call('HLEN', texts) end
-function keyQueues.hasCapacity() return state.bytes < tonumber(maxBytes or 0) end
-function keyQueues.freeBytes() return math.max(0, tonumber(maxBytes or 0) - state.bytes) end
-keyQueues.parkerKey = base .. 'parker'
-function keyQueues.needsParker() return keyQueues.hasCapacity() and not keyQueues.hasWorkLeft and call('EXISTS', keyQueues.parkerKey) == 0 end
-keyQueues.state, keyQueues.entryOf = state, entryOf
-function keyQueues.close()
-local changes = {}
-for at, name in ipairs(fields) do
-if state[name] ~= stored[at] then
-changes[#changes + 1] = name
-changes[#changes + 1] = at <= 2 and state[name] or digits(state[name])
-stored[at] = state[name]
 end
-end
-if #changes > 0 and not keyQueues.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
-end
+local keyQueues = {}
+local store = openStore(keyQueues, prefix, queue, rule, time)
+store.allowBoundedWrites, store.wakeWorker = allowBoundedWrites, wakeWorker
+local messages = openMessageReader(store)
+local encodings = openKeyEncodings(keyQueues, store, messages)
+local appHeaders = openApplicationHeaders(messages)
+local roundRobin = openRoundRobin(keyQueues, store, encodings)
+local exclusions = openExclusionGroups(store, roundRobin)
+local dedup = openDeduplication(keyQueues, store, messages, roundRobin, exclusions)
+local setAside = openSetAside(keyQueues, store, roundRobin, dedup)
+local finder = openGroupFinder(keyQueues, store, encodings, appHeaders, exclusions, dedup)
+openRunningPrimary(keyQueues, store, messages, roundRobin, dedup)
+openParking(keyQueues, store, messages, encodings, roundRobin, exclusions, dedup, setAside, finder)
+openDispatch(keyQueues, store, messages, roundRobin, dedup)
 return keyQueues
 end
 """
@@ -1781,7 +1905,8 @@ function older.verdictOf(message)
 if not message.isAgain then return nil end
 for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
 local other = prefix .. 'unacked:' .. name
-local count = other == inFlight and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+local count = other == inFlight and 0
+or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
 if count > 0 then return 'Held' end
 end
 end
@@ -2027,7 +2152,8 @@ function older.verdictOf(message)
 if not message.isAgain then return nil end
 for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
 local other = prefix .. 'unacked:' .. name
-local count = other == inFlight and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+local count = other == inFlight and 0
+or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
 if count > 0 then return 'Held' end
 end
 end
@@ -2238,7 +2364,8 @@ function older.verdictOf(message)
 if not message.isAgain then return nil end
 for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
 local other = prefix .. 'unacked:' .. name
-local count = other == inFlight and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+local count = other == inFlight and 0
+or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
 if count > 0 then return 'Held' end
 end
 end
@@ -2378,7 +2505,8 @@ function older.verdictOf(message)
 if not message.isAgain then return nil end
 for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
 local other = prefix .. 'unacked:' .. name
-local count = other == inFlight and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+local count = other == inFlight and 0
+or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
 if count > 0 then return 'Held' end
 end
 end
@@ -3897,7 +4025,8 @@ function older.verdictOf(message)
 if not message.isAgain then return nil end
 for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
 local other = prefix .. 'unacked:' .. name
-local count = other == inFlight and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+local count = other == inFlight and 0
+or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
 if count > 0 then return 'Held' end
 end
 end

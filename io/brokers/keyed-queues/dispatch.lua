@@ -1,149 +1,159 @@
--- Part of `open-key-queues.lua`: picks the next parked message for a worker that claims from a keyed queue, round-robin over
--- the keys. It also estimates how many tasks could start, which the operator needs for scaling.
+-- Part of `open-key-queues.lua`: picks the next parked message for a worker that claims from a keyed queue, round-robin
+-- over the keys. It also estimates how many tasks could start, which the operator needs for scaling.
 
--- Duplicates whose outcome is known go first, since they take no time. A flood of them goes first only every other
--- second.
-local DUPLICATES_FIRST_MS = 1000
--- How soon a worker polls again, while messages wait and while none do. A task of another worker may end and free a
--- permit, which wakes nobody.
-local WAITING_MS, EMPTY_MS = 250, 1000
--- Maximum number of round-robin entries that one call skips because they have nothing for this worker.
-local MAX_SKIPPED_KEYS = 100
--- The number of keys whose demand is counted. The demand of the others is extrapolated.
-local SAMPLED_KEYS = 100
+-- Uses `store` (`store.lua`), `messages` (`read-message.lua`), `roundRobin` (`round-robin.lua`) and `dedup`
+-- (`unique.lua`). Adds the methods for scripts to `keyQueues`.
+local function openDispatch(keyQueues, store, messages, roundRobin, dedup)
+  local call = redis.call
+  local queue, state, now, nowUs = store.queue, store.state, store.now, store.nowUs
+  local digits, maxInFlight, intervalUs, NO_KEY = store.digits, store.maxInFlight, store.intervalUs, store.NO_KEY
 
--- The round-robin entries whose first message this worker may not run. `keyQueues.finish` restores them.
-local skipped, skippedCount, refusesDuplicates = {}, 0, false
--- Messages without a key have no guaranteed order, so the worker gets those behind one that it may not run.
-local skippedWithoutKey = 0
+  -- Duplicates whose outcome is known go first, since they take no time. A flood of them goes first only every other
+  -- second.
+  local DUPLICATES_FIRST_MS = 1000
+  -- How soon a worker polls again, while messages wait and while none do. A task of another worker may end and free a
+  -- permit, which wakes nobody.
+  local WAITING_MS, EMPTY_MS = 250, 1000
+  -- Maximum number of round-robin entries that one call skips because they have nothing for this worker.
+  local MAX_SKIPPED_KEYS = 100
+  -- The number of keys whose demand is counted. The demand of the others is extrapolated.
+  local SAMPLED_KEYS = 100
 
-local function takeDuplicate(mayRun)
-  local entry, text, removeMerged
-  if not refusesDuplicates then entry, text, removeMerged = readMerged() end
-  refusesDuplicates = not (entry and mayRun(text))
-  if refusesDuplicates then
-    state.mergedSince = 0
-    return
+  -- The round-robin entries whose first message this worker may not run. `keyQueues.finish` restores them.
+  local skipped, skippedCount, refusesDuplicates = {}, 0, false
+  -- Messages without a key have no guaranteed order, so the worker gets those behind one that it may not run.
+  local skippedWithoutKey = 0
+
+  local function takeDuplicate(mayRun)
+    local entry, text, removeMerged
+    if not refusesDuplicates then entry, text, removeMerged = dedup.readMerged() end
+    refusesDuplicates = not (entry and mayRun(text))
+    if refusesDuplicates then
+      state.mergedSince = 0
+      return
+    end
+    if now - state.mergedSince > 2 * DUPLICATES_FIRST_MS then state.mergedSince = now end
+    removeMerged()
+    return text
   end
-  if now - state.mergedSince > 2 * DUPLICATES_FIRST_MS then state.mergedSince = now end
-  removeMerged()
-  return text
-end
 
--- Takes a message out of its per-key queue or deduplication group, and dispatches it like a duplicate: immediately, and
--- outside all limits. The caller must make sure that no worker runs it.
-function keyQueues.expedite(entryId, id)
-  local entry = entryOf(entryId)
-  keyQueues.remove(entryId)
-  entry.call, entry.score = nil, nextNumber()
-  storeEntry(entry, id)
-  if not keyQueues.expedited then
-    keyQueues.expedited = {merged = digits(nextNumber())}
-    addEnded(keyQueues.expedited, '')
+  -- Takes a message out of its per-key queue or deduplication group, and dispatches it like a duplicate: immediately,
+  -- and outside all limits. The caller must make sure that no worker runs it.
+  function keyQueues.expedite(entryId, id)
+    local entry = store.entryOf(entryId)
+    keyQueues.remove(entryId)
+    entry.call, entry.score = nil, store.nextNumber()
+    store.storeEntry(entry, id)
+    if not keyQueues.expedited then
+      keyQueues.expedited = {merged = digits(store.nextNumber())}
+      dedup.addEnded(keyQueues.expedited, '')
+    end
+    call('ZADD', dedup.setOf(keyQueues.expedited), digits(entry.score), entry.id)
   end
-  call('ZADD', setOf(keyQueues.expedited), digits(entry.score), entry.id)
-end
 
-local function takeFromNextKey(inFlight, tag, mayRun)
-  while skippedCount < MAX_SKIPPED_KEYS do
-    local set, key, roundScore = nextInRoundRobin()
-    if not set then return end
-    call('ZREM', set, key)
-    local at = key == NO_KEY and skippedWithoutKey or 0
-    local firstTwo = call('ZRANGE', keyQueueOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
-    local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
-    if entry and mayRun(entry.text) then
-      if keyQueues.isDiscarded and keyQueues.isDiscarded(entry.text) then
-        -- A discarded message costs its key no round-robin position, no permit and none of its rate.
-        call('ZADD', set, digits(roundScore), key)
-        return keyQueues.remove(entry.id)
+  local function takeFromNextKey(inFlight, tag, mayRun)
+    while skippedCount < MAX_SKIPPED_KEYS do
+      local set, key, roundScore = roundRobin.nextInRoundRobin()
+      if not set then return end
+      call('ZREM', set, key)
+      local at = key == NO_KEY and skippedWithoutKey or 0
+      local firstTwo = call('ZRANGE', roundRobin.keyQueueOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
+      local entry = firstTwo[1] and not roundRobin.isHeldBack(key) and store.entryOf(firstTwo[1])
+      if entry and mayRun(entry.text) then
+        if keyQueues.isDiscarded and keyQueues.isDiscarded(entry.text) then
+          -- A discarded message costs its key no round-robin position, no permit and none of its rate.
+          call('ZADD', set, digits(roundScore), key)
+          return keyQueues.remove(entry.id)
+        end
+        local isDue, roundEnd = roundRobin.isInRound(roundScore)
+        if not isDue then state[roundEnd] = state.number end
+        entry.score = tonumber(firstTwo[2])
+        roundRobin.dequeue(key, entry.id)
+        store.deleteEntry(entry, store.callLater)
+        roundRobin.recordStart(entry, keyQueues.worker, tag)
+        if firstTwo[3] then roundRobin.joinRoundRobin(roundRobin.rotationKey, key, tonumber(firstTwo[4])) end
+        local isPrimary = entry.call and dedup.recordClaim(entry, inFlight, tag)
+        return isPrimary and messages.withHeader(entry.text, 'UNIQUE_HEADER', entry.call .. ' ' .. queue) or entry.text, key
       end
-      local isDue, roundEnd = isInRound(roundScore)
-      if not isDue then state[roundEnd] = state.number end
-      entry.score = tonumber(firstTwo[2])
-      dequeue(key, entry.id)
-      deleteEntry(entry, callLater)
-      recordStart(entry, keyQueues.worker, tag)
-      if firstTwo[3] then joinRoundRobin(rotation, key, tonumber(firstTwo[4])) end
-      local isPrimary = entry.call and recordClaim(entry, inFlight, tag)
-      return isPrimary and withHeader(entry.text, 'UNIQUE_HEADER', entry.call .. ' ' .. queue) or entry.text, key
+      if entry and at == 0 then skipped[#skipped + 1] = {set, key, roundScore} end
+      if entry and key == NO_KEY and firstTwo[3] then
+        skippedWithoutKey = at + 1
+        roundRobin.joinRoundRobin(roundRobin.rotationKey, key, tonumber(firstTwo[4]))
+      end
+      skippedCount = skippedCount + 1
     end
-    if entry and at == 0 then skipped[#skipped + 1] = {set, key, roundScore} end
-    if entry and key == NO_KEY and firstTwo[3] then
-      skippedWithoutKey = at + 1
-      joinRoundRobin(rotation, key, tonumber(firstTwo[4]))
+  end
+
+  -- Returns the text of the next message, which the caller adds to its in-flight record under this tag, and its key if
+  -- it will run. Without `mayStart` it returns only duplicates, to which no limit applies. `mayRun` filters each text
+  -- first. The caller may set `keyQueues.isDiscarded` to a function that says whether the worker will discard a text.
+  function keyQueues.take(inFlight, tag, mayStart, mayRun)
+    if not keyQueues.isOpen or keyQueues.isPaused then return end
+    local mergedMs = now - state.mergedSince
+    local keysGoFirst = mergedMs > DUPLICATES_FIRST_MS and mergedMs <= 2 * DUPLICATES_FIRST_MS
+    local text, key
+    if mayStart and keysGoFirst then text, key = takeFromNextKey(inFlight, tag, mayRun) end
+    text = text or takeDuplicate(mayRun)
+    if text or not mayStart then return text, key end
+    return takeFromNextKey(inFlight, tag, mayRun)
+  end
+
+  keyQueues.hasRate = intervalUs > 0
+
+  function keyQueues.finish()
+    store.sendWrites()
+    for _, each in ipairs(skipped) do call('ZADD', each[1], digits(each[3]), each[2]) end
+    skipped = {}
+  end
+
+  -- Returns the priority rank of the message that would be dispatched next. Nil if there is none.
+  function keyQueues.nextRank()
+    if not keyQueues.isOpen then return end
+    if not refusesDuplicates and call('EXISTS', dedup.endedKey) == 1 then return 0 end
+    local _, _, score = roundRobin.nextInRoundRobin()
+    return score and roundRobin.rankOf(score)
+  end
+
+  function keyQueues.nextText()
+    local _, key = roundRobin.nextInRoundRobin()
+    local entryId = key and roundRobin.firstIn(roundRobin.keyQueueOf(key))
+    local entry = entryId and store.entryOf(entryId)
+    return entry and entry.text
+  end
+
+  function keyQueues.hasMerged() return keyQueues.isOpen and not keyQueues.isPaused and dedup.nextMerged() ~= nil end
+  function keyQueues.hasReadyKeys() return keyQueues.isOpen and call('EXISTS', roundRobin.newcomersKey, roundRobin.rotationKey) > 0 end
+
+  -- Returns the milliseconds until a rate limit or a debounce lets a task start. Infinite if no task waits for one.
+  function keyQueues.nextInMs()
+    local _, rateAt = roundRobin.firstIn(roundRobin.laterKey)
+    local _, timerAt = roundRobin.firstIn(dedup.timersKey)
+    return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
+  end
+
+  -- Returns the milliseconds after which a worker with a free slot should poll again.
+  function keyQueues.againMs()
+    if keyQueues.hasWorkLeft then return 0 end
+    return call('EXISTS', store.textsKey) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, keyQueues.nextInMs()))
+  end
+
+  local function startsOfKey(key, withinMs)
+    local byRate = intervalUs > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - roundRobin.nextStartOf(key)) / intervalUs) + 1
+      or math.huge
+    return math.max(0, math.min(call('ZCARD', roundRobin.keyQueueOf(key)), roundRobin.freePermitsOf(key), byRate))
+  end
+
+  -- Returns how many tasks the per-key limits allow to start within this time. All duplicates count as one.
+  function keyQueues.startsWithin(withinMs)
+    local starts = dedup.nextMerged() and 1 or 0
+    if maxInFlight == 0 and intervalUs == 0 then return starts + state.lined end
+    local ofKeys = startsOfKey(NO_KEY, withinMs)
+    for set, upTo in pairs({[roundRobin.newcomersKey] = '+inf', [roundRobin.rotationKey] = '+inf',
+      [roundRobin.laterKey] = digits(now + withinMs)}) do
+      local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, SAMPLED_KEYS), 0
+      for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
+      if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end
     end
-    skippedCount = skippedCount + 1
+    return starts + math.min(ofKeys, state.lined)
   end
-end
-
--- Returns the text of the next message, which the caller adds to its in-flight record under this tag, and its key if it
--- will run. Without `mayStart` it returns only duplicates, to which no limit applies. `mayRun` filters each text first.
--- The caller may set `keyQueues.isDiscarded` to a function that says whether the worker will discard a text.
-function keyQueues.take(inFlight, tag, mayStart, mayRun)
-  if not keyQueues.isOpen or keyQueues.isPaused then return end
-  local mergedMs = now - state.mergedSince
-  local keysGoFirst = mergedMs > DUPLICATES_FIRST_MS and mergedMs <= 2 * DUPLICATES_FIRST_MS
-  local text, key
-  if mayStart and keysGoFirst then text, key = takeFromNextKey(inFlight, tag, mayRun) end
-  text = text or takeDuplicate(mayRun)
-  if text or not mayStart then return text, key end
-  return takeFromNextKey(inFlight, tag, mayRun)
-end
-
-keyQueues.hasRate = intervalUs > 0
-
-function keyQueues.finish()
-  sendWrites()
-  for _, each in ipairs(skipped) do call('ZADD', each[1], digits(each[3]), each[2]) end
-  skipped = {}
-end
-
--- Returns the priority rank of the message that would be dispatched next. Nil if there is none.
-function keyQueues.nextRank()
-  if not keyQueues.isOpen then return end
-  if not refusesDuplicates and call('EXISTS', ended) == 1 then return 0 end
-  local _, _, score = nextInRoundRobin()
-  return score and rankOf(score)
-end
-
-function keyQueues.nextText()
-  local _, key = nextInRoundRobin()
-  local entryId = key and firstIn(keyQueueOf(key))
-  local entry = entryId and entryOf(entryId)
-  return entry and entry.text
-end
-
-function keyQueues.hasMerged() return keyQueues.isOpen and not keyQueues.isPaused and nextMerged() ~= nil end
-function keyQueues.hasReadyKeys() return keyQueues.isOpen and call('EXISTS', newcomers, rotation) > 0 end
-
--- Returns the milliseconds until a rate limit or a debounce lets a task start. Infinite if no task waits for one.
-function keyQueues.nextInMs()
-  local _, rateAt = firstIn(later)
-  local _, timerAt = firstIn(timers)
-  return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
-end
-
--- Returns the milliseconds after which a worker with a free slot should poll again.
-function keyQueues.againMs()
-  if keyQueues.hasWorkLeft then return 0 end
-  return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, keyQueues.nextInMs()))
-end
-
-local function startsOfKey(key, withinMs)
-  local byRate = intervalUs > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - nextStartOf(key)) / intervalUs) + 1 or math.huge
-  return math.max(0, math.min(call('ZCARD', keyQueueOf(key)), freePermitsOf(key), byRate))
-end
-
--- Returns how many tasks the per-key limits allow to start within this time. All duplicates count as one.
-function keyQueues.startsWithin(withinMs)
-  local starts = nextMerged() and 1 or 0
-  if maxInFlight == 0 and intervalUs == 0 then return starts + state.lined end
-  local ofKeys = startsOfKey(NO_KEY, withinMs)
-  for set, upTo in pairs({[newcomers] = '+inf', [rotation] = '+inf', [later] = digits(now + withinMs)}) do
-    local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, SAMPLED_KEYS), 0
-    for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
-    if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end
-  end
-  return starts + math.min(ofKeys, state.lined)
 end

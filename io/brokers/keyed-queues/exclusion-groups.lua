@@ -1,40 +1,52 @@
--- Part of `open-key-queues.lua`: makes related deduplication groups (`unique.lua`) run one at a time. An exclusion group
--- (`family` in Redis keys and fields) consists of equal calls whose application headers differ, or with `strictOrder` of all
--- calls of one key. Only its owner, one of its deduplication groups, may be in a per-key queue or run.
+-- Part of `open-key-queues.lua`: makes related deduplication groups (`unique.lua`) run one at a time. An exclusion
+-- group (`family` in Redis keys and fields) consists of equal calls whose application headers differ, or with
+-- `strictOrder` of all calls of one key. Only its owner, one of its deduplication groups, may be in a per-key queue or
+-- run.
 --
 -- - family$<name>: a sorted set of the names of its deduplication groups. The owner has the score -1, a group that is
 --   due has the score of its waiting message, and any other has +inf. An exclusion group of equal calls is named after
 --   its first member.
 -- - families: a sorted set of the names of all exclusion groups, scored by the millisecond of their latest check.
 
-local OWNER = -1
-local exclusionGroups = base .. 'families'
-local hasAnyGroup
+-- Uses `store` (`store.lua`) and `roundRobin` (`round-robin.lua`).
+local function openExclusionGroups(store, roundRobin)
+  local call = redis.call
+  local base, now, digits = store.base, store.now, store.digits
 
-local function hasExclusionGroup(name)
-  if hasAnyGroup == nil then hasAnyGroup = call('EXISTS', exclusionGroups) == 1 end
-  return hasAnyGroup and call('EXISTS', base .. 'family$' .. name) == 1
-end
+  local OWNER = -1
+  local exclusionGroups = base .. 'families'
+  local hasAnyGroup
 
--- Returns the name and score of the deduplication group that is the owner, or that runs next.
-local function headOf(exclusion) return firstIn(base .. 'family$' .. exclusion) end
-
--- Stores the score of a deduplication group, or removes the group if `score` is nil. Returns the group that is to
--- become the owner.
-local function updateExclusionGroup(exclusion, name, score)
-  local set = base .. 'family$' .. exclusion
-  if score then call('ZADD', set, score, name) else call('ZREM', set, name) end
-  local head, headScore = firstIn(set)
-  if not head then
-    call('ZREM', exclusionGroups, exclusion)
-    return
+  local function hasExclusionGroup(name)
+    if hasAnyGroup == nil then hasAnyGroup = call('EXISTS', exclusionGroups) == 1 end
+    return hasAnyGroup and call('EXISTS', base .. 'family$' .. name) == 1
   end
-  call('ZADD', exclusionGroups, 'NX', digits(now), exclusion)
-  hasAnyGroup = true
-  if headScore ~= OWNER and headScore < math.huge then return head end
-end
 
-local function removeExclusionGroups()
-  for _, exclusion in ipairs(call('ZRANGE', exclusionGroups, 0, -1)) do call('UNLINK', base .. 'family$' .. exclusion) end
-  call('UNLINK', exclusionGroups)
+  -- Returns the name and score of the deduplication group that is the owner, or that runs next.
+  local function headOf(exclusion) return roundRobin.firstIn(base .. 'family$' .. exclusion) end
+
+  -- Stores the score of a deduplication group, or removes the group if `score` is nil. Returns the group that is to
+  -- become the owner.
+  local function updateExclusionGroup(exclusion, name, score)
+    local set = base .. 'family$' .. exclusion
+    if score then call('ZADD', set, score, name) else call('ZREM', set, name) end
+    local head, headScore = roundRobin.firstIn(set)
+    if not head then
+      call('ZREM', exclusionGroups, exclusion)
+      return
+    end
+    call('ZADD', exclusionGroups, 'NX', digits(now), exclusion)
+    hasAnyGroup = true
+    if headScore ~= OWNER and headScore < math.huge then return head end
+  end
+
+  local function removeExclusionGroups()
+    for _, exclusion in ipairs(call('ZRANGE', exclusionGroups, 0, -1)) do call('UNLINK', base .. 'family$' .. exclusion) end
+    call('UNLINK', exclusionGroups)
+  end
+
+  return {
+    OWNER = OWNER, groupsKey = exclusionGroups, hasExclusionGroup = hasExclusionGroup, headOf = headOf,
+    updateExclusionGroup = updateExclusionGroup, removeExclusionGroups = removeExclusionGroups,
+  }
 end

@@ -74,7 +74,9 @@ local function checkGroup(name)
   if not group.running then return end
   local id, entryIds = group.running.id, {group.waiting and group.waiting.mark}
   for _, primary in ipairs({group.running, group.waiting}) do
-    for _, entryId in ipairs(call('ZRANGE', base .. 'merged$' .. primary.merged, 0, MAX_MERGED - 1)) do entryIds[#entryIds + 1] = entryId end
+    for _, entryId in ipairs(call('ZRANGE', base .. 'merged$' .. primary.merged, 0, MAX_MERGED - 1)) do
+      entryIds[#entryIds + 1] = entryId
+    end
   end
   local equal = descendantsOf({id}, entryIds)[id]
   if equal then return addCycle('Unique', id, equal) end

@@ -3,7 +3,7 @@
 -- claim scripts and the operator's scripts include this file. `core/traffic/key-rules.ts` defines the rules.
 --
 -- The Redis keys, after the prefix `BrokerKeys.keyQueues`:
--- - state: a hash of counters and settings, described in `openKeyQueues`.
+-- - state: a hash of counters and settings, described in `store.lua`.
 -- - texts: a hash, entry id → the JSON `[key, list ending, attempt, call]`, a newline, and the message. The entry id
 --   (`mark` in stored fields) is the task id, unless another parked message has that task id too.
 -- - namesakes: a lexically sorted set of those other entry ids, which are `<id>`, a newline and `<number>`.
@@ -25,135 +25,37 @@
 local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
 
 -- Returns an object for the per-key queues of one queue. Call its `close` last. Without key rules, it only returns
--- parked messages to the lists. All functions are defined inside this one, so that queues without keys do not pay for
--- creating them.
+-- parked messages to the lists.
+--
+-- Each included part defines one function, which gets all that it uses as arguments. The parts are included inside this
+-- function, so that queues without keys do not pay for creating them.
 local function openKeyQueues(prefix, queue, rule, time)
-  local base, call, format = prefix .. 'KEY_QUEUES_KEY' .. queue .. '$', redis.call, string.format
-  local texts, order, namesakes = base .. 'texts', base .. 'order', base .. 'namesakes'
-  local nowUs = time[1] * 1000000 + time[2]
-  local now = math.floor(nowUs / 1000)
-  local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
-  local function digits(number) return format('%d', number) end
-
-  local paused, maxInFlight, intervalUs, maxBytes, keyRulesText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
-  maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
-  -- A 0 after the JSON means that the queue is paused only for workers of 0.4.0 (`encodeTrafficRules`).
-  local keyQueues = {base = base, isPaused = paused == '1' and string.byte(rule, -1) ~= 48}
-
-  -- The fields of the hash `state`:
-  -- - sorting: the digest of the rules under which the messages were parked. Empty while they return to the lists.
-  -- - limits: the limits under which keys were put into `full` or `later`.
-  -- - number: the latest sequence number of a message or a round-robin entry.
-  -- - roundEnd: see `round-robin.lua`. For a rank above 0, the rank is appended to the name.
-  -- - bytes: the total size of the parked messages.
-  -- - lined: how many entries are in per-key queues.
-  -- - merged: how many duplicates were merged. It never decreases.
-  -- - mergedSince: since when duplicates have been dispatched first (`dispatch.lua`).
-  -- - maxPriority: the maximum priority of the queue on RabbitMQ, as a parker found it (`park.lua`).
-  -- - keyed: how many messages a rule with a key has read since the rules changed. `missingKey`: how many lacked it.
-  -- - checkedAt: the millisecond at which exclusion groups were last checked.
-  local fields = {
-    'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority', 'keyed', 'missingKey',
-    'checkedAt',
-  }
-  local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
-  for at, name in ipairs(fields) do
-    stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
-    state[name] = stored[at]
-  end
-  local function readField(name)
-    state[name] = tonumber(call('HGET', base .. 'state', name) or 0)
-    fields[#fields + 1], stored[#stored + 1] = name, state[name]
-    return state[name]
-  end
-  local function nextNumber()
-    state.number = state.number + 1
-    return state.number
-  end
-
-  -- Batches writes, because one command with many arguments costs far less than many commands. `callLater` replaces
-  -- `call` where the effect is not needed before `sendWrites`. Lua can pass only a few thousand arguments in one call.
-  local writes = {}
-  local function callLater(command, key, field, value)
-    local write = writes[key]
-    if not write or write[1] ~= command or #write > 1000 then
-      write = {command, key}
-      writes[key], writes[#writes + 1] = write, write
-    end
-    write[#write + 1] = field
-    write[#write + 1] = value
-  end
-  local function sendWrites()
-    for _, write in ipairs(writes) do call(unpack(write)) end
-    writes = {}
-  end
-
-  -- Returns the parked message with this entry id, or nil.
-  local function entryOf(entryId)
-    local entry = call('HGET', texts, entryId)
-    if not entry then return end
-    local at = string.find(entry, '\n', 1, true)
-    local head = cjson.decode(string.sub(entry, 1, at - 1))
-    return {id = entryId, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
-  end
-
-  -- Stores an entry and assigns its `id`. The entry needs a `score`.
-  local function storeEntry(entry, taskId)
-    local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
-    entry.id = taskId
-    while call('HSETNX', texts, entry.id, value) == 0 do entry.id = taskId .. format('\n%014d', nextNumber()) end
-    if entry.id ~= taskId then call('ZADD', namesakes, '0', entry.id) end
-    call('ZADD', order, digits(entry.score), entry.id)
-    state.bytes = state.bytes + #entry.text
-  end
-
-  local function deleteEntry(entry, write)
-    write = write or call
-    write('HDEL', texts, entry.id)
-    write('ZREM', order, entry.id)
-    if string.find(entry.id, '\n', 1, true) then call('ZREM', namesakes, entry.id) end
-    state.bytes = state.bytes - #entry.text
-  end
-
-  -- Returns up to `maxEntries` entry ids of the messages with this task id. Those in `namesakes` come first, newest
-  -- first.
-  function keyQueues.entryIdsOf(taskId, maxEntries)
-    local entryIds = call('ZREVRANGEBYLEX', namesakes, '(' .. taskId .. '\v', '[' .. taskId .. '\n', 'LIMIT', 0, maxEntries)
-    if #entryIds < maxEntries and call('HEXISTS', texts, taskId) == 1 then entryIds[#entryIds + 1] = taskId end
-    return entryIds
-  end
-
+--include store.lua
 --include read-message.lua
 --include key-encodings.lua
 --include application-headers.lua
 --include round-robin.lua
 --include exclusion-groups.lua
 --include unique.lua
+--include set-aside.lua
 --include find-dedup-group.lua
 --include running-primary.lua
---include set-aside.lua
 --include park-by-key.lua
 --include dispatch.lua
 
-  function keyQueues.count() return call('HLEN', texts) end
-  function keyQueues.hasCapacity() return state.bytes < tonumber(maxBytes or 0) end
-  function keyQueues.freeBytes() return math.max(0, tonumber(maxBytes or 0) - state.bytes) end
-  -- `needsParker` says whether a worker should move messages here from RabbitMQ.
-  keyQueues.parkerKey = base .. 'parker'
-  function keyQueues.needsParker() return keyQueues.hasCapacity() and not keyQueues.hasWorkLeft and call('EXISTS', keyQueues.parkerKey) == 0 end
-  keyQueues.state, keyQueues.entryOf = state, entryOf
-
-  function keyQueues.close()
-    local changes = {}
-    for at, name in ipairs(fields) do
-      if state[name] ~= stored[at] then
-        changes[#changes + 1] = name
-        changes[#changes + 1] = at <= 2 and state[name] or digits(state[name])
-        stored[at] = state[name]
-      end
-    end
-    if #changes > 0 and not keyQueues.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
-  end
-
+  local keyQueues = {}
+  local store = openStore(keyQueues, prefix, queue, rule, time)
+  store.allowBoundedWrites, store.wakeWorker = allowBoundedWrites, wakeWorker
+  local messages = openMessageReader(store)
+  local encodings = openKeyEncodings(keyQueues, store, messages)
+  local appHeaders = openApplicationHeaders(messages)
+  local roundRobin = openRoundRobin(keyQueues, store, encodings)
+  local exclusions = openExclusionGroups(store, roundRobin)
+  local dedup = openDeduplication(keyQueues, store, messages, roundRobin, exclusions)
+  local setAside = openSetAside(keyQueues, store, roundRobin, dedup)
+  local finder = openGroupFinder(keyQueues, store, encodings, appHeaders, exclusions, dedup)
+  openRunningPrimary(keyQueues, store, messages, roundRobin, dedup)
+  openParking(keyQueues, store, messages, encodings, roundRobin, exclusions, dedup, setAside, finder)
+  openDispatch(keyQueues, store, messages, roundRobin, dedup)
   return keyQueues
 end

@@ -1,193 +1,213 @@
--- Part of `open-key-queues.lua`: parks the messages of a keyed queue, by moving them from its Redis lists into its per-key
--- queues. When the key rules change or are removed, it moves them back. `keyQueues.maintain` is the entry point, for workers
--- and the operator.
+-- Part of `open-key-queues.lua`: parks the messages of a keyed queue, by moving them from its Redis lists into its
+-- per-key queues. When the key rules change or are removed, it moves them back. `keyQueues.maintain` is the entry
+-- point, for workers and the operator.
 
--- One call moves at most this many messages, and stops after about this many bytes.
-local BATCH_SIZE, BATCH_BYTES = 200, 256 * 1024
+-- Uses `store` (`store.lua`), `messages` (`read-message.lua`), `encodings` (`key-encodings.lua`), `roundRobin`
+-- (`round-robin.lua`), `exclusions` (`exclusion-groups.lua`), `dedup` (`unique.lua`), `setAside` (`set-aside.lua`) and
+-- `finder` (`find-dedup-group.lua`). Adds the methods for scripts to `keyQueues`.
+local function openParking(keyQueues, store, messages, encodings, roundRobin, exclusions, dedup, setAside, finder)
+  local call = redis.call
+  local prefix, queue, base, state, now = store.prefix, store.queue, store.base, store.state, store.now
+  local nowUs, digits, RANK, NO_KEY = store.nowUs, store.digits, store.RANK, store.NO_KEY
 
-local keyRules, schedule
-local function openSchedule()
+  -- One call moves at most this many messages, and stops after about this many bytes.
+  local BATCH_SIZE, BATCH_BYTES = 200, 256 * 1024
+
+  local keyRules, schedule
+  local function openSchedule()
 --include ../redis/schedule-functions.lua
-  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
-end
-
--- Puts a message with a future eta into the schedule, so that it uses neither a worker nor a permit of its key while it
--- waits. Returns whether it did.
-local function isScheduled(message, list)
-  local eta = message.id and etaOf(message.headers)
-  if not eta or eta <= now then return false end
-  schedule = schedule or openSchedule()
-  if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
-  -- Only RabbitMQ delivers copies of a message, so only there must equal messages get the same name.
-  local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
-  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
-  return true
-end
-
-local function isRevokedAndEarly(message)
-  if (etaOf(message.headers) or 0) <= now then return false end
-  schedule = schedule or openSchedule()
-  return schedule.isRevoked(message.id)
-end
-
--- Parks one message. `from.ending` is the suffix of its list, and `from.rank` its priority: 0 to 255, the most urgent
--- first. With `from.isRabbit`, a message with a future eta goes to RabbitMQ when it is due. Returns whether a worker
--- has claimed the message before.
-function keyQueues.admit(text, from)
-  keyRules = keyRules or cjson.decode(keyRulesText)
-  local message = readMessage(text)
-  local key = keyOf(message, keyRules)
-  local unique = message.id and keyRules.unique[message.task or false]
-  local names, lacksKey
-  if unique then names, lacksKey = callNamesOf(message, key, unique) end
-  local name, group, fields = findGroup(message, key, names, unique, keyRules.strictOrder and message.id and key ~= NO_KEY)
-  local isPrimary = isPrimaryBack(group, message)
-  -- The running call waits for the members of its replacement, so they must not wait for it.
-  if not isPrimary and continues(group, message) and group.running.isReplaced then name, group = nil, nil end
-  key = group and group.key or encodingInUse(key)
-  local waitsHere = names and name and unique.includeScheduled and not (isPrimary or message.isRetry)
-  -- A call that was revoked before it arrived must not make equal calls wait for its eta.
-  if waitsHere and isRevokedAndEarly(message) then name, waitsHere = nil, false end
-  if not waitsHere and isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
-    if isPrimary then recordLocation(name, group, {awayUntil = now + SCHEDULED_MS, wasScheduled = true}) end
-    return false
+    return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
   end
-  local before, tag, startUs = scoreIfBack(message.attempt)
-  -- A message that was sent to the back must not come first again, or its worker would get nothing else. Its key has
-  -- been served in this round. The order within the key stays, unless the task requested the move.
-  local hasYielded, isRequeued = false, false
-  if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
-  if before and (hasYielded and not isRequeued or message.headers['UNSTARTED_HEADER'] == tag) then refundStart(key, startUs) end
-  local keepsPosition = not (isRequeued or hasYielded and key == NO_KEY)
-  local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
-  entry.eta = waitsHere and etaOf(message.headers)
-  if (keyRules.key or unique and unique.key) and not (before or message.isRetry) then
-    state.keyed = state.keyed + 1
-    if lacksKey or keyRules.key and key == NO_KEY then state.missingKey = state.missingKey + 1 end
-  end
-  -- On RabbitMQ, a requeued message may arrive through any list of its queue, so it keeps its earlier rank.
-  entry.score = keepsPosition and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
-  storeEntry(entry, message.id or '?')
-  if type(message.headers['MERGED_HEADER']) == 'string' then
-    local set = {merged = digits(nextNumber())}
-    call('ZADD', setOf(set), digits(entry.score % RANK), entry.id)
-    addEnded(set, '')
-  elseif name and not isPrimary then
-    local merged = state.merged
-    admitCall(group or newGroup(key, fields, message.task), entry, names and unique or {}, message)
-    if state.merged > merged then call('HDEL', separated, message.task or '') end
-  else
-    enqueue(key, entry.id, entry.score, before and not hasYielded)
-    if isPrimary then recordLocation(name, group, {mark = entry.id}) end
-  end
-  return before ~= nil
-end
 
--- Parks one batch from a list. A message leaves the list only after it is parked. Returns how many messages remain, and
--- whether they may include more requeued ones.
-local function parkFromList(list, from, length)
-  local remaining, bytes, page, isBack = math.min(length, BATCH_SIZE), BATCH_BYTES, 1, false
-  while remaining > 0 and bytes > 0 do
-    local part, count, maxLength = call('LRANGE', list, -math.min(page, remaining), -1), 0, 1
-    -- Check the byte limit for each message, since large messages may follow small ones.
-    while count < #part and bytes > 0 do
-      local text = part[#part - count]
-      isBack = keyQueues.admit(text, from)
-      count, bytes, maxLength = count + 1, bytes - #text, math.max(maxLength, #text)
-    end
-    call('LTRIM', list, 0, -count - 1)
-    remaining, length, page = count > 0 and remaining - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / maxLength)))
-  end
-  return length, length > 0 and isBack
-end
-
-local function remove(entry)
-  dequeue(entry.key, entry.id)
-  call('ZREM', aside, entry.id)
-  leaveGroup(entry)
-  deleteEntry(entry)
-  leaveRoundRobinIfEmpty(entry.key)
-end
-
--- Removes a message, and returns its text. If it was a primary, one of its duplicates runs instead.
-function keyQueues.remove(entryId)
-  local entry = entryOf(entryId)
-  if entry then remove(entry) end
-  return entry and entry.text
-end
-
--- Returns one batch of messages to the front of their lists, the newest first.
-local function unparkBatch()
-  local bytes = BATCH_BYTES
-  for _ = 1, BATCH_SIZE do
-    local entry, text, removeMerged = readMerged()
-    local entryId = call('EXISTS', ended) == 0 and call('ZRANGE', order, '-1', '-1')[1]
-    entry = entry or entryId and entryOf(entryId)
-    if not entry then break end
-    text = text or keyRulesText and textToRepark(entry) or entry.text
-    call('RPUSH', prefix .. queue .. entry.ending, text)
-    if removeMerged then removeMerged() else remove(entry) end
-    bytes = bytes - #text
-    if bytes <= 0 then break end
-  end
-  wakeWorker(prefix .. 'WAKE_LIST_KEY' .. queue)
-end
-
-local function removeAll()
-  for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('UNLINK', base .. 'places$' .. worker) end
-  call('UNLINK', base .. 'state', newcomers, rotation, full, later, started, running, taken, workers, calls, timers, outcomes, aside)
-  call('UNLINK', separated)
-  removeExclusionGroups()
-  call('SREM', prefix .. 'KEYED_QUEUES_KEY', queue)
-  keyQueues.isRemoved = true
-end
-
--- Applies the current key rules. Messages that were parked under other rules return to the lists first. Returns whether
--- the per-key queues accept and dispatch messages.
-function keyQueues.applyRules()
-  local wanted = keyRulesText and redis.sha1hex(keyRulesText)
-  if state.sorting ~= wanted then
-    allowBoundedWrites(texts)
-    state.sorting = ''
-    if call('EXISTS', texts, ended) > 0 then unparkBatch() end
-    if call('EXISTS', texts, ended) > 0 then return false end
-    if not wanted then return removeAll() end
-    call('SADD', prefix .. 'KEYED_QUEUES_KEY', queue)
-    call('UNLINK', separated)
-    state.sorting, state.keyed, state.missingKey = wanted, 0, 0
-  end
-  return true
-end
-
--- One maintenance pass: parks a batch from each list, frees permits, and fires due timers. `endings` are the suffixes
--- of the queue's lists. `worker` is set if the caller wants to claim messages. Afterwards `keyQueues.unsorted` is the
--- number of messages in the lists, and `keyQueues.hasWorkLeft` says whether to call again immediately. Nothing is
--- dispatched unless `keyQueues.isOpen`.
-function keyQueues.maintain(endings, worker)
-  keyQueues.worker, keyQueues.unsorted, keyQueues.isOpen = worker, 0, keyQueues.applyRules()
-  local keys = {}
-  for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
-  local unseen = call('EXISTS', unpack(keys))
-  if unseen > 0 or call('EXISTS', texts, workers, timers, exclusionGroups) > 0 then allowBoundedWrites(texts) end
-  local isParking = keyQueues.isOpen
-  for at, ending in ipairs(endings) do
-    local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
-    if length ~= 0 then unseen = unseen - 1 end
-    if type(length) == 'number' and length > 0 then
-      local mayBeBack = false
-      if isParking then length, mayBeBack = parkFromList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length) end
-      -- Free no permits yet: the permit of a requeued message keeps the next message of its key from overtaking it.
-      if mayBeBack then keyQueues.isOpen = false end
-      keyQueues.unsorted = keyQueues.unsorted + length
-    end
-  end
-  keyQueues.hasWorkLeft = not keyQueues.isRemoved and (keyQueues.unsorted > 0 or not keyQueues.isOpen)
-  if not keyQueues.isOpen then return end
-  releasePermits(recordLeftWorker)
-  rejoinDueKeys(BATCH_SIZE)
-  checkExclusionGroups()
-  endTimers(BATCH_SIZE, function(id)
+  -- Puts a message with a future eta into the schedule, so that it uses neither a worker nor a permit of its key while
+  -- it waits. Returns whether it did.
+  local function isScheduled(message, list)
+    local eta = message.id and messages.etaOf(message.headers)
+    if not eta or eta <= now then return false end
     schedule = schedule or openSchedule()
-    return schedule.named(cjson.encode(id))[1] ~= nil
-  end)
+    if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
+    -- Only RabbitMQ delivers copies of a message, so only there must equal messages get the same name.
+    local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(store.nextNumber())
+    schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
+    return true
+  end
+
+  local function isRevokedAndEarly(message)
+    if (messages.etaOf(message.headers) or 0) <= now then return false end
+    schedule = schedule or openSchedule()
+    return schedule.isRevoked(message.id)
+  end
+
+  -- Parks one message. `from.ending` is the suffix of its list, and `from.rank` its priority: 0 to 255, the most urgent
+  -- first. With `from.isRabbit`, a message with a future eta goes to RabbitMQ when it is due. Returns whether a worker
+  -- has claimed the message before.
+  function keyQueues.admit(text, from)
+    keyRules = keyRules or cjson.decode(store.keyRulesText)
+    local message = messages.readMessage(text)
+    local key = messages.keyOf(message, keyRules)
+    local unique = message.id and keyRules.unique[message.task or false]
+    local names, lacksKey
+    if unique then names, lacksKey = encodings.callNamesOf(message, key, unique) end
+    local name, group, fields = finder.findGroup(message, key, names, unique, keyRules.strictOrder and message.id and key ~= NO_KEY)
+    local isPrimary = dedup.isPrimaryBack(group, message)
+    -- The running call waits for the members of its replacement, so they must not wait for it.
+    if not isPrimary and finder.continues(group, message) and group.running.isReplaced then name, group = nil, nil end
+    key = group and group.key or roundRobin.encodingInUse(key)
+    local waitsHere = names and name and unique.includeScheduled and not (isPrimary or message.isRetry)
+    -- A call that was revoked before it arrived must not make equal calls wait for its eta.
+    if waitsHere and isRevokedAndEarly(message) then name, waitsHere = nil, false end
+    if not waitsHere and isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
+      if isPrimary then dedup.recordLocation(name, group, {awayUntil = now + dedup.SCHEDULED_MS, wasScheduled = true}) end
+      return false
+    end
+    local before, tag, startUs = roundRobin.scoreIfBack(message.attempt)
+    -- A message that was sent to the back must not come first again, or its worker would get nothing else. Its key has
+    -- been served in this round. The order within the key stays, unless the task requested the move.
+    local hasYielded, isRequeued = false, false
+    if before then hasYielded, isRequeued = messages.isSentBack(message.headers, tag) end
+    if before and (hasYielded and not isRequeued or message.headers['UNSTARTED_HEADER'] == tag) then
+      roundRobin.refundStart(key, startUs)
+    end
+    local keepsPosition = not (isRequeued or hasYielded and key == NO_KEY)
+    local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
+    entry.eta = waitsHere and messages.etaOf(message.headers)
+    if (keyRules.key or unique and unique.key) and not (before or message.isRetry) then
+      state.keyed = state.keyed + 1
+      if lacksKey or keyRules.key and key == NO_KEY then state.missingKey = state.missingKey + 1 end
+    end
+    -- On RabbitMQ, a requeued message may arrive through any list of its queue, so it keeps its earlier rank.
+    entry.score = keepsPosition and before or (before and roundRobin.rankOf(before) or from.rank) * RANK + store.nextNumber()
+    store.storeEntry(entry, message.id or '?')
+    if type(message.headers['MERGED_HEADER']) == 'string' then
+      local set = {merged = digits(store.nextNumber())}
+      call('ZADD', dedup.setOf(set), digits(entry.score % RANK), entry.id)
+      dedup.addEnded(set, '')
+    elseif name and not isPrimary then
+      local merged = state.merged
+      dedup.admitCall(group or finder.newGroup(key, fields, message.task), entry, names and unique or {}, message)
+      if state.merged > merged then call('HDEL', finder.separatedKey, message.task or '') end
+    else
+      roundRobin.enqueue(key, entry.id, entry.score, before and not hasYielded)
+      if isPrimary then dedup.recordLocation(name, group, {mark = entry.id}) end
+    end
+    return before ~= nil
+  end
+
+  -- Parks one batch from a list. A message leaves the list only after it is parked. Returns how many messages remain,
+  -- and whether they may include more requeued ones.
+  local function parkFromList(list, from, length)
+    local remaining, bytes, page, isBack = math.min(length, BATCH_SIZE), BATCH_BYTES, 1, false
+    while remaining > 0 and bytes > 0 do
+      local part, count, maxLength = call('LRANGE', list, -math.min(page, remaining), -1), 0, 1
+      -- Check the byte limit for each message, since large messages may follow small ones.
+      while count < #part and bytes > 0 do
+        local text = part[#part - count]
+        isBack = keyQueues.admit(text, from)
+        count, bytes, maxLength = count + 1, bytes - #text, math.max(maxLength, #text)
+      end
+      call('LTRIM', list, 0, -count - 1)
+      remaining, length, page =
+        count > 0 and remaining - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / maxLength)))
+    end
+    return length, length > 0 and isBack
+  end
+
+  local function remove(entry)
+    roundRobin.dequeue(entry.key, entry.id)
+    call('ZREM', setAside.asideKey, entry.id)
+    dedup.leaveGroup(entry)
+    store.deleteEntry(entry)
+    roundRobin.leaveRoundRobinIfEmpty(entry.key)
+  end
+
+  -- Removes a message, and returns its text. If it was a primary, one of its duplicates runs instead.
+  function keyQueues.remove(entryId)
+    local entry = store.entryOf(entryId)
+    if entry then remove(entry) end
+    return entry and entry.text
+  end
+
+  -- Returns one batch of messages to the front of their lists, the newest first.
+  local function unparkBatch()
+    local bytes = BATCH_BYTES
+    for _ = 1, BATCH_SIZE do
+      local entry, text, removeMerged = dedup.readMerged()
+      local entryId = call('EXISTS', dedup.endedKey) == 0 and call('ZRANGE', store.orderKey, '-1', '-1')[1]
+      entry = entry or entryId and store.entryOf(entryId)
+      if not entry then break end
+      text = text or store.keyRulesText and dedup.textToRepark(entry) or entry.text
+      call('RPUSH', prefix .. queue .. entry.ending, text)
+      if removeMerged then removeMerged() else remove(entry) end
+      bytes = bytes - #text
+      if bytes <= 0 then break end
+    end
+    store.wakeWorker(prefix .. 'WAKE_LIST_KEY' .. queue)
+  end
+
+  local function removeAll()
+    for _, worker in ipairs(call('ZRANGE', roundRobin.workersKey, 0, -1)) do call('UNLINK', base .. 'places$' .. worker) end
+    call(
+      'UNLINK', base .. 'state', roundRobin.newcomersKey, roundRobin.rotationKey, roundRobin.fullKey,
+      roundRobin.laterKey, roundRobin.startedKey, roundRobin.runningKey, roundRobin.takenKey, roundRobin.workersKey,
+      dedup.callsKey, dedup.timersKey, dedup.outcomesKey, setAside.asideKey
+    )
+    call('UNLINK', finder.separatedKey)
+    exclusions.removeExclusionGroups()
+    call('SREM', prefix .. 'KEYED_QUEUES_KEY', queue)
+    keyQueues.isRemoved = true
+  end
+
+  -- Applies the current key rules. Messages that were parked under other rules return to the lists first. Returns
+  -- whether the per-key queues accept and dispatch messages.
+  function keyQueues.applyRules()
+    local wanted = store.keyRulesText and redis.sha1hex(store.keyRulesText)
+    if state.sorting ~= wanted then
+      store.allowBoundedWrites(store.textsKey)
+      state.sorting = ''
+      if call('EXISTS', store.textsKey, dedup.endedKey) > 0 then unparkBatch() end
+      if call('EXISTS', store.textsKey, dedup.endedKey) > 0 then return false end
+      if not wanted then return removeAll() end
+      call('SADD', prefix .. 'KEYED_QUEUES_KEY', queue)
+      call('UNLINK', finder.separatedKey)
+      state.sorting, state.keyed, state.missingKey = wanted, 0, 0
+    end
+    return true
+  end
+
+  -- One maintenance pass: parks a batch from each list, frees permits, and fires due timers. `endings` are the suffixes
+  -- of the queue's lists. `worker` is set if the caller wants to claim messages. Afterwards `keyQueues.unsorted` is the
+  -- number of messages in the lists, and `keyQueues.hasWorkLeft` says whether to call again immediately. Nothing is
+  -- dispatched unless `keyQueues.isOpen`.
+  function keyQueues.maintain(endings, worker)
+    keyQueues.worker, keyQueues.unsorted, keyQueues.isOpen = worker, 0, keyQueues.applyRules()
+    local keys = {}
+    for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
+    local unseen = call('EXISTS', unpack(keys))
+    if unseen > 0 or call('EXISTS', store.textsKey, roundRobin.workersKey, dedup.timersKey, exclusions.groupsKey) > 0 then
+      store.allowBoundedWrites(store.textsKey)
+    end
+    local isParking = keyQueues.isOpen
+    for at, ending in ipairs(endings) do
+      local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
+      if length ~= 0 then unseen = unseen - 1 end
+      if type(length) == 'number' and length > 0 then
+        local mayBeBack = false
+        if isParking then
+          length, mayBeBack = parkFromList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length)
+        end
+        -- Free no permits yet: the permit of a requeued message keeps the next message of its key from overtaking it.
+        if mayBeBack then keyQueues.isOpen = false end
+        keyQueues.unsorted = keyQueues.unsorted + length
+      end
+    end
+    keyQueues.hasWorkLeft = not keyQueues.isRemoved and (keyQueues.unsorted > 0 or not keyQueues.isOpen)
+    if not keyQueues.isOpen then return end
+    roundRobin.releasePermits(dedup.recordLeftWorker)
+    roundRobin.rejoinDueKeys(BATCH_SIZE)
+    dedup.checkExclusionGroups()
+    dedup.endTimers(BATCH_SIZE, function(id)
+      schedule = schedule or openSchedule()
+      return schedule.named(cjson.encode(id))[1] ~= nil
+    end)
+  end
 end

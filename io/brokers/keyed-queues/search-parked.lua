@@ -30,4 +30,5 @@ for at = page.last, 1, -1 do
   if page.dropped[at] then keyQueues.remove(entries[at].id) end
 end
 keyQueues.close()
-return {tonumber(entryIds[2 * page.last]) or score, string.format('%d %d', low, high), passed, passed, page.lines, page.found, page.stayed, 0}
+return {tonumber(entryIds[2 * page.last]) or score, string.format('%d %d', low, high), passed, passed,
+  page.lines, page.found, page.stayed, 0}

@@ -77,7 +77,8 @@ local function raiseIdCutoff(queue, toMs)
   raiseCutoff(queue, toMs)
 end
 
--- Returns the lowest arrival number among the parked messages, of any priority. `open-key-queues.lua` describes the scores.
+-- Returns the lowest arrival number among the parked messages, of any priority. `open-key-queues.lua` describes the
+-- scores.
 local function oldestArrival(queue)
   local RANK, oldest, from = 2 ^ 44, math.huge, 0
   while true do

@@ -1,7 +1,7 @@
 -- Included by every script of the CanvasRun store: names the Redis keys of one connection's runs, in the order of
 -- `keyNames`, and defines the helpers that write and delete runs while tracking their total size.
--- A live legacy small run of 0.4.0 is listed in `small` instead of `live`. Its head begins with `legacyHeadPrefix`, and it has
--- a field in `states`.
+-- A live legacy small run of 0.4.0 is listed in `small` instead of `live`. Its head begins with `legacyHeadPrefix`, and
+-- it has a field in `states`.
 local revision, heads, specs, uids, live, succeeded, failed, expiry, taken, requests, offloaded, bytes,
   small, states, _, _, promised = unpack(KEYS)
 local growth = 0
@@ -13,8 +13,8 @@ local function removeFromIndexes(name)
   for _, order in ipairs({live, succeeded, failed, expiry, small, promised}) do redis.call('ZREM', order, name) end
   redis.call('HDEL', states, name)
 end
--- Trims the recently used names to the last `maxNames` since `oldestMs`, updates the total size, and removes the store's
--- expiry.
+-- Trims the recently used names to the last `maxNames` since `oldestMs`, updates the total size, and removes the
+-- store's expiry.
 local function finish(maxNames, oldestMs)
   redis.call('ZREMRANGEBYSCORE', taken, '-inf', '(' .. oldestMs)
   redis.call('ZREMRANGEBYRANK', taken, 0, -tonumber(maxNames) - 1)

@@ -55,7 +55,8 @@ else
     if not message.isAgain then return nil end
     for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
       local other = prefix .. 'unacked:' .. name
-      local count = other == inFlight and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+      local count = other == inFlight and 0
+        or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
       if count > 0 then return 'Held' end
     end
   end

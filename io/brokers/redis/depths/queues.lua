@@ -18,7 +18,8 @@ local function readKeyQueues(queue, unsorted)
   keyQueues.isOpen = true
   return keyQueues.addRuleCounts({
     parked = keyQueues.count(), unsorted = unsorted, startable = keyQueues.startsWithin(request.soonMs), merged = keyQueues.state.merged,
-    fullKeys = redis.call('ZCARD', keyQueues.base .. 'full'), hasMerged = keyQueues.hasMerged(), isFull = not keyQueues.hasCapacity() or nil,
+    fullKeys = redis.call('ZCARD', keyQueues.base .. 'full'), hasMerged = keyQueues.hasMerged(),
+    isFull = not keyQueues.hasCapacity() or nil,
     keyless = redis.call('ZCARD', keyQueues.base .. 'line$') + redis.call('ZCARD', keyQueues.base .. 'line$?'),
   })
 end

@@ -180,12 +180,13 @@ local function discardReason(queue, text)
   return queue.reason
 end
 
--- A message that will be discarded need not wait until the limits of its queue allow a task, unless the queue is paused.
+-- A message that will be discarded need not wait until the limits of its queue allow a task, unless the queue is
+-- paused.
 local function mayDiscardNext(list)
   local queue = list.queue
   if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or freeSlots() <= 0 then return false end
-  -- The text of the rules (`encodeTrafficRules`) starts with 1 if the queue is paused. A queue without rules has no limit to
-  -- bypass.
+  -- The text of the rules (`encodeTrafficRules`) starts with 1 if the queue is paused. A queue without rules has no
+  -- limit to bypass.
   if not queue.rule or string.sub(queue.rule, 1, 1) == '1' then return false end
   return discardReason(queue, redis.call('LINDEX', list.key, -1) or '')
 end

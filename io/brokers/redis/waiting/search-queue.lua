@@ -40,4 +40,5 @@ for at in pairs(page.dropped) do
 end
 if count > 0 then redis.call('LREM', list, distance == passed and -count or count, dropName) end
 if page.lastKept > 0 then anchor = fingerprintOf(texts[page.lastKept]) end
-return {passed + page.last - count, anchor, passed, countBefore(2) + passed, page.lines, page.found, page.stayed, passed + page.last >= length and 1 or 0}
+return {passed + page.last - count, anchor, passed, countBefore(2) + passed,
+  page.lines, page.found, page.stayed, passed + page.last >= length and 1 or 0}

@@ -2,8 +2,8 @@
 -- summarizes each message that they read as one line (fingerprint, task name, id), and returns the wanted
 -- messages. For a drop, which deletes them, it also stores them until their results are written.
 --
--- ARGV: the key prefix, the queue, the two parts of the cursor, 1 to include fingerprints in the summaries, the name of a
--- drop or an empty string, the maximum number of messages to return, and the summaries of the wanted messages.
+-- ARGV: the key prefix, the queue, the two parts of the cursor, 1 to include fingerprints in the summaries, the name of
+-- a drop or an empty string, the maximum number of messages to return, and the summaries of the wanted messages.
 -- KEYS: the lists whose messages come before these, as the parked ones do.
 --include ../../../redis/reserve.lua
 local queue, withFingerprints, dropName, maxMatches = ARGV[2], ARGV[5] == '1', ARGV[6], tonumber(ARGV[7])
@@ -49,8 +49,8 @@ local function matchOf(text, fingerprint, offset)
 end
 local drops = ARGV[1] .. 'DROPS_KEY'
 if dropName ~= '' then useReserve(drops) end
--- Dropped messages stay here until their results are stored. A full Redis that has no reserve for those refuses this first
--- write, and so the whole drop.
+-- Dropped messages stay here until their results are stored. A full Redis that has no reserve for those refuses this
+-- first write, and so the whole drop.
 local function hold(text)
   local stored = #text <= FETCHED_BYTES and text or cjson.encode({headers = part(afterBody(text), 'headers')})
   if redis.call('RPUSH', drops .. ':' .. dropName, stored) == 1 then redis.call('ZADD', drops, redis.call('TIME')[1], dropName) end
@@ -61,8 +61,8 @@ local function countBefore(first)
   return count
 end
 -- Summarizes each text as a line of fingerprint, name and id, separated by tabs. If summaries are wanted, it stops at
--- the last wanted one that fits into the reply. Returns the summaries, the wanted messages, which offsets are dropped, and how
--- many could not be dropped.
+-- the last wanted one that fits into the reply. Returns the summaries, the wanted messages, which offsets are dropped,
+-- and how many could not be dropped.
 local function summarize(texts, fingerprintAt)
   local wanted, lines, found, dropped, stayed, last = {}, {}, {}, {}, 0, #ARGV > 7 and 0 or #texts
   for i = 8, #ARGV do wanted[ARGV[i]] = true end
