@@ -262,15 +262,27 @@ export interface LuaLine {
  * would only make each pod larger.
  */
 export function assembleLua(path: string): readonly LuaLine[] {
-  return readFileSync(join(ROOT, path), 'utf8')
-    .split('\n')
-    .flatMap((line, index) => {
-      const included = /^--include (.+)$/.exec(line)?.[1];
-      if (included !== undefined) return assembleLua(posix.join(posix.dirname(path), included));
+  return linesOf(path).flatMap((line, index) => {
+      const included = includedBy(line, path);
+      if (included !== undefined) return assembleLua(included);
       if (/^\s*(?:--|$)/.test(line)) return [];
       const text = line.trim().replaceAll(/\b[A-Z_]{4,}\b/g, (name) => String(constants[name] ?? name));
       return [{ path, number: index + 1, text }];
     });
+}
+
+/** The files that a file includes directly. */
+export function includesOf(path: string): readonly string[] {
+  return linesOf(path).flatMap((line) => includedBy(line, path) ?? []);
+}
+
+function linesOf(path: string): readonly string[] {
+  return readFileSync(join(ROOT, path), 'utf8').split('\n');
+}
+
+function includedBy(line: string, path: string): string | undefined {
+  const relative = /^--include (.+)$/.exec(line)?.[1];
+  return relative === undefined ? undefined : posix.join(posix.dirname(path), relative);
 }
 
 /** The file of every script. */

@@ -10,6 +10,7 @@ const bin = (name: string): string => join(ROOT, 'node_modules', '.bin', name);
 const lint: Command = { name: 'lint and types', argv: ['node', bin('oxlint'), '--deny-warnings'] };
 const format: Command = { name: 'format', argv: ['node', bin('oxfmt'), '--check'] };
 const generated: Command = { name: 'generated files', argv: ['node', 'scripts/generate.ts', '--check'] };
+const lua: Command = { name: 'Lua lint', argv: ['node', 'tools/checks/lua.ts'] };
 const python = (check: string): Command => ({
   name: `Python ${check}`,
   argv: ['node', 'tools/checks/python.ts', check],
@@ -29,6 +30,7 @@ export const staticChecks: readonly Command[] = [
   generated,
   python('types'),
   python('tests'),
+  lua,
   python('lint'),
   format,
 ];
