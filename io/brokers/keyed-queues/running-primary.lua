@@ -1,5 +1,5 @@
--- Part of `open-key-queues.lua`: handles the running primary (`survivor` in the code) of a deduplicated call. It follows
--- `self.replace`, lists the duplicates that should show the primary's state, and revokes all calls of a group.
+-- Part of `open-key-queues.lua`: handles the running primary of a deduplicated call. It follows `self.replace`, lists
+-- the duplicates that should show the primary's state, and revokes all calls of a group.
 --
 -- It adds these fields to `running` of a deduplication group (`unique.lua`):
 -- - isReplaced, replacedAt: the primary has called `self.replace`. Its `awayUntil` is then a lease, which its
@@ -8,133 +8,130 @@
 -- - isRevoked: it was revoked for all callers, but may still be running.
 -- - polledAt, pollOffset: when its duplicates were last listed, and where the next page starts.
 
-local function leaseEndOf(survivor) return now + (survivor.isCancelled and CANCELLED_LEASE_MS or REPLACEMENT_LEASE_MS) end
+-- Uses `store` (`store.lua`), `messages` (`read-message.lua`), `roundRobin` (`round-robin.lua`) and `dedup`
+-- (`unique.lua`). Adds the methods for scripts to `keyQueues`.
+local function openRunningPrimary(keyQueues, store, messages, roundRobin, dedup)
+  local call = redis.call
+  local base, now, digits, RANK = store.base, store.now, store.digits, store.RANK
 
--- A cancelled replacement may never reach its last task, so it counts as running only while its other tasks run.
-local function cancel(survivor)
-  survivor.isCancelled = true
-  if survivor.isReplaced and survivor.awayUntil then survivor.awayUntil = leaseEndOf(survivor) end
-end
+  local function leaseEndOf(primary) return now + (primary.isCancelled and CANCELLED_LEASE_MS or REPLACEMENT_LEASE_MS) end
 
-function lines.noteCancelled(name, id)
-  local group = groupOf(name)
-  if not (group and group.running and group.running.id == id) then return end
-  cancel(group.running)
-  settleGroup(name, group)
-end
-
-function lines.noteReplaced(name, id)
-  local group = groupOf(name)
-  local survivor = group and group.running
-  if not survivor or survivor.id ~= id then return end
-  survivor.isReplaced, survivor.replacedAt = true, now
-  -- If the primary has an entry id (`mark`), its worker was declared dead and its message is parked to run again.
-  noteWhere(name, group, survivor.mark and {mark = survivor.mark} or {awayUntil = leaseEndOf(survivor)})
-end
-
--- Whether the running primary waits for this message, which therefore must not wait for the primary.
-function lines.isPartOfReplacement(group, message)
-  local survivor, header = group and group.running, message.headers['REPLACED_CALLS_HEADER']
-  if not (survivor and survivor.isReplaced and type(header) == 'string') then return false end
-  local isJson, replaced = pcall(cjson.decode, header)
-  for _, each in ipairs(tableIn(isJson and replaced)) do
-    if tableIn(each)[2] == survivor.id then return true end
+  -- A cancelled replacement may never reach its last task, so it counts as running only while its other tasks run.
+  local function cancel(primary)
+    primary.isCancelled = true
+    if primary.isReplaced and primary.awayUntil then primary.awayUntil = leaseEndOf(primary) end
   end
-  return false
-end
 
--- Returns the ids of one page of duplicates: the newest, whose callers are most likely to be watching, and the next of
--- the others.
-local function nextDuplicateIds(survivor)
-  local PAGE_SIZE, NEWEST, MAX_BYTES = 200, 50, 1024 * 1024
-  local set, ids = setOf(survivor), {}
-  -- Returns how many messages it has read.
-  local function collect(marks)
-    local bytes = 0
-    for at, mark in ipairs(marks) do
-      local entry = entryOf(mark)
-      local message = entry and readMessage(entry.text)
-      -- Steps of Workflows are left out: the operator would conclude from such a state that a worker runs the step.
-      local isWanted = message and message.headers.ignore_result ~= true and not message.headers['KEY_HEADER']
-      if isWanted and message.id ~= survivor.id then ids[#ids + 1] = message.id end
-      bytes = bytes + (entry and #entry.text or 0)
-      if bytes > MAX_BYTES then return at end
+  function keyQueues.recordCancelled(name, id)
+    local group = dedup.groupOf(name)
+    if not (group and group.running and group.running.id == id) then return end
+    cancel(group.running)
+    dedup.settleGroup(name, group)
+  end
+
+  function keyQueues.recordReplaced(name, id)
+    local group = dedup.groupOf(name)
+    local primary = group and group.running
+    if not primary or primary.id ~= id then return end
+    primary.isReplaced, primary.replacedAt = true, now
+    -- If the primary has an entry id (`mark`), its worker was declared dead and its message is parked to run again.
+    dedup.recordLocation(name, group, primary.mark and {mark = primary.mark} or {awayUntil = leaseEndOf(primary)})
+  end
+
+  -- Returns the ids of one page of duplicates: the newest, whose callers are most likely to be watching, and the next
+  -- of the others.
+  local function nextDuplicateIds(primary)
+    local PAGE_SIZE, NEWEST, MAX_BYTES = 200, 50, 1024 * 1024
+    local set, ids = dedup.setOf(primary), {}
+    -- Returns how many messages it has read.
+    local function collect(entryIds)
+      local bytes = 0
+      for at, entryId in ipairs(entryIds) do
+        local entry = store.entryOf(entryId)
+        local message = entry and messages.readMessage(entry.text)
+        -- Steps of Workflows are left out: the operator would conclude from such a state that a worker runs the step.
+        local isWanted = message and message.headers.ignore_result ~= true and not message.headers['KEY_HEADER']
+        if isWanted and message.id ~= primary.id then ids[#ids + 1] = message.id end
+        bytes = bytes + (entry and #entry.text or 0)
+        if bytes > MAX_BYTES then return at end
+      end
+      return #entryIds
     end
-    return #marks
+    local older = call('ZCARD', set) - collect(call('ZREVRANGE', set, 0, NEWEST - 1))
+    local offset = (primary.pollOffset or 0) < older and primary.pollOffset or 0
+    if older > 0 then offset = offset + collect(call('ZRANGE', set, offset, math.min(older, offset + PAGE_SIZE - NEWEST) - 1)) end
+    primary.pollOffset = offset
+    return ids
   end
-  local older = call('ZCARD', set) - collect(call('ZREVRANGE', set, 0, NEWEST - 1))
-  local offset = (survivor.pollOffset or 0) < older and survivor.pollOffset or 0
-  if older > 0 then offset = offset + collect(call('ZRANGE', set, offset, math.min(older, offset + PAGE_SIZE - NEWEST) - 1)) end
-  survivor.pollOffset = offset
-  return ids
-end
 
--- See `poll-primary.lua`. Many workers may run the tasks of one replacement, so only one of them gets a page each time.
-function lines.pollSurvivor(name, group, isActive)
-  local survivor = group.running
-  if isActive and survivor.isReplaced and survivor.awayUntil then survivor.awayUntil = leaseEndOf(survivor) end
-  local ids = {}
-  if now - (survivor.polledAt or 0) >= PRIMARY_POLL_MS * 0.9 then ids, survivor.polledAt = nextDuplicateIds(survivor), now end
-  settleGroup(name, group)
-  return ids[1] and ids or nil
-end
+  -- See `poll-primary.lua`. Many workers may run the tasks of one replacement, so only one of them gets a page each
+  -- time.
+  function keyQueues.pollPrimary(name, group, isActive)
+    local primary = group.running
+    if isActive and primary.isReplaced and primary.awayUntil then primary.awayUntil = leaseEndOf(primary) end
+    local ids = {}
+    if now - (primary.polledAt or 0) >= PRIMARY_POLL_MS * 0.9 then ids, primary.polledAt = nextDuplicateIds(primary), now end
+    dedup.settleGroup(name, group)
+    return ids[1] and ids or nil
+  end
 
--- Returns the name of the deduplication group in which a call with this id waits or runs.
-local function groupNameOf(id)
-  local MAX_RETRIES, MAX_PAGES = 100, 20
-  for _, mark in ipairs(lines.marksOf(id, 8)) do
-    local name = entryOf(mark).call
-    local group = groupOf(name) or {}
-    for _, survivor in pairs({group.waiting, group.running}) do
-      if survivor.mark == mark or call('ZSCORE', setOf(survivor), mark) then return name end
+  -- Returns the name of the deduplication group in which a call with this id waits or runs.
+  local function groupNameOf(id)
+    local MAX_RETRIES, MAX_PAGES = 100, 20
+    for _, entryId in ipairs(keyQueues.entryIdsOf(id, 8)) do
+      local name = store.entryOf(entryId).call
+      local group = dedup.groupOf(name) or {}
+      for _, primary in pairs({group.waiting, group.running}) do
+        if primary.mark == entryId or call('ZSCORE', dedup.setOf(primary), entryId) then return name end
+      end
+    end
+    local function isPrimaryOf(text) return text and (cjson.decode(text).running or {}).id == id end
+    for retries = 0, MAX_RETRIES do
+      local worker, tag = string.match(call('HGET', roundRobin.takenKey, id .. '.' .. retries) or '', '^%d+\n%d+\n([^\n]*\n[^\n]*)\n(.*)')
+      local name = worker and cjson.decode(call('HGET', base .. 'places$' .. worker, tag) or '[]')[3]
+      if name and isPrimaryOf(call('HGET', dedup.callsKey, name)) then return name end
+    end
+    -- No index contains a primary that was replaced or is awaiting its retry, so scan the groups.
+    local cursor, quoted = '0', cjson.encode(id)
+    for _ = 1, MAX_PAGES do
+      local page = call('HSCAN', dedup.callsKey, cursor, 'COUNT', 1000)
+      for at = 2, #page[2], 2 do
+        if string.find(page[2][at], quoted, 1, true) and isPrimaryOf(page[2][at]) then return page[2][at - 1] end
+      end
+      cursor = page[1]
+      if cursor == '0' then return end
     end
   end
-  local function isPrimaryOf(text) return text and (cjson.decode(text).running or {}).id == id end
-  for retries = 0, MAX_RETRIES do
-    local worker, tag = string.match(call('HGET', taken, id .. '.' .. retries) or '', '^%d+\n%d+\n([^\n]*\n[^\n]*)\n(.*)')
-    local name = worker and cjson.decode(call('HGET', base .. 'places$' .. worker, tag) or '[]')[3]
-    if name and isPrimaryOf(call('HGET', calls, name)) then return name end
-  end
-  -- No index contains a primary that was replaced or is awaiting its retry, so scan the groups.
-  local cursor, quoted = '0', cjson.encode(id)
-  for _ = 1, MAX_PAGES do
-    local page = call('HSCAN', calls, cursor, 'COUNT', 1000)
-    for at = 2, #page[2], 2 do
-      if string.find(page[2][at], quoted, 1, true) and isPrimaryOf(page[2][at]) then return page[2][at - 1] end
-    end
-    cursor = page[1]
-    if cursor == '0' then return end
-  end
-end
 
--- Ends the parked calls that are equal to the call `id` as revoked. Returns whether there is such a call, and the id of
--- the running primary, which the caller must terminate. The primary keeps its group until it has stopped, so that no
--- new call overlaps it.
-function lines.revokeGroup(id)
-  local name = groupNameOf(id)
-  if not name then return false end
-  local group = groupOf(name)
-  local waiting, survivor = group.waiting, group.running
-  -- Workers of 0.4.0 ignore `isRevoked`, and end these calls with the failure.
-  local outcome = cjson.encode({
-    into = survivor and survivor.id or id, status = 'FAILURE', isRevoked = true,
-    result = {exc_type = 'TaskRevokedError', exc_message = {'revoked'}, exc_module = 'celery.exceptions'},
-  })
-  local function revoke(each)
-    if each.mark then
-      leaveLine(group.key, each.mark)
-      unseatIfEmpty(group.key)
-      call('ZADD', setOf(each), digits(tonumber(call('ZSCORE', order, each.mark)) % RANK), each.mark)
+  -- Ends the parked calls that are equal to the call `id` as revoked. Returns whether there is such a call, and the id
+  -- of the running primary, which the caller must terminate. The primary keeps its group until it has stopped, so that
+  -- no new call overlaps it.
+  function keyQueues.revokeGroup(id)
+    local name = groupNameOf(id)
+    if not name then return false end
+    local group = dedup.groupOf(name)
+    local waiting, primary = group.waiting, group.running
+    -- Workers of 0.4.0 ignore `isRevoked`, and end these calls with the failure.
+    local outcome = cjson.encode({
+      into = primary and primary.id or id, status = 'FAILURE', isRevoked = true,
+      result = {exc_type = 'TaskRevokedError', exc_message = {'revoked'}, exc_module = 'celery.exceptions'},
+    })
+    local function revoke(each)
+      if each.mark then
+        roundRobin.dequeue(group.key, each.mark)
+        roundRobin.leaveRoundRobinIfEmpty(group.key)
+        call('ZADD', dedup.setOf(each), digits(tonumber(call('ZSCORE', store.orderKey, each.mark)) % RANK), each.mark)
+      end
+      dedup.addEnded(each, outcome)
     end
-    addEnded(each, outcome)
+    if waiting then revoke(waiting) end
+    if primary then
+      revoke(primary)
+      cancel(primary)
+      primary.isRevoked, primary.merged = true, digits(store.nextNumber())
+    end
+    group.waiting, group.running = nil, primary and not primary.mark and primary or nil
+    dedup.settleGroup(name, group)
+    return true, primary and primary.id
   end
-  if waiting then revoke(waiting) end
-  if survivor then
-    revoke(survivor)
-    cancel(survivor)
-    survivor.isRevoked, survivor.merged = true, digits(nextNumber())
-  end
-  group.waiting, group.running = nil, survivor and not survivor.mark and survivor or nil
-  settleGroup(name, group)
-  return true, survivor and survivor.id
 end

@@ -1,7 +1,7 @@
 // An in-memory Redis with only the commands and scripts that write and aggregate attempt events.
 // `test/conformance/record-redis.test.ts` compares its replies with those of a real Redis.
 import type { Redis } from 'ioredis';
-import { writeAttemptEventsScript } from '#io/attempts/attempt-event-writer.ts';
+import { writeEventsLua } from '#io/brokers/lua-scripts.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Link, Server } from '../kernel/link.ts';
 
@@ -69,8 +69,7 @@ export class FakeAttemptRedis implements Server {
     const [keys, args] = [words.slice(0, Number(count)), words.slice(Number(count))];
     // Trend data is ignored, because nothing in the simulation reads it.
     if (keys[0]?.startsWith('arp:trend:') === true) return 1;
-    if (source !== writeAttemptEventsScript)
-      return keys.length === 4 ? this.#take(keys, args) : this.#finish(keys, args);
+    if (source !== writeEventsLua) return keys.length === 4 ? this.#take(keys, args) : this.#finish(keys, args);
     if (args[0] !== '') this.#list(keys[0]!).unshift(args[0]!);
     return null;
   }
