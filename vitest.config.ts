@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
-import { LongestFirst } from './test/support/longest-first.ts';
-import { BASELINE_PYTHON } from './test/support/python-interpreters.ts';
+import { LongestFirst } from './test/support/vitest/longest-first.ts';
+import { BASELINE_PYTHON } from './test/support/python/interpreters.ts';
 import type { SuiteName } from './tools/test-run/request.mjs';
 import { patternsOf } from './tools/test-run/test-files.ts';
 
@@ -14,7 +14,7 @@ const slowPolling = { expect: { poll: { ...expect.poll, interval: 200 } } };
 /** Node loads the sources itself, as it does outside tests, and keeps what it has compiled. */
 const experimental = { viteModuleRunner: false, nodeLoader: false };
 
-const setupFiles = ['test/support/note-time.ts', 'test/support/seed-properties.ts', 'test/support/print-failures.ts'];
+const setupFiles = ['test/support/vitest/record-file-time.ts', 'test/support/vitest/seed-properties.ts', 'test/support/vitest/print-failures.ts'];
 
 function suite(name: SuiteName, settings: object = {}) {
   // How long a test may take says nothing of the product: a machine may be ten times as slow as this one.
@@ -35,7 +35,7 @@ const pythonStart = fileURLToPath(new URL('test/support/python-start', import.me
 /** Files of these suites start workers and operators. What a file leaves running is ended, and fails it. */
 const withPrograms = {
   ...inOneProcess,
-  setupFiles: [...setupFiles, 'test/support/between-files.ts'],
+  setupFiles: [...setupFiles, 'test/support/vitest/check-leftovers.ts'],
   env: { PYTHONPATH: pythonStart },
   // Whenever a test waits, V8 would collect the whole heap to give memory back.
   execArgv: ['--no-memory-reducer'],
@@ -48,7 +48,7 @@ export default defineConfig({
   test: {
     experimental,
     sequence: { sequencer: LongestFirst },
-    globalSetup: ['test/support/shared-clusters/lender.ts', 'test/support/built-once.ts'],
+    globalSetup: ['test/support/shared-clusters/lender.ts', 'test/support/vitest/built-once.ts'],
     projects: [
       suite('unit', inOneProcess),
       suite('golden', inOneProcess),

@@ -1,7 +1,7 @@
 // Everything that the operator runs while it is the leader. `runTerm` creates the connections, engines, controllers and
 // background jobs when leadership is won, and shuts all of them down when it is lost.
 import { forceGc } from '#io/process/force-gc.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { SmallRunCounts } from '#core/telemetry/cluster-gauges.ts';
 import type { Tracing } from '#core/telemetry/trace.ts';
 import { ConnectionFindings } from './connections/connection-findings.ts';
@@ -17,7 +17,7 @@ import { EngineRegistry } from './engine/registry/engine-registry.ts';
 import { RunHistory } from './reporting/history/run-history.ts';
 import type { JobDeps } from './maintenance/job.ts';
 import { jobs } from './maintenance/jobs.ts';
-import { RememberedQueues } from './maintenance/remembered-queues.ts';
+import { RememberedQueues } from './maintenance/retention/remembered-queues.ts';
 import { runJobs } from './maintenance/run-jobs.ts';
 import { CanvasRunRegistry } from './sent-canvases/canvas-runs/canvas-run-registry.ts';
 import { QueueImages } from './observed/queue-images.ts';
@@ -26,7 +26,7 @@ import { CanvasQueueLimits } from './observed/canvas-queue-limits.ts';
 import { DeletedNamespaces } from './observed/deleted-namespaces.ts';
 import { aheadGroup } from './observed/object-groups.ts';
 import { queuesOf } from './observed/task-queues.ts';
-import { StuckPools } from './observed/stuck-pools.ts';
+import { StuckPools } from './observed/diagnoses/stuck-pools.ts';
 import { memoryLimitsFor, payloadsWithin } from './engine/memory/memory-limits.ts';
 import { RunsMemory } from './engine/memory/runs-memory.ts';
 import type { Partition } from './partitions/partition.ts';

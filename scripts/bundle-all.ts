@@ -13,7 +13,7 @@ type Program = { readonly folder: string; readonly entries: Readonly<Record<stri
 const operatorEntries = {
   main: join(ROOT, 'operator/main.ts'),
   'canvas-thread': join(ROOT, 'operator/sent-canvases/intake/canvas-thread.ts'),
-  'data-api': join(ROOT, 'operator/data-api/main.ts'),
+  'data-api': join(ROOT, 'data-api/main.ts'),
 };
 
 const programs: readonly Program[] = [

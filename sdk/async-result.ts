@@ -1,8 +1,8 @@
 // The TypeScript client's equivalent of Celery's `AsyncResult`: a handle for reading the state of a sent task or
 // canvas, waiting for its result, and revoking it.
-import { readyStatuses } from '#core/celery/result-meta.ts';
+import { readyStatuses } from '#core/celery/results/result-meta.ts';
 import { formatValue } from '#worker/tasks/option-values.ts';
-import { decodeValue } from '#worker/tasks/typed-value.ts';
+import { decodeValue } from '#worker/tasks/values/typed-value.ts';
 import { unknownOption } from './call-options.ts';
 import { ResultUnavailable, TaskFailed, TimeoutError } from './result-errors.ts';
 import type { ResultSnapshot, Results } from './transport.ts';

@@ -1,10 +1,10 @@
 // The options that the TypeScript client accepts for tasks, canvases and runs, and their validation. An invalid option
 // throws a `TypeError` that says what to give instead.
 import { nearestWord } from '#core/base/nearest-word.ts';
-import { isClientHeader } from '#core/celery/client-headers.ts';
+import { isClientHeader } from '#core/celery/headers/client-headers.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
-import { isMapFailures, isMaxFailures } from '#core/resources/max-failures.ts';
-import { readRetry } from '#core/from-celery/retry-option.ts';
+import { isMapFailures, isMaxFailures } from '#core/resources/workflow/max-failures.ts';
+import { readRetry } from '#core/from-celery/options/retry-option.ts';
 import { formatValue } from '#worker/tasks/option-values.ts';
 import type { RunOutcome, Step } from './canvas-types.ts';
 

@@ -1,6 +1,6 @@
 // Propagates the caller's OpenTelemetry trace context into the headers of the tasks that the client sends.
 import type { ContextManager, TextMapPropagator } from '@opentelemetry/api';
-import { isClientHeader } from '#core/celery/client-headers.ts';
+import { isClientHeader } from '#core/celery/headers/client-headers.ts';
 import { traceHeadersOf, traceparentHeader } from '#core/telemetry/trace.ts';
 import { runningTaskHeaders } from '#worker/tasks/running-task-headers.ts';
 

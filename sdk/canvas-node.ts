@@ -4,9 +4,9 @@ import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import { mapLimitNames } from '#core/from-celery/map-task.ts';
 import { stepTask } from '#core/from-celery/step-task.ts';
-import { cacheOption } from '#core/from-celery/cache-option.ts';
-import { retryOption } from '#core/from-celery/retry-option.ts';
-import { encodeValue } from '#worker/tasks/encode-value.ts';
+import { cacheOption } from '#core/from-celery/options/cache-option.ts';
+import { retryOption } from '#core/from-celery/options/retry-option.ts';
+import { encodeValue } from '#worker/tasks/values/encode-value.ts';
 import type { CallOptions } from './call-options.ts';
 
 /** A canvas as immutable plain data. Arguments are already JSON text, so the caller may reuse its objects. */

@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { defined } from '#core/base/defined.ts';
 import { strictJson } from '#core/base/python-json.ts';
-import { encodeValue } from '#worker/tasks/encode-value.ts';
+import { encodeValue } from '#worker/tasks/values/encode-value.ts';
 import { exportedFunctionsOf } from '#worker/tasks/exported-functions.ts';
 import { formatValue } from '#worker/tasks/option-values.ts';
 import { taskMetadataOf } from '#worker/tasks/task.ts';

@@ -1,7 +1,7 @@
 // Parses an entry of Celery's result backend into the state, value, failure and children that `AsyncResult` shows.
 import { defined } from '#core/base/defined.ts';
-import { decodeResultMeta, formatExceptionArguments } from '#core/celery/result-meta.ts';
-import { mergedIntoOf } from '#core/celery/running-primary.ts';
+import { decodeResultMeta, formatExceptionArguments } from '#core/celery/results/result-meta.ts';
+import { mergedIntoOf } from '#core/celery/headers/running-primary.ts';
 import type { ResultSnapshot } from './transport.ts';
 
 /** As in Celery, an id without an entry is `PENDING`. */

@@ -1,6 +1,6 @@
 // The wait behind `AsyncResult.get`. It polls a result with exponential backoff until the state is final, and polls
 // early when the transport reports a change.
-import { readyStatuses } from '#core/celery/result-meta.ts';
+import { readyStatuses } from '#core/celery/results/result-meta.ts';
 import type { ResultSnapshot, Results } from './transport.ts';
 
 /** Polling is needed because a notification may be lost, and the Kubernetes transport sends none. */

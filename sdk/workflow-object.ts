@@ -5,7 +5,7 @@ import { JsonPart } from '#core/base/json-part.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { readRunArguments } from '#core/from-celery/run-arguments.ts';
+import { readRunArguments } from '#core/from-celery/options/run-arguments.ts';
 import { translateCanvas, type Translation } from '#core/from-celery/translate-canvas.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { formatYaml } from '#cli/manifest/yaml-text.ts';

@@ -8,7 +8,7 @@ import type { ObjectStoreAccount } from '#core/connection/value-address.ts';
 import { valueVolumePath } from '#core/connection/value-volume.ts';
 import { keepLogsModes, type KeepLogsMode } from '#core/logs/stored-log.ts';
 import { traceRatioOf } from '#core/telemetry/trace.ts';
-import type { ThreadLimits } from './runtime/thread-slot.ts';
+import type { ThreadLimits } from './runtime/runners/thread-slot.ts';
 import { readConnectionFiles } from './mounted-connection.ts';
 
 /**

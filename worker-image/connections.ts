@@ -1,12 +1,12 @@
 // Opens the worker's connections to the broker, the results Redis and the store for large values, and builds the
 // clients that the worker's runtime gets as dependencies.
 import type { Redis } from 'ioredis';
-import { LogicalClock } from '#core/celery/logical-clock.ts';
+import { LogicalClock } from '#core/celery/control/logical-clock.ts';
 import { isSameServer, formatRedisServer } from '#core/connection/redis-address.ts';
 import { AttemptEventWriter, type AttemptEventWrite } from '#io/attempts/attempt-event-writer.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { DeathCauses } from '#io/brokers/redis/death-causes.ts';
+import { DeathCauses } from '#io/brokers/redis/in-flight/death-causes.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openConsumer, type WorkerBroker } from '#io/brokers/open-consumer.ts';
 import type { ResultsLocation } from '#io/brokers/redis/redis-settlements.ts';

@@ -15,17 +15,17 @@ import { workerInfoOf } from './describe-config.ts';
 import { openHealth } from './health.ts';
 import { LeaseManager } from './lease/lease-manager.ts';
 import { openLogs } from './logs/open-logs.ts';
-import { InlineRunner } from './runtime/inline-runner.ts';
-import { openIsolatedRunner } from './runtime/isolated-runner.ts';
-import { TaskCounters } from './runtime/task-counters.ts';
-import { logBackgroundError } from './runtime/log-failure.ts';
-import { TasksUnusable } from './runtime/thread-loading.ts';
+import { InlineRunner } from './runtime/runners/inline-runner.ts';
+import { openIsolatedRunner } from './runtime/runners/isolated-runner.ts';
+import { TaskCounters } from './runtime/reporting/task-counters.ts';
+import { logBackgroundError } from './runtime/reporting/log-failure.ts';
+import { TasksUnusable } from './runtime/runners/thread-loading.ts';
 import { TaskWorker } from './runtime/worker.ts';
 import type { WorkerPorts } from './runtime/worker-ports.ts';
 import { loadTasks } from './tasks/load-tasks.ts';
-import type { BackgroundError } from './tasks/background-error.ts';
+import type { BackgroundError } from './tasks/errors/background-error.ts';
 import { taskThreadUrl } from './tasks/task-thread-url.ts';
-import { traceContextFor } from './tasks/trace-context.ts';
+import { traceContextFor } from './tasks/calls/trace-context.ts';
 import { routeUncaughtErrors } from './tasks/uncaught.ts';
 
 /** Extra time after the drain time, for requeuing unfinished messages. */

@@ -1,6 +1,6 @@
 // Part of `arpeggio check`: warns about values that are altered on their way into a cluster, such as a null in a task's
 // arguments, which client-side `kubectl apply` drops.
-import { payloadKeys } from '#core/resources/empty-keys.ts';
+import { payloadKeys } from '#core/resources/validation/empty-keys.ts';
 import { findingAt, findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 

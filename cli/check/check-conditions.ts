@@ -1,10 +1,10 @@
 // Part of `arpeggio check`: finds the CEL expressions in the `when` fields of a Workflow, and warns about common
 // pitfalls in them.
-import { payloadKeys } from '#core/resources/empty-keys.ts';
+import { payloadKeys } from '#core/resources/validation/empty-keys.ts';
 import { parseCondition } from '#core/expressions/condition.ts';
 import { pitfallsOf } from '#core/expressions/pitfalls.ts';
 import { parseRetryCondition } from '#core/expressions/retry-condition.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 

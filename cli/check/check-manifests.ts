@@ -1,7 +1,7 @@
 // Validates parsed manifests offline, for `arpeggio check` and before a local run. Sends each object to the checks for
 // its kind, and returns all errors and warnings together with the objects that are valid.
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { sortFindings, type Finding } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 import { checkAlteredValues } from './api-server-changes.ts';

@@ -2,7 +2,7 @@
 // rules of the Kubernetes API server.
 import { isRawNumber } from '#core/base/json-text.ts';
 import { objectName } from '#core/resources/scalar-schemas.ts';
-import { unknownField } from '#core/resources/spec-walk.ts';
+import { unknownField } from '#core/resources/validation/spec-walk.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 

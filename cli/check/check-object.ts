@@ -1,7 +1,7 @@
 // Part of `arpeggio check`: validates what every Kubernetes object has (`apiVersion`, `kind`, `metadata` and the
 // presence of `spec`), and recognises objects that are not Arpeggio resources.
 import { apiGroup, apiVersion, resourceKinds, type ResourceKind } from '#core/resources/api-group.ts';
-import { unknownField } from '#core/resources/spec-walk.ts';
+import { unknownField } from '#core/resources/validation/spec-walk.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { checkMetadata } from './check-metadata.ts';
 import { findingAt, findingOf, type Finding } from '../manifest/finding.ts';

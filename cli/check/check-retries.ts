@@ -1,9 +1,9 @@
 // Part of `arpeggio check`: warns about exception classes in `retry.for` whose subclasses would not be retried, because
 // a Celery worker reports only the name of an exception's class, not its base classes.
-import { payloadKeys } from '#core/resources/empty-keys.ts';
-import { isKnownClass } from '#core/celery/exception-classes.ts';
+import { payloadKeys } from '#core/resources/validation/empty-keys.ts';
+import { isKnownClass } from '#core/celery/results/exception-classes.ts';
 import { failureTypes } from '#core/resources/reasons.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 import type { KnownTasks } from './check-tasks.ts';

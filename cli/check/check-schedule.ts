@@ -1,6 +1,6 @@
 // Part of `arpeggio check`: validates a CronWorkflow, including the Workflow that it would create, and formats its next
 // run times.
-import { withoutEmptyKeys } from '#core/resources/empty-keys.ts';
+import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
 import { cronFields } from '#core/schedules/cron-expression.ts';
 import { validateSchedule, sampleTimes, withRunTimes } from '#core/schedules/validate-schedule.ts';

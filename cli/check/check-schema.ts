@@ -3,10 +3,10 @@
 import type { z } from 'zod';
 import { isRawNumber } from '#core/base/json-text.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
-import { withoutEmptyKeys } from '#core/resources/empty-keys.ts';
+import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import { cronWorkflowSpecSchema } from '#core/resources/schedules/cron-workflow.ts';
-import { taskQueueSpecSchema } from '#core/resources/task-queue.ts';
-import { workerPoolSpecSchema } from '#core/resources/worker-pool.ts';
+import { taskQueueSpecSchema } from '#core/resources/task-queue/task-queue.ts';
+import { workerPoolSpecSchema } from '#core/resources/worker-pool/worker-pool.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 import { findRuleViolations } from './check-crd-rules.ts';

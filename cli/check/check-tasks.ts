@@ -1,7 +1,7 @@
 // Part of `arpeggio check`: reports task names in a Workflow that the user's task modules do not export, and suggests
 // the nearest name.
 import { nearestWord } from '#core/base/nearest-word.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { graphOf, type GraphElement } from '#core/canvas/graph-element.ts';
 import { findingOf, type Finding, type Severity } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';

@@ -1,7 +1,7 @@
 // Part of `arpeggio check`: validates WorkflowTemplates, and the parameter values of Workflows that refer to one.
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { withoutEmptyKeys } from '#core/resources/empty-keys.ts';
-import type { SpecProblem } from '#core/resources/spec-problem.ts';
+import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
+import type { SpecProblem } from '#core/resources/validation/spec-problem.ts';
 import { parseTemplate, type ParsedTemplate } from '#core/resources/templates/parse-template.ts';
 import {
   problemsOfCall,
@@ -9,7 +9,7 @@ import {
   type TemplateCall,
   type TemplateSource,
 } from '#core/resources/templates/resolve-template.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 

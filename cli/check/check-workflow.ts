@@ -1,6 +1,6 @@
 import { fail, type Result } from '#core/base/result.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { canvasOfSpec } from '#io/compression/packed-canvas.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';

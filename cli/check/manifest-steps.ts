@@ -5,7 +5,7 @@ import { graphOf, numberedElements } from '#core/canvas/graph-element.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
 import { parameterKey } from '#core/resources/templates/fill-parameters.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { sampleTimes } from '#core/schedules/validate-schedule.ts';
 import { runSpecOf } from '#core/schedules/run-spec.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';

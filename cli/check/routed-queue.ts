@@ -1,5 +1,5 @@
-import { largeValueThresholdOf } from '#core/resources/large-values.ts';
-import { defaultConnectionName } from '#core/resources/task-queue.ts';
+import { largeValueThresholdOf } from '#core/resources/task-queue/large-values.ts';
+import { defaultConnectionName } from '#core/resources/task-queue/task-queue.ts';
 import type { RoutedQueue } from '#core/routing/route-table.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 

@@ -1,7 +1,7 @@
 // Part of `arpeggio check --app`: routes each step with the TaskQueues in the checked files. Warns if a step has no
 // queue, if no WorkerPool consumes its queue, or if the Celery app routes the task elsewhere.
 import { defined } from '#core/base/defined.ts';
-import type { ReportedRoute } from '#core/from-celery/declared-options.ts';
+import type { ReportedRoute } from '#core/from-celery/app/declared-options.ts';
 import { buildRouteTable, fallbackQueueName, resolveQueue, type RouteTable } from '#core/routing/route-table.ts';
 import type { Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';

@@ -2,8 +2,8 @@
 // and can be named by `@latest` or by its Celery task id.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { canvasRunListSelectors } from '#core/queue-contents/select-canvas-runs.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { WhyContext } from '#core/why/why.ts';
 import { listObjects } from '#io/kube/list.ts';
 import { keyOf, type KubeObject } from '#io/kube/object.ts';

@@ -1,7 +1,7 @@
 // Selects what to run from a validated manifest file (a Workflow, a WorkflowTemplate or a CronWorkflow), and resolves
 // it to a Workflow spec. Used by local runs and by `kubectl arpeggio submit`.
-import { summariseProblems } from '#core/resources/spec-problem.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import { withRunTimes } from '#core/schedules/validate-schedule.ts';
 import type { CheckResult, CheckedWorkflow } from '../check/check-manifests.ts';

@@ -1,6 +1,6 @@
 // Creates the worker that runs the TypeScript tasks of a local run.
 import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
-import type { CallRunner, TaskInfos } from '#worker/runtime/call-runner.ts';
+import type { CallRunner, TaskInfos } from '#worker/runtime/runners/call-runner.ts';
 import { TaskWorker } from '#worker/runtime/worker.ts';
 import type { WorkerClock } from '#worker/runtime/worker-clock.ts';
 import type { WorkerLog } from '#worker/runtime/worker-ports.ts';

@@ -1,4 +1,4 @@
-import type { BackgroundError } from '#worker/tasks/background-error.ts';
+import type { BackgroundError } from '#worker/tasks/errors/background-error.ts';
 import type { WorkerLog } from '#worker/runtime/worker-ports.ts';
 
 /**

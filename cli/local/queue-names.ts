@@ -1,4 +1,4 @@
-import { payloadKeys } from '#core/resources/empty-keys.ts';
+import { payloadKeys } from '#core/resources/validation/empty-keys.ts';
 import { fieldsOf } from '../manifest/manifest.ts';
 
 const queueKeys: ReadonlySet<string> = new Set(['queue', 'escalateTo']);

@@ -1,8 +1,8 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import type { CallRunner, CallSupport } from '#worker/runtime/call-runner.ts';
-import type { TaskCall } from '#worker/tasks/call.ts';
+import type { CallRunner, CallSupport } from '#worker/runtime/runners/call-runner.ts';
+import type { TaskCall } from '#worker/tasks/calls/call.ts';
 import { stepMemberKey } from './pulled-run.ts';
 
 /**

@@ -1,8 +1,8 @@
 import type { JsonText } from '#core/base/json-text.ts';
-import { toRunStateText } from '#core/celery/large-value.ts';
-import { resolveReferences } from '#core/celery/list-parts.ts';
-import type { StoredResult } from '#core/celery/result-meta.ts';
-import { storedValueAsJson } from '#worker/tasks/tensors.ts';
+import { toRunStateText } from '#core/celery/values/large-value.ts';
+import { resolveReferences } from '#core/celery/values/list-parts.ts';
+import type { StoredResult } from '#core/celery/results/result-meta.ts';
+import { storedValueAsJson } from '#worker/tasks/values/tensors.ts';
 import { Unusable } from '../exit-code.ts';
 import type { LocalEngine } from './local-engine.ts';
 

@@ -1,7 +1,7 @@
 // Applies the user's parameter values (`-p NAME=VALUE`) to a WorkflowTemplate and validates them, for local runs and
 // `kubectl arpeggio submit`.
 import { plainLine } from '#core/base/plain-text.ts';
-import { summariseProblems, type SpecProblem } from '#core/resources/spec-problem.ts';
+import { summariseProblems, type SpecProblem } from '#core/resources/validation/spec-problem.ts';
 import { textOfValue, valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
 import { parseTemplate } from '#core/resources/templates/parse-template.ts';
 import {
@@ -10,7 +10,7 @@ import {
   type TemplateCall,
   type TemplateSource,
 } from '#core/resources/templates/resolve-template.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { Unusable } from '../exit-code.ts';
 
 /** Parameter values, as the `NAME=VALUE` texts of `-p` options or as an object. */

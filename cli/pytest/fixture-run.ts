@@ -6,7 +6,7 @@ import { parseJson } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { formatTaskNames, nearestTask } from '../check/check-tasks.ts';
 import { routedQueueOf } from '../check/routed-queue.ts';
 import type { LocalCache } from '../local/local-cache.ts';

@@ -1,6 +1,6 @@
 // The interface through which the CLI shows the progress of a run. It is implemented as a live tree, as plain lines,
 // and as a quiet display.
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { LogEntry } from './log-line.ts';
 import type { ShownState } from './shown-state.ts';
 

@@ -1,6 +1,6 @@
 // Collects the state of each element of a run for display on a terminal, and maps each state to a symbol and a colour.
 import { plainLine } from '#core/base/plain-text.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { CacheFields } from '#core/cache/describe-cache-use.ts';
 
 /** The state of one element, as displayed to the user. */

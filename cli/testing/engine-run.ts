@@ -1,6 +1,6 @@
 // Implements `TestedRun`, the object through which a test inspects and controls a workflow. It advances the virtual
 // clock from timer to timer, and waits after each for the engine and the tasks to become idle.
-import { decodeValue } from '#worker/tasks/typed-value.ts';
+import { decodeValue } from '#worker/tasks/values/typed-value.ts';
 import type { LocalRun } from '../local/local-run.ts';
 import { msOf } from './virtual-sleep.ts';
 import type { RecordingRunner } from './recording-runner.ts';

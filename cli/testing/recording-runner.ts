@@ -2,16 +2,16 @@
 // is busy, because virtual time may advance only while none is.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import { InlineRunner } from '#worker/runtime/inline-runner.ts';
-import type { CallRunner, CallSupport } from '#worker/runtime/call-runner.ts';
-import type { CallArguments, TaskCall } from '#worker/tasks/call.ts';
-import { copyOf } from '#worker/tasks/copy-value.ts';
-import type { BackgroundError } from '#worker/tasks/background-error.ts';
+import { InlineRunner } from '#worker/runtime/runners/inline-runner.ts';
+import type { CallRunner, CallSupport } from '#worker/runtime/runners/call-runner.ts';
+import type { CallArguments, TaskCall } from '#worker/tasks/calls/call.ts';
+import { copyOf } from '#worker/tasks/values/copy-value.ts';
+import type { BackgroundError } from '#worker/tasks/errors/background-error.ts';
 import type { Registry } from '#worker/tasks/registry.ts';
-import { isHardStop } from '#worker/tasks/stop-error.ts';
-import { decodeStoredValue } from '#worker/tasks/tensors.ts';
+import { isHardStop } from '#worker/tasks/errors/stop-error.ts';
+import { decodeStoredValue } from '#worker/tasks/values/tensors.ts';
 import { routeUncaughtErrors } from '#worker/tasks/uncaught.ts';
-import { decodeValue } from '#worker/tasks/typed-value.ts';
+import { decodeValue } from '#worker/tasks/values/typed-value.ts';
 import { withinCall } from './virtual-sleep.ts';
 import type { TestedCall } from './tested-run.ts';
 import type { VirtualClock } from './virtual-clock.ts';

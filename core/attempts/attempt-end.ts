@@ -1,6 +1,6 @@
 // Converts the outcome of a task into the fields of the attempt event with which the TypeScript worker reports that the
 // attempt has ended.
-import { celeryException, exceptionRepr } from '../celery/exception.ts';
+import { celeryException, exceptionRepr } from '../celery/results/exception.ts';
 import { describePoison } from '../celery/poison.ts';
 import type { Outcome } from '../execution/outcome.ts';
 import { eventLimits, type AttemptEvent } from './attempt-event.ts';

@@ -32,7 +32,7 @@ export interface AttemptEvent {
   readonly replacedBy?: string;
   /**
    * Set if the task was a duplicate and did not run: the id of the primary call whose outcome it got
-   * (`core/celery/merged-call.ts`).
+   * (`core/celery/headers/merged-call.ts`).
    */
   readonly mergedInto?: string;
 }

@@ -1,7 +1,7 @@
 // Tracks the tasks that one entry of a Celery beat schedule has sent, and counts how many failed in a row, for the
 // status of the WorkerPool. Their outcomes are found by task id among the recorded attempts.
 import { msOf } from '../base/iso-date.ts';
-import { sanitizeBeatText, type BeatEntry, type BeatFailing } from '../resources/beat-status.ts';
+import { sanitizeBeatText, type BeatEntry, type BeatFailing } from '../resources/worker-pool/beat-status.ts';
 import { isFailure, kindOfError } from './aggregate/failure-groups.ts';
 import { attemptRetention } from './aggregate/retention-limits.ts';
 import { latestAttemptsOf, type EndedAttempt } from './aggregate/recorded-attempt.ts';

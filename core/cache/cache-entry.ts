@@ -2,7 +2,7 @@
 // calls can reuse them.
 import type { JsonText } from '#core/base/json-text.ts';
 import { utf8Length } from '#core/base/utf8-length.ts';
-import { folderOf, isCacheFolder, storedReferences } from '#core/celery/large-value.ts';
+import { folderOf, isCacheFolder, storedReferences } from '#core/celery/values/large-value.ts';
 
 /** Limits on the cache of one namespace. Above any of them, the least recently used entries are evicted. */
 export interface CacheLimits {

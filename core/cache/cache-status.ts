@@ -2,7 +2,7 @@
 // steps are waiting for an equal call in another Workflow.
 import { defined } from '#core/base/defined.ts';
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
-import type { StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { TextsLeft } from '#core/workflow/state/unfetched-texts.ts';

@@ -1,7 +1,7 @@
 // Builds the canonical text of a task call, from which the cache store hashes the key in the result cache.
 import { canonicalJson, rawNumber, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson, type SourceReviver } from '#core/base/python-json.ts';
-import { storedReferences, replaceReferences } from '#core/celery/large-value.ts';
+import { storedReferences, replaceReferences } from '#core/celery/values/large-value.ts';
 import type { Call } from '#core/workflow/publish/call.ts';
 
 /** A longer argument is compared verbatim, because parsing it would take too much memory. */

@@ -1,6 +1,6 @@
 // Formats the cache fields of a step's status for the CLI and the dashboard, such as "12 cached from nightly-1".
 import { plainLine } from '#core/base/plain-text.ts';
-import type { StepStatus } from '#core/resources/workflow-status.ts';
+import type { StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import { unknownImage } from './entry-images.ts';
 
 export type CacheFields = Pick<

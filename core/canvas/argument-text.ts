@@ -6,7 +6,7 @@ import {
   namedResultKey,
   resultReferenceOf,
   type ResultReference,
-} from '#core/resources/named-result.ts';
+} from '#core/resources/workflow/named-result.ts';
 import type { ArgumentText } from './element.ts';
 
 /** The JSON text of an argument. If it contains `{$result: name}`, a list of text fragments and references instead. */

@@ -2,7 +2,7 @@
 // input. The numbering must be deterministic, because task ids and the stored state of a run refer to steps by index.
 import { defined } from '#core/base/defined.ts';
 import { parseCondition } from '#core/expressions/condition.ts';
-import type { ResultReference } from '#core/resources/named-result.ts';
+import type { ResultReference } from '#core/resources/workflow/named-result.ts';
 import { inputFrom, memberGraphOf } from './depends-on.ts';
 import { withCountedMembers } from './counted-members.ts';
 import type { ArgumentText, Canvas, Element, MapSource, TaskElement } from './element.ts';

@@ -1,8 +1,8 @@
 // The types of a normalised canvas: a tree of tasks, chains, groups, chords and maps with all defaults applied.
 // Workflow specs and canvases sent by Celery clients are both converted to this form, and then compiled into a plan.
 import type { JsonText } from '#core/base/json-text.ts';
-import type { MaxFailures } from '#core/resources/max-failures.ts';
-import type { ResultReference } from '#core/resources/named-result.ts';
+import type { MaxFailures } from '#core/resources/workflow/max-failures.ts';
+import type { ResultReference } from '#core/resources/workflow/named-result.ts';
 import type { ByMember, SentMessage, SentRun } from './sent-options.ts';
 
 /**

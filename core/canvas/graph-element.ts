@@ -1,11 +1,11 @@
 // Converts a Workflow's spec into a tree for display, with a label and details for each element. The CLI and the
 // dashboard draw it, with or without the states of a run.
-import type { ScalarOption } from '../resources/task-fields.ts';
-import type { Element, MapSpec } from '#core/resources/element.ts';
-import { isNamedResult } from '#core/resources/named-result.ts';
-import { retryDefaults } from '#core/resources/retry-defaults.ts';
-import type { StepSignature, Signature } from '#core/resources/signature.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { ScalarOption } from '../resources/workflow/task-fields.ts';
+import type { Element, MapSpec } from '#core/resources/workflow/element.ts';
+import { isNamedResult } from '#core/resources/workflow/named-result.ts';
+import { retryDefaults } from '#core/resources/workflow/retry-defaults.ts';
+import type { StepSignature, Signature } from '#core/resources/workflow/signature.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { stringifyJson } from '#core/base/json-text.ts';

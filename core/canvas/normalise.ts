@@ -4,11 +4,11 @@ import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { isRawNumber, plainNumber, stringifyJson, type JsonText } from '#core/base/json-text.ts';
-import type { Element as SpecElement, MapSpec } from '#core/resources/element.ts';
-import { isNamedResult, resultReferenceOf } from '#core/resources/named-result.ts';
-import { retryDefaults } from '#core/resources/retry-defaults.ts';
-import type { StepSignature, Signature } from '#core/resources/signature.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { Element as SpecElement, MapSpec } from '#core/resources/workflow/element.ts';
+import { isNamedResult, resultReferenceOf } from '#core/resources/workflow/named-result.ts';
+import { retryDefaults } from '#core/resources/workflow/retry-defaults.ts';
+import type { StepSignature, Signature } from '#core/resources/workflow/signature.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { argumentText } from './argument-text.ts';
 import type {
   CachePolicy,

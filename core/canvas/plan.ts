@@ -2,9 +2,9 @@
 // refer to each other by index. The engine executes it, and stores the state of a run separately.
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import type { ResultExpiry } from '#core/celery/result-expiry.ts';
+import type { ResultExpiry } from '#core/celery/results/result-expiry.ts';
 import type { Condition } from '#core/expressions/condition.ts';
-import type { ResultReference } from '#core/resources/named-result.ts';
+import type { ResultReference } from '#core/resources/workflow/named-result.ts';
 import type { FailureLimit, MapSource, TaskOptions } from './element.ts';
 import { memberMessage, type SentMessage, type SentRun, type TemplateCaller } from './sent-options.ts';
 

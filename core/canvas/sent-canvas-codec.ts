@@ -2,8 +2,8 @@
 // older operator rejects a canvas that it cannot run.
 import { isParseable } from '#core/base/count-json-values.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { countsItems } from '#core/resources/max-failures.ts';
-import { storedCanvasSchema } from '#core/resources/stored-canvas.ts';
+import { countsItems } from '#core/resources/workflow/max-failures.ts';
+import { storedCanvasSchema } from '#core/resources/sent-canvases/stored-canvas.ts';
 import type { Canvas, Element } from './element.ts';
 import { elementsIn } from './traverse-elements.ts';
 

@@ -9,7 +9,7 @@ import { ok, type Result } from '../base/result.ts';
 import { decodeBase64 } from './base64.ts';
 import { malformed, type DecodeError } from './decode-error.ts';
 import { beforeEmptyEmbed, decodeEmbed, emptyEmbed, splitChainEmbed } from './embed.ts';
-import { realTaskNameOf } from './large-value.ts';
+import { realTaskNameOf } from './values/large-value.ts';
 import type { TaskMessage, TimeLimit } from './task-message.ts';
 
 const compressionAdvice =

@@ -2,7 +2,7 @@ import { quote } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { encodeJsonBase64 } from './base64.ts';
 import { emptyEmbedText, encodeEmbed } from './embed.ts';
-import { referenceArgumentsHeader, taskOnWire } from './large-value.ts';
+import { referenceArgumentsHeader, taskOnWire } from './values/large-value.ts';
 import type { TaskMessageDraft, TimeLimit } from './task-message.ts';
 
 const noTimeLimit: TimeLimit = [null, null];

@@ -3,7 +3,7 @@
 
 /** The memory figures from one `INFO` reply. */
 
-import type { RedisMemoryReason } from '../resources/redis-memory-reasons.ts';
+import type { RedisMemoryReason } from '../resources/task-queue/redis-memory-reasons.ts';
 
 export interface MemoryReading {
   /** The bytes that the server compares with its limit. Undefined if it does not report them. */

@@ -1,7 +1,7 @@
 // The table columns in which `kubectl get -o wide` shows the cost of a run: seconds of slots and GPUs, running and
 // idle.
 import type { Column } from '../queue-contents/table.ts';
-import type { UsageReport } from '../resources/cost.ts';
+import type { UsageReport } from '../resources/workflow/cost.ts';
 
 /** The name of each column, its path in `status.cost`, and its description. */
 export const costCells = [

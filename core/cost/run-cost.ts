@@ -4,8 +4,8 @@ import { truncateText } from '../base/truncate.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { jsonIn } from '../base/json-fields.ts';
 import { plainLine } from '../base/plain-text.ts';
-import type { CostReport, UsageReport, StatusCost } from '../resources/cost.ts';
-import type { WorkflowStatus } from '../resources/workflow-status.ts';
+import type { CostReport, UsageReport, StatusCost } from '../resources/workflow/cost.ts';
+import type { WorkflowStatus } from '../resources/workflow/workflow-status.ts';
 import { addUsage, validAmountOf, emptyCharge, type Charge, type Usage } from './charges.ts';
 import { costLimits } from './cost-limits.ts';
 

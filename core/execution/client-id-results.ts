@@ -1,7 +1,7 @@
 import { limits } from '../base/limits.ts';
 import { isLongerThan } from '../base/utf8-length.ts';
-import type { ResultMeta } from '../celery/result-meta.ts';
-import { stepIdOf } from '../celery/step-id-header.ts';
+import type { ResultMeta } from '../celery/results/result-meta.ts';
+import { stepIdOf } from '../celery/headers/step-id-header.ts';
 import type { TaskMessage } from '../celery/task-message.ts';
 import type { EndOutcome } from './outcome.ts';
 

@@ -2,7 +2,7 @@
 // pass.
 import { prepend } from '../base/json-span.ts';
 import { stringifyJson, type JsonText } from '../base/json-text.ts';
-import { encodeException } from '../celery/exception.ts';
+import { encodeException } from '../celery/results/exception.ts';
 import { decodeSignature, type Signature } from '../celery/signature.ts';
 import type { TaskMessage, TaskMessageDraft } from '../celery/task-message.ts';
 import { groupTuple, taskTuple } from './apply-signature.ts';

@@ -2,7 +2,7 @@
 // send again.
 import { attemptEndOf } from '../attempts/attempt-end.ts';
 import { replacesHeader } from '../attempts/attempt-event.ts';
-import { mergedHeader } from '../celery/merged-call.ts';
+import { mergedHeader } from '../celery/headers/merged-call.ts';
 import { keyHeader, type TaskMessage } from '../celery/task-message.ts';
 import type { EndOutcome } from './outcome.ts';
 

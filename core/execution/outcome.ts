@@ -1,7 +1,7 @@
 // The ways in which one execution of a task can end in the Node worker. `settle.ts` turns an outcome into results to
 // store and messages to publish.
 import type { JsonText } from '../base/json-text.ts';
-import type { CeleryException } from '../celery/exception.ts';
+import type { CeleryException } from '../celery/results/exception.ts';
 import type { PoisonDetails } from '../celery/poison.ts';
 import type { DeathCause } from '../deaths/death-cause.ts';
 
@@ -12,7 +12,7 @@ export interface RaisedError {
   readonly traceback: string | null;
 }
 
-/** An object for the value store (`core/celery/binary-value.ts`). */
+/** An object for the value store (`core/celery/values/binary-value.ts`). */
 export interface BinaryResult {
   readonly content: Uint8Array;
   /** The length of the value, if it is a list. */

@@ -3,8 +3,8 @@
 // to the operator.
 import { decodeTaskId, run48Of } from '../base/task-id.ts';
 import { emptyEmbed } from '../celery/embed.ts';
-import type { ResultMeta } from '../celery/result-meta.ts';
-import { stepIdOf } from '../celery/step-id-header.ts';
+import type { ResultMeta } from '../celery/results/result-meta.ts';
+import { stepIdOf } from '../celery/headers/step-id-header.ts';
 import type { TaskMessage } from '../celery/task-message.ts';
 import { canvasHeader, decodeCanvasHeader } from '../sent-canvases/step-claim.ts';
 import type { CanvasHeader, ClaimVerdict, StepClaim, StepOutcome } from '../sent-canvases/step-claim.ts';

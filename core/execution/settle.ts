@@ -6,11 +6,11 @@ import { nullText, stringifyJson, type JsonText } from '../base/json-text.ts';
 import { ok, type Result } from '../base/result.ts';
 import { noResultMarkerIdOf } from '../base/task-id.ts';
 import type { DecodeError } from '../celery/decode-error.ts';
-import { celeryException, encodeException } from '../celery/exception.ts';
-import { uniqueHeader } from '../celery/merged-call.ts';
+import { celeryException, encodeException } from '../celery/results/exception.ts';
+import { uniqueHeader } from '../celery/headers/merged-call.ts';
 import { poisonDeadLetterOf, describePoison } from '../celery/poison.ts';
-import type { ResultMeta } from '../celery/result-meta.ts';
-import { stepIdOf } from '../celery/step-id-header.ts';
+import type { ResultMeta } from '../celery/results/result-meta.ts';
+import { stepIdOf } from '../celery/headers/step-id-header.ts';
 import {
   nameWorkerHeader,
   deathsHeader,

@@ -5,9 +5,9 @@
 import { isoOf } from '../base/iso-date.ts';
 import { nullText } from '../base/json-text.ts';
 import { isLongerThan } from '../base/utf8-length.ts';
-import { celeryException, encodeException } from '../celery/exception.ts';
-import { decodeResultMeta, encodeResultMeta, isFinalResult, type ResultMeta } from '../celery/result-meta.ts';
-import { MAX_COPIED_STATE_BYTES, mergedIntoOf } from '../celery/running-primary.ts';
+import { celeryException, encodeException } from '../celery/results/exception.ts';
+import { decodeResultMeta, encodeResultMeta, isFinalResult, type ResultMeta } from '../celery/results/result-meta.ts';
+import { MAX_COPIED_STATE_BYTES, mergedIntoOf } from '../celery/headers/running-primary.ts';
 
 /** A task, and what the result store has under its id. */
 interface Stored {

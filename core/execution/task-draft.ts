@@ -5,7 +5,7 @@ import { isoOf } from '../base/iso-date.ts';
 import { entries, prepend } from '../base/json-span.ts';
 import { nullText, type JsonText } from '../base/json-text.ts';
 import { celeryPriority } from '../celery/celery-priority.ts';
-import { headerFields } from '../celery/client-headers.ts';
+import { headerFields } from '../celery/headers/client-headers.ts';
 import { listOption, stringOption, type Signature } from '../celery/signature.ts';
 import type { TaskMessage, TaskMessageDraft } from '../celery/task-message.ts';
 import { preparedOption } from '../sent-canvases/step-claim.ts';

@@ -2,9 +2,9 @@
 // `task-succeeded`, `task-failed` and so on.
 import { parsePythonJson } from '../base/python-json.ts';
 import type { JsonText } from '../base/json-text.ts';
-import { exceptionRepr } from '../celery/exception.ts';
+import { exceptionRepr } from '../celery/results/exception.ts';
 import { pythonRepr } from '../celery/python-repr.ts';
-import type { ResultMeta } from '../celery/result-meta.ts';
+import type { ResultMeta } from '../celery/results/result-meta.ts';
 import type { TaskMessage } from '../celery/task-message.ts';
 import type { Outcome } from './outcome.ts';
 

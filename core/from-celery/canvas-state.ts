@@ -1,9 +1,9 @@
 // Builds the result that a Celery client reads under the id of a sent canvas, so that its `AsyncResult` works: PROGRESS
 // while the run is live, then SUCCESS, FAILURE or REVOKED.
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
-import { celeryException, encodeException } from '#core/celery/exception.ts';
-import { decodeResultMeta, encodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { celeryException, encodeException } from '#core/celery/results/exception.ts';
+import { decodeResultMeta, encodeResultMeta, type ResultMeta } from '#core/celery/results/result-meta.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 
 /** The custom state of a running canvas, under the name that Celery tasks commonly use. */
 const inProgress = 'PROGRESS';

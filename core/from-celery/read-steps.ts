@@ -6,7 +6,7 @@ import type { Steps } from '#core/canvas/element.ts';
 import { CopyLimit } from './copy-limit.ts';
 import type { TranslationWarnings } from './translation-warnings.ts';
 import { relocateErrbacks } from './relocate-errbacks.ts';
-import { taskQueueName } from './task-queue-name.ts';
+import { taskQueueName } from './app/task-queue-name.ts';
 import { translateElement, translateHandlers } from './translate-element.ts';
 import { translateFinally } from './translate-finally.ts';
 import { nothingInherited, type TranslationContext } from './translate-task.ts';

@@ -4,7 +4,7 @@
 import { defined } from '#core/base/defined.ts';
 import type { Element } from '#core/canvas/element.ts';
 import { elementsIn, withMembers } from '#core/canvas/traverse-elements.ts';
-import { maxHandlers } from '#core/resources/element.ts';
+import { maxHandlers } from '#core/resources/workflow/element.ts';
 import { distinctErrbacks, ErrbackCopyLimit, errbackMatcher, withErrbacks } from './errback-lists.ts';
 import { chordBodyIn, errbacksOfBody, type ErrbackPlacement } from './chord-body-errbacks.ts';
 import { noHandlers } from './translate-task.ts';

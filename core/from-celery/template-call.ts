@@ -4,9 +4,9 @@ import { parseJson } from '#core/base/json-text.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { summariseProblems } from '#core/resources/spec-problem.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { problemsOfCall, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
-import { readRunArguments } from './run-arguments.ts';
+import { readRunArguments } from './options/run-arguments.ts';
 import { Untranslatable } from './untranslatable.ts';
 import type { Fields } from './wire-signature.ts';
 

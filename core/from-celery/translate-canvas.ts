@@ -7,18 +7,18 @@ import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { Element, Steps } from '#core/canvas/element.ts';
 import { tasksIn } from '#core/canvas/traverse-elements.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import { summariseProblems } from '#core/resources/spec-problem.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { collapseWideGroups } from './collapse-groups.ts';
-import { redactHiddenSteps } from './hidden-arguments.ts';
+import { redactHiddenSteps } from './spec/hidden-arguments.ts';
 import { TranslationWarnings } from './translation-warnings.ts';
 import { readSteps, type ReadStepsOptions } from './read-steps.ts';
-import { stepsToSpec, type ShowValue } from './canvas-to-spec.ts';
-import { toSpecValue, specValuesWithinBudget } from './spec-value.ts';
+import { stepsToSpec, type ShowValue } from './spec/canvas-to-spec.ts';
+import { toSpecValue, specValuesWithinBudget } from './spec/spec-value.ts';
 import { Untranslatable } from './untranslatable.ts';
 import type { Fields } from './wire-signature.ts';
-import { warnAboutYamlLosses } from './yaml-losses.ts';
+import { warnAboutYamlLosses } from './spec/yaml-losses.ts';
 
 /** The annotation of a Workflow that holds the stamps of its canvas, as JSON. */
 export const stampsAnnotation = 'arpeggio.dev/celery-stamps';

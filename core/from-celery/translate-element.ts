@@ -5,8 +5,8 @@ import { JsonPart } from '#core/base/json-part.ts';
 import type { Element } from '#core/canvas/element.ts';
 import { tasksIn } from '#core/canvas/traverse-elements.ts';
 import { mapLimitNames, mapTask } from './map-task.ts';
-import { readCompositeLimits } from './read-limits.ts';
-import { mergedOptions } from './message-options.ts';
+import { readCompositeLimits } from './options/read-limits.ts';
+import { mergedOptions } from './options/message-options.ts';
 import { stepTask } from './step-task.ts';
 import { translateMap } from './translate-map.ts';
 import {

@@ -4,7 +4,7 @@ import { chunksOf } from '#core/base/chunks.ts';
 import { parseLosslessJson } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Element, TaskElement } from '#core/canvas/element.ts';
-import { numberOf } from './celery-time.ts';
+import { numberOf } from './options/celery-time.ts';
 import { noHandlers, nothingInherited, translateTaskSignature, type SignatureScope } from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { noRawFields, readSignature, type WireSignature } from './wire-signature.ts';

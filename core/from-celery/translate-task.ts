@@ -2,9 +2,9 @@
 // enclosing composites. Also declares the context types that the entire translation passes around.
 import type { JsonPart } from '#core/base/json-part.ts';
 import type { TaskElement } from '#core/canvas/element.ts';
-import { translateSignatureOptions, type OptionContext } from './signature-options.ts';
+import { translateSignatureOptions, type OptionContext } from './options/signature-options.ts';
 import type { CopyLimit } from './copy-limit.ts';
-import { mergedOptions, partsToJson } from './message-options.ts';
+import { mergedOptions, partsToJson } from './options/message-options.ts';
 import { isNonNull, noRawFields, type RawFields, type WireSignature } from './wire-signature.ts';
 
 export interface TranslationContext extends OptionContext {

@@ -3,7 +3,7 @@
 import { shorten } from '../base/truncate.ts';
 import { fieldsOf, stringOf } from '../base/json-fields.ts';
 import { decodeTaskMessage, type Inflate } from '../celery/decode-task-message.ts';
-import { realTaskNameOf } from '../celery/large-value.ts';
+import { realTaskNameOf } from '../celery/values/large-value.ts';
 import { keyHeader, resentHeader } from '../celery/task-message.ts';
 import { parseObjectOrUndefined, type ShownMessage } from './list-entry.ts';
 

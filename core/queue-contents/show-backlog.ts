@@ -3,7 +3,7 @@
 import type { BacklogFields } from '../resources/queue-contents/backlog.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { Stray } from '../resources/queue-contents/stray.ts';
-import type { TaskQueue } from '../resources/task-queue.ts';
+import type { TaskQueue } from '../resources/task-queue/task-queue.ts';
 import type { ApiObject } from './api-object.ts';
 import type { Column } from './table.ts';
 import { keyCell } from './waiting/waiting-messages.ts';

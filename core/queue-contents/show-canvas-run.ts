@@ -3,8 +3,8 @@
 import { defined } from '../base/defined.ts';
 import { costColumns } from '../cost/cost-columns.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
-import type { WorkflowStatus } from '../resources/workflow-status.ts';
-import type { Workflow } from '../resources/workflow.ts';
+import type { WorkflowStatus } from '../resources/workflow/workflow-status.ts';
+import type { Workflow } from '../resources/workflow/workflow.ts';
 import type { ApiObject } from './api-object.ts';
 import { ageText, type Column } from './table.ts';
 

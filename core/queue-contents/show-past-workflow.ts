@@ -3,7 +3,7 @@
 import { defined } from '../base/defined.ts';
 import { costColumns } from '../cost/cost-columns.ts';
 import type { PastDetails, PastSummary } from '../history/past-run.ts';
-import type { CostReport } from '../resources/cost.ts';
+import type { CostReport } from '../resources/workflow/cost.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { PastWorkflowFields } from '../resources/queue-contents/past-workflow.ts';
 import { validLabels, type ApiObject } from './api-object.ts';

@@ -7,7 +7,7 @@ import { isoOf, msOf } from '../base/iso-date.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { encodeTaskId } from '../base/task-id.ts';
 import type { TaskStep } from '../canvas/plan.ts';
-import type { StoredResult } from '../celery/result-meta.ts';
+import type { StoredResult } from '../celery/results/result-meta.ts';
 import { decodeString } from '../celery/signature.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { MapItemView, WorkflowTaskFields } from '../resources/queue-contents/workflow-task.ts';

@@ -1,4 +1,4 @@
-import { keyedQueueReasons } from './keyed-queue-reasons.ts';
+import { keyedQueueReasons } from './task-queue/keyed-queue-reasons.ts';
 
 /**
  * The reasons of the conditions and Events of Arpeggio's resources, each with its explanation for users. Scripts

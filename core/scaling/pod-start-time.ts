@@ -1,7 +1,7 @@
 // Tracks how long the pods of a pool take to become ready, as the median of the latest measurements in
 // `status.podStart`. `startAhead` uses it to decide how early to start pods.
 import { parseDurationMs } from '../base/duration.ts';
-import { podStartSampleSize, type PodStart } from '../resources/start-ahead.ts';
+import { podStartSampleSize, type PodStart } from '../resources/worker-pool/start-ahead.ts';
 
 /** Adds one measurement. Of two middle values the longer is the median, so that pods start early rather than late. */
 export function withPodStart(known: PodStart | undefined, tookMs: number): PodStart {

@@ -1,7 +1,7 @@
 // Advances the backfill of a CronWorkflow (`spec.backfill`), which starts a run for each scheduled time in a past
 // period, with at most `maxRunning` runs at once.
 import { msOf } from '#core/base/iso-date.ts';
-import { restoreLabel } from '#core/resources/restored-workflow.ts';
+import { restoreLabel } from '#core/resources/workflow/restored-workflow.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { BackfillStatus, CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { scheduleDefaults } from '#core/resources/schedules/schedule-limits.ts';

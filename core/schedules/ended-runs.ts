@@ -4,7 +4,7 @@ import { truncateText } from '#core/base/truncate.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { ActiveRun, CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import { scheduleDefaults, scheduleLimits } from '#core/resources/schedules/schedule-limits.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { conditionOf } from '#core/why/why.ts';
 import { scheduledRunOf, type ScheduledRunIdentity } from './scheduled-run.ts';
 

@@ -1,12 +1,12 @@
 // Builds the spec of the Workflow for one run of a CronWorkflow: fills in the scheduled times, and copies in the
 // WorkflowTemplate if the spec refers to one.
 import { fail, type Result } from '#core/base/result.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
-import type { SpecProblem } from '#core/resources/spec-problem.ts';
+import type { SpecProblem } from '#core/resources/validation/spec-problem.ts';
 import { resolveTemplate, type TemplateSource } from '#core/resources/templates/resolve-template.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { underWorkflowPath, withRunTimes } from './validate-schedule.ts';
 import type { RunTimes } from './run-times.ts';
 

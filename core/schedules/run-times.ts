@@ -1,7 +1,7 @@
 // Replaces the placeholders `{$schedule: time}` and `{$schedule: previousTime}` in the Workflow of a CronWorkflow with
 // the times of a run. The dashboard's page imports this file, so it must not load the schemas or their library.
 import { isRawNumber } from '#core/base/json-text.ts';
-import type { Fields } from '#core/resources/spec-walk.ts';
+import type { Fields } from '#core/resources/validation/spec-walk.ts';
 
 /** `{$schedule: time}` in the spec of a run is a placeholder for its scheduled time. */
 export const scheduleKey = '$schedule';

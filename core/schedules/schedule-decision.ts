@@ -3,7 +3,7 @@
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import type { CronWorkflowReason } from '#core/resources/schedules/schedule-reasons.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { OwnedRuns } from './ended-runs.ts';
 import type { ValidatedSchedule } from './validate-schedule.ts';
 import type { ScheduledRunIdentity } from './scheduled-run.ts';

@@ -2,7 +2,7 @@
 // run (`Skipping`, `Stuck`), or its runs keep failing (`Failing`).
 import { msOf } from '#core/base/iso-date.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { failingText } from '#core/why/why-schedule.ts';
 import { pluralize } from '#core/why/why.ts';
 import type { ScheduleDecision, ScheduleFacts, ScheduleState } from './schedule-decision.ts';

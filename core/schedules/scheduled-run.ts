@@ -4,7 +4,7 @@ import { hashFraction } from '#core/base/hash-fraction.ts';
 import { defined } from '#core/base/defined.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 
 /** The label on each Workflow of a schedule. Its value is the name of the schedule. */
 export const scheduleLabel = 'arpeggio.dev/cron-workflow';

@@ -5,7 +5,7 @@ import { parseDurationMs } from '#core/base/duration.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { Timing } from '#core/resources/schedules/timing.ts';
-import type { SpecProblem } from '#core/resources/spec-problem.ts';
+import type { SpecProblem } from '#core/resources/validation/spec-problem.ts';
 import { parseCronExpression, type CronExpression } from './cron-expression.ts';
 import { horizonMs, nextCronTime, type CronRule } from './cron-times.ts';
 import { TimeZone } from './time-zone.ts';

@@ -3,10 +3,10 @@
 import { msOf } from '#core/base/iso-date.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import { cronWorkflowSpecSchema, type CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
-import type { SpecProblem } from '#core/resources/spec-problem.ts';
-import type { Fields } from '#core/resources/spec-walk.ts';
+import type { SpecProblem } from '#core/resources/validation/spec-problem.ts';
+import type { Fields } from '#core/resources/validation/spec-walk.ts';
 import { parameterKey } from '#core/resources/templates/fill-parameters.ts';
 import { catchStackOverflow } from '#core/resources/templates/parse-template.ts';
 import { problemsOfCall, type TemplateCall } from '#core/resources/templates/resolve-template.ts';

@@ -6,7 +6,7 @@ import { decodeTaskId } from '#core/base/task-id.ts';
 import { utf8Length } from '#core/base/utf8-length.ts';
 import type { Canvas, TaskElement } from '#core/canvas/element.ts';
 import { elementsIn, tasksIn } from '#core/canvas/traverse-elements.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { DrivenQueue } from './direct-rule.ts';
 import { stagesOf, tasksOfStages, type Stage } from './stages.ts';
 

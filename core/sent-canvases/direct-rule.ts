@@ -1,7 +1,7 @@
 // The rule that lets a client send a small canvas directly to the queues of its tasks, bypassing the operator. The
 // operator stores one in Redis for each TaskQueue with `workflowAfter`, next to the queue's traffic rules. Python reads
 // it too: add fields, but never change them.
-import type { DeclaredOptions } from '#core/from-celery/declared-options.ts';
+import type { DeclaredOptions } from '#core/from-celery/app/declared-options.ts';
 import type { Fields } from '#core/from-celery/wire-signature.ts';
 import type { RoutedQueue } from '#core/routing/route-table.ts';
 

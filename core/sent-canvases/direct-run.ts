@@ -10,7 +10,7 @@ import { tasksIn } from '#core/canvas/traverse-elements.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { TranslationWarnings } from '#core/from-celery/translation-warnings.ts';
 import { readSteps } from '#core/from-celery/read-steps.ts';
-import { taskQueueName } from '#core/from-celery/task-queue-name.ts';
+import { taskQueueName } from '#core/from-celery/app/task-queue-name.ts';
 import { Untranslatable } from '#core/from-celery/untranslatable.ts';
 import { buildRouteTable, resolveQueue, type RouteTable } from '#core/routing/route-table.ts';
 import { chooseDriver, type DrivenRoute } from './choose-driver.ts';

@@ -1,7 +1,7 @@
 // The Redis record of a worker-driven run: the steps that its sender listed, and the claims of its workers. The format
 // is stored, and Python writes it too: add fields, but never change their meaning.
 import { encodeTaskId, run48Of, type TaskId } from '#core/base/task-id.ts';
-import type { DeclaredOptions } from '#core/from-celery/declared-options.ts';
+import type { DeclaredOptions } from '#core/from-celery/app/declared-options.ts';
 import type { StepOutcome } from './step-claim.ts';
 
 /** A task that workers send. Errbacks are not listed. */

@@ -5,7 +5,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { run48Of } from '#core/base/task-id.ts';
 import { planVersion, type Plan } from '#core/canvas/plan.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Reports } from '#core/workflow/decide/observation.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';

@@ -2,9 +2,9 @@
 // operator's metrics are scraped.
 import { msOf } from '../base/iso-date.ts';
 import type { Condition } from '../resources/condition.ts';
-import type { TaskQueue } from '../resources/task-queue.ts';
-import type { WorkerPool } from '../resources/worker-pool.ts';
-import type { Workflow } from '../resources/workflow.ts';
+import type { TaskQueue } from '../resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '../resources/worker-pool/worker-pool.ts';
+import type { Workflow } from '../resources/workflow/workflow.ts';
 import { typicalStartMs } from '../scaling/pod-start-time.ts';
 import type { LabelsOf, MetricOf } from './metrics.ts';
 

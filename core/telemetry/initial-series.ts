@@ -1,7 +1,7 @@
 // Initializes the counters and histograms of each queue, pool and namespace to zero. Prometheus sees no increase in a
 // series that first appears with its first event, so `rate()` and alerts would miss that event.
 import { scalingDecisionReasons } from '../resources/reasons.ts';
-import type { WorkerPool } from '../resources/worker-pool.ts';
+import type { WorkerPool } from '../resources/worker-pool/worker-pool.ts';
 import type { ClusterObjects } from './cluster-gauges.ts';
 import type { LabelsOf, MetricOf } from './metrics.ts';
 import { taskOutcomes } from './telemetry.ts';

@@ -2,7 +2,7 @@
 // was scaled, without depending on Prometheus. Also has a no-op implementation.
 import type { EndedAttempt } from '../attempts/aggregate/recorded-attempt.ts';
 import type { Charges } from '../cost/charges.ts';
-import type { WorkflowStatus } from '../resources/workflow-status.ts';
+import type { WorkflowStatus } from '../resources/workflow/workflow-status.ts';
 import type { PredictionOutcome } from '../scaling/ahead/prediction.ts';
 import type { SlotState } from '../workflow/state/slots.ts';
 

@@ -1,10 +1,10 @@
 // Exports the problems that `kubectl arpeggio why` finds in CronWorkflows, WorkflowTemplates and Celery beats as the
 // Prometheus gauge `arpeggio_trouble`, so that alerts can use them.
 import type { ResourceKind } from '../resources/api-group.ts';
-import { beatTroubles } from '../why/beat-trouble.ts';
+import { beatTroubles } from '../why/pools/beat-trouble.ts';
 import { scheduleTroubles } from '../why/why-schedule.ts';
 import { templateTroubles } from '../why/why-template.ts';
-import type { ObservedNamespace } from '../why/troubles.ts';
+import type { ObservedNamespace } from '../why/doctor/troubles.ts';
 import type { ObjectIdentity, Trouble } from '../why/why.ts';
 import type { SetGauge } from './cluster-gauges.ts';
 

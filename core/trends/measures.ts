@@ -2,8 +2,8 @@
 // a minute are aggregated into one point.
 import { msOf } from '../base/iso-date.ts';
 import type { PoolPoint, QueuePoint } from '../resources/queue-contents/trend.ts';
-import type { TaskQueue } from '../resources/task-queue.ts';
-import type { WorkerPool } from '../resources/worker-pool.ts';
+import type { TaskQueue } from '../resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '../resources/worker-pool/worker-pool.ts';
 import { parseRatePerSecond } from '../traffic/queue-flow.ts';
 
 /** One number for each measure, in order. Undefined means unknown, which is different from 0. */

@@ -2,7 +2,7 @@
 // quoting, so that users can paste them.
 import type { ObjectMetadata } from '#core/resources/object-metadata.ts';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 
 type Named = Pick<ObjectMetadata, 'name' | 'namespace'>;
 

@@ -5,8 +5,8 @@ import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow
 import { skipReasons, type SkipReason } from '#core/resources/schedules/schedule-reasons.ts';
 import { describeCommand, doctorCommand, editCommand, patchCommand, pluginCommand } from './suggested-commands.ts';
 import { runsByName } from './object-indexes.ts';
-import { rootCauseInMessage, troubleOf } from './root-cause.ts';
-import { runTroubles } from './run-troubles.ts';
+import { rootCauseInMessage, troubleOf } from './doctor/root-cause.ts';
+import { runTroubles } from './doctor/run-troubles.ts';
 import { combineWhys, combineSeriousTroubles } from './combine-explanations.ts';
 import {
   conditionOf,

@@ -2,7 +2,7 @@
 // invalid.
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { doctorCommand, editCommand } from './suggested-commands.ts';
-import { templateRoot, troubleOf } from './root-cause.ts';
+import { templateRoot, troubleOf } from './doctor/root-cause.ts';
 import { combineSeriousTroubles } from './combine-explanations.ts';
 import { conditionOf, type ObjectIdentity, type Trouble, type Why } from './why.ts';
 

@@ -4,8 +4,8 @@
 import { defined } from '#core/base/defined.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { ObjectMetadata } from '#core/resources/object-metadata.ts';
-import type { TaskQueueSpec, TaskQueueStatus } from '#core/resources/task-queue.ts';
-import type { WorkerPoolSpec, WorkerPoolStatus } from '#core/resources/worker-pool.ts';
+import type { TaskQueueSpec, TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPoolSpec, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
 
 /** An explanation of why something makes no progress, or why it ended as it did. */
 export interface Why {

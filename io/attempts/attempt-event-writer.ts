@@ -4,8 +4,8 @@
 import type { Redis } from 'ioredis';
 import { eventTtlMs, type AttemptEvent } from '#core/attempts/attempt-event.ts';
 import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
-import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
-import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
+import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { writeEventsLua } from '../brokers/lua-scripts.ts';
 import { redisScript } from '../redis/redis-script.ts';
 

@@ -35,7 +35,7 @@ export class BrokerKeys {
   }
 
   /**
-   * When the latest worker processes of a pod started, and why they died (`redis/death-causes.ts`). It lives as long as
+   * When the latest worker processes of a pod started, and why they died (`in-flight/death-causes.ts`). It lives as long as
    * the incarnation counter.
    */
   workerStarts(podUid: string): string {

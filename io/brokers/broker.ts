@@ -1,6 +1,6 @@
 // The interfaces of a message broker: `Broker` for publishers and the operator, and `Consumer` for one worker process.
 // They are implemented for Redis, for RabbitMQ and in memory.
-import type { ControlRequest } from '#core/celery/control-message.ts';
+import type { ControlRequest } from '#core/celery/control/control-message.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { ResultWrite } from '../results/result-store.ts';
 import type { TaskHolders } from './task-holders.ts';

@@ -5,7 +5,7 @@ import {
   declaredAttributeNames,
   readDeclaredOptions,
   type DeclaredOptions,
-} from '#core/from-celery/declared-options.ts';
+} from '#core/from-celery/app/declared-options.ts';
 import { writeBounded } from '../redis/full-redis.ts';
 import type { BrokerKeys } from './broker-keys.ts';
 import { withBrokerErrors } from './redis/broker-errors.ts';

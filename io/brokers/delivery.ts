@@ -1,4 +1,4 @@
-import type { Suspicion } from '#core/celery/suspicion.ts';
+import type { Suspicion } from '#core/celery/headers/suspicion.ts';
 
 /**
  * A message that a worker has claimed from a queue, with the delivery tag by which the worker acknowledges or requeues

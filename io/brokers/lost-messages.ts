@@ -2,9 +2,9 @@
 // death, as suspects, or as unrelated. The Redis and in-memory brokers share these rules.
 import { msOf } from '#core/base/iso-date.ts';
 import { entries } from '#core/base/json-span.ts';
-import type { Loss } from '#core/celery/redelivery.ts';
+import type { Loss } from '#core/celery/headers/redelivery.ts';
 import { decodeString } from '#core/celery/signature.ts';
-import { suspicionOf } from '#core/celery/suspicion.ts';
+import { suspicionOf } from '#core/celery/headers/suspicion.ts';
 import type { WorkerEnd } from './broker.ts';
 
 /**

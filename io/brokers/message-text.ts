@@ -3,7 +3,7 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { decodeString } from '#core/celery/signature.ts';
-import { stepIdHeader, stepIdIn } from '#core/celery/step-id-header.ts';
+import { stepIdHeader, stepIdIn } from '#core/celery/headers/step-id-header.ts';
 
 /**
  * The id in a message's headers, found without decoding the JSON. The body cannot match, since base64 contains no

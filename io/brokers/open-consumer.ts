@@ -1,13 +1,13 @@
 // Connects a worker process to its broker. It chooses the Redis or the RabbitMQ consumer from the settings.
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
-import type { CeleryEvent } from '#core/celery/event.ts';
+import type { CeleryEvent } from '#core/celery/control/event.ts';
 import type { ReloadCredentials } from '../credential-rotation.ts';
 import type { Consumer } from './broker.ts';
-import { openAmqp } from './rabbitmq/amqp-transport.ts';
+import { openAmqp } from './rabbitmq/amqp/amqp-transport.ts';
 import { openRabbitConsumer } from './rabbitmq/rabbit-consumer.ts';
-import { RabbitEvents } from './rabbitmq/rabbit-events.ts';
+import { RabbitEvents } from './rabbitmq/control/rabbit-events.ts';
 import { openRedisConsumer, type RedisConsumerOptions } from './redis/redis-consumer.ts';
-import { RedisEvents } from './redis/redis-events.ts';
+import { RedisEvents } from './redis/control/redis-events.ts';
 
 export interface ConsumerSettings extends Omit<RedisConsumerOptions, 'courier'> {
   /** The address of the RabbitMQ broker. Absent when Redis is the broker. */

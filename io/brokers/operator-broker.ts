@@ -1,6 +1,6 @@
 // The interface through which the operator uses the broker of a connection: it declares queues, publishes, reads depths
 // and requeues the messages of dead workers. `open.ts` chooses the Redis or the RabbitMQ implementation.
-import type { QueueFacts } from '#core/resources/queue-facts.ts';
+import type { QueueFacts } from '#core/resources/task-queue/queue-facts.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import type { ServerFailure } from '../server-failure.ts';
 import type { Broker } from './broker.ts';

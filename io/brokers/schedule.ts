@@ -1,6 +1,6 @@
 // The interfaces of the schedule, where messages wait in Redis for their countdown or eta without occupying a worker.
 // Workers store such messages there, and both workers and the operator release them to their queues when they are due.
-import type { ControlRequest } from '#core/celery/control-message.ts';
+import type { ControlRequest } from '#core/celery/control/control-message.ts';
 import type { Delivery } from './delivery.ts';
 
 /** A claimed message whose eta is in the future. */

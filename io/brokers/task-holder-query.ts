@@ -1,7 +1,7 @@
 // Queries the workers of a broker for the tasks that they hold, on Redis and on RabbitMQ. Shortly after a reconnect the
 // result is reported as inconclusive, because workers may not have reconnected yet.
 import { fail } from '#core/base/result.ts';
-import { inspectArguments, type InspectMethod } from '#core/celery/inspection.ts';
+import { inspectArguments, type InspectMethod } from '#core/celery/control/inspection.ts';
 import { findTaskHolders, type InspectReplies, type TaskHolders } from './task-holders.ts';
 import type { WorkerInspector } from './worker-inspector.ts';
 

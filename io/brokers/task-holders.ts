@@ -1,7 +1,7 @@
 // Finds out which workers hold given tasks, using Celery's `inspect` commands. The operator uses it to decide whether a
 // task's message is lost, so a task counts as not held only if every worker has replied.
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { taskIdsInReply, uptimeMsOf, type InspectMethod } from '#core/celery/inspection.ts';
+import { taskIdsInReply, uptimeMsOf, type InspectMethod } from '#core/celery/control/inspection.ts';
 
 /** What the workers of a broker replied about some tasks. */
 export interface TaskHolders {

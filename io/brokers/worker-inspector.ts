@@ -1,6 +1,6 @@
 // The interface for sending Celery's remote control commands, such as `active` or `registered`, to all workers of a
 // broker and collecting their replies. It is implemented for Redis and for RabbitMQ.
-import type { ControlReply, ControlRequest } from '#core/celery/control-message.ts';
+import type { ControlReply, ControlRequest } from '#core/celery/control/control-message.ts';
 
 /** The replies to each command, in the order of the commands. `recipients` is the number of workers that received them. */
 export interface WorkerReplies {

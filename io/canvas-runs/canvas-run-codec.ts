@@ -1,8 +1,8 @@
 // Serializes a CanvasRun for its store as two JSON texts: the head, which is rewritten on each change, and the spec
 // with the canvas, which is written once.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import { mutableSpecKeys } from '#core/resources/workflow.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import { mutableSpecKeys } from '#core/resources/workflow/workflow.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

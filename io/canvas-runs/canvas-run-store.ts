@@ -1,7 +1,7 @@
 // The interfaces of the store of CanvasRuns: runs of sent canvases that have no Workflow object in Kubernetes. Each run
 // is in one of three lists (live, succeeded, failed). Only the operator writes runs; the data API reads them and leaves
 // requests, such as to cancel.
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { RecordStore } from '../sent-canvases/record-store.ts';
 import type { CanvasRunRequest, RunListQuery } from './run-queries.ts';
 import type { LegacyRunStore } from './legacy-small-runs.ts';

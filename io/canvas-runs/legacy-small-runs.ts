@@ -3,8 +3,8 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { planVersion } from '#core/canvas/plan.ts';
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { firstRoundOf, statusOfStored, type RunDetails } from '#core/sent-canvases/stored-status.ts';
 import type { AttemptReport } from '#core/workflow/decide/observation.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';

@@ -9,8 +9,8 @@ import { fail, ok, type Result } from '#core/base/result.ts';
 import type { Canvas } from '#core/canvas/element.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import { decodeSentCanvas, encodeSentCanvas } from '#core/canvas/sent-canvas-codec.ts';
-import { decodeCanvasMatchingSpec } from '#core/from-celery/canvas-of-spec.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import { decodeCanvasMatchingSpec } from '#core/from-celery/spec/canvas-of-spec.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { deflate } from './deflate.ts';
 
 const referencePrefix = 'sha256:';

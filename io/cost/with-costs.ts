@@ -2,7 +2,7 @@
 // summary or status lacks the final cost.
 import { isCostWorthShowing, mayShowCost, showRunCost } from '#core/cost/run-cost.ts';
 import { runIdOfSummary, type PastSummary } from '#core/history/past-run.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { CostStore } from './cost-store.ts';
 
 /** A run's last attempt events are charged within this time after its end. */

@@ -3,7 +3,7 @@
 import { arrayOf, elements, entries } from '#core/base/json-span.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
-import { celeryException, exceptionRepr } from '#core/celery/exception.ts';
+import { celeryException, exceptionRepr } from '#core/celery/results/exception.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { RaisedError } from '#core/execution/outcome.ts';

@@ -9,7 +9,7 @@ export interface ResultWrite {
   /** Celery workers will read this result, so it is also stored under the key prefixes of older Celery releases. */
   readonly isForWorkers?: boolean;
   /**
-   * The write is skipped if a FAILURE or REVOKED with at least this end number (`core/celery/end-number.ts`) is stored,
+   * The write is skipped if a FAILURE or REVOKED with at least this end number (`core/celery/results/end-number.ts`) is stored,
    * as every write is for a SUCCESS. Default: it overwrites them.
    */
   readonly keepsEndsFrom?: number | undefined;

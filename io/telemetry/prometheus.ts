@@ -4,7 +4,7 @@ import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom
 import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
 import { countedOutcomeOf, countedOutcomes } from '#core/attempts/aggregate/tally.ts';
 import { costParts, type Charges, type CostPart } from '#core/cost/charges.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { PredictionOutcome } from '#core/scaling/ahead/prediction.ts';
 import type { SetGauge } from '#core/telemetry/cluster-gauges.ts';
 import { cacheCalls, cacheEntries, type InitSeries } from '#core/telemetry/initial-series.ts';

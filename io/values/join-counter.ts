@@ -6,10 +6,10 @@ import type { JsonText } from '#core/base/json-text.ts';
 /** Both methods throw if the run's Redis is unreachable. */
 export interface JoinCounter {
   /**
-   * Counts the result of a member of a join (`core/celery/join-header.ts`). Resolves to the bytes of those that were
+   * Counts the result of a member of a join (`core/celery/values/join-header.ts`). Resolves to the bytes of those that were
    * counted before it. A member that runs again is counted only once.
    */
   count(run: string, key: string, member: string, bytes: number): Promise<number>;
-  /** The texts that a run retains in these fields (`core/celery/list-parts.ts`); undefined where there is none. */
+  /** The texts that a run retains in these fields (`core/celery/values/list-parts.ts`); undefined where there is none. */
   readRetained(run: string, fields: readonly string[]): Promise<readonly (JsonText | undefined)[]>;
 }

@@ -1,9 +1,9 @@
 // Computes the `BeatSending` condition of a WorkerPool, which says whether a pod of the pool is sending the app's
 // Celery beat schedule and, if not, why. The beat controller calls it.
 import { truncateText } from '#core/base/truncate.ts';
-import type { StoredBeatState, BeatStatus } from '#core/resources/beat-status.ts';
-import type { BeatSendingReason } from '#core/resources/beat-sending-reasons.ts';
-import { failedEntriesText } from '#core/why/beat-trouble.ts';
+import type { StoredBeatState, BeatStatus } from '#core/resources/worker-pool/beat-status.ts';
+import type { BeatSendingReason } from '#core/resources/worker-pool/beat-sending-reasons.ts';
+import { failedEntriesText } from '#core/why/pools/beat-trouble.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PoolReadyFacts } from './pool-ready-facts.ts';
 import { findPoolProblem } from './pool-ready.ts';

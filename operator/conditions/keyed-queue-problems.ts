@@ -3,9 +3,9 @@
 import { truncateText } from '#core/base/truncate.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
-import { keyRulesOf, type KeyedSpec } from '#core/resources/key-rules-of.ts';
+import { keyRulesOf, type KeyedSpec } from '#core/resources/task-queue/key-rules-of.ts';
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
-import type { TaskQueueStatus } from '#core/resources/task-queue.ts';
+import type { TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
 import { needsCurrentWorkers } from '#core/traffic/key-rules.ts';
 
 /** Minimum number of messages without the key before `perKey.key` is reported as wrong. */

@@ -1,7 +1,7 @@
 // Computes the `MessagesKept` condition of a TaskQueue, which says whether the broker may drop the queue's messages
 // before a worker takes them. The input comes from the broker's management API.
 import type { MessagesKeptReason } from '#core/resources/reasons.ts';
-import type { QueueFacts } from '#core/resources/queue-facts.ts';
+import type { QueueFacts } from '#core/resources/task-queue/queue-facts.ts';
 import type { Verdict } from './condition-list.ts';
 
 /** What the broker's management API reports about one queue, or why there is no report. */

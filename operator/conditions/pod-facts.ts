@@ -1,5 +1,5 @@
 // The summary of a pod's status from which the conditions of its WorkerPool are computed.
-// `operator/observed/pod-facts.ts` extracts it from the Pod object.
+// `operator/observed/workers/pod-facts.ts` extracts it from the Pod object.
 
 /** The state of one pod of a pool. */
 export interface PodFacts {

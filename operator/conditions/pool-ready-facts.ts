@@ -1,6 +1,6 @@
 // The input types for computing the `Ready` condition of a WorkerPool (see `pool-ready.ts`).
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
-import type { WorkerPoolSpec } from '#core/resources/worker-pool.ts';
+import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import type { PodFacts } from './pod-facts.ts';
 
 /** A problem that keeps a pool from matching its spec. */

@@ -1,9 +1,9 @@
 // Computes the `Ready` condition of a WorkerPool. It checks the pods for known problems, such as an exceeded quota, a
 // failed image pull or a crash loop, and reports the first one with advice.
 import { truncateText } from '#core/base/truncate.ts';
-import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
+import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
-import { crashMessageOf } from '#core/why/crash-message.ts';
+import { crashMessageOf } from '#core/why/pools/crash-message.ts';
 import { pluralize } from '#core/why/why.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pod-facts.ts';

@@ -2,7 +2,7 @@
 // Redis is, what uses the memory and how to free it. Also decides when that message needs an update.
 
 import { isMemoryLow, WARNING_RATIO, type MemoryState, type ServerMemory } from '#core/connection/redis-memory.ts';
-import type { RedisMemoryReason } from '#core/resources/redis-memory-reasons.ts';
+import type { RedisMemoryReason } from '#core/resources/task-queue/redis-memory-reasons.ts';
 import type { Verdict } from './condition-list.ts';
 
 /** A kind of data in a connection's Redis whose size is known. */

@@ -1,8 +1,8 @@
 // Computes the `TakesCanvases` condition of a TaskQueue that receives canvases from Celery clients. It says whether new
 // canvases start immediately, or which limit keeps them waiting in the queue.
 import { limits } from '#core/base/limits.ts';
-import type { CanvasLimitReason, TakesCanvasesReason } from '#core/resources/takes-canvases-reasons.ts';
-import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
+import type { CanvasLimitReason, TakesCanvasesReason } from '#core/resources/task-queue/takes-canvases-reasons.ts';
+import type { TaskQueueSpec } from '#core/resources/task-queue/task-queue.ts';
 import type { CanvasQueueLimitState } from '../observed/canvas-queue-limits.ts';
 import type { Verdict } from './condition-list.ts';
 

@@ -22,8 +22,8 @@ import type { CanvasRunRegistry } from '../sent-canvases/canvas-runs/canvas-run-
 import type { ProbedPools } from '../observed/probed-pools.ts';
 import type { CanvasQueueLimits } from '../observed/canvas-queue-limits.ts';
 import type { DeletedNamespaces } from '../observed/deleted-namespaces.ts';
-import type { UnresponsiveWorker } from '../observed/unresponsive-worker.ts';
-import type { StuckPools } from '../observed/stuck-pools.ts';
+import type { UnresponsiveWorker } from '../observed/diagnoses/unresponsive-worker.ts';
+import type { StuckPools } from '../observed/diagnoses/stuck-pools.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 import type { Partition } from '../partitions/partition.ts';
 import type { TermPorts } from '../term-ports.ts';

@@ -1,7 +1,7 @@
 // Builds the desired Deployment for the Celery beat of a WorkerPool, derived from that of its workers.
 import { defined } from '#core/base/defined.ts';
-import { beatNameOf, labelsOfBeat, selectorOfBeat } from '#core/resources/worker-labels.ts';
-import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
+import { beatNameOf, labelsOfBeat, selectorOfBeat } from '#core/resources/worker-pool/worker-labels.ts';
+import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { buildDeployment, type DeploymentInputs, type DesiredDeployment } from './deployment.ts';
 import { beatCommand } from './runtimes/celery.ts';
 

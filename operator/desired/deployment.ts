@@ -10,8 +10,8 @@ import type {
 import { apiVersion } from '#core/resources/api-group.ts';
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
-import { labelsOfPool, selectorOfPool } from '#core/resources/worker-labels.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import { labelsOfPool, selectorOfPool } from '#core/resources/worker-pool/worker-labels.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { kueueQueueLabel } from '../observed/kueue.ts';
 import type { Desired } from './desired.ts';
 import type { ConnectionMounts } from './connection-volume.ts';

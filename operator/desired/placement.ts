@@ -6,8 +6,8 @@ import type {
   V1Toleration,
   V1TopologySpreadConstraint,
 } from '@kubernetes/client-node';
-import { selectorOfPool } from '#core/resources/worker-labels.ts';
-import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
+import { selectorOfPool } from '#core/resources/worker-pool/worker-labels.ts';
+import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Desired } from './desired.ts';
 import { productLabelsOf, taintsOf } from './devices.ts';
 

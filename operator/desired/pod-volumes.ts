@@ -2,7 +2,7 @@
 // volumes of the pool's spec.
 import type { V1Volume, V1VolumeMount } from '@kubernetes/client-node';
 import { defined } from '#core/base/defined.ts';
-import type { WorkerPoolSpec } from '#core/resources/worker-pool.ts';
+import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import {
   buildConnectionVolume,
   buildValuesVolume,

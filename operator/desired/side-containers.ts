@@ -1,7 +1,7 @@
 // Builds the init containers of a worker pod from the `sidecars` and `initContainers` of its WorkerPool.
 import type { V1Container } from '@kubernetes/client-node';
 import { defined } from '#core/base/defined.ts';
-import type { WorkerPoolSpec } from '#core/resources/worker-pool.ts';
+import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Desired } from './desired.ts';
 import { buildResources } from './placement.ts';
 import { restrictedContainer } from './pod-runtime.ts';

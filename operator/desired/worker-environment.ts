@@ -1,6 +1,6 @@
 // Builds the environment variables of a worker container, for both Celery and TypeScript pools.
 import type { V1EnvVar } from '@kubernetes/client-node';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Desired } from './desired.ts';
 import { connectionFolder } from './connection-volume.ts';
 

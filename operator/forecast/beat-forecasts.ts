@@ -1,7 +1,7 @@
 // Forecasts the next run of each entry of a pool's Celery beat, so that pools with `startAhead` can start pods before
 // the task is sent.
 import { hashFraction } from '#core/base/hash-fraction.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { queueKey, type ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
 import { beatConditionType } from '../conditions/beat-sending.ts';
 import type { PoolQueues } from '../observed/pool-queues.ts';

@@ -2,7 +2,7 @@
 // messages. It refreshes the forecast every second, and notifies the pool controller when a pool's upcoming work
 // changes.
 import { parseDurationMs } from '#core/base/duration.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { queueKey, type EndingWork, type ExpectedWork, type Forecast } from '#core/scaling/ahead/expected-work.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';

@@ -11,7 +11,7 @@ import type { Plan } from '#core/canvas/plan.ts';
 import { stepTimesIn, type PastTimes } from '#core/history/expected-end.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { buildRouteTable, resolveQueue, type RoutedQueue, type RouteTable } from '#core/routing/route-table.ts';
 import { noForecast, queueKey, type Forecast } from '#core/scaling/ahead/expected-work.ts';
 import { forecastRun, type ForecastRun } from '#core/scaling/ahead/forecast-run.ts';

@@ -1,13 +1,13 @@
 // The interface of the leader's background jobs. A job declares periodic work for the whole term, for each open
 // connection, or both. `operator/maintenance/jobs.ts` lists the jobs, and `operator/maintenance/run-jobs.ts` schedules
 // them.
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { FindingSink } from '../connections/connection-findings.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import type { CostTrackers } from '../reporting/cost/open-costs.ts';
 import type { DepthChange } from './depths/depths.ts';
-import type { RememberedQueues } from './remembered-queues.ts';
+import type { RememberedQueues } from './retention/remembered-queues.ts';
 
 /** The dependencies that jobs get for one term as leader. */
 export type JobDeps = ControllerDeps & CostTrackers & { readonly remembered: RememberedQueues };

@@ -1,4 +1,4 @@
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 
 /**
  * The names of the TaskQueues that are served by a Celery pool with `keep: [ResultBackend]`. Its app keeps its own

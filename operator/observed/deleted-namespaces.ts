@@ -1,6 +1,6 @@
 // Records the namespaces that were found to be terminating while tasks still ran there. The Workflow controller treats
 // their Workflows as deleted, so that their tasks are stopped.
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 
 /** The deletion time of each terminating namespace. */
 export class DeletedNamespaces {

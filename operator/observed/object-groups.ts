@@ -2,12 +2,12 @@
 // related objects, such as the pools of a queue, without scanning all objects.
 //
 // Each namespace is a group under its own name. The names of all other groups contain a colon, which no namespace does.
-import { promotionOriginOf } from '#core/resources/stored-canvas-run.ts';
+import { promotionOriginOf } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { conflictKeyOf } from '#core/routing/route-conflicts.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 

@@ -1,13 +1,13 @@
 // Identifies the Celery app that each WorkerPool runs, by a digest of its image, app name and environment. The operator
 // needs the task routes of each distinct app before it starts a sent canvas.
 import { createHash } from 'node:crypto';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { PoolApps } from '#io/brokers/declared-tasks.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
-import { imageOf, isSpecPending, queuesServed, type WorkerGroupDeps } from './worker-groups.ts';
+import { imageOf, isSpecPending, queuesServed, type WorkerGroupDeps } from './workers/worker-groups.ts';
 import type { Pod } from './observed-objects.ts';
-import { isLivePod } from './pod-facts.ts';
+import { isLivePod } from './workers/pod-facts.ts';
 
 type Observed = WorkerGroupDeps['reflectors'];
 

@@ -1,8 +1,8 @@
 // Resolves the TaskQueue names in a WorkerPool's `spec.queues` to their connection and their names in the broker. It
 // fails if a queue is missing, or if the queues use different connections.
 import { fail, ok, type Result } from '#core/base/result.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { PoolProblem } from '../conditions/pool-ready-facts.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import { wireNameOf } from './task-queues.ts';

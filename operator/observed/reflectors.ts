@@ -3,13 +3,13 @@
 import { defined } from '#core/base/defined.ts';
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
-import { withoutEmptyKeys } from '#core/resources/empty-keys.ts';
+import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import { poolLabel, workerSelector } from '#core/resources/worker-labels.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import { poolLabel, workerSelector } from '#core/resources/worker-pool/worker-labels.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';

@@ -1,5 +1,5 @@
 // Looks up the WorkerPools that serve given TaskQueues, in the watch cache.
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { servingGroup } from './object-groups.ts';
 import type { Reflectors } from './reflectors.ts';
 import { queuesOnWire, wireNameOf } from './task-queues.ts';

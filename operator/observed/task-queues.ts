@@ -1,7 +1,7 @@
 // Lookups and accessors for TaskQueues in the watch cache. A queue's wire name is its name in the broker:
 // `spec.queueName`, or by default the name of the TaskQueue.
-import { largeValueThresholdOf } from '#core/resources/large-values.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import { largeValueThresholdOf } from '#core/resources/task-queue/large-values.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { RoutedQueue } from '#core/routing/route-table.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';

@@ -2,8 +2,8 @@
 // the engine, as fast as the engine has capacity for them.
 import type { Canvas } from '#core/canvas/element.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { StoredWithPlan } from '#core/sent-canvases/stored-status.ts';
 import { recoveredRun } from '#core/workflow/recovery/recover.ts';
 import { ticksSince } from '#core/workflow/state/slots.ts';

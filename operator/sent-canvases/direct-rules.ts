@@ -1,8 +1,8 @@
 // Maintains in Redis, for each TaskQueue that takes canvases, the rule that lets clients send small canvases straight
 // to their workers, bypassing the operator (`core/sent-canvases/direct-rule.ts`).
 import { errorText } from '#core/base/error-text.ts';
-import type { DeclaredOptions } from '#core/from-celery/declared-options.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { DeclaredOptions } from '#core/from-celery/app/declared-options.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { RecordStore, StoredRule } from '#io/sent-canvases/record-store.ts';
 import type { CanvasPorts } from './intake/canvas-ports.ts';

@@ -1,8 +1,8 @@
 // Finds the TaskQueues that can take part in worker-driven runs: those whose workers can send a canvas's next step
 // themselves, and that use no option which only the engine implements.
 import { defined } from '#core/base/defined.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { DrivenQueue } from '#core/sent-canvases/direct-rule.ts';
 import { queuesWithOwnResults } from '../observed/app-result-backend.ts';
 import { appOf } from '../observed/pool-apps.ts';

@@ -2,11 +2,11 @@
 // and deletes the results that Celery would not have kept. The run's record stays in Redis, and readers derive the
 // status from it.
 import { parseDurationMs } from '#core/base/duration.ts';
-import { runOutcomeTtlSeconds } from '#core/celery/result-expiry.ts';
-import { statusOf } from '#core/celery/result-meta.ts';
+import { runOutcomeTtlSeconds } from '#core/celery/results/result-expiry.ts';
+import { statusOf } from '#core/celery/results/result-meta.ts';
 import { mayShowCost } from '#core/cost/run-cost.ts';
 import { encodeCanvasOutcome } from '#core/from-celery/canvas-state.ts';
-import { canvasDefaults } from '#core/resources/queue-canvases.ts';
+import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
 import { HistorySample } from '#core/sent-canvases/history-sample.ts';
 import {
   encodedIdOf,

@@ -6,10 +6,10 @@ import { limits } from '#core/base/limits.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import { decodeResultMeta } from '#core/celery/result-meta.ts';
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import {
   stateFromRecord,
   type RecordedState,

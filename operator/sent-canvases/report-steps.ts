@@ -1,6 +1,6 @@
 // Records metrics and trace spans for the steps of worker-driven runs, as the engine does for the runs that it drives.
 import { run48Of } from '#core/base/task-id.ts';
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { encodedIdOf, isSent, sentAtMsOf, type RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { StoredWithPlan } from '#core/sent-canvases/stored-status.ts';
 import { errorTypeOfTask } from '#core/telemetry/error-types.ts';

@@ -5,7 +5,7 @@
 // repeated.
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { backlogQueueOf, auditRecord, type RecordVerdict } from '#core/sent-canvases/audit-verdict.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { BacklogEntry, RecordPoll, RecordCounts } from '#io/sent-canvases/record-store.ts';

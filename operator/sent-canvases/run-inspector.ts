@@ -4,7 +4,7 @@ import { decodeAttemptEvent } from '#core/attempts/attempt-event.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { latestAttemptEventIdOf, run48Of } from '#core/base/task-id.ts';
-import { mayHaveEnded } from '#core/celery/result-meta.ts';
+import { mayHaveEnded } from '#core/celery/results/result-meta.ts';
 import { encodeProgressFromCounts } from '#core/from-celery/canvas-state.ts';
 import { auditStep, type StepEvidence } from '#core/sent-canvases/audit-verdict.ts';
 import { encodedIdOf, hasSucceeded, isSent, stepsInFlight, wireIdOf } from '#core/sent-canvases/run-record.ts';

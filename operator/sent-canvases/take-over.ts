@@ -3,9 +3,9 @@
 // Each step may be repeated after a crash.
 import { stringifyJson, parseJson } from '#core/base/json-text.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import { statusOf } from '#core/celery/result-meta.ts';
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { statusOf } from '#core/celery/results/result-meta.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { failedChordsOf, type FailedChord } from '#core/sent-canvases/recorded-state.ts';
 import {
   encodedIdOf,

@@ -5,14 +5,14 @@ import { dump } from 'js-yaml';
 import { resourceKinds, resourceNames, type ResourceKind } from '#core/resources/api-group.ts';
 import { buildCustomResourceDefinition, buildObjectSchema } from '#core/resources/crd/custom-resource-definition.ts';
 import { findStructuralViolations } from '#core/resources/crd/structural-violations.ts';
-import { buildFrozenSpecExpression } from '#core/resources/frozen-spec.ts';
+import { buildFrozenSpecExpression } from '#core/resources/workflow/frozen-spec.ts';
 import {
   buildKeptArgumentsExpression,
   buildKeptValuesExpression,
   buildSameFileExpression,
-} from '#core/resources/lost-nulls.ts';
+} from '#core/resources/workflow/lost-nulls.ts';
 import { buildResolvingExpression } from '#core/resources/templates/resolving-expression.ts';
-import { mutableSpecKeys } from '#core/resources/workflow.ts';
+import { mutableSpecKeys } from '#core/resources/workflow/workflow.ts';
 import { buildCelerySettingsPage } from './celery-settings-page.ts';
 import { buildChartReadme } from './chart-readme.ts';
 import { buildGrafanaDashboard } from './grafana-dashboard.ts';

@@ -2,32 +2,32 @@
 // Redis keys, message headers, limits and Lua scripts. Each value is thereby defined only once.
 import { eventTtlMs, eventLimits, eventTimes, replacesHeader } from '#core/attempts/attempt-event.ts';
 import { openPartsKey, partRanSuffix } from '#core/attempts/open-parts.ts';
-import { addedField, clearedField, followsHeader } from '#core/celery/continuation-placeholders.ts';
+import { addedField, clearedField, followsHeader } from '#core/celery/headers/continuation-placeholders.ts';
 import { awsDomains, defaultAwsDomain } from '#core/connection/aws-hosts.ts';
 import { noIdentityMessage, issuerErrorAdvice, renewKeysBeforeMs } from '#core/connection/pod-identity.ts';
 import { limits } from '#core/base/limits.ts';
 import { republishedHeader } from '#core/celery/amqp-message.ts';
-import { binaryHeader, defaultTensorKey } from '#core/celery/binary-value.ts';
-import { streamHeader, listReadLimits } from '#core/celery/streamed-arguments.ts';
-import { copyResultsHeader, copyResultsTask } from '#core/celery/copy-request.ts';
+import { binaryHeader, defaultTensorKey } from '#core/celery/values/binary-value.ts';
+import { streamHeader, listReadLimits } from '#core/celery/values/streamed-arguments.ts';
+import { copyResultsHeader, copyResultsTask } from '#core/celery/results/copy-request.ts';
 import { errbackHeader } from '#core/celery/carrier.ts';
 import { describeAppProtocol } from '#core/celery/describe-app-protocol.ts';
-import { joinHeader } from '#core/celery/join-header.ts';
-import * as largeValue from '#core/celery/large-value.ts';
-import { heldOnlyArgument } from '#core/celery/inspection.ts';
+import { joinHeader } from '#core/celery/values/join-header.ts';
+import * as largeValue from '#core/celery/values/large-value.ts';
+import { heldOnlyArgument } from '#core/celery/control/inspection.ts';
 import { celeryReleases, unusableImageExitCode } from '#core/celery/launcher-protocol.ts';
-import { mergedHeader, MAX_MERGED_RESULT_BYTES, uniqueHeader, unsharedAdvice } from '#core/celery/merged-call.ts';
-import * as survivor from '#core/celery/running-primary.ts';
+import { mergedHeader, MAX_MERGED_RESULT_BYTES, uniqueHeader, unsharedAdvice } from '#core/celery/headers/merged-call.ts';
+import * as survivor from '#core/celery/headers/running-primary.ts';
 import { defaultPriorityLists } from '#core/celery/queue-key.ts';
-import { MAX_DEATHS, yieldedHeader } from '#core/celery/redelivery.ts';
-import { resultKeyPrefix } from '#core/celery/result-meta.ts';
-import { copyField } from '#core/celery/result-copy.ts';
+import { MAX_DEATHS, yieldedHeader } from '#core/celery/headers/redelivery.ts';
+import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
+import { copyField } from '#core/celery/results/result-copy.ts';
 import { appSettings, replacedBy } from '#core/celery/settings/app-settings.ts';
-import { stepIdHeader } from '#core/celery/step-id-header.ts';
+import { stepIdHeader } from '#core/celery/headers/step-id-header.ts';
 import * as message from '#core/celery/task-message.ts';
 import * as refusals from '#core/connection/value-store-errors.ts';
 import { valueVolumePath, volumeErrorAdvice } from '#core/connection/value-volume.ts';
-import { routeAttribute } from '#core/from-celery/declared-options.ts';
+import { routeAttribute } from '#core/from-celery/app/declared-options.ts';
 import { logLimits } from '#core/logs/stored-log.ts';
 import { canvasHeader } from '#core/sent-canvases/step-claim.ts';
 import { attemptEventListBytesKey, attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
@@ -35,9 +35,9 @@ import { BrokerKeys, ORPHANED_SECONDS, MAX_DEAD_LETTERS, KEPT_STARTS } from '#io
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { identityHeaders } from '#io/brokers/rabbitmq/in-flight/call-identity.ts';
 import { deathCauseTimings, unknownCause } from '#core/deaths/death-cause.ts';
-import { CAUSE_FIELD_PREFIX } from '#io/brokers/redis/death-causes.ts';
-import { LAST_REPORT_MEMBER } from '#io/brokers/redis/unacked-sets.ts';
-import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
+import { CAUSE_FIELD_PREFIX } from '#io/brokers/redis/in-flight/death-causes.ts';
+import { LAST_REPORT_MEMBER } from '#io/brokers/redis/in-flight/unacked-sets.ts';
+import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
 import { logKeys } from '#io/logs/log-store.ts';
 import { KEY_OVERHEAD_BYTES } from '#io/redis/full-redis-limits.ts';
@@ -134,7 +134,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     BEAT_SENDING_HEADER: message.beatSendingHeader,
     TELLING_HEADERS: identityHeaders,
   },
-  'Large values (core/celery/large-value.ts). Their keys stand below the prefix of the results.': {
+  'Large values (core/celery/values/large-value.ts). Their keys stand below the prefix of the results.': {
     VALUES_ABOVE_HEADER: largeValue.valuesAboveHeader,
     VALUES_IN_HEADER: largeValue.valuesInHeader,
     CACHE_FOLDER_START: largeValue.cacheFolderPrefix,

@@ -6,17 +6,17 @@ import { attemptRetention } from '#core/attempts/aggregate/retention-limits.ts';
 import { eventLimits } from '#core/attempts/attempt-event.ts';
 import { sentinelBatch } from '#core/attempts/event-batch.ts';
 import { limits } from '#core/base/limits.ts';
-import { endNumberField } from '#core/celery/end-number.ts';
-import { largeListsTask, referenceArgumentsHeader, largeValuesTask, markKey } from '#core/celery/large-value.ts';
-import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { endNumberField } from '#core/celery/results/end-number.ts';
+import { largeListsTask, referenceArgumentsHeader, largeValuesTask, markKey } from '#core/celery/values/large-value.ts';
+import { mergedHeader, uniqueHeader } from '#core/celery/headers/merged-call.ts';
 import {
   CANCELLED_LEASE_MS,
   REPLACEMENT_LEASE_MS,
   replacedCallsHeader,
   PRIMARY_POLL_MS,
-} from '#core/celery/running-primary.ts';
-import { unstartedHeader, yieldedHeader } from '#core/celery/redelivery.ts';
-import { stepIdHeader } from '#core/celery/step-id-header.ts';
+} from '#core/celery/headers/running-primary.ts';
+import { unstartedHeader, yieldedHeader } from '#core/celery/headers/redelivery.ts';
+import { stepIdHeader } from '#core/celery/headers/step-id-header.ts';
 import { deathsHeader, keyHeader } from '#core/celery/task-message.ts';
 import { failedReason } from '#core/execution/failed-dead-letter.ts';
 import { markLength } from '#core/queue-contents/entry-name.ts';

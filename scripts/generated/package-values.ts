@@ -1,9 +1,9 @@
 // Generates the Python module with the constants that the client package `arpeggio_celery` shares with the TypeScript
 // code: the Redis keys, headers, limits and Lua scripts of worker-driven runs.
 import { limits } from '#core/base/limits.ts';
-import { reservedHeaders } from '#core/celery/client-headers.ts';
-import { resultKeyPrefix } from '#core/celery/result-meta.ts';
-import { stepIdHeader } from '#core/celery/step-id-header.ts';
+import { reservedHeaders } from '#core/celery/headers/client-headers.ts';
+import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
+import { stepIdHeader } from '#core/celery/headers/step-id-header.ts';
 import { keyHeader } from '#core/celery/task-message.ts';
 import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { maxUncollapsedGroupSize } from '#core/from-celery/collapse-groups.ts';

@@ -5,7 +5,7 @@ import { connectionKeys, connectionSecretType } from '#core/connection/connectio
 import { buildObjectSchema } from '#core/resources/crd/custom-resource-definition.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { isPatternRule } from '#core/resources/crd/pattern-messages.ts';
-import { beatSendingReasons } from '#core/resources/beat-sending-reasons.ts';
+import { beatSendingReasons } from '#core/resources/worker-pool/beat-sending-reasons.ts';
 import {
   failureTypes,
   messagesKeptReasons,
@@ -20,8 +20,8 @@ import {
   workflowReasons,
   workflowTemplateReasons,
 } from '#core/resources/reasons.ts';
-import { redisMemoryReasons } from '#core/resources/redis-memory-reasons.ts';
-import { takesCanvasesReasons } from '#core/resources/takes-canvases-reasons.ts';
+import { redisMemoryReasons } from '#core/resources/task-queue/redis-memory-reasons.ts';
+import { takesCanvasesReasons } from '#core/resources/task-queue/takes-canvases-reasons.ts';
 import { cronWorkflowReasons, skipReasons } from '#core/resources/schedules/schedule-reasons.ts';
 import { perRunKeys } from '#core/resources/templates/workflow-template.ts';
 import { buildTable } from './markdown-table.ts';

@@ -1,8 +1,8 @@
 // The client's broker transport. Like a Celery client, it publishes messages to Redis or RabbitMQ and reads results
 // from Redis. Canvases go to the operator's canvas queue, or directly to the workers if they are small.
-import { revokeRequest } from '#core/celery/control-message.ts';
-import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
-import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { revokeRequest } from '#core/celery/control/control-message.ts';
+import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
+import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { parseConnection, type Connection } from '#core/connection/connection.ts';
 import { RedisKeyQueues } from '#io/brokers/keyed-queues/redis-key-queues.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';

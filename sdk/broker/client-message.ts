@@ -6,7 +6,7 @@ import { arrayOf, objectOf } from '#core/base/json-span.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { headerFields } from '#core/celery/client-headers.ts';
+import { headerFields } from '#core/celery/headers/client-headers.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { runTask } from '#core/from-celery/classify-canvas-message.ts';
 import type { Publication } from '#io/brokers/broker.ts';

@@ -1,10 +1,10 @@
 // Publishes the client's task messages to RabbitMQ with publisher confirms, and broadcasts its revoke commands to
 // workers.
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
-import type { ControlRequest } from '#core/celery/control-message.ts';
+import type { ControlRequest } from '#core/celery/control/control-message.ts';
 import type { Publication } from '#io/brokers/broker.ts';
-import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { RabbitInspector } from '#io/brokers/rabbitmq/rabbit-inspector.ts';
+import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
+import { RabbitInspector } from '#io/brokers/rabbitmq/control/rabbit-inspector.ts';
 
 /** A client only broadcasts and expects no replies, so it need not track the workers. */
 const noWorkers = {

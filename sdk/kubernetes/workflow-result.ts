@@ -2,13 +2,13 @@
 // `AsyncResult` shows when the client uses the Kubernetes transport.
 import type { JsonText } from '#core/base/json-text.ts';
 import { isPythonJson } from '#core/base/python-json.ts';
-import { readyStatuses } from '#core/celery/result-meta.ts';
+import { readyStatuses } from '#core/celery/results/result-meta.ts';
 import { encodeCanvasOutcome, encodeCanvasProgress } from '#core/from-celery/canvas-state.ts';
 import { isFields } from '#core/from-celery/wire-signature.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { hasEnded } from '#core/why/has-ended.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { hasEnded } from '#core/why/runs/has-ended.ts';
 import { parseStoredResult } from '../parse-stored-result.ts';
 import type { ResultSnapshot } from '../transport.ts';
 

@@ -10,15 +10,15 @@ import {
 } from '../../tools/demo/celery-app.ts';
 import { OPERATOR_NAMESPACE } from '../../tools/demo/install.ts';
 import { isAllAtZero, emptyObservation, observe } from '../../tools/demo/observation.ts';
-import { checkExpectations, celeryAppExpectations } from '../../tools/demo/promise.ts';
+import { checkExpectations, celeryAppExpectations } from '../../tools/demo/expectations.ts';
 import { watchWorkflows } from '../../tools/demo/run-examples.ts';
 import { runCommand } from '../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { killPodProcesses } from '../../tools/cluster/pod-process.ts';
 import { commandsIn } from '../support/page-commands.ts';
-import { buildPlugin } from '../support/plugin.ts';
+import { buildPlugin } from '../support/kubernetes/kubectl-plugin.ts';
 import { patiently, type EffectsLab } from './effects-lab.ts';
-import { openPlugin } from './plugin-visitor.ts';
+import { openPlugin } from './plugin-user.ts';
 
 const OPERATOR = 'deployment/arpeggio-operator';
 

@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { CELERY_APP_IMAGE } from '../../tools/cluster/images.ts';
-import { tourDashboard } from '../support/dashboard-tour.ts';
+import { tourDashboard } from '../support/dashboard/dashboard-tour.ts';
 import { patiently, poolOf, queueOf, type EffectsLab } from './effects-lab.ts';
-import { openPlugin } from './plugin-visitor.ts';
+import { openPlugin } from './plugin-user.ts';
 
 /** A pool with the tasks of `devices.py`, which `createDeviceTasks` puts into its namespace. */
 export function celeryPoolOf(name: string, celery: object, spec: object): ReturnType<typeof poolOf> {

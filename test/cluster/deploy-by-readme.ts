@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { kubectlFor } from '../../tools/demo/kubectl.ts';
 import { commandsIn } from '../support/page-commands.ts';
-import { openPlugin } from './plugin-visitor.ts';
+import { openPlugin } from './plugin-user.ts';
 import type { Site } from './site.ts';
 
 const readme = readFileSync(join(REPOSITORY, 'README.md'), 'utf8');

@@ -3,9 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { TaskQueueStatus } from '#core/resources/task-queue.ts';
-import type { WorkerPoolStatus } from '#core/resources/worker-pool.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { hasEnded } from '../../tools/demo/observation.ts';
 import { EFFECTS_IMAGE, type Stage } from './stage.ts';
 

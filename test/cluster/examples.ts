@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Observation } from '../../tools/demo/observation.ts';
-import { checkExpectations, exampleExpectations } from '../../tools/demo/promise.ts';
+import { checkExpectations, exampleExpectations } from '../../tools/demo/expectations.ts';
 import { applyPools, applyWorkflows, watchWorkflows } from '../../tools/demo/run-examples.ts';
 import { Steering } from '../../tools/demo/steering.ts';
 import type { EffectsLab } from './effects-lab.ts';

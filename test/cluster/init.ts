@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { WORKER_IMAGE } from '../../tools/cluster/images.ts';
 import { buildUserImage } from '../../tools/cluster/user-image.ts';
-import { buildPlugin, pluginOf, type Plugin } from '../support/plugin.ts';
+import { buildPlugin, pluginOf, type Plugin } from '../support/kubernetes/kubectl-plugin.ts';
 import type { EffectsLab } from './effects-lab.ts';
 
 const IMAGE = 'arpeggio.dev/django-shop:1';

@@ -5,7 +5,7 @@ import { openCluster } from '#cli/kubectl/cluster.ts';
 import { awaitPods } from '../../tools/deploy/await-pods.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { WORKER_IMAGE } from '../../tools/cluster/images.ts';
-import { celeryPython } from '../support/celery.ts';
+import { celeryPython } from '../support/celery/celery.ts';
 import { commandsIn } from '../support/page-commands.ts';
 import { cleanDoctor, deployOfReadme, deployToRegistry, readmeBlock, restOfReadme } from './deploy-by-readme.ts';
 import { patiently, type EffectsLab } from './effects-lab.ts';

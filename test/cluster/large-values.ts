@@ -8,8 +8,8 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { CELERY_APP_IMAGE, WORKER_IMAGE } from '../../tools/cluster/images.ts';
 import { slotOf } from '../../tools/cluster/slot.ts';
 import { readState } from '../../tools/cluster/state.ts';
-import { expireResults } from '../support/expire-results.ts';
-import { startObjectStore } from '../support/object-store.ts';
+import { expireResults } from '../support/runs/expire-results.ts';
+import { startObjectStore } from '../support/servers/object-store.ts';
 import { patiently, poolOf, queueOf, type EffectsLab } from './effects-lab.ts';
 
 const MIB = 1024 ** 2;

@@ -2,7 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, describe } from 'vitest';
 import { CELERY_NAMESPACE } from '../../tools/demo/celery-app.ts';
 import { stopFullLevel } from '../../tools/cluster/teardown.ts';
-import { startRegistry, type Registry } from '../support/registry.ts';
+import { startRegistry, type Registry } from '../support/release/image-registry.ts';
 import { testBrokenReleases } from './broken-releases.ts';
 import { testCeleryApp, testCeleryAppAtRest, testCeleryAppWithoutOperator, testCeleryPage } from './celery-app.ts';
 import { testCeleryPoolFields } from './celery-pool-fields.ts';

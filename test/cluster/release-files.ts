@@ -11,7 +11,7 @@ import { NODE_VERSION } from '../../scripts/release/node-binary.ts';
 import { pinnedName, type Release } from '../../scripts/release/release.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { typed, version } from '../integration/install/users-shell.ts';
-import { openPublishSandbox, type PublishSandbox } from '../support/publisher.ts';
+import { openPublishSandbox, type PublishSandbox } from '../support/release/publish-sandbox.ts';
 
 /** A release that has been made and published, in a folder outside the repository. */
 export interface Released {

@@ -9,13 +9,13 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { NODES } from '../../tools/cluster/full-level.ts';
 import { archiveOf } from '../../tools/cluster/image-archive.ts';
 import { CELERY_APP_IMAGE } from '../../tools/cluster/images.ts';
-import { provideRedis } from '../../tools/cluster/local-images.ts';
+import { provideRedis } from '../../tools/cluster/base-images.ts';
 import { REDIS_IMAGE } from '../../tools/cluster/redis-image.ts';
 import { slotOf, type ClusterSlot } from '../../tools/cluster/slot.ts';
 import { readState } from '../../tools/cluster/state.ts';
 import { typed } from '../integration/install/users-shell.ts';
-import { pushBaseImage } from '../support/base-image.ts';
-import type { Registry } from '../support/registry.ts';
+import { pushBaseImage } from '../support/release/base-image.ts';
+import type { Registry } from '../support/release/image-registry.ts';
 import { addShopImage, poseAsKind, writeDocker } from './local-tools.ts';
 
 /** What a new user has: a cluster of two real nodes without Arpeggio, a registry, and a shell in the clone. */

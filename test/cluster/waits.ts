@@ -1,7 +1,7 @@
 import { delimiter, dirname } from 'node:path';
 import { afterAll, beforeAll, describe, test } from 'vitest';
 import { runCommand } from '../../tools/cluster/command.ts';
-import { buildPlugin } from '../support/plugin.ts';
+import { buildPlugin } from '../support/kubernetes/kubectl-plugin.ts';
 import { patiently, type EffectsLab } from './effects-lab.ts';
 import { setScene } from './waits/scene.ts';
 import { situations, troubles } from './waits/situations.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { RedisCanvases } from '#io/brokers/redis/redis-canvases.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { RedisCanvases } from '#io/brokers/redis/canvases/redis-canvases.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 
 const server = redisFixture();
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { redisScript } from '#io/redis/redis-script.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 
 const redis = redisFixture();
 

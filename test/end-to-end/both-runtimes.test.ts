@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { BoundProcess } from '../support/bound-process.ts';
-import { CeleryWorkflows } from '../support/celery-workflows.ts';
-import { runPython } from '../support/celery.ts';
+import type { BoundProcess } from '../support/processes/bound-process.ts';
+import { CeleryWorkflows } from '../support/celery/celery-workflows.ts';
+import { runPython } from '../support/celery/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 /** The operator's engine, the worker of our image and the pod of a Celery pool, on a real Redis and without Kubernetes. */

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { celeryException, encodeException, exceptionRepr } from '#core/celery/exception.ts';
-import { decodeResultMeta, encodeResultMeta, resultKeyPrefix, statusOf } from '#core/celery/result-meta.ts';
+import { celeryException, encodeException, exceptionRepr } from '#core/celery/results/exception.ts';
+import { decodeResultMeta, encodeResultMeta, resultKeyPrefix, statusOf } from '#core/celery/results/result-meta.ts';
 import { capture, captures } from './capture.ts';
 
 const results = captures().flatMap(({ name, results = [] }) =>

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { EndOutcome } from '#core/execution/outcome.ts';
 import { settle } from '#core/execution/settle.ts';

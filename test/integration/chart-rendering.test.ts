@@ -9,8 +9,8 @@ import { isNotPermitted } from '#io/redis/not-permitted.ts';
 import { clientPrograms, controlPlaneBinary } from '../../tools/cluster/binary.ts';
 import { runCommand, tryCommand } from '../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { addChartAccounts } from '../support/chart-accounts.ts';
-import { callRedis } from '../support/redis-call.ts';
+import { addChartAccounts } from '../support/kubernetes/chart-accounts.ts';
+import { callRedis } from '../support/redis/call.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
 
 /** The chart as Helm renders it, without a cluster. */

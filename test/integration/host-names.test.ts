@@ -11,12 +11,12 @@ import { openConnection } from '#operator/connections/open-connection.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { freePorts } from '../../tools/cluster/free-port.ts';
 import { BeatLab } from '../support/beat-pod.ts';
-import { startBoundProcess, type BoundProcess } from '../support/bound-process.ts';
-import { celeryPython } from '../support/celery.ts';
-import { makeCertificate, type TestCertificate } from '../support/certificate.ts';
+import { startBoundProcess, type BoundProcess } from '../support/processes/bound-process.ts';
+import { celeryPython } from '../support/celery/celery.ts';
+import { makeCertificate, type TestCertificate } from '../support/network/certificate.ts';
 import { launchCelery } from '../support/launched-celery.ts';
-import { BASELINE_PYTHON, NEWEST_PYTHON } from '../support/python-interpreters.ts';
-import { otherServerPath } from '../support/redis-servers.ts';
+import { BASELINE_PYTHON, NEWEST_PYTHON } from '../support/python/interpreters.ts';
+import { otherServerPath } from '../support/redis/other-servers.ts';
 
 /** The servers have a trusted certificate for `localhost`, and none for their address. */
 

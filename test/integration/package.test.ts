@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { snippets, writeClientPage } from '../support/client-page.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 import { npmArchive } from './install/npm-archive.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

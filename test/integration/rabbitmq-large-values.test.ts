@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import type { BoundProcess } from '../support/bound-process.ts';
-import { CeleryWorkflows } from '../support/celery-workflows.ts';
+import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
+import type { BoundProcess } from '../support/processes/bound-process.ts';
+import { CeleryWorkflows } from '../support/celery/celery-workflows.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { startObjectStore, type ObjectStore } from '../support/object-store.ts';
-import { rabbitFixture } from '../support/rabbitmq.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { startObjectStore, type ObjectStore } from '../support/servers/object-store.ts';
+import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const MIB = 1024 ** 2;

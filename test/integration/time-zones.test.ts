@@ -8,8 +8,8 @@ import type { V1Deployment } from '@kubernetes/client-node';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { runCommand } from '../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { objectPath, readObject } from '../support/conditions.ts';
-import { startOperatorProcess } from '../support/operator-process.ts';
+import { objectPath, readObject } from '../support/kubernetes/conditions.ts';
+import { startOperatorProcess } from '../support/processes/operator-process.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const variable = 'ICU_TIMEZONE_FILES_DIR';

@@ -4,11 +4,11 @@ import { parseConnection } from '#core/connection/connection.ts';
 import type { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
 import { parseConfig } from '#operator/config.ts';
 import { objectStoreOf } from '#operator/connections/object-store-of.ts';
-import { CeleryWorkflows } from '../support/celery-workflows.ts';
-import { startAwsCredentialsServer, type AwsCredentialsServer } from '../support/key-issuer.ts';
+import { CeleryWorkflows } from '../support/celery/celery-workflows.ts';
+import { startAwsCredentialsServer, type AwsCredentialsServer } from '../support/servers/aws-credentials-server.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { startObjectStore, type ObjectStore } from '../support/object-store.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { startObjectStore, type ObjectStore } from '../support/servers/object-store.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 import { startWorker } from '../support/worker-process.ts';
 
 const redis = redisFixture();

@@ -2,14 +2,14 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
+import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { ValueIndex } from '#io/values/redis/value-index.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import type { BoundProcess } from '../support/bound-process.ts';
-import { CeleryWorkflows } from '../support/celery-workflows.ts';
+import type { BoundProcess } from '../support/processes/bound-process.ts';
+import { CeleryWorkflows } from '../support/celery/celery-workflows.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { rabbitFixture } from '../support/rabbitmq.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 /** Large values on a volume. A folder of this machine stands for the volume that pods mount. */

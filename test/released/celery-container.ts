@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import type { V1Container, V1EnvVar } from '@kubernetes/client-node';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until, type KubeApi } from '../../tools/cluster/kube-api.ts';
-import { startBoundProcess, type BoundProcess } from '../support/bound-process.ts';
-import { celeryPython } from '../support/celery.ts';
+import { startBoundProcess, type BoundProcess } from '../support/processes/bound-process.ts';
+import { celeryPython } from '../support/celery/celery.ts';
 import { namespace } from './connections.ts';
 
 export interface Pod {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ResourceKind } from '#core/resources/api-group.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { runPython } from '../support/celery.ts';
+import { runPython } from '../support/celery/celery.ts';
 import type { WorkerOptions, WorkerProcess } from '../support/worker-process.ts';
 import type { WorkflowLab } from '../support/workflow-lab.ts';
 import { createConnection, namespace, pathOf, type ConnectionKeys } from './connections.ts';

@@ -1,5 +1,5 @@
-import { startObjectStore, type ObjectStore } from '../support/object-store.ts';
-import { startPostgres } from '../support/postgres.ts';
+import { startObjectStore, type ObjectStore } from '../support/servers/object-store.ts';
+import { startPostgres } from '../support/servers/postgres.ts';
 import type { WorkflowLab } from '../support/workflow-lab.ts';
 import { openConnectionLab, type ConnectionLab } from './connection-lab.ts';
 import type { VirtualHost } from './rabbit-text.ts';

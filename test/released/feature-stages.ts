@@ -1,6 +1,6 @@
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { callRedis } from '../support/redis-call.ts';
+import { callRedis } from '../support/redis/call.ts';
 import { podOf, startContainer } from './celery-container.ts';
 import type { ConnectionLab, ConnectionName } from './connection-lab.ts';
 import { canvasIds, type CeleryConnection, type FeatureLab } from './feature-lab.ts';

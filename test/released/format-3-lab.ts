@@ -1,7 +1,7 @@
 import { Redis } from 'ioredis';
 import type { BeatLab } from '../support/beat-pod.ts';
-import { celeryPython } from '../support/celery.ts';
-import { operatorName, operatorNamespace } from '../support/chart.ts';
+import { celeryPython } from '../support/celery/celery.ts';
+import { operatorName, operatorNamespace } from '../support/kubernetes/chart.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 import { podOf } from './celery-container.ts';
 import { booksOf, type ConnectionLab } from './connection-lab.ts';

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import type { ResourceKind } from '#core/resources/api-group.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import type { BeatLab } from '../support/beat-pod.ts';
-import { callRedis } from '../support/redis-call.ts';
+import { callRedis } from '../support/redis/call.ts';
 import { podOf, startContainer } from './celery-container.ts';
 import { booksOf, type ConnectionLab, type ConnectionName } from './connection-lab.ts';
 import { pathOf } from './connections.ts';

@@ -2,9 +2,9 @@
  * Each function here brings something that format 4 added into the state in which it is recorded. `keyed-stages.ts` has
  * the queues with `perKey` or `unique`. Only the test serves the queues whose names end with `later`.
  */
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { callRedis } from '../support/redis-call.ts';
+import { callRedis } from '../support/redis/call.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 import type { ConnectionLab } from './connection-lab.ts';
 import { namespace } from './connections.ts';

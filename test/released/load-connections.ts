@@ -1,7 +1,7 @@
 /** Writes a recording of `record-connections.ts` into the servers of a lab. */
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { LeaseObject } from '#io/kube/lease-object.ts';
 import { forVirtualHost, type ConnectionLab } from './connection-lab.ts';
 import { loadState } from './load-state.ts';

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { build } from 'esbuild';
 import { esmBanner } from '../../scripts/esm-banner.ts';
 import { noticeOf, packageFolderOf, readLicense } from '../../scripts/licenses.ts';
-import { celeryPython } from '../support/celery.ts';
+import { celeryPython } from '../support/celery/celery.ts';
 import { writeArchive, type Archive } from './program-archive.ts';
 
 /** Packs the programs of a whole checkout that may still run when a later operator does. */

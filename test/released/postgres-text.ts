@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { Client } from 'pg';
-import { providePostgres } from '../support/postgres.ts';
+import { providePostgres } from '../support/servers/postgres.ts';
 
 /** The statements that restore the tables of a database, with their indexes and rows. */
 export async function readPostgres(url: string): Promise<string> {

@@ -1,6 +1,6 @@
 import { connect, type Channel, type GetMessage, type Options } from 'amqplib';
-import { startRabbit } from '../support/rabbitmq-process.ts';
-import type { RabbitFixture } from '../support/rabbitmq.ts';
+import { startRabbit } from '../support/rabbitmq/server-process.ts';
+import type { RabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
 
 export type VirtualHost = Pick<RabbitFixture, 'url' | 'manage'>;
 

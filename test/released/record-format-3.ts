@@ -1,4 +1,4 @@
-import { openTestNamespace } from '../support/namespace.ts';
+import { openTestNamespace } from '../support/kubernetes/namespace.ts';
 import type { ConnectionLab } from './connection-lab.ts';
 import { pathOf } from './connections.ts';
 import { leasePath, queuesPath, runIds, serveAsPod, shownPaths } from './format-3-lab.ts';

@@ -1,10 +1,10 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { callRedis } from '../support/redis-call.ts';
+import { callRedis } from '../support/redis/call.ts';
 import { connectionsOf, createConnection, namespace } from './connections.ts';
 import { readObjects } from './read-objects.ts';
 import type { StoredObject } from './recording.ts';

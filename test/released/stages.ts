@@ -1,4 +1,4 @@
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 
 /** A run that is recorded before or after its end, in a certain state. */
 export interface Stage {

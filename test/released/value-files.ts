@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { AwsClient } from 'aws4fetch';
-import type { ObjectStore } from '../support/object-store.ts';
+import type { ObjectStore } from '../support/servers/object-store.ts';
 
 /** Texts by their path. */
 export type Files = Readonly<Record<string, string>>;

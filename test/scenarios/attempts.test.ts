@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { nullText } from '#core/base/json-text.ts';
-import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld, type Taken } from './run-world.ts';
 

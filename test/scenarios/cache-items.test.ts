@@ -5,9 +5,9 @@ import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
 import { cacheOutlooksOf } from '#operator/forecast/cache-outlooks.ts';
 import { cacheKeyOf } from '#io/cache/cache-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
-import { settle } from '../support/hand-clock.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { CacheWorld, opened, shown } from './cache-world.ts';
-import { JoiningWorld, part } from './joining-world.ts';
+import { JoiningWorld, part } from './long-list-world.ts';
 
 const cache = { ttl: '1h' };
 const embed = (over: number[], more: object = {}) => ({ map: { task: 'embed', over, batch: 2, cache, ...more } });

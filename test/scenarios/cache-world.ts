@@ -1,4 +1,4 @@
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { statusOf } from '#core/workflow/status/status.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { reportOf } from '#operator/engine/driver/run-report.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { whyWorkflow } from '#core/why/why-workflow.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import type { RunEngine } from '#operator/engine/run-engine.ts';
-import { withoutCachedResults } from '../../tools/simulation/memory-ports.ts';
-import { settle } from '../support/hand-clock.ts';
+import { withoutCachedResults } from '../../tools/simulation/world-config/without-cached-results.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { opened, shown, type CacheWorld } from './cache-world.ts';
 
 const cache = { ttl: '1h' };

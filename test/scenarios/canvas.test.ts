@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { rootIdOf } from '#core/workflow/publish/message.ts';
 import { summarise } from '#core/workflow/status/summary.ts';
-import { settle } from '../support/hand-clock.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { RunWorld } from './run-world.ts';
 
 /** Runs a spec to its end, tasks by name: `boom` fails, others give the sum of their numbers. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
-import { settle } from '../support/hand-clock.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { ran, seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { settle } from '../support/hand-clock.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { ran, seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';
 

@@ -5,11 +5,11 @@ import { patchStatus } from '#io/kube/patch-status.ts';
 import { createObject } from '#io/kube/verbs.ts';
 import { OrphanedRuns } from '#operator/controllers/workflow/orphaned-runs.ts';
 import { openReflectors, type Reflectors } from '#operator/observed/reflectors.ts';
-import { aWorkflow } from '../conformance/kube-objects-suite.ts';
-import type { KubeWorld } from '../conformance/kube-world.ts';
-import { openSimulatedKube } from '../conformance/simulated-kube-world.ts';
+import { aWorkflow } from '../conformance/kube/kube-objects-suite.ts';
+import type { KubeWorld } from '../conformance/kube/kube-world.ts';
+import { openSimulatedKube } from '../conformance/kube/simulated-kube-world.ts';
 import { RunWorld } from './run-world.ts';
-import { emptyCanvasRunRegistry } from '../support/no-objectless-runs.ts';
+import { emptyCanvasRunRegistry } from '../support/fixtures/empty-canvas-runs.ts';
 
 const silent: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const spec = { task: 'add', args: [1] };

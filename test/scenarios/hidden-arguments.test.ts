@@ -1,11 +1,11 @@
 import { inflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
-import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
+import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { stepsByClientId } from '#cli/kubectl/logs/client-id-steps.ts';
 import { readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
 import { withOutlinedSpec, planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
-import { canvasParseContext, chain, chord, group, runMessage, sig, workflowOf } from '../support/sent-canvas.ts';
+import { canvasParseContext, chain, chord, group, runMessage, sig, workflowOf } from '../support/runs/sent-canvas.ts';
 import { planOfSent, rawMessagesOf } from './sent-run.ts';
 
 const secret = 'open-sesame';

@@ -1,11 +1,11 @@
 import { describe, expect, test, vi } from 'vitest';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
-import { largeListsTask } from '#core/celery/large-value.ts';
+import { largeListsTask } from '#core/celery/values/large-value.ts';
 import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
-import { lengthsOnlyStore } from '../../tools/simulation/leaving-store.ts';
-import { settle } from '../support/hand-clock.ts';
+import { lengthsOnlyStore } from '../../tools/simulation/world-config/lengths-only-store.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { seen } from './ended-run.ts';
-import { JoiningWorld, listBytes, part } from './joining-world.ts';
+import { JoiningWorld, listBytes, part } from './long-list-world.ts';
 import { RunWorld } from './run-world.ts';
 
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, at) => at);

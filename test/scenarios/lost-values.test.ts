@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import type { RunEngine } from '#operator/engine/run-engine.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
-import { settle } from '../support/hand-clock.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';
 

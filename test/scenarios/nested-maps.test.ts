@@ -6,7 +6,7 @@ import { recoverFromStatus } from '#core/workflow/recovery/recover.ts';
 import { memberOf, positionsOf } from '#core/workflow/state/map-instance.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
-import { settle } from '../support/hand-clock.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { ran, seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';
 

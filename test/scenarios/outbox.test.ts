@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { settle } from '../support/hand-clock.ts';
-import { ApartWorld } from './apart-world.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
+import { ApartWorld } from './separate-broker-world.ts';
 import { seen } from './ended-run.ts';
 
 const minute = 60_000;

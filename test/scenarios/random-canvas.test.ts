@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { rootIdOf } from '#core/workflow/publish/message.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
-import { lengthsOnlyStore } from '../../tools/simulation/leaving-store.ts';
+import { lengthsOnlyStore } from '../../tools/simulation/world-config/lengths-only-store.ts';
 import { ReferenceCanvas, type Written } from './reference-canvas.ts';
-import { RandomCanvas } from './random-written.ts';
+import { RandomCanvas } from './random-spec.ts';
 import { RunWorld, type Taken } from './run-world.ts';
 
 const canvases = 400;

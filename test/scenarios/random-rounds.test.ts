@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
-import { settle } from '../support/hand-clock.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { seen } from './ended-run.ts';
-import { RandomCanvas } from './random-written.ts';
+import { RandomCanvas } from './random-spec.ts';
 import { ReferenceCanvas, type Written } from './reference-canvas.ts';
 import { RunWorld, type Taken } from './run-world.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
-import { settle } from '../support/hand-clock.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld, type Taken } from './run-world.ts';
 

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { nullText } from '#core/base/json-text.ts';
 import { noResultMarkerIdOf } from '#core/base/task-id.ts';
-import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { decodeFailure, readError } from '#core/workflow/state/failure.ts';
 import { rootIdOf } from '#core/workflow/publish/message.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
 import type { NoRoute, Route } from '#operator/engine/ports/route.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
-import { settle } from '../support/hand-clock.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { RunWorld } from './run-world.ts';
 
 const chain = {

@@ -1,11 +1,11 @@
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
-import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { fail } from '#core/base/result.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import type { TaskHolders } from '#io/brokers/task-holders.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
@@ -15,7 +15,7 @@ import type { Router } from '#operator/engine/ports/route.ts';
 import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
-import { ManualClock, settle } from '../support/hand-clock.ts';
+import { ManualClock, settle } from '../support/fixtures/manual-clock.ts';
 
 export interface Taken {
   readonly id: string;

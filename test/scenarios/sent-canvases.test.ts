@@ -5,14 +5,14 @@ import { encodeTaskId } from '#core/base/task-id.ts';
 import { sentMessageOf, type TaskStep } from '#core/canvas/plan.ts';
 import type { TaskMessage, TaskMessageDraft } from '#core/celery/task-message.ts';
 import { resolveTemplate } from '#core/resources/templates/resolve-template.ts';
-import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
+import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { followsHeaderOf } from '#core/workflow/publish/follows-header.ts';
 import { CanvasReader } from '#operator/sent-canvases/intake/canvas-reader.ts';
 import { clientIdsOfMessage, readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
 import type { Route } from '#operator/engine/ports/route.ts';
 import type { RunEngine } from '#operator/engine/run-engine.ts';
-import { settle } from '../support/hand-clock.ts';
-import { canvasParseContext, chain, chord, group, runMessage, sig, workflowOf } from '../support/sent-canvas.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
+import { canvasParseContext, chain, chord, group, runMessage, sig, workflowOf } from '../support/runs/sent-canvas.ts';
 import { RunWorld } from './run-world.ts';
 import { decoded, planOfSent as planOf, rawMessagesOf } from './sent-run.ts';
 

@@ -2,10 +2,10 @@ import { expect } from 'vitest';
 import type { Plan } from '#core/canvas/plan.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import type { Route } from '#operator/engine/ports/route.ts';
-import { settle } from '../support/hand-clock.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { RunWorld } from './run-world.ts';
 
 export function planOfSent(workflow: Workflow, apart?: string): Plan {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { runWorkflow } from 'arpeggio/testing';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import { summariseProblems } from '#core/resources/spec-problem.ts';
-import { JoiningWorld } from './joining-world.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
+import { JoiningWorld } from './long-list-world.ts';
 
 const binary = { task: 'a', name: 'a', binary: true };
 

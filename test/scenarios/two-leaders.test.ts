@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { settle } from '../support/hand-clock.ts';
-import { ApartWorld } from './apart-world.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
+import { ApartWorld } from './separate-broker-world.ts';
 
 test('a leader that is cut off from the API server sends nothing that its successor sends', async () => {
   const world = new ApartWorld();

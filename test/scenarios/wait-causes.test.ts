@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { isRoute } from '#operator/engine/ports/route.ts';
-import { ApartWorld } from './apart-world.ts';
+import { ApartWorld } from './separate-broker-world.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';
 

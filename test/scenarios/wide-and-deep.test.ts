@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { settle } from '../support/hand-clock.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { ran, seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';
 

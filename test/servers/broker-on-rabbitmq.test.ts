@@ -1,15 +1,15 @@
 import { afterAll } from 'vitest';
 import type { Broker } from '#io/brokers/broker.ts';
-import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
+import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { openRabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
-import { openRabbitWorkers } from '#io/brokers/rabbitmq/rabbit-workers.ts';
+import { openRabbitWorkers } from '#io/brokers/rabbitmq/control/rabbit-workers.ts';
 import { ReliableSender } from '#io/brokers/rabbitmq/reliable-sender.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
-import { rabbitFixture, type RabbitRelease } from '../support/rabbitmq.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
-import { brokerSuite, type BrokerUnderTest } from '../conformance/broker-suite.ts';
-import { trafficSuite } from '../conformance/traffic-suite.ts';
+import { rabbitFixture, type RabbitRelease } from '../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
+import { brokerSuite, type BrokerUnderTest } from '../conformance/broker/broker-suite.ts';
+import { trafficSuite } from '../conformance/broker/traffic-suite.ts';
 
 const redis = redisFixture();
 const transports: AmqpTransport[] = [];

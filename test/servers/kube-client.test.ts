@@ -4,7 +4,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Resource } from '#io/kube/resource.ts';
 import { createObject, readObject } from '#io/kube/verbs.ts';
-import { openFaultyApi, type FaultyApi } from '../support/faulty-api.ts';
+import { openFaultyApi, type FaultyApi } from '../support/kubernetes/faulty-api.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const configMaps: Resource = { group: '', version: 'v1', plural: 'configmaps', kind: 'ConfigMap' };

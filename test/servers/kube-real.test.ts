@@ -1,12 +1,12 @@
 import { afterAll, beforeAll } from 'vitest';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
-import { kubeApplySuite } from '../conformance/kube-apply-suite.ts';
-import { kubeObjectsSuite } from '../conformance/kube-objects-suite.ts';
-import { kubeRecordsSuite } from '../conformance/kube-records-suite.ts';
-import type { KubeWorld } from '../conformance/kube-world.ts';
-import { kubeWatchSuite } from '../conformance/kube-watch-suite.ts';
+import { kubeApplySuite } from '../conformance/kube/kube-apply-suite.ts';
+import { kubeObjectsSuite } from '../conformance/kube/kube-objects-suite.ts';
+import { kubeRecordsSuite } from '../conformance/kube/kube-records-suite.ts';
+import type { KubeWorld } from '../conformance/kube/kube-world.ts';
+import { kubeWatchSuite } from '../conformance/kube/kube-watch-suite.ts';
 import { openRealKube } from './real-kube-world.ts';
-import { reflectorSuite } from '../conformance/reflector-suite.ts';
+import { reflectorSuite } from '../conformance/kube/reflector-suite.ts';
 
 let cluster: BorrowedCluster;
 beforeAll(async () => {

@@ -11,14 +11,14 @@ import {
 import { once } from 'node:events';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { parseObjectStoreLocation } from '#core/connection/value-address.ts';
-import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
+import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import { tlsSettings } from '#io/redis/tls-settings.ts';
 import { OtlpTraces } from '#io/telemetry/otlp-traces.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
-import { makeCertificate } from '../support/certificate.ts';
-import { startPostgres } from '../support/postgres.ts';
-import { rabbitFixture } from '../support/rabbitmq.ts';
+import { makeCertificate } from '../support/network/certificate.ts';
+import { startPostgres } from '../support/servers/postgres.ts';
+import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
 
 /** What the services of clouds do otherwise than the servers that the other tests start. */
 

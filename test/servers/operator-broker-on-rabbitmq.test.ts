@@ -1,7 +1,7 @@
 import { describe } from 'vitest';
-import { rabbitFixture } from '../support/rabbitmq.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
-import { operatorBrokerSuite } from '../conformance/operator-broker-suite.ts';
+import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
+import { operatorBrokerSuite } from '../conformance/broker/operator-broker-suite.ts';
 
 const redis = redisFixture();
 const client = () => redis.client();

@@ -10,12 +10,12 @@ import { describeRedisFailure } from '#io/redis/redis-failure.ts';
 import { isWrongType } from '#io/redis/wrong-type.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { openConnection } from '#operator/connections/open-connection.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
-import { otherServerPath, otherServers } from '../support/redis-servers.ts';
-import { openRedisRunStore } from '../support/run-stores.ts';
-import { brokerSuite } from '../conformance/broker-suite.ts';
-import { resultStoreSuite } from '../conformance/result-store-suite.ts';
-import { runStoreSuite } from '../conformance/run-store-suite.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
+import { otherServerPath, otherServers } from '../support/redis/other-servers.ts';
+import { openRedisRunStore } from '../support/runs/run-stores.ts';
+import { brokerSuite } from '../conformance/broker/broker-suite.ts';
+import { resultStoreSuite } from '../conformance/stores/result-store-suite.ts';
+import { runStoreSuite } from '../conformance/run-store/run-store-suite.ts';
 
 /** What differs between servers: how they refuse, and how they run our scripts. All else is tried on one of them. */
 describe.each(otherServers)('on %s', (name) => {

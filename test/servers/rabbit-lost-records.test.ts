@@ -4,13 +4,13 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { messageId } from '#io/brokers/message-text.ts';
-import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
+import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisLease } from '#io/brokers/redis/redis-lease.ts';
 import type { ScriptArgument } from '#io/redis/redis-script.ts';
-import { rabbitFixture } from '../support/rabbitmq.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 
 const prefix = 'arp:amqp:test:';
 const redis = redisFixture();

@@ -1,12 +1,12 @@
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
+import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { operatorBrokerOnRabbit, type RabbitOperatorBroker } from '#io/brokers/rabbitmq/rabbit-operator-broker.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { processTimers } from '#io/process-timers.ts';
-import { amqpMessage as message } from '../support/amqp-messages.ts';
-import { rabbitFixture } from '../support/rabbitmq.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { amqpMessage as message } from '../support/rabbitmq/amqp-messages.ts';
+import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 
 const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const prefix = 'books:';

@@ -6,14 +6,14 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { messageId } from '#io/brokers/message-text.ts';
-import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
+import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { operatorBrokerOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-broker.ts';
 import { SingleActiveQueues } from '#io/brokers/rabbitmq/single-active-queues.ts';
-import { DeclaredQueues } from '#io/brokers/rabbitmq/declared-queues.ts';
+import { DeclaredQueues } from '#io/brokers/rabbitmq/declarations/declared-queues.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
-import { rabbitFixture } from '../support/rabbitmq.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 
 const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const ends: (() => Promise<unknown>)[] = [];

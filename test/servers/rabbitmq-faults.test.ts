@@ -2,12 +2,12 @@ import { setImmediate } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { messageId } from '#io/brokers/message-text.ts';
-import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { RabbitEvents } from '#io/brokers/rabbitmq/rabbit-events.ts';
-import { probeAmqp } from '../support/probe-amqp.ts';
-import { amqpMessage as message } from '../support/amqp-messages.ts';
-import { rabbitReleases, startRabbit, type RunningRabbit } from '../support/rabbitmq.ts';
-import { openTcpSwitch } from '../support/tcp-switch.ts';
+import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
+import { RabbitEvents } from '#io/brokers/rabbitmq/control/rabbit-events.ts';
+import { probeAmqp } from '../support/rabbitmq/probe-amqp.ts';
+import { amqpMessage as message } from '../support/rabbitmq/amqp-messages.ts';
+import { rabbitReleases, startRabbit, type RunningRabbit } from '../support/rabbitmq/rabbitmq.ts';
+import { openTcpSwitch } from '../support/network/tcp-switch.ts';
 
 const types = ['classic', 'quorum'] as const;
 

@@ -2,13 +2,13 @@ import { afterEach, expect, test } from 'vitest';
 import { systemClock } from '#io/system-clock.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { messageId } from '#io/brokers/message-text.ts';
-import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
+import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
-import { DeclaredQueues } from '#io/brokers/rabbitmq/declared-queues.ts';
+import { DeclaredQueues } from '#io/brokers/rabbitmq/declarations/declared-queues.ts';
 import { Settler } from '#worker/runtime/settler.ts';
-import { amqpMessage as message } from '../support/amqp-messages.ts';
-import { rabbitFixture } from '../support/rabbitmq.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { amqpMessage as message } from '../support/rabbitmq/amqp-messages.ts';
+import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 
 /** What a worker does with a message for a queue that is full or deleted, or that waits for an earlier settlement. */
 

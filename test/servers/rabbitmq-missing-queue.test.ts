@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
+import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { republishPending } from '#io/brokers/rabbitmq/republish.ts';
-import { amqpMessage as message } from '../support/amqp-messages.ts';
-import { rabbitFixture } from '../support/rabbitmq.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { amqpMessage as message } from '../support/rabbitmq/amqp-messages.ts';
+import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 
 const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 let transport: AmqpTransport;

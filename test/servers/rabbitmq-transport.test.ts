@@ -10,10 +10,10 @@ import {
   type AmqpOptions,
   type AmqpTransport,
   type QueueWish,
-} from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { amqpMessage as message } from '../support/amqp-messages.ts';
-import { rabbitFixture, rabbitReleases } from '../support/rabbitmq.ts';
-import { openTcpSwitch } from '../support/tcp-switch.ts';
+} from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
+import { amqpMessage as message } from '../support/rabbitmq/amqp-messages.ts';
+import { rabbitFixture, rabbitReleases } from '../support/rabbitmq/rabbitmq.ts';
+import { openTcpSwitch } from '../support/network/tcp-switch.ts';
 
 const types = ['classic', 'quorum'] as const;
 const never = new AbortController().signal;

@@ -4,8 +4,8 @@ import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { processTimers } from '#io/process-timers.ts';
 import type { ApiCluster } from '../../tools/cluster/api-level.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { openFaultyApi } from '../support/faulty-api.ts';
-import type { KubeWorld } from '../conformance/kube-world.ts';
+import { openFaultyApi } from '../support/kubernetes/faulty-api.ts';
+import type { KubeWorld } from '../conformance/kube/kube-world.ts';
 
 /** Times are exact where time is simulated. A real machine may have so much else to do that only the end of waiting counts. */
 const MOST_MS = 60_000;

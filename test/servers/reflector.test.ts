@@ -5,7 +5,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { Reflector } from '#io/kube/reflector.ts';
 import type { Resource } from '#io/kube/resource.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { openFaultyApi, type InjectedResponse, type FaultyApi } from '../support/faulty-api.ts';
+import { openFaultyApi, type InjectedResponse, type FaultyApi } from '../support/kubernetes/faulty-api.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 interface ConfigMap extends KubeObject {

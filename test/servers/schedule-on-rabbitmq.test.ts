@@ -1,7 +1,7 @@
 import { describe } from 'vitest';
-import { scheduleSuite } from '../conformance/schedule-suite.ts';
-import { rabbitFixture } from '../support/rabbitmq.ts';
-import { redisFixture } from '../support/redis-of-file.ts';
+import { scheduleSuite } from '../conformance/broker/schedule-suite.ts';
+import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 
 const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 

@@ -8,7 +8,7 @@ import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
 import { ValueStoreFailure, type ValueLocation, type ValueStore } from '#io/values/value-store.ts';
 import { VolumeValueStore } from '#io/values/volume/volume-value-store.ts';
-import { startObjectStore, type ObjectStore } from '../support/object-store.ts';
+import { startObjectStore, type ObjectStore } from '../support/servers/object-store.ts';
 
 let server: ObjectStore;
 const mountPath = mkdtempSync(join(tmpdir(), 'arpeggio-volume-'));

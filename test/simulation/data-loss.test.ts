@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { smallWorld } from '../../tools/simulation/exhaustive.ts';
+import { smallWorld } from '../../tools/simulation/runner/exhaustive.ts';
 import type { FaultKind } from '../../tools/simulation/kernel/faults.ts';
-import { immutableChain } from '../../tools/simulation/recovery-bugs.ts';
-import { addToTally, emptyTally } from '../../tools/simulation/report.ts';
-import { runSeed } from '../../tools/simulation/seed-run.ts';
+import { immutableChain } from '../../tools/simulation/bugs/recovery-bugs.ts';
+import { addToTally, emptyTally } from '../../tools/simulation/runner/tally.ts';
+import { runSeed } from '../../tools/simulation/runner/run-seed.ts';
 
 test('a run that nobody remembers ends as DataLost if its checkpoint was too large', async () => {
   const strengths = new Map<FaultKind, number>([

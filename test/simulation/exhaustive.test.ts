@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Canvas, Task } from '../../tools/simulation/canvas/canvas.ts';
-import { tryAllInterleavings } from '../../tools/simulation/every-order.ts';
-import { runWithCrash, countOperatorCalls, smallWorld } from '../../tools/simulation/exhaustive.ts';
+import { tryAllInterleavings } from '../../tools/simulation/runner/all-interleavings.ts';
+import { runWithCrash, countOperatorCalls, smallWorld } from '../../tools/simulation/runner/exhaustive.ts';
 
 function task(name: string, more: Partial<Task> = {}): Task {
   const bare = {

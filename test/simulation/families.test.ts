@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { families } from '../../tools/simulation/families.ts';
-import { runSeeds } from '../../tools/simulation/many-seeds.ts';
+import { families } from '../../tools/simulation/world-config/families.ts';
+import { runSeeds } from '../../tools/simulation/runner/run-seeds.ts';
 
 const count = 24;
 

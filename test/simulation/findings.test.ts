@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { Findings } from '../../tools/simulation/oracle/findings.ts';
-import { minCheckedPercent, invariantNames } from '../../tools/simulation/oracle/promises.ts';
-import { emptyTally } from '../../tools/simulation/report.ts';
-import { findUndercheckedInvariants } from '../../tools/simulation/strictness.ts';
+import { minCheckedPercent, invariantNames } from '../../tools/simulation/oracle/invariants.ts';
+import { emptyTally } from '../../tools/simulation/runner/tally.ts';
+import { findUndercheckedInvariants } from '../../tools/simulation/runner/strictness.ts';
 
 const why = (): string => 'it is late';
 

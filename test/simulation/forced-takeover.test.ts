@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runTakeover, OPERATOR_AWAY_MS, type TakeoverFault, type TakeoverSetting } from '../../tools/simulation/sent/forced-takeover.ts';
+import { runTakeover, OPERATOR_AWAY_MS, type TakeoverFault, type TakeoverSetting } from '../../tools/simulation/sent-canvases/forced-takeover.ts';
 
 const always: readonly TakeoverFault[] = ['WorkersDie', 'Duplicate', 'TwoLeaders'];
 const crashes: readonly TakeoverFault[] = ['CrashAfterFreeze', 'CrashAfterRestore', 'CrashAfterAdopt'];

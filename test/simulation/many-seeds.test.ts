@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { runSeeds } from '../../tools/simulation/many-seeds.ts';
+import { runSeeds } from '../../tools/simulation/runner/run-seeds.ts';
 import { allowances } from '../../tools/simulation/oracle/allowances.ts';
 import { findUncovered, rarelyCovered } from '../../tools/simulation/oracle/coverage.ts';
-import { fixedSeeds } from '../../tools/simulation/seeds.ts';
-import { formatStrictness, findUndercheckedInvariants } from '../../tools/simulation/strictness.ts';
+import { fixedSeeds } from '../../tools/simulation/runner/seeds.ts';
+import { formatStrictness, findUndercheckedInvariants } from '../../tools/simulation/runner/strictness.ts';
 
 const { count } = fixedSeeds;
 
@@ -24,7 +24,7 @@ describe('the engine, in simulated worlds', () => {
     const struck = Object.values(faults).reduce((sum, times) => sum + times, 0);
     expect(struck).toBeGreaterThan(count);
     expect(findUncovered(faults, coverage).filter((each) => !rarelyCovered.has(each))).toEqual([]);
-    expect(findUndercheckedInvariants(tally), 'promises below their share in tools/simulation/oracle/promises.ts').toEqual([]);
+    expect(findUndercheckedInvariants(tally), 'promises below their share in tools/simulation/oracle/invariants.ts').toEqual([]);
     const drifted = Object.entries(allowances)
       .filter(([name, { worlds }]) => !isNear(excused[name] ?? 0, worlds))
       .map(([name, { worlds }]) => `${name}: ${excused[name] ?? 0} worlds, recorded ${worlds}`);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { runSeeds } from '../../tools/simulation/many-seeds.ts';
-import { plantedBugs } from '../../tools/simulation/planted-bugs.ts';
-import { optionsOf } from '../../tools/simulation/seed-share.ts';
+import { runSeeds } from '../../tools/simulation/runner/run-seeds.ts';
+import { plantedBugs } from '../../tools/simulation/bugs/planted-bugs.ts';
+import { optionsOf } from '../../tools/simulation/runner/seed-job.ts';
 
 const bugs = Object.entries(plantedBugs).map(([name, { what, within }]) => ({ name, what, within }));
 

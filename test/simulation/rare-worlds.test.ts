@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { AllowanceName } from '../../tools/simulation/oracle/allowances.ts';
-import { runSeed } from '../../tools/simulation/seed-run.ts';
-import { optionsOf, type WorldKind } from '../../tools/simulation/seed-share.ts';
+import { runSeed } from '../../tools/simulation/runner/run-seed.ts';
+import { optionsOf, type WorldKind } from '../../tools/simulation/runner/seed-job.ts';
 
 /** `needs`: the allowance without which the world would break a promise. */
 type Kind = WorldKind & { readonly needs?: AllowanceName };

@@ -4,12 +4,12 @@ import { controllerSetups } from '#operator/controllers/controller-setups.ts';
 import type { ConnectionWork, Job } from '#operator/maintenance/job.ts';
 import { jobs } from '#operator/maintenance/jobs.ts';
 import type { Canvas } from '../../tools/simulation/canvas/canvas.ts';
-import { smallWorld } from '../../tools/simulation/exhaustive.ts';
+import { smallWorld } from '../../tools/simulation/runner/exhaustive.ts';
 import { Actor } from '../../tools/simulation/kernel/actor.ts';
-import { SeededRandom } from '../../tools/simulation/kernel/chance.ts';
-import { patchMethod } from '../../tools/simulation/replaced.ts';
-import { namespace } from '../../tools/simulation/surroundings.ts';
-import { drawSwarmConfig, type SwarmConfig } from '../../tools/simulation/swarm.ts';
+import { SeededRandom } from '../../tools/simulation/kernel/seeded-random.ts';
+import { patchMethod } from '../../tools/simulation/bugs/patch-method.ts';
+import { namespace } from '../../tools/simulation/world-context.ts';
+import { drawSwarmConfig, type SwarmConfig } from '../../tools/simulation/world-config/swarm-config.ts';
 import { World } from '../../tools/simulation/world.ts';
 
 const bare = { args: [], kwargs: '{}', immutable: false, link: [], linkError: [] };

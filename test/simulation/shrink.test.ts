@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { plantedBugs } from '../../tools/simulation/planted-bugs.ts';
-import { runSeed } from '../../tools/simulation/seed-run.ts';
-import { shrinkFaults } from '../../tools/simulation/shrink.ts';
+import { plantedBugs } from '../../tools/simulation/bugs/planted-bugs.ts';
+import { runSeed } from '../../tools/simulation/runner/run-seed.ts';
+import { shrinkFaults } from '../../tools/simulation/runner/shrink.ts';
 
 test('a failing seed is brought down to the faults that it takes, and fails with them alone', async () => {
   const { options } = plantedBugs['edgeTriggeredFinish']!;

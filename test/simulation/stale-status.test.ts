@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { KubeClient } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
-import { smallWorld } from '../../tools/simulation/exhaustive.ts';
+import { smallWorld } from '../../tools/simulation/runner/exhaustive.ts';
 import { Actor } from '../../tools/simulation/kernel/actor.ts';
-import { SeededRandom } from '../../tools/simulation/kernel/chance.ts';
-import { immutableChain } from '../../tools/simulation/recovery-bugs.ts';
+import { SeededRandom } from '../../tools/simulation/kernel/seeded-random.ts';
+import { immutableChain } from '../../tools/simulation/bugs/recovery-bugs.ts';
 import type { SurvivingData } from '../../tools/simulation/servers/fake-redis.ts';
-import { drawSwarmConfig } from '../../tools/simulation/swarm.ts';
+import { drawSwarmConfig } from '../../tools/simulation/world-config/swarm-config.ts';
 import { World } from '../../tools/simulation/world.ts';
 
 const fate = new Actor('fate');

@@ -4,13 +4,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Redis } from 'ioredis';
-import { beatEntriesOf, type BeatEntry } from '#core/resources/beat-status.ts';
-import type { WorkerPoolSpec } from '#core/resources/worker-pool.ts';
+import { beatEntriesOf, type BeatEntry } from '#core/resources/worker-pool/beat-status.ts';
+import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { readBeat } from '#io/brokers/redis/read-beat.ts';
 import { beatCommand } from '#operator/desired/runtimes/celery.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { startBoundProcess, type BoundProcess } from './bound-process.ts';
+import { startBoundProcess, type BoundProcess } from './processes/bound-process.ts';
 
 const DAY_MICROSECONDS = 86_400e6;
 

@@ -1,12 +1,12 @@
 // Runs the data API inside the test process, behind the aggregation layer of a test cluster's API server.
 // `test/released/released-parts.ts` loads this file from released commits by its path.
 import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
-import { parseDataApiConfig, type DataApiConfig } from '#operator/data-api/config.ts';
-import { startDataApi, type RunningDataApi } from '#operator/data-api/data-api.ts';
+import { parseDataApiConfig, type DataApiConfig } from '#data-api/config.ts';
+import { startDataApi, type RunningDataApi } from '#data-api/data-api.ts';
 import { openLog } from '#io/process/log.ts';
 import type { ApiCluster } from '../../tools/cluster/api-level.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { operatorNamespace } from './chart.ts';
+import { operatorNamespace } from './kubernetes/chart.ts';
 
 export const dataApiName = 'arpeggio-data-api';
 

@@ -8,8 +8,8 @@ import { Redis } from 'ioredis';
 import { parseAmqpAddress } from '#core/connection/amqp-address.ts';
 import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { launcher, type Launcher } from '#operator/desired/runtimes/launcher.ts';
-import { startBoundProcess, type BoundProcess } from './bound-process.ts';
-import { celeryPython, moduleOf, type CeleryOptions } from './celery.ts';
+import { startBoundProcess, type BoundProcess } from './processes/bound-process.ts';
+import { celeryPython, moduleOf, type CeleryOptions } from './celery/celery.ts';
 
 const READY_TIMEOUT_MS = 150_000;
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
-import { withoutVariables } from '../../tools/board/panel-lines.ts';
+import { withoutVariables } from '../../tools/grafana-preview/panel-lines.ts';
 
 const files = join(import.meta.dirname, '..', '..', 'charts', 'arpeggio', 'files');
 

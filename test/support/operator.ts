@@ -6,8 +6,8 @@ import { parseConfig } from '#operator/config.ts';
 import { controllerSetups } from '#operator/controllers/controller-setups.ts';
 import { openLog } from '#io/process/log.ts';
 import { startOperator, type RunningOperator } from '#operator/operator.ts';
-import { operatorNamespace, type InstalledChart } from './chart.ts';
-import { endWithFile } from './leftovers.ts';
+import { operatorNamespace, type InstalledChart } from './kubernetes/chart.ts';
+import { endWithFile } from './vitest/leftovers.ts';
 
 /**
  * The chart's environment for the operator, with the overrides that it needs to run outside a pod and to reach a Redis

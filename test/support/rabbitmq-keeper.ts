@@ -3,8 +3,8 @@
 // `LINGER_MS`.
 import { rmSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { startRabbit } from './rabbitmq-process.ts';
-import type { RabbitRelease } from './rabbitmq-program.ts';
+import { startRabbit } from './rabbitmq/server-process.ts';
+import type { RabbitRelease } from './rabbitmq/install.ts';
 
 const LINGER_MS = 5 * 60_000;
 

@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { cacheFolder } from '../../tools/cluster/folders.ts';
 import { withLock } from '../../tools/cluster/lock.ts';
-import type { RabbitPorts } from './rabbitmq-process.ts';
-import { rabbitProgram, type RabbitRelease } from './rabbitmq-program.ts';
+import type { RabbitPorts } from './rabbitmq/server-process.ts';
+import { rabbitProgram, type RabbitRelease } from './rabbitmq/install.ts';
 
 export type SharedRabbit = RabbitPorts & {
   /** Stops using the server. It is shut down some time after its last user has done so. */

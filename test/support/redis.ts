@@ -1,11 +1,11 @@
 // Starts a real Redis for a test, as a child process or in a container. `test/released/released-parts.ts` loads this
 // file from released commits by its path.
 import { errorText } from '#core/base/error-text.ts';
-import { startLocalRedis } from './redis-process.ts';
-import { isDockerAvailable } from './docker-engine.ts';
-import type { RedisOptions, RunningRedis } from './running-redis.ts';
+import { startLocalRedis } from './redis/server-process.ts';
+import { isDockerAvailable } from './servers/docker-engine.ts';
+import type { RedisOptions, RunningRedis } from './redis/running-redis.ts';
 
-export type { RedisOptions, RunningRedis } from './running-redis.ts';
+export type { RedisOptions, RunningRedis } from './redis/running-redis.ts';
 
 /**
  * Starts Redis on a free port, and resolves when it is ready. A process is the default, because it starts faster than a
@@ -14,7 +14,7 @@ export type { RedisOptions, RunningRedis } from './running-redis.ts';
 export async function startRedis(options: RedisOptions = {}): Promise<RunningRedis> {
   if (!(await isInContainer(options))) return startLocalRedis(options);
   // Imported on demand, because Testcontainers takes half a second to load and most test files do not need it.
-  const { startContainerRedis } = await import('./redis-container.ts');
+  const { startContainerRedis } = await import('./redis/container.ts');
   return startContainerRedis(options);
 }
 
@@ -30,7 +30,7 @@ async function isInContainer({ server, inContainer = false }: RedisOptions): Pro
  */
 async function mayUseImage(): Promise<boolean> {
   if (process.env['ARPEGGIO_TEST_DOCKER'] === 'required') return true;
-  const { provideRedisImage } = await import('./redis-container.ts');
+  const { provideRedisImage } = await import('./redis/container.ts');
   try {
     await provideRedisImage();
     return true;

@@ -3,9 +3,9 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { boundToParent } from './bound-process.ts';
-import { builtOnce } from './built-once.ts';
-import { endWithFile } from './leftovers.ts';
+import { boundToParent } from './processes/bound-process.ts';
+import { builtOnce } from './vitest/built-once.ts';
+import { endWithFile } from './vitest/leftovers.ts';
 
 export interface WorkerOptions {
   readonly url: string;

@@ -4,12 +4,12 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import type { InstalledChart } from './chart.ts';
-import { objectPath, readObject } from './conditions.ts';
-import { openTestNamespace, type TestNamespace } from './namespace.ts';
+import type { InstalledChart } from './kubernetes/chart.ts';
+import { objectPath, readObject } from './kubernetes/conditions.ts';
+import { openTestNamespace, type TestNamespace } from './kubernetes/namespace.ts';
 import { startRedis, type RunningRedis } from './redis.ts';
 import { borrowCluster, type BorrowedCluster } from './shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerOptions, type WorkerProcess } from './worker-process.ts';

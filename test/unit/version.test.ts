@@ -41,7 +41,7 @@ test('every image tag and package file that a user copies from docs and examples
   expect(found.filter(({ number }) => number !== version)).toEqual([]);
 });
 
-test.each(['operator/main.ts', 'operator/data-api/main.ts', 'dashboard/server/main.ts', 'worker-image/main.ts'])(
+test.each(['operator/main.ts', 'data-api/main.ts', 'dashboard/server/main.ts', 'worker-image/main.ts'])(
   '%s prints the version for --version, and needs no settings for that',
   { timeout: 60_000 },
   async (program) => {

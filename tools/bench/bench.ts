@@ -5,13 +5,13 @@ import { KubeClient } from '#io/kube/client.ts';
 import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { startApiCluster, type ApiCluster } from '../cluster/api-level.ts';
 import type { KubeApi } from '../cluster/kube-api.ts';
-import { installChart } from '../../test/support/chart.ts';
-import { openTestNamespace, type TestNamespace } from '../../test/support/namespace.ts';
+import { installChart } from '../../test/support/kubernetes/chart.ts';
+import { openTestNamespace, type TestNamespace } from '../../test/support/kubernetes/namespace.ts';
 import { progress } from './progress.ts';
-import { OperatorReplicas } from './operator-seat.ts';
+import { OperatorReplicas } from './operator-replicas.ts';
 import { bundlePrograms, startWorkerProcess } from './programs.ts';
 import type { BenchOptions } from './bench-options.ts';
-import { WorkflowClient } from './workflow-feed.ts';
+import { WorkflowClient } from './workflow-client.ts';
 
 /** The queues' names in Redis. The worker serves the first. The benchmark itself consumes the second. */
 export const benchQueue = 'bench';

@@ -4,12 +4,12 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
-import { startBoundProcess } from '../../test/support/bound-process.ts';
+import { startBoundProcess } from '../../test/support/processes/bound-process.ts';
 import { cachedPackages } from '../cluster/cached-install.ts';
 import type { BenchOptions } from './bench-options.ts';
-import { forEachConcurrently } from './each.ts';
+import { forEachConcurrently } from './for-each-concurrently.ts';
 import { untilStarted } from './programs.ts';
-import type { ChainClient } from './sent-and-read.ts';
+import type { ChainClient } from './time-chains.ts';
 import { rowTimeoutMs } from './size.ts';
 
 const sources = join(import.meta.dirname, 'bullmq');

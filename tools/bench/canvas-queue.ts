@@ -13,8 +13,8 @@ import { until } from '../cluster/kube-api.ts';
 import { importMeasured } from './baseline.ts';
 import { benchQueue, type Bench, type BenchNamespace } from './bench.ts';
 import { poolQueue, poolQueueInRedis } from './celery-pool.ts';
-import { forEachConcurrently } from './each.ts';
-import type { ChainClient } from './sent-and-read.ts';
+import { forEachConcurrently } from './for-each-concurrently.ts';
+import type { ChainClient } from './time-chains.ts';
 import { rowTimeoutMs } from './size.ts';
 
 /** Long enough that no run is promoted to a Workflow, however slow the machine is. */

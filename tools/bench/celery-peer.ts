@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
-import { celeryPython, startCeleryWorker } from '../../test/support/celery.ts';
+import { celeryPython, startCeleryWorker } from '../../test/support/celery/celery.ts';
 import { ROOT } from '../../scripts/command.ts';
 import type { BenchOptions } from './bench-options.ts';
 

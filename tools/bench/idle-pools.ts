@@ -2,9 +2,9 @@
 // Redis commands that they cause.
 
 import { Redis } from 'ioredis';
-import type { BoundProcess } from '../../test/support/bound-process.ts';
+import type { BoundProcess } from '../../test/support/processes/bound-process.ts';
 import { startLaunched } from '../../test/support/launched-celery.ts';
-import { openTestNamespace } from '../../test/support/namespace.ts';
+import { openTestNamespace } from '../../test/support/kubernetes/namespace.ts';
 import type { Bench } from './bench.ts';
 import { celeryApp } from './celery-peer.ts';
 import { launcherOf } from './celery-pool.ts';

@@ -13,7 +13,7 @@ import { installPeers, peerKinds, type MissingPeers } from './peers.ts';
 import { progress } from './progress.ts';
 import { peerNames, type Row } from './row.ts';
 import { rows } from './rows.ts';
-import { SystemsUnderTest } from './stage.ts';
+import { SystemsUnderTest } from './systems-under-test.ts';
 import { figureJson, formatTable, type Measured } from './table.ts';
 
 const failures: string[] = [];

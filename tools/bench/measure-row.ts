@@ -4,9 +4,9 @@ import { errorText } from '#core/base/error-text.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { progress } from './progress.ts';
 import type { Figure, PeerName, Peers, PeerSides, Row } from './row.ts';
-import type { SystemsUnderTest } from './stage.ts';
+import type { SystemsUnderTest } from './systems-under-test.ts';
 import type { Measured } from './table.ts';
-import { runInterleaved, type Side, type Values } from './turns.ts';
+import { runInterleaved, type Side, type Values } from './rounds.ts';
 
 const arpeggioName = 'Arpeggio';
 const baselineName = 'the other commit';

@@ -2,15 +2,15 @@
 // RabbitMQ it starts a server and extra workers, and stops them afterwards.
 import { randomUUID } from 'node:crypto';
 import { Redis } from 'ioredis';
-import type { BoundProcess } from '../../test/support/bound-process.ts';
-import { openTestNamespace } from '../../test/support/namespace.ts';
-import { startRabbit, type RunningRabbit } from '../../test/support/rabbitmq.ts';
+import type { BoundProcess } from '../../test/support/processes/bound-process.ts';
+import { openTestNamespace } from '../../test/support/kubernetes/namespace.ts';
+import { startRabbit, type RunningRabbit } from '../../test/support/rabbitmq/rabbitmq.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { benchQueue, type Bench, type BenchNamespace } from './bench.ts';
 import { celeryQueue, startCeleryPeer, type CeleryPeer } from './celery-peer.ts';
 import { startWorkerProcess, type WorkerTarget } from './programs.ts';
 import type { WorkerQueue } from './staged-queue.ts';
-import { WorkflowClient } from './workflow-feed.ts';
+import { WorkflowClient } from './workflow-client.ts';
 
 export type BrokerName = 'Redis' | 'RabbitMQ';
 

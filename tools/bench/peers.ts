@@ -1,7 +1,7 @@
 // The registry of peers, the other task queues with which the benchmark compares Arpeggio: how to install and start
 // each of them.
 import { errorText } from '#core/base/error-text.ts';
-import { celeryPython } from '../../test/support/celery.ts';
+import { celeryPython } from '../../test/support/celery/celery.ts';
 import { installAsynq, startAsynqPeer } from './asynq-peer.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { installBullMq, startBullMqPeer } from './bullmq-peer.ts';

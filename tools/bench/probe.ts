@@ -4,7 +4,7 @@ import { Redis } from 'ioredis';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { probeQueue, type Bench } from './bench.ts';
-import { encodeNullResult } from './success-of.ts';
+import { encodeNullResult } from './success-result.ts';
 
 /** A running probe. */
 export type Probe = {

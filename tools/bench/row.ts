@@ -5,9 +5,9 @@ import type { BenchOptions } from './bench-options.ts';
 import type { Bench } from './bench.ts';
 import type { BullMqPeer } from './bullmq-peer.ts';
 import type { CeleryPeer } from './celery-peer.ts';
-import type { MeasureRounds, Values } from './turns.ts';
+import type { MeasureRounds, Values } from './rounds.ts';
 
-export type { Values } from './turns.ts';
+export type { Values } from './rounds.ts';
 
 /** The other task queues with which Arpeggio is compared. */
 export type Peers = { readonly Celery: CeleryPeer; readonly asynq: AsynqPeer; readonly BullMQ: BullMqPeer };

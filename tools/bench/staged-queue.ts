@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { parseAmqpAddress } from '#core/connection/amqp-address.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
+import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 
 /** A queue that is filled before its worker sees the first message. */
 export type StagedQueue = {

@@ -1,7 +1,7 @@
 // Measures the CPU time per no-op task of several workers and of Redis, in alternating rounds. The benchmark row
 // `task-cost` uses it to compare variants of a worker.
 import { Redis } from 'ioredis';
-import { drainRate } from './drained.ts';
+import { drainRate } from './drain-rate.ts';
 import { median } from './percentile.ts';
 import { cpuMicros, treeCpuMicros } from './process-usage.ts';
 

@@ -2,13 +2,13 @@
 // the benchmark row `lists`.
 import { Redis } from 'ioredis';
 import { startLaunched } from '../../test/support/launched-celery.ts';
-import { openTestNamespace } from '../../test/support/namespace.ts';
-import { startObjectStore } from '../../test/support/object-store.ts';
+import { openTestNamespace } from '../../test/support/kubernetes/namespace.ts';
+import { startObjectStore } from '../../test/support/servers/object-store.ts';
 import type { Bench } from './bench.ts';
 import { celeryApp, celeryProcesses } from './celery-peer.ts';
 import { launcherOf } from './celery-pool.ts';
 import { createPlaceholderPod, startWorkerProcess } from './programs.ts';
-import { WorkflowClient } from './workflow-feed.ts';
+import { WorkflowClient } from './workflow-client.ts';
 
 /** Each runtime has a TaskQueue and a pool, named after it in lower case. */
 export const runtimes = ['TypeScript', 'Celery'] as const;

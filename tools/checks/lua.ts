@@ -5,7 +5,7 @@ import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '../../scripts/command.ts';
 import { assembleLua, includesOf, luaScriptPaths } from '../../scripts/generated/lua-scripts.ts';
-import { pythonWith } from '../../test/support/python-venv.ts';
+import { pythonWith } from '../../test/support/python/venv.ts';
 
 const parser = ['tree-sitter==0.26.1', 'tree-sitter-lua==0.5.0'];
 

@@ -2,9 +2,9 @@
 // argument says. `npm run check` and `npm run fix` call it. The tools are pinned, in a cached virtual environment.
 import { join } from 'node:path';
 import { ROOT, runWithOutput } from '../../scripts/command.ts';
-import { withPythonChecks } from '../../test/support/celery.ts';
-import { NEWEST_PYTHON } from '../../test/support/python-interpreters.ts';
-import { pythonWith } from '../../test/support/python-venv.ts';
+import { withPythonChecks } from '../../test/support/celery/celery.ts';
+import { NEWEST_PYTHON } from '../../test/support/python/interpreters.ts';
+import { pythonWith } from '../../test/support/python/venv.ts';
 
 
 const cache = join(ROOT, 'node_modules', '.cache', 'arpeggio');

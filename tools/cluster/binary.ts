@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { withRetries } from './attempts.ts';
+import { withRetries } from './retry.ts';
 import { findProgram, runCommand, tryCommand } from './command.ts';
 import { cacheFolder, REPOSITORY } from './folders.ts';
 import { withLock } from './lock.ts';

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { withRetries } from './attempts.ts';
+import { withRetries } from './retry.ts';
 import { findProgram, runCommand } from './command.ts';
 import { cacheFolder } from './folders.ts';
 import { withLock } from './lock.ts';

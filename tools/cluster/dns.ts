@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeKubeconfig, type CertificateRequest } from './certificates.ts';
 import type { ControlPlane } from './control-plane.ts';
-import type { ClusterContext } from './cluster-parts.ts';
+import type { ClusterContext } from './cluster-context.ts';
 
 export const DNS_CERTIFICATE: CertificateRequest = { name: 'coredns', commonName: 'system:coredns' };
 

@@ -5,7 +5,7 @@ import { makeCgroup, setCgroupWeight } from './cgroups.ts';
 import { importImage, startContainerd } from './containerd.ts';
 import { startControlPlane, untilControllersWork, type ControlPlane } from './control-plane.ts';
 import { DNS_CERTIFICATE, startDns } from './dns.ts';
-import { saveHostSettings } from './machine.ts';
+import { saveHostSettings } from './host-settings.ts';
 import { supportsOverlay } from './mounts.ts';
 import { makeNetwork } from './network.ts';
 import { KUBE_PROXY_CERTIFICATE, nodeCertificate, startKubelet, startKubeProxy, untilNodesReady } from './node.ts';

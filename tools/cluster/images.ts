@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { runCommand } from './command.ts';
 import { cacheFolder, REPOSITORY } from './folders.ts';
 import { archiveOf, buildImage } from './image-archive.ts';
-import { BASE_IMAGE, provideBase, provideRedis } from './local-images.ts';
+import { BASE_IMAGE, provideBase, provideRedis } from './base-images.ts';
 import { withLock } from './lock.ts';
 import { withProgress } from './progress.ts';
 import { REDIS_IMAGE } from './redis-image.ts';

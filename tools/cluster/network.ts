@@ -2,7 +2,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { errorText } from '#core/base/error-text.ts';
 import { runCommand, tryCommand } from './command.ts';
-import { assertUnreachable, addUnreachableRoute } from './dead-end.ts';
+import { assertUnreachable, addUnreachableRoute } from './unreachable-route.ts';
 import { say } from './progress.ts';
 import type { ClusterSlot } from './slot.ts';
 

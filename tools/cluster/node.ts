@@ -11,7 +11,7 @@ import type { ControlPlane } from './control-plane.ts';
 import { until } from './kube-api.ts';
 import { GPU_PRODUCT_LABEL } from './kwok.ts';
 import { isRunning, logTailOf } from './processes.ts';
-import type { ClusterContext } from './cluster-parts.ts';
+import type { ClusterContext } from './cluster-context.ts';
 import type { NodeName, ClusterSlot } from './slot.ts';
 
 const GPU_COUNT = 2;

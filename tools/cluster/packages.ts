@@ -1,7 +1,7 @@
 // Installs the Debian packages that the local cluster and the tests need, with apt-get.
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
-import { withRetries } from './attempts.ts';
+import { withRetries } from './retry.ts';
 import { findProgram, runCommand } from './command.ts';
 import nodePrograms from './node-programs.json' with { type: 'json' };
 import { say, withProgress } from './progress.ts';

@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { archiveOf } from './image-archive.ts';
 import type { Image } from './images.ts';
-import { provideLocal } from './local-images.ts';
+import { provideLocal } from './base-images.ts';
 
 const PROBE_IMAGE = 'arpeggio.dev/probe:1';
 

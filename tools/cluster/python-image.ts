@@ -17,7 +17,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findProgram, runCommand } from './command.ts';
-import { provideImage } from './local-images.ts';
+import { provideImage } from './base-images.ts';
 import { installPackages } from './packages.ts';
 
 /** Where a Python installation keeps its files, as it reports them. */

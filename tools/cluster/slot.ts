@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand } from './command.ts';
-import { isUnreachableRoute } from './dead-end.ts';
+import { isUnreachableRoute } from './unreachable-route.ts';
 import { writeState } from './state.ts';
 
 /** How many full clusters can run on one machine. */

@@ -4,7 +4,7 @@ import { readdir, readlink, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { removeCgroup } from './cgroups.ts';
 import { removeContainerdLeftovers } from './containerd.ts';
-import { restoreHostSettings } from './machine.ts';
+import { restoreHostSettings } from './host-settings.ts';
 import { mountsBelow, unmountBelow } from './mounts.ts';
 import { removeNetwork } from './network.ts';
 import { terminateProcesses, clusterProcesses } from './processes.ts';

@@ -1,9 +1,9 @@
 // Creates made-up Workflows, a queue and a pool with plausible statuses, so that the dashboard can be developed, tested
 // and benchmarked without an operator.
-import type { TaskQueueStatus } from '#core/resources/task-queue.ts';
-import type { WorkerPoolStatus } from '#core/resources/worker-pool.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { labelsOfPool } from '#core/resources/worker-labels.ts';
+import type { TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { labelsOfPool } from '#core/resources/worker-pool/worker-labels.ts';
 import type { KubeApi } from '../cluster/kube-api.ts';
 
 const apiVersion = 'arpeggio.dev/v1alpha1';

@@ -17,8 +17,8 @@ import {
 import { dashboardInstructions } from './dashboard.ts';
 import { installArpeggio, OPERATOR_NAMESPACE } from './install.ts';
 import { kubectlFor, type Kubectl } from './kubectl.ts';
-import { checkExpectations, celeryAppExpectations, exampleExpectations, type Verdict } from './promise.ts';
-import { runPipelineAgain } from './pipeline-again.ts';
+import { checkExpectations, celeryAppExpectations, exampleExpectations, type Verdict } from './expectations.ts';
+import { runPipelineAgain } from './rerun-pipeline.ts';
 import { applyPools, applyWorkflows, watchWorkflows } from './run-examples.ts';
 import { Steering } from './steering.ts';
 import { step } from './step.ts';

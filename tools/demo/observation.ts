@@ -1,7 +1,7 @@
 // Takes snapshots of the Workflows, pools and worker pods of a namespace through kubectl. The demo prints its progress
 // from them, and checks the examples' results against the last one.
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import type { WorkerPoolStatus } from '#core/resources/worker-pool.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Kubectl } from './kubectl.ts';
 
 type Listed = {

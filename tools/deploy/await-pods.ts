@@ -8,8 +8,8 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { deleteObject } from '#io/kube/verbs.ts';
-import { unlessForbidden } from './cluster-needs.ts';
-import { podFailureOf, type Pod } from './pod-trouble.ts';
+import { unlessForbidden } from './cluster-checks.ts';
+import { podFailureOf, type Pod } from './pod-failure.ts';
 import { isWorkload, readRollout, type Rollout } from './workloads.ts';
 
 const POLL_INTERVAL_MS = 500;

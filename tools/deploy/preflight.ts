@@ -19,10 +19,10 @@ import {
   unlessForbidden,
   versionProblems,
   versionOf,
-} from './cluster-needs.ts';
+} from './cluster-checks.ts';
 import { Helm } from './helm.ts';
 import { findAppImage, findContainerEngine, type AppImage, type LocalDelivery } from './local-images.ts';
-import { permissionProblems } from './needed-rights.ts';
+import { permissionProblems } from './permission-check.ts';
 import { pluginFolderOf } from './plugin.ts';
 import type { DeployRequest } from './request.ts';
 

@@ -4,7 +4,7 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import type { Pod } from './pod-trouble.ts';
+import type { Pod } from './pod-failure.ts';
 
 const statefulSets = { group: 'apps', version: 'v1', plural: 'statefulsets', kind: 'StatefulSet' };
 const replicaSets = { group: 'apps', version: 'v1', plural: 'replicasets', kind: 'ReplicaSet' };

@@ -3,7 +3,7 @@
 import type { Kubectl } from '../demo/kubectl.ts';
 import { leaderOf } from '../demo/leader-of.ts';
 import { killPodProcesses } from '../cluster/pod-process.ts';
-import { newReleaseWorkflow, type PlannedWorkflow } from './load.ts';
+import { newReleaseWorkflow, type PlannedWorkflow } from './workload.ts';
 import { preempt } from './preemption.ts';
 import { apply, NAMESPACE, POOL, poolOf, RELEASES } from './setup.ts';
 

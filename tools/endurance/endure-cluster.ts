@@ -4,10 +4,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { durationText } from '../../scripts/command.ts';
 import { clusterFolder } from '../cluster/folders.ts';
 import { disturbances } from './disturbances.ts';
-import { checkOutcomes } from './judge.ts';
-import { mixedWorkflowOf } from './load.ts';
+import { checkOutcomes } from './check-outcomes.ts';
+import { mixedWorkflowOf } from './workload.ts';
 import { setUp } from './setup.ts';
-import { ClusterTracker } from './watched.ts';
+import { ClusterTracker } from './cluster-tracker.ts';
 
 const SUBMIT_INTERVAL_MS = 10_000;
 const DISTURB_INTERVAL_MS = 35_000;

@@ -5,11 +5,11 @@ import { durationText } from '../../scripts/command.ts';
 import { clusterFolder } from '../cluster/folders.ts';
 import { drainOutcomesOf, endedTwice, formatDrainTable, type DrainOutcomes } from './busy-pods.ts';
 import { drain, loseSpotNode, restartPool, type FaultContext } from './disturbances.ts';
-import { checkOutcomes } from './judge.ts';
-import { steadyWorkflowOf } from './load.ts';
+import { checkOutcomes } from './check-outcomes.ts';
+import { steadyWorkflowOf } from './workload.ts';
 import { preempt } from './preemption.ts';
 import { apply, NAMESPACE, POOL, setUp, steadyPool } from './setup.ts';
-import { ClusterTracker } from './watched.ts';
+import { ClusterTracker } from './cluster-tracker.ts';
 
 const POLL_INTERVAL_MS = 1_000;
 /** The number of Workflows that are kept running, which is more work than all pods can do. */

@@ -7,7 +7,7 @@ import { loadImages, openCluster } from '../cluster/cluster.ts';
 import { REPOSITORY } from '../cluster/folders.ts';
 import { buildImage } from '../cluster/image-archive.ts';
 import { OPERATOR_IMAGE, WORKER_IMAGE } from '../cluster/images.ts';
-import { TASK_LOG_NAME } from './load.ts';
+import { TASK_LOG_NAME } from './workload.ts';
 
 export const NAMESPACE = 'endurance';
 export const POOL = 'workers';

@@ -4,17 +4,17 @@ import { parseArgs } from 'node:util';
 import { kindOf } from './kernel/faults.ts';
 import { setTraps } from './kernel/traps.ts';
 import { checkPropertiesWithNewSeed } from '../test-run/fresh-properties.ts';
-import { families } from './families.ts';
-import { plantedBugs } from './planted-bugs.ts';
-import { runSeeds } from './many-seeds.ts';
+import { families } from './world-config/families.ts';
+import { plantedBugs } from './bugs/planted-bugs.ts';
+import { runSeeds } from './runner/run-seeds.ts';
 import { countStoppedBusyPods, findUncovered, SEEDS_FOR_FULL_COVERAGE } from './oracle/coverage.ts';
-import type { Tally } from './report.ts';
-import { runScheduleYears } from './schedules/many-years.ts';
-import { runSeed } from './seed-run.ts';
-import { optionsOf } from './seed-share.ts';
-import { firstFreshSeed } from './seeds.ts';
-import { shrinkFaults } from './shrink.ts';
-import { formatStrictness, findUndercheckedInvariants } from './strictness.ts';
+import type { Tally } from './runner/tally.ts';
+import { runScheduleYears } from './schedules/run-years.ts';
+import { runSeed } from './runner/run-seed.ts';
+import { optionsOf } from './runner/seed-job.ts';
+import { firstFreshSeed } from './runner/seeds.ts';
+import { shrinkFaults } from './runner/shrink.ts';
+import { formatStrictness, findUndercheckedInvariants } from './runner/strictness.ts';
 
 const usage = `usage: npm run simulate -- [options]
   --seeds N     how many seeds (default 10000)

@@ -3,9 +3,9 @@
 import { on } from 'node:events';
 import { parentPort } from 'node:worker_threads';
 import { setTraps } from './kernel/traps.ts';
-import { tryInterleavings, type InterleavingJob, type InterleavingResults } from './order-share.ts';
-import type { Tally } from './report.ts';
-import { runSeedJob, type SeedJob } from './seed-share.ts';
+import { tryInterleavings, type InterleavingJob, type InterleavingResults } from './runner/interleaving-job.ts';
+import type { Tally } from './runner/tally.ts';
+import { runSeedJob, type SeedJob } from './runner/seed-job.ts';
 
 export type Job = SeedJob | InterleavingJob;
 

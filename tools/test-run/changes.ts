@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Sources } from './reach.ts';
+import type { Sources } from './affected-tests.ts';
 
 export interface Changes {
   /** The ref with which the files were compared: the one that the user gave, or the default that was found. */

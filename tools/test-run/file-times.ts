@@ -10,7 +10,7 @@ import { join } from 'node:path';
 export type FileTime = { readonly path: string; readonly seconds: number; readonly processorSeconds: number };
 
 /**
- * The environment variable that names the file to which `test/support/note-time.ts` appends a line of JSON for each
+ * The environment variable that names the file to which `test/support/vitest/record-file-time.ts` appends a line of JSON for each
  * test file.
  */
 export const TIMES_FILE = 'ARPEGGIO_TEST_TIMES';

@@ -4,7 +4,7 @@ import { randomInt } from 'node:crypto';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT, runWithOutput } from '../../scripts/command.ts';
-import { SEED_VARIABLE } from '../../test/support/property-seeds.ts';
+import { SEED_VARIABLE } from '../../test/support/vitest/property-seeds.ts';
 
 /** Resolves to whether all properties hold. */
 export async function checkPropertiesWithNewSeed(): Promise<boolean> {

@@ -6,9 +6,9 @@ import { durationText, exitOnSignals } from '../../scripts/command.ts';
 import type { ProvisionName } from './provisions.ts';
 
 
-const celery = () => import('../../test/support/celery.ts');
+const celery = () => import('../../test/support/celery/celery.ts');
 const pythonWith = async (requirements: readonly string[]): Promise<string> =>
-  (await import('../../test/support/python-venv.ts')).pythonWith(requirements);
+  (await import('../../test/support/python/venv.ts')).pythonWith(requirements);
 
 /** Each imports only its own modules, because loading all of them takes seconds. */
 const providers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
@@ -17,28 +17,28 @@ const providers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
   'the newest Celery': async () => (await celery()).celeryPython({}),
   'the peers of our cron': async () => {
     await pythonWith((await celery()).cronLibraries);
-    const { BASELINE_PYTHON, canProvidePython } = await import('../../test/support/python-interpreters.ts');
+    const { BASELINE_PYTHON, canProvidePython } = await import('../../test/support/python/interpreters.ts');
     if (canProvidePython(BASELINE_PYTHON)) await (await celery()).celeryPython({ release: '5.2.7' });
   },
   "Redis's image": async () =>
-    (await (await import('../../test/support/docker-engine.ts')).isDockerAvailable()) &&
-    (await import('../../test/support/redis-container.ts')).provideRedisImage(),
-  "a server of S3's protocol": async () => (await import('../../test/support/object-store.ts')).provideObjectStore(),
+    (await (await import('../../test/support/servers/docker-engine.ts')).isDockerAvailable()) &&
+    (await import('../../test/support/redis/container.ts')).provideRedisImage(),
+  "a server of S3's protocol": async () => (await import('../../test/support/servers/object-store.ts')).provideObjectStore(),
   'the image of the Celery app': async () => (await import('../demo/celery-app.ts')).buildCeleryImage(),
   'the programs of a release': async () => {
-    await (await import('../../test/support/release-programs.ts')).releasePrograms();
+    await (await import('../../test/support/release/release-programs.ts')).releasePrograms();
     const { nodeFor } = await import('../../scripts/release/node-binary.ts');
     await Promise.all([nodeFor('linux-x64'), nodeFor('linux-arm64'), nodeFor('darwin-arm64')]);
   },
   'other releases of Redis, and Valkey': async () =>
-    (await import('../../test/support/redis-servers.ts')).provideRedisServers(),
-  RabbitMQ: async () => (await import('../../test/support/rabbitmq-program.ts')).provideRabbitServers(),
-  PostgreSQL: async () => (await import('../../test/support/postgres.ts')).providePostgres(),
+    (await import('../../test/support/redis/other-servers.ts')).provideRedisServers(),
+  RabbitMQ: async () => (await import('../../test/support/rabbitmq/install.ts')).provideRabbitServers(),
+  PostgreSQL: async () => (await import('../../test/support/servers/postgres.ts')).providePostgres(),
   'all releases of Celery': async () => (await celery()).provideCelery(),
   BullMQ: async () => (await import('../bench/bullmq-peer.ts')).installBullMq(),
   VitePress: async () => (await import('../site/build-site.ts')).installSiteGenerator(),
-  Flower: async () => (await import('../../test/support/flower.ts')).provideFlower(),
-  'Helm 3': async () => (await import('../../test/support/helm-3.ts')).helm3Folder(),
+  Flower: async () => (await import('../../test/support/celery/flower.ts')).provideFlower(),
+  'Helm 3': async () => (await import('../../test/support/kubernetes/helm-3.ts')).helm3Folder(),
 };
 
 const REPORT_AFTER_MS = 5_000;

@@ -3,7 +3,7 @@
 import { ROOT } from '../../scripts/command.ts';
 import { changesIn } from './changes.ts';
 import { readLastRuns } from './last-runs.ts';
-import { affectedTestsFinder } from './reach.ts';
+import { affectedTestsFinder } from './affected-tests.ts';
 import { SUITES, type Request, type SuiteName } from './request.mjs';
 import { testFilesOf, type TestFile } from './test-files.ts';
 

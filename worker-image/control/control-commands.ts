@@ -1,7 +1,7 @@
 // Handles the Celery remote control commands that act on the worker: revoking tasks, the `hello` of mingle, enabling
 // and disabling events, heartbeat and shutdown.
 import { errorText } from '#core/base/error-text.ts';
-import { revokedIdsInHello, revokedIds } from '#core/celery/control-message.ts';
+import { revokedIdsInHello, revokedIds } from '#core/celery/control/control-message.ts';
 import type { ControlCommand } from './controlled-worker.ts';
 
 /** Celery's workers exchange their revoked ids when they start. */

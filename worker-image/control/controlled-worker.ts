@@ -1,12 +1,12 @@
 // The interface between the TypeScript worker and its handlers for Celery's remote control commands (`celery inspect`
 // and `celery control`).
-import type { ControlRequest } from '#core/celery/control-message.ts';
-import type { LogicalClock } from '#core/celery/logical-clock.ts';
-import type { TaskInfos } from '../runtime/call-runner.ts';
-import type { DelayBuffer } from '../runtime/delay-buffer.ts';
-import type { RateLimits } from '../runtime/rate-limits.ts';
-import type { ServedQueues } from '../runtime/served-queues.ts';
-import type { TaskEvents } from '../runtime/task-events.ts';
+import type { ControlRequest } from '#core/celery/control/control-message.ts';
+import type { LogicalClock } from '#core/celery/control/logical-clock.ts';
+import type { TaskInfos } from '../runtime/runners/call-runner.ts';
+import type { DelayBuffer } from '../runtime/intake/delay-buffer.ts';
+import type { RateLimits } from '../runtime/intake/rate-limits.ts';
+import type { ServedQueues } from '../runtime/intake/served-queues.ts';
+import type { TaskEvents } from '../runtime/reporting/task-events.ts';
 import type { TaskExecutor } from '../runtime/task-executor.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { WorkerPorts, WorkerSettings } from '../runtime/worker-ports.ts';

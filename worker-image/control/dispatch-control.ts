@@ -1,7 +1,7 @@
 // Subscribes the TypeScript worker to Celery's remote control (`celery inspect` and `celery control`), and dispatches
 // each command to its handler.
-import { revokeUniqueCommand } from '#core/celery/running-primary.ts';
-import { unknownMethodError } from '#core/celery/inspection.ts';
+import { revokeUniqueCommand } from '#core/celery/headers/running-primary.ts';
+import { unknownMethodError } from '#core/celery/control/inspection.ts';
 import { addConsumer, cancelConsumer } from './change-queues.ts';
 import { rateLimit, timeLimit } from './change-limits.ts';
 import type { ControlCommand, ControlledWorker, ControlPorts } from './controlled-worker.ts';

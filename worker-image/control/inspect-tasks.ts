@@ -3,10 +3,10 @@ import { errorText } from '#core/base/error-text.ts';
 import { isoOf, msOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
-import { heldOnlyArgument } from '#core/celery/inspection.ts';
+import { heldOnlyArgument } from '#core/celery/control/inspection.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import { decodeMessage } from '../runtime/decode-message.ts';
+import { decodeMessage } from '../runtime/intake/decode-message.ts';
 import type { WorkerSettings } from '../runtime/worker-ports.ts';
 import type { ControlCommand, ControlledWorker } from './controlled-worker.ts';
 

@@ -1,9 +1,9 @@
 // Publishes Celery's worker events (`worker-online`, `worker-heartbeat`, `worker-offline`), by which monitors such as
 // Flower see the worker. It runs in the lease thread, so tasks cannot block it.
 import { loadavg, type } from 'node:os';
-import { LogicalClock } from '#core/celery/logical-clock.ts';
-import { newEvent, arpeggioSoftwareIdent, type CeleryEvent } from '#core/celery/event.ts';
-import { TaskCounters } from '../runtime/task-counters.ts';
+import { LogicalClock } from '#core/celery/control/logical-clock.ts';
+import { newEvent, arpeggioSoftwareIdent, type CeleryEvent } from '#core/celery/control/event.ts';
+import { TaskCounters } from '../runtime/reporting/task-counters.ts';
 
 /** The same interval as Celery's workers. Monitors consider a worker dead after twice this time without a heartbeat. */
 const HEARTBEAT_INTERVAL_SECONDS = 2;

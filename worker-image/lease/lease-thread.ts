@@ -2,13 +2,13 @@
 // heartbeat. It is a separate thread because user code may block the main one, which must not make the worker look
 // dead.
 import { parentPort, workerData } from 'node:worker_threads';
-import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { RabbitEvents } from '#io/brokers/rabbitmq/rabbit-events.ts';
-import { RedisEvents } from '#io/brokers/redis/redis-events.ts';
+import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
+import { RabbitEvents } from '#io/brokers/rabbitmq/control/rabbit-events.ts';
+import { RedisEvents } from '#io/brokers/redis/control/redis-events.ts';
 import { RedisLease } from '#io/brokers/redis/redis-lease.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
 import { amqpCredentialReloader, redisCredentialReloader } from '../mounted-connection.ts';
-import { TaskCounters } from '../runtime/task-counters.ts';
+import { TaskCounters } from '../runtime/reporting/task-counters.ts';
 import { HeartbeatSender } from './heartbeat-sender.ts';
 import type { FromLeaseThread, LeaseThreadData, ToLeaseThread } from './lease-message.ts';
 

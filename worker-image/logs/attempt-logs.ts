@@ -4,10 +4,10 @@
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { logLimits, type StoredLog, type LogState } from '#core/logs/stored-log.ts';
-import { logTaskFailure } from '../runtime/log-failure.ts';
+import { logTaskFailure } from '../runtime/reporting/log-failure.ts';
 import { pause, type WorkerClock } from '../runtime/worker-clock.ts';
 import type { LoggedCall, CallLogCapture } from '../runtime/worker-ports.ts';
-import type { CallLogging, LogLevel } from '../tasks/call.ts';
+import type { CallLogging, LogLevel } from '../tasks/calls/call.ts';
 import { journalEnd, type LoggedAttempt, type RecoveredLog } from './journal.ts';
 import { formatLogLine } from './format-log-line.ts';
 import { LogSender, type LogSenderPorts } from './log-sender.ts';

@@ -1,5 +1,5 @@
 // Formats an entry that a task logged as a line of plain text, for the log that is stored with its attempt.
-import type { LogLevel } from '../tasks/call.ts';
+import type { LogLevel } from '../tasks/calls/call.ts';
 
 const levels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'];
 const minLevel = levels.indexOf(process.env['ARPEGGIO_LOG_LEVEL']?.toLowerCase() ?? 'info');

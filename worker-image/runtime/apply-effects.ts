@@ -1,6 +1,6 @@
 // Carries out the effects of a finished task, as `core/execution/settle.ts` decided them: stores results, publishes the
 // following messages, reports to Celery's chords, and acknowledges the message.
-import { encodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
+import { encodeResultMeta, type ResultMeta } from '#core/celery/results/result-meta.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { failedReason } from '#core/execution/failed-dead-letter.ts';

@@ -1,8 +1,8 @@
 // Handles an errback carrier: the message with which the engine has a worker call the errbacks of a failed task, in a
 // form that unmodified Celery workers also understand (`core/celery/carrier.ts`).
 import { decodeCarrier, type Carrier } from '#core/celery/carrier.ts';
-import { celeryException, encodeException, exceptionRepr } from '#core/celery/exception.ts';
-import { decodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
+import { celeryException, encodeException, exceptionRepr } from '#core/celery/results/exception.ts';
+import { decodeResultMeta, type ResultMeta } from '#core/celery/results/result-meta.ts';
 import { encodeSignature, type Signature } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { isoOf } from '#core/base/iso-date.ts';

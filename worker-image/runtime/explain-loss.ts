@@ -1,6 +1,6 @@
 // Adds the cause of death (such as an out-of-memory kill) to the outcome of a task that fails because its earlier
 // workers died.
-import { lostWorkersOf } from '#core/celery/redelivery.ts';
+import { lostWorkersOf } from '#core/celery/headers/redelivery.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { joinDeathCauses, deathCauseTimings, unknownCause } from '#core/deaths/death-cause.ts';
 import type { Outcome } from '#core/execution/outcome.ts';

@@ -5,9 +5,9 @@ import { elements, entries } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
-import { binaryHeader } from '#core/celery/binary-value.ts';
-import { celeryException, type CeleryExceptionName } from '#core/celery/exception.ts';
-import { shouldUseValueStore, joinHeader, joinOf, type Join } from '#core/celery/join-header.ts';
+import { binaryHeader } from '#core/celery/values/binary-value.ts';
+import { celeryException, type CeleryExceptionName } from '#core/celery/results/exception.ts';
+import { shouldUseValueStore, joinHeader, joinOf, type Join } from '#core/celery/values/join-header.ts';
 import {
   folderOf,
   isCacheFolder,
@@ -15,8 +15,8 @@ import {
   valuesAboveHeader,
   valuesInHeader,
   type ValueReference,
-} from '#core/celery/large-value.ts';
-import { itemCount } from '#core/celery/list-parts.ts';
+} from '#core/celery/values/large-value.ts';
+import { itemCount } from '#core/celery/values/list-parts.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import {
@@ -28,8 +28,8 @@ import {
 import type { BinaryResult, Outcome } from '#core/execution/outcome.ts';
 import type { JoinCounter } from '#io/values/join-counter.ts';
 import { ValueStoreFailure, type ValueStore } from '#io/values/value-store.ts';
-import { storedValueAsJson } from '../tasks/tensors.ts';
-import type { ValueResponse, ValueRequest } from '../tasks/value-request.ts';
+import { storedValueAsJson } from '../tasks/values/tensors.ts';
+import type { ValueResponse, ValueRequest } from '../tasks/values/value-request.ts';
 import { pause, type WorkerClock } from './worker-clock.ts';
 import type { WorkerLog } from './worker-ports.ts';
 

@@ -2,11 +2,11 @@
 // stores the result, publishes the messages that follow, and then frees its slot. `worker.ts` decides when a message
 // gets here.
 import { attemptEndOf } from '#core/attempts/attempt-end.ts';
-import type { ResultMeta } from '#core/celery/result-meta.ts';
-import { isAwaited } from '#core/celery/running-primary.ts';
+import type { ResultMeta } from '#core/celery/results/result-meta.ts';
+import { isAwaited } from '#core/celery/headers/running-primary.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { markRequeued, markYielded } from '#core/celery/redelivery.ts';
-import { markUnknownTask } from '#core/celery/unknown-since.ts';
+import { markRequeued, markYielded } from '#core/celery/headers/redelivery.ts';
+import { markUnknownTask } from '#core/celery/headers/unknown-since.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { settle, type TaskEffects } from '#core/execution/settle.ts';
 import { stepEndOf, type StepEnd } from '#core/execution/settle-step.ts';
@@ -15,19 +15,19 @@ import type { SettleContext } from '#core/execution/settle-context.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
-import { AttemptEventReporter } from './attempt-events.ts';
-import { settleUnreadable } from './unreadable-message.ts';
+import { AttemptEventReporter } from './reporting/attempt-events.ts';
+import { settleUnreadable } from './intake/unreadable-message.ts';
 import { handleCarrier } from './errback-carrier.ts';
 import { explainLoss } from './explain-loss.ts';
 import { applyEffects, type ApplyEffectsPorts } from './apply-effects.ts';
-import type { TriageDecision } from './triage-message.ts';
+import type { TriageDecision } from './intake/triage-message.ts';
 import { reportFailedChord, reportPrimaryEnd } from './report-primary.ts';
 import { Settler } from './settler.ts';
 import { PrimaryWatcher } from './primary-watcher.ts';
-import type { TaskEvents } from './task-events.ts';
+import type { TaskEvents } from './reporting/task-events.ts';
 import type { TaskExecutor } from './task-executor.ts';
-import { logTaskFailure } from './log-failure.ts';
-import type { WorkMeter } from './work-meter.ts';
+import { logTaskFailure } from './reporting/log-failure.ts';
+import type { WorkMeter } from './reporting/work-meter.ts';
 import { tryUntilStored } from './try-until-stored.ts';
 import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
 

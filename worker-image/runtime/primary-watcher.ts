@@ -9,7 +9,7 @@ import {
   MAX_WATCHED_CALLS,
   PRIMARY_POLL_MS,
   type AwaitingCall,
-} from '#core/celery/running-primary.ts';
+} from '#core/celery/headers/running-primary.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { encodeRevokedResult, stateCopiesOf } from '#core/execution/state-copies.ts';
 import type { RunningPrimaries } from '#io/brokers/keyed-queues/key-queues.ts';

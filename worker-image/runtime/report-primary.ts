@@ -1,9 +1,9 @@
 // Deduplication (`unique`): reports the outcome of a primary call to the broker, so that the duplicates that wait for
 // it get the same outcome.
 import { errorText } from '#core/base/error-text.ts';
-import { uniqueHeader } from '#core/celery/merged-call.ts';
-import { decodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
-import { awaitingCallsOf, type AwaitingCall } from '#core/celery/running-primary.ts';
+import { uniqueHeader } from '#core/celery/headers/merged-call.ts';
+import { decodeResultMeta, type ResultMeta } from '#core/celery/results/result-meta.ts';
+import { awaitingCallsOf, type AwaitingCall } from '#core/celery/headers/running-primary.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import {

@@ -1,6 +1,6 @@
 // Sends the settlements of finished tasks to the broker in batches. A settlement is a task's results, the messages that
 // follow it, and its acknowledgement. Failures are retried forever, so that no finished task is lost.
-import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { BrokerUnavailable, type Consumer, type Settlement } from '#io/brokers/broker.ts';
 import { isRedisFull } from '#io/redis/full-redis.ts';
 import { tryUntilStored, type RetryPorts } from './try-until-stored.ts';

@@ -1,13 +1,13 @@
 // The control state of one running task: its abort signal, its soft and hard time limits, and its revocation. It also
 // builds the call, with the request that the task's code sees.
 import { parsePythonJson } from '#core/base/python-json.ts';
-import { uniqueHeader } from '#core/celery/merged-call.ts';
-import { replacedCallsHeader } from '#core/celery/running-primary.ts';
+import { uniqueHeader } from '#core/celery/headers/merged-call.ts';
+import { replacedCallsHeader } from '#core/celery/headers/running-primary.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { decodeString } from '#core/celery/signature.ts';
-import type { CallLogging, TaskCall } from '../tasks/call.ts';
-import { stopError, type StopReason } from '../tasks/stop-error.ts';
+import type { CallLogging, TaskCall } from '../tasks/calls/call.ts';
+import { stopError, type StopReason } from '../tasks/errors/stop-error.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
 /** How long a task whose result is no longer needed may take to stop by itself. */

@@ -3,22 +3,22 @@
 // or whose message was lost.
 import { ChurnMap } from '#core/base/churn-map.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
-import { referenceArgumentsHeader } from '#core/celery/large-value.ts';
+import { referenceArgumentsHeader } from '#core/celery/values/large-value.ts';
 import { decodeMapCall } from '#core/celery/map-call.ts';
-import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { maxDeathsHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { formatLogLine } from '../logs/format-log-line.ts';
-import { isMap } from '../tasks/run-map.ts';
+import { isMap } from '../tasks/calls/run-map.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
-import type { CallSupport } from './call-runner.ts';
+import type { CallSupport } from './runners/call-runner.ts';
 import { LargeValues } from './large-values.ts';
-import { DeferredStartReports } from './deferred-start-reports.ts';
+import { DeferredStartReports } from './reporting/deferred-start-reports.ts';
 import { taskCallOf, TaskExecution } from './task-execution.ts';
 import { StateWriter } from './state-writer.ts';
-import { TaskSpan } from './task-span.ts';
-import { TaskCounters } from './task-counters.ts';
+import { TaskSpan } from './reporting/task-span.ts';
+import { TaskCounters } from './reporting/task-counters.ts';
 import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
 
 export type TaskExecutorPorts = Pick<

@@ -1,7 +1,7 @@
 // The dependencies (ports) and settings of `TaskWorker`. `worker-image/main.ts` supplies the real ones; local runs and
 // tests supply in-memory ones, and omit the optional ones.
-import type { CeleryEvent } from '#core/celery/event.ts';
-import type { LogicalClock } from '#core/celery/logical-clock.ts';
+import type { CeleryEvent } from '#core/celery/control/event.ts';
+import type { LogicalClock } from '#core/celery/control/logical-clock.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { StoredDeathCause } from '#core/deaths/death-cause.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
@@ -15,10 +15,10 @@ import type { Tracing } from '#core/telemetry/trace.ts';
 import type { JoinCounter } from '#io/values/join-counter.ts';
 import type { ValueStore } from '#io/values/value-store.ts';
 import type { WorkerInfo } from '../control/worker-info.ts';
-import type { CallLogging } from '../tasks/call.ts';
-import type { CallRunner, TaskInfos } from './call-runner.ts';
-import type { DelayedLimits } from './delay-buffer.ts';
-import type { TaskCounters } from './task-counters.ts';
+import type { CallLogging } from '../tasks/calls/call.ts';
+import type { CallRunner, TaskInfos } from './runners/call-runner.ts';
+import type { DelayedLimits } from './intake/delay-buffer.ts';
+import type { TaskCounters } from './reporting/task-counters.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
 export interface WorkerLog {

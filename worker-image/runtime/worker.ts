@@ -1,24 +1,24 @@
 // The main loop of the TypeScript worker: claims Celery messages while it has free slots, and starts, schedules or
 // holds each. `message-processor.ts` then runs the task, and stores and publishes what a Celery worker would. It also implements
 // revoking and draining.
-import { LogicalClock } from '#core/celery/logical-clock.ts';
+import { LogicalClock } from '#core/celery/control/logical-clock.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { ControlledWorker, TimeLimits } from '../control/controlled-worker.ts';
 import { serveRemoteControl } from '../control/dispatch-control.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
-import type { TaskInfos } from './call-runner.ts';
-import { MAX_CLAIM_SIZE, claimSizeFor } from './claim-size.ts';
-import { DelayBuffer, delayedLimits } from './delay-buffer.ts';
-import { EtaScheduler, type EtaMessage } from './eta-scheduler.ts';
-import { requeue } from './requeue-unstarted.ts';
+import type { TaskInfos } from './runners/call-runner.ts';
+import { MAX_CLAIM_SIZE, claimSizeFor } from './intake/claim-size.ts';
+import { DelayBuffer, delayedLimits } from './intake/delay-buffer.ts';
+import { EtaScheduler, type EtaMessage } from './intake/eta-scheduler.ts';
+import { requeue } from './intake/requeue-unstarted.ts';
 import { MessageProcessor, type ReadyMessage } from './message-processor.ts';
-import { RateLimits } from './rate-limits.ts';
-import { triageMessage, type TriageDecision } from './triage-message.ts';
-import { Revocations } from './revocations.ts';
-import { ServedQueues } from './served-queues.ts';
-import { TaskEvents } from './task-events.ts';
+import { RateLimits } from './intake/rate-limits.ts';
+import { triageMessage, type TriageDecision } from './intake/triage-message.ts';
+import { Revocations } from './intake/revocations.ts';
+import { ServedQueues } from './intake/served-queues.ts';
+import { TaskEvents } from './reporting/task-events.ts';
 import { TaskExecutor } from './task-executor.ts';
-import { UnknownTasks } from './unknown-tasks.ts';
+import { UnknownTasks } from './intake/unknown-tasks.ts';
 import { pause } from './worker-clock.ts';
 import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
 

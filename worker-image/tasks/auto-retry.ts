@@ -1,9 +1,9 @@
 // Celery's automatic retries for TypeScript tasks: which errors `autoretryFor` matches, the exponential backoff with
 // jitter, and how these options appear in `celery inspect`.
 import { hashFraction } from '#core/base/hash-fraction.ts';
-import type { TaskRequest } from './call.ts';
+import type { TaskRequest } from './calls/call.ts';
 import type { ErrorKind, TaskOptions } from './task-options.ts';
-import { basesOf, thrownTypeOf } from './thrown.ts';
+import { basesOf, thrownTypeOf } from './errors/thrown.ts';
 
 const DEFAULT_MAX_BACKOFF_SECONDS = 600;
 export const defaultRetryDelaySeconds = 180;

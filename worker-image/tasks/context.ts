@@ -2,8 +2,8 @@
 // AsyncLocalStorage tracks which task or module any code belongs to, so that uncaught errors and output are attributed
 // to it.
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { CallHost, LogLevel, TaskRequest } from './call.ts';
-import { encodeValue } from './encode-value.ts';
+import type { CallHost, LogLevel, TaskRequest } from './calls/call.ts';
+import { encodeValue } from './values/encode-value.ts';
 import { RetryRequest, unknownRetryOptions, type RetryOptions } from './retry.ts';
 import { shareRunningTaskHeaders } from './running-task-headers.ts';
 import { shareRunningTaskId } from './running-task-id.ts';

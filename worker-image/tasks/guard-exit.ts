@@ -1,4 +1,4 @@
-import type { TaskRequest } from './call.ts';
+import type { TaskRequest } from './calls/call.ts';
 import { currentRequest } from './context.ts';
 
 /**

@@ -2,8 +2,8 @@
 // the kernel closes however the worker dies. It then kills the task process and all its descendants.
 import { Socket } from 'node:net';
 import { workerData } from 'node:worker_threads';
-import { killProcessTree, type ProcessTree } from './process-tree.ts';
-import { processFds } from './thread-message.ts';
+import { killProcessTree, type ProcessTree } from './threads/process-tree.ts';
+import { processFds } from './threads/thread-message.ts';
 
 new Socket({ fd: processFds.lifeline, writable: false })
   .on('error', () => undefined)

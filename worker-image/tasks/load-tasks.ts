@@ -6,10 +6,10 @@ import { basename, delimiter, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { runWithOrigin } from './context.ts';
 import { methodWarningsOf } from './warn-about-methods.ts';
-import type { BackgroundError } from './background-error.ts';
+import type { BackgroundError } from './errors/background-error.ts';
 import { assertRunnable, moduleError, ModuleUnusable } from './module-error.ts';
 import { withDetectedFormat } from './module-format.ts';
-import { toRaisedError } from './to-celery-exception.ts';
+import { toRaisedError } from './errors/to-celery-exception.ts';
 import { registryOf, type Registry } from './registry.ts';
 import * as api from './task-api.ts';
 

@@ -1,14 +1,14 @@
-// The task process's end of its connection to the worker (`worker-image/runtime/task-process.ts` is the other): framed
+// The task process's end of its connection to the worker (`worker-image/runtime/runners/task-process.ts` is the other): framed
 // messages over pipes. It also makes sure that the process and its descendants die with the worker.
 import { ChildProcess } from 'node:child_process';
 import { writeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { Worker } from 'node:worker_threads';
-import { frameOf, FrameReader } from './frames.ts';
-import { killProcessTree, processTreeVariable, type ProcessTree } from './process-tree.ts';
-import { stringifyFields } from './thread-host.ts';
-import { processFds, type FromTaskThread, type TaskSettings, type ToTaskThread } from './thread-message.ts';
-import type { WorkerLink } from './worker-link.ts';
+import { frameOf, FrameReader } from './threads/frames.ts';
+import { killProcessTree, processTreeVariable, type ProcessTree } from './threads/process-tree.ts';
+import { stringifyFields } from './threads/thread-host.ts';
+import { processFds, type FromTaskThread, type TaskSettings, type ToTaskThread } from './threads/thread-message.ts';
+import type { WorkerLink } from './threads/worker-link.ts';
 
 /** Next to this file, in the sources and in each bundle. */
 const lifelineUrl = new URL(

@@ -1,6 +1,6 @@
 // The error with which a task requests a retry, like Celery's `Retry`, and the validation of its options. It is part of
 // the public task API.
-import { isError } from './is-error.ts';
+import { isError } from './errors/is-error.ts';
 import { count, secondsHint, maxSeconds, formatValue } from './option-values.ts';
 
 export interface RetryOptions {

@@ -5,4 +5,4 @@ export { Reject, type RejectOptions } from './reject.ts';
 export { RetryRequest as Retry, type RetryOptions } from './retry.ts';
 export { task, type TaskFunction } from './task.ts';
 export type { TaskOptions } from './task-options.ts';
-export type { TaskRequest } from './call.ts';
+export type { TaskRequest } from './calls/call.ts';

@@ -3,17 +3,17 @@
 import { parentPort } from 'node:worker_threads';
 import { errorText } from '#core/base/error-text.ts';
 import { capturePrints } from '../logs/capture-prints.ts';
-import type { CallOutcome, TaskCall } from './call.ts';
+import type { CallOutcome, TaskCall } from './calls/call.ts';
 import { guardExit } from './guard-exit.ts';
 import { loadTasks } from './load-tasks.ts';
-import { unpackCall, type PackedCall } from './packed-call.ts';
+import { unpackCall, type PackedCall } from './threads/packed-call.ts';
 import type { Registry } from './registry.ts';
-import { runCall } from './run-call.ts';
-import { openThreadHost, type ThreadHost } from './thread-host.ts';
-import type { ToTaskThread } from './thread-message.ts';
-import { traceContextFor } from './trace-context.ts';
+import { runCall } from './calls/run-call.ts';
+import { openThreadHost, type ThreadHost } from './threads/thread-host.ts';
+import type { ToTaskThread } from './threads/thread-message.ts';
+import { traceContextFor } from './calls/trace-context.ts';
 import { routeUncaughtErrors } from './uncaught.ts';
-import { openThreadLink } from './worker-link.ts';
+import { openThreadLink } from './threads/worker-link.ts';
 
 const worker = parentPort === null ? (await import('./process-link.ts')).openProcessLink() : openThreadLink(parentPort);
 const { tasksPath, reportsMemory, send: send, gate, results } = worker;

@@ -1,8 +1,8 @@
 // Part of `kubectl arpeggio doctor`: explains why tasks wait in keyed queues, which are TaskQueues with `perKey` or
 // `unique`.
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
-import { keyLimitCause } from '#core/why/key-waits.ts';
-import { busiestText, keyRuleWarnings } from '#core/why/why-keys.ts';
+import { keyLimitCause } from '#core/why/queues/key-waits.ts';
+import { busiestText, keyRuleWarnings } from '#core/why/queues/why-keys.ts';
 import { withCause, tasksWait, type Why } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { isSet, type Invocation } from '../invocation.ts';

@@ -2,15 +2,15 @@
 // reports their problems, grouped by root cause.
 import type { ResourceKind } from '#core/resources/api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import { hasFailed, withFailedRuns, type RunOutcome } from '#core/why/failed-runs.ts';
-import { hasEnded } from '#core/why/has-ended.ts';
-import { observedRunOf } from '#core/why/run-troubles.ts';
-import { findTroubles, type Finding as Found, type Subject } from '#core/why/troubles.ts';
-import { whyWorkflow } from '#core/why/why-workflow.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { hasFailed, withFailedRuns, type RunOutcome } from '#core/why/doctor/failed-runs.ts';
+import { hasEnded } from '#core/why/runs/has-ended.ts';
+import { observedRunOf } from '#core/why/doctor/run-troubles.ts';
+import { findTroubles, type Finding as Found, type Subject } from '#core/why/doctor/troubles.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import { conditionOf, pluralize } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';

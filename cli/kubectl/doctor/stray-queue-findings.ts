@@ -1,7 +1,7 @@
 // Part of `kubectl arpeggio doctor`: reports stray queues, which are queues in the broker that have waiting tasks but
 // no TaskQueue.
 import { strayLabel, type Backlog } from '#core/queue-contents/show-backlog.ts';
-import { whyStray } from '#core/why/why-stray.ts';
+import { whyStray } from '#core/why/queues/why-stray.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';

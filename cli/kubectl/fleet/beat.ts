@@ -1,7 +1,7 @@
 import { plainLine } from '#core/base/plain-text.ts';
-import type { BeatEntry } from '#core/resources/beat-status.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { describeBeatFailures } from '#core/why/beat-trouble.ts';
+import type { BeatEntry } from '#core/resources/worker-pool/beat-status.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { describeBeatFailures } from '#core/why/pools/beat-trouble.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { findObject, kinds, listAll } from '../find-objects.ts';

@@ -1,6 +1,6 @@
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
-import { whyPool } from '#core/why/why-pool.ts';
+import { whyPool } from '#core/why/pools/why-pool.ts';
 import type { WhyContext } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Invocation } from '../invocation.ts';

@@ -1,7 +1,7 @@
 import { formatDuration } from '#core/base/format-duration.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
-import { whyQueue } from '#core/why/why-queue.ts';
+import { whyQueue } from '#core/why/queues/why-queue.ts';
 import type { WhyContext } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Invocation } from '../invocation.ts';

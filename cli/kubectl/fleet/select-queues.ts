@@ -1,4 +1,4 @@
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { Unusable } from '../../exit-code.ts';
 import { isSet, type Invocation } from '../invocation.ts';

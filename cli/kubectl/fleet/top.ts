@@ -1,8 +1,8 @@
 // The `kubectl arpeggio top` command: shows the busiest pools, the fullest queues and the active runs on one screen,
 // and refreshes it until Ctrl-C.
 import { setTimeout as pause } from 'node:timers/promises';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { LiveArea } from '../../show/live-area.ts';

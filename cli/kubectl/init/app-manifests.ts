@@ -2,8 +2,8 @@
 import { chunksOf } from '#core/base/chunks.ts';
 import { describeUnsafeSettings } from '#core/celery/settings/setting-concerns.ts';
 import { noticesOf } from '#core/celery/settings/setting-notices.ts';
-import { taskQueuesOfApp } from '#core/from-celery/task-queues-of-app.ts';
-import { defaultConnectionName } from '#core/resources/task-queue.ts';
+import { taskQueuesOfApp } from '#core/from-celery/app/task-queues-of-app.ts';
+import { defaultConnectionName } from '#core/resources/task-queue/task-queue.ts';
 import type { AppDescription } from './app-description.ts';
 import { formatYamlComment, formatObjectYaml } from './commented-yaml.ts';
 import type { InitOptions } from './init-options.ts';

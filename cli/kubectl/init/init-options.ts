@@ -2,9 +2,9 @@
 // the app needs.
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
-import { taskQueueName } from '#core/from-celery/task-queue-name.ts';
-import { defaultConnectionName } from '#core/resources/task-queue.ts';
-import { workerPoolSpecSchema, type WorkerPoolSpec } from '#core/resources/worker-pool.ts';
+import { taskQueueName } from '#core/from-celery/app/task-queue-name.ts';
+import { defaultConnectionName } from '#core/resources/task-queue/task-queue.ts';
+import { workerPoolSpecSchema, type WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { Unusable } from '../../exit-code.ts';
 import { isSet, textOption, type Invocation } from '../invocation.ts';
 

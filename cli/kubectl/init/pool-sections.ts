@@ -1,7 +1,7 @@
 // Builds the spec of the WorkerPool that `kubectl arpeggio init` generates for a Celery app, as sections of fields with
 // explanatory comments.
 import { defined } from '#core/base/defined.ts';
-import { celeryVariables } from '#core/resources/celery-worker.ts';
+import { celeryVariables } from '#core/resources/worker-pool/celery-worker.ts';
 import type { AppDescription } from './app-description.ts';
 import { beatSection } from './beat-section.ts';
 import type { SpecSection } from './commented-yaml.ts';

@@ -1,6 +1,6 @@
 import { planOf } from '#core/canvas/compile.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { forEachClientId } from '#core/workflow/publish/client-id.ts';
 import { canvasOfSpec, outlinedSpec } from '#io/compression/packed-canvas.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';

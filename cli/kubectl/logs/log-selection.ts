@@ -1,7 +1,7 @@
 // Resolves the arguments of `kubectl arpeggio logs NAME [STEP] [--failed]` to the tasks whose lines are shown, using
 // the data API and the status of the Workflow.
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { taskPages, type WorkflowTask } from '../runs/read-run.ts';

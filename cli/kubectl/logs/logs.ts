@@ -1,7 +1,7 @@
 // The `kubectl arpeggio logs` command: prints or follows what the tasks of a run have logged, merged from all worker
 // pods.
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { formatLogLine } from '../../show/log-line.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { findWorkflow } from '../find-objects.ts';

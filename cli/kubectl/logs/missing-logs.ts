@@ -4,7 +4,7 @@
 import { plainLine, plainText } from '#core/base/plain-text.ts';
 import { logRetentionHint } from '#core/logs/log-captions.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { objectPath } from '#io/kube/resource.ts';
 import { isSet, type Invocation } from '../invocation.ts';

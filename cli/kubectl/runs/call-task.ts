@@ -2,8 +2,8 @@
 import { parseJson } from '#core/base/json-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import { whyWorkflow } from '#core/why/why-workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';

@@ -1,8 +1,8 @@
 // Reads and lists CanvasRuns for `kubectl arpeggio`. A CanvasRun is the run of a canvas that a Celery client sent and
 // that has no Workflow object. The data API serves it from Redis.
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';

@@ -2,7 +2,7 @@
 // to a Workflow if the change needs one.
 import { setTimeout as pause } from 'node:timers/promises';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';

@@ -1,8 +1,8 @@
 // The `retry`, `cancel`, `suspend`, `resume` and `promote` commands of `kubectl arpeggio`. Each looks up and validates
 // all named objects first, and then patches their specs.
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import { retryPatchOf } from '#core/why/next-round.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { retryPatchOf } from '#core/why/runs/next-round.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';

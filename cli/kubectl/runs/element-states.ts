@@ -1,7 +1,7 @@
 // Computes the state of every element of a run's canvas (tasks, chains, groups, chords and maps) from the Workflow's
 // status and the tasks that the data API lists. `kubectl arpeggio get` and `watch` draw their tree from it.
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
-import type { StepFailure, StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { StepFailure, StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { GraphElement } from '#core/canvas/graph-element.ts';
 
 /** The observed state of one element of a canvas. */

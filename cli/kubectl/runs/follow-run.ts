@@ -1,8 +1,8 @@
 // Polls a Workflow or CanvasRun until it ends, for the commands of `kubectl arpeggio` that wait for a run.
 import { setTimeout as pause } from 'node:timers/promises';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import { hasEnded } from '#core/why/has-ended.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { hasEnded } from '#core/why/runs/has-ended.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';

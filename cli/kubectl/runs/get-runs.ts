@@ -1,6 +1,6 @@
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
-import { whyWorkflow } from '#core/why/why-workflow.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import type { WhyContext } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';

@@ -2,9 +2,9 @@
 // which `arpeggio run --from` continues the run locally.
 import { closeSync, fchmodSync, fstatSync, openSync, writeFileSync } from 'node:fs';
 import { stringifyJson } from '#core/base/json-text.ts';
-import { urlKey } from '#core/celery/large-value.ts';
+import { urlKey } from '#core/celery/values/large-value.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
-import { mutableSpecKeys, type Workflow } from '#core/resources/workflow.ts';
+import { mutableSpecKeys, type Workflow } from '#core/resources/workflow/workflow.ts';
 import { pluralize } from '#core/why/why.ts';
 import { Unusable } from '../../exit-code.ts';
 import { serializePulledRun, type PulledResult } from '../../local/pulled-run.ts';

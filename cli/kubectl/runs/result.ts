@@ -1,6 +1,6 @@
 // The `kubectl arpeggio result` command: prints the return value of a run, or of one of its steps, as JSON on stdout.
 import { plainJson } from '#core/base/plain-text.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Invocation } from '../invocation.ts';
 import { findWorkflow } from '../find-objects.ts';

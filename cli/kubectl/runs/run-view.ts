@@ -2,11 +2,11 @@
 // what it waits for.
 import { formatDuration } from '#core/base/format-duration.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { flattenWhy } from '#core/why/combine-explanations.ts';
-import { whyWorkflow } from '#core/why/why-workflow.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import type { WhyContext, Why } from '#core/why/why.ts';
 import { graphOf } from '#core/canvas/graph-element.ts';
 import { markOf } from '../../show/shown-state.ts';

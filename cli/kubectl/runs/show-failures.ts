@@ -2,7 +2,7 @@
 // item.
 import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { Unusable } from '../../exit-code.ts';
 import { failureRows, type FailureRow } from '../../show/failure-rows.ts';
 import type { Invocation } from '../invocation.ts';

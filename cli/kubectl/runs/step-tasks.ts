@@ -1,5 +1,5 @@
 // Resolves the STEP argument of `kubectl arpeggio logs` and `result` to the tasks of that step, through the data API.
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Invocation } from '../invocation.ts';
 import { taskPages, readFirstTasks, type TaskSelector, type WorkflowTask } from './read-run.ts';

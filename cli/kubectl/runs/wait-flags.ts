@@ -3,7 +3,7 @@
 
 /** Whether one of these flags is set. */
 
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { followLogs } from '../logs/logs.ts';
 import { waitForRun, watchWorkflow } from './watch-run.ts';

@@ -1,16 +1,16 @@
 // The `kubectl arpeggio why` subcommand: explains what blocks a run, task, queue, pool, schedule or template.
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import { canvasLimitCause } from '#core/why/canvas-limit.ts';
-import { observedRunOf } from '#core/why/run-troubles.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { canvasLimitCause } from '#core/why/queues/canvas-limit.ts';
+import { observedRunOf } from '#core/why/doctor/run-troubles.ts';
 import { flattenWhy, combineWhys } from '#core/why/combine-explanations.ts';
 import { whySchedule } from '#core/why/why-schedule.ts';
 import { whyTemplate } from '#core/why/why-template.ts';
-import { whyPool } from '#core/why/why-pool.ts';
-import { whyQueue } from '#core/why/why-queue.ts';
+import { whyPool } from '#core/why/pools/why-pool.ts';
+import { whyQueue } from '#core/why/queues/why-queue.ts';
 import type { WhyContext, Why } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';

@@ -2,7 +2,7 @@
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { secondsText } from '#core/attempts/show/task-object.ts';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
-import { adviceFor } from '#core/why/attempt-advice.ts';
+import { adviceFor } from '#core/why/runs/attempt-advice.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';

@@ -10,7 +10,7 @@ import {
   waitText,
 } from '#core/queue-contents/waiting/waiting-messages.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
-import { taskNotFoundText } from '#core/why/why-unqueued-task.ts';
+import { taskNotFoundText } from '#core/why/queues/why-unqueued-task.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { readObject } from '#io/kube/verbs.ts';

@@ -1,7 +1,7 @@
 // The scheduler for Python tasks in a local run. It takes messages from the in-memory broker, dispatches them to the
 // Python processes that request a job, and enforces etas, rate limits, time limits and revokes.
 import { constants } from 'node:os';
-import type { ControlRequest } from '#core/celery/control-message.ts';
+import type { ControlRequest } from '#core/celery/control/control-message.ts';
 import { claimMessages } from '#io/brokers/memory/memory-claim.ts';
 import type { WorkerClock } from '#worker/runtime/worker-clock.ts';
 import type { LocalEngine } from '../local-engine.ts';

@@ -3,7 +3,7 @@ import { refused, replaced, works, type SettingVerdict } from './verdict.ts';
 /**
  * Lists each command-line option of `celery` and `celery worker`, and says whether it works in a Celery pool, is
  * replaced, or is refused. The API server rejects the options in `celery.args` that would contradict the pool or its
- * queues (`core/resources/celery-worker.ts`).
+ * queues (`core/resources/worker-pool/celery-worker.ts`).
  */
 export const workerOptions: readonly SettingVerdict[] = [
   refused('--app -A', 'set celery.app'),

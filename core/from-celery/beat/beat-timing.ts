@@ -3,7 +3,7 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { Timing } from '#core/resources/schedules/timing.ts';
 import { parseCronExpression } from '#core/schedules/cron-expression.ts';
-import { numberOf } from '../celery-time.ts';
+import { numberOf } from '../options/celery-time.ts';
 import { crontabLine } from './crontab-line.ts';
 
 export interface BeatTiming {

@@ -1,7 +1,7 @@
 // Estimates when a waiting task will start, from its position in the queue, its eta, and the rate at which workers took
 // tasks in the last minute.
 import { msOf } from '../../base/iso-date.ts';
-import type { TaskQueue } from '../../resources/task-queue.ts';
+import type { TaskQueue } from '../../resources/task-queue/task-queue.ts';
 import { parseRatePerSecond } from '../../traffic/queue-flow.ts';
 
 export interface QueueWithRate {

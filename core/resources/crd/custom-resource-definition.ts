@@ -3,10 +3,10 @@
 import { apiGroup, apiVersionName, resourceNames, type ResourceKind } from '../api-group.ts';
 import { cronWorkflowNameRule, cronWorkflowSpecSchema } from '../schedules/cron-workflow.ts';
 import { cronWorkflowStatusSchema } from '../schedules/cron-workflow-status.ts';
-import { taskQueueSpecSchema, taskQueueStatusSchema } from '../task-queue.ts';
+import { taskQueueSpecSchema, taskQueueStatusSchema } from '../task-queue/task-queue.ts';
 import { workflowTemplateStatusSchema } from '../templates/workflow-template.ts';
-import { workerPoolNameRule, workerPoolSpecSchema, workerPoolStatusSchema } from '../worker-pool.ts';
-import { workflowStatusSchema } from '../workflow-status.ts';
+import { workerPoolNameRule, workerPoolSpecSchema, workerPoolStatusSchema } from '../worker-pool/worker-pool.ts';
+import { workflowStatusSchema } from '../workflow/workflow-status.ts';
 import { deduplicateDescriptions } from './deduplicate-descriptions.ts';
 import { withRestoredDescriptions } from './restored-descriptions.ts';
 import { withNullableKeys } from './nullable-keys.ts';

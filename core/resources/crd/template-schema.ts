@@ -2,7 +2,7 @@
 // type of each field that may contain a `{$parameter: name}` placeholder.
 import { parameterFields } from '../templates/parameter-fields.ts';
 import { perRunKeys, parametersSchema } from '../templates/workflow-template.ts';
-import { elementRules } from '../element-rules.ts';
+import { elementRules } from '../workflow/element-rules.ts';
 import { mapProperties, toOpenApiSchema, type OpenApiSchema } from './open-api-schema.ts';
 import { withPatternMessages } from './pattern-messages.ts';
 import { buildWorkflowSpecSchema } from './workflow-schema.ts';

@@ -1,9 +1,9 @@
 // Builds the CRD schema of a Workflow's spec. CRDs cannot be recursive, so nested elements are unrolled to a fixed
 // depth, within the API server's limits on CRD size and CEL cost. The operator validates the deeper levels.
-import { elementKinds, elementSchema, stepFields } from '../element.ts';
-import { exactlyOneRule, mapRules, rootRules } from '../element-rules.ts';
-import { runRules } from '../run-rules.ts';
-import { runSchema } from '../workflow.ts';
+import { elementKinds, elementSchema, stepFields } from '../workflow/element.ts';
+import { exactlyOneRule, mapRules, rootRules } from '../workflow/element-rules.ts';
+import { runRules } from '../workflow/run-rules.ts';
+import { runSchema } from '../workflow/workflow.ts';
 import { withoutImpliedChecks } from './implied-checks.ts';
 import { withPatternMessages, withPatternMessage } from './pattern-messages.ts';
 import { mapProperties, toOpenApiSchema, type OpenApiSchema } from './open-api-schema.ts';

@@ -1,4 +1,4 @@
-import type { Workflow } from '../workflow.ts';
+import type { Workflow } from '../workflow/workflow.ts';
 import { dataApiGroupVersion } from './data-api-group.ts';
 
 /**

@@ -1,6 +1,6 @@
 // The schema of a PastWorkflow in the data API: the history record of an ended run, which outlives its Workflow.
 import { z } from 'zod';
-import { costSchema } from '../cost.ts';
+import { costSchema } from '../workflow/cost.ts';
 import { count, timestamp } from '../scalar-schemas.ts';
 
 const text = (description: string) => z.string().describe(description);

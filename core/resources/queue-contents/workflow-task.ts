@@ -1,7 +1,7 @@
 // The schema of a WorkflowTask in the data API: the state of one task of a Workflow. A map has one for each member.
 import { z } from 'zod';
 import { count, timestamp } from '../scalar-schemas.ts';
-import { itemPath } from '../workflow-status-rows.ts';
+import { itemPath } from '../workflow/workflow-status-rows.ts';
 
 const text = (description: string) => z.string().describe(description);
 

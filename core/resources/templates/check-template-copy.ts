@@ -1,4 +1,4 @@
-import { addProblem, type Fields, type SpecWalk } from '../spec-walk.ts';
+import { addProblem, type Fields, type SpecWalk } from '../validation/spec-walk.ts';
 import { checksumOf, type UsedTemplate } from './template-reference.ts';
 
 /**

@@ -1,6 +1,6 @@
 // Substitutes values for the `{$parameter: name}` placeholders in the spec of a WorkflowTemplate.
 import { isRawNumber } from '#core/base/json-text.ts';
-import { payloadKeys } from '../empty-keys.ts';
+import { payloadKeys } from '../validation/empty-keys.ts';
 
 /** The key that marks a placeholder. */
 export const parameterKey = '$parameter';

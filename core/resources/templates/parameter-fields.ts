@@ -1,6 +1,6 @@
 // Lists the fields of a WorkflowTemplate whose value may be a parameter, each with its type and a sample value for
 // validation.
-import type { ScalarOption } from '../task-fields.ts';
+import type { ScalarOption } from '../workflow/task-fields.ts';
 import type { ParameterType } from './parameters.ts';
 
 export interface ParameterField {

@@ -3,7 +3,7 @@
 import { isRawNumber, parseJson, plainNumber, stringifyJson } from '#core/base/json-text.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { isSameJson } from '#core/base/same-json.ts';
-import { findNamedResults } from '../named-result.ts';
+import { findNamedResults } from '../workflow/named-result.ts';
 
 /** The types of JSON Schema. */
 export const parameterTypes = ['string', 'integer', 'number', 'boolean', 'array', 'object'] as const;

@@ -3,10 +3,10 @@
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { parseWorkflowSpec } from '../parse-workflow-spec.ts';
-import type { SpecProblem } from '../spec-problem.ts';
-import { asFields, addProblem, startSpecWalk, unknownField, type Fields, type SpecWalk } from '../spec-walk.ts';
-import type { WorkflowSpec } from '../workflow.ts';
+import { parseWorkflowSpec } from '../validation/parse-workflow-spec.ts';
+import type { SpecProblem } from '../validation/spec-problem.ts';
+import { asFields, addProblem, startSpecWalk, unknownField, type Fields, type SpecWalk } from '../validation/spec-walk.ts';
+import type { WorkflowSpec } from '../workflow/workflow.ts';
 import { fillParameters, type ParameterUse } from './fill-parameters.ts';
 import { parameterFields } from './parameter-fields.ts';
 import { problemOfValue, typeDescriptions, unknownParameter, type Parameter } from './parameters.ts';

@@ -1,13 +1,13 @@
 // Resolves a Workflow that references a WorkflowTemplate: validates the template and the parameter values, and produces
 // the complete spec that runs.
 import { fail, type Result } from '#core/base/result.ts';
-import { checkLeaves, taskFieldNames } from '../check-fields.ts';
-import { elementKinds } from '../element.ts';
-import { withoutEmptyKeys } from '../empty-keys.ts';
-import { parseWorkflowSpec } from '../parse-workflow-spec.ts';
-import { summariseProblems, type SpecProblem } from '../spec-problem.ts';
-import { checkKeys, startSpecWalk, type Fields } from '../spec-walk.ts';
-import { runFields, type WorkflowSpec } from '../workflow.ts';
+import { checkLeaves, taskFieldNames } from '../validation/check-fields.ts';
+import { elementKinds } from '../workflow/element.ts';
+import { withoutEmptyKeys } from '../validation/empty-keys.ts';
+import { parseWorkflowSpec } from '../validation/parse-workflow-spec.ts';
+import { summariseProblems, type SpecProblem } from '../validation/spec-problem.ts';
+import { checkKeys, startSpecWalk, type Fields } from '../validation/spec-walk.ts';
+import { runFields, type WorkflowSpec } from '../workflow/workflow.ts';
 import { fillParameters } from './fill-parameters.ts';
 import { problemOfValue, typeDescriptions, unknownParameter, type Parameter } from './parameters.ts';
 import { parseTemplate, problemOfSize, catchStackOverflow, type ParsedTemplate } from './parse-template.ts';

@@ -2,7 +2,7 @@
 // arrives. Each such pod belongs to one prediction, and each prediction has pods for at most `startAhead`, however
 // often its expected time changes.
 import { defined } from '../../base/defined.ts';
-import { maxPredictions } from '../../resources/start-ahead.ts';
+import { maxPredictions } from '../../resources/worker-pool/start-ahead.ts';
 import { ExpectedLoad, type CurrentLoad } from './expected-load.ts';
 import type { ExpectedWork } from './expected-work.ts';
 import {

@@ -5,7 +5,7 @@ import { defined } from '../../base/defined.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { msOf } from '../../base/iso-date.ts';
 import { plainLine } from '../../base/plain-text.ts';
-import { maxPredictionTextLength, type PredictionStatus } from '../../resources/start-ahead.ts';
+import { maxPredictionTextLength, type PredictionStatus } from '../../resources/worker-pool/start-ahead.ts';
 import { utcText } from '../../schedules/time-text.ts';
 import type { Prediction } from './prediction.ts';
 

@@ -3,7 +3,7 @@
 
 /** The wording for each source of expected work. */
 import { msOf } from '../../base/iso-date.ts';
-import type { PredictionStatus } from '../../resources/start-ahead.ts';
+import type { PredictionStatus } from '../../resources/worker-pool/start-ahead.ts';
 import type { WorkSource } from './expected-work.ts';
 
 const sourceTexts: Readonly<Record<string, string | undefined>> = {

@@ -1,6 +1,6 @@
 // Estimates how much of the operator's heap a Workflow takes: for its cached object, and for its run. Admission control
 // (`run-admission.ts`) uses the estimate to decide which runs may start.
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { RunOutline } from './run-outline.ts';
 
 /** Heap bytes per unit, measured on Node 24 after a full garbage collection and rounded up. */

@@ -4,7 +4,7 @@ import { truncateText } from '#core/base/truncate.ts';
 import { limits } from '#core/base/limits.ts';
 import { maxFailuresOf } from '#core/canvas/counted-members.ts';
 import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
-import { allowedFailures } from '#core/resources/max-failures.ts';
+import { allowedFailures } from '#core/resources/workflow/max-failures.ts';
 import { failedAs } from '../evaluate/element-state.ts';
 import type { FailureExcess } from '../evaluate/evaluation.ts';
 import { failedWithin, failureAt } from '../evaluate/failed-member.ts';

@@ -2,7 +2,7 @@
 // one result for each.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
-import { itemCount } from '#core/celery/list-parts.ts';
+import { itemCount } from '#core/celery/values/list-parts.ts';
 import { failedAs } from '../evaluate/element-state.ts';
 import type { SlotRecord } from '../state/advance.ts';
 import { encodeFailure, engineFailure } from '../state/failure.ts';

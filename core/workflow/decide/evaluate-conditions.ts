@@ -4,7 +4,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { evaluateCondition } from '#core/expressions/condition.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import { hasReference } from '#core/celery/large-value.ts';
+import { hasReference } from '#core/celery/values/large-value.ts';
 import { isDone } from '../evaluate/element-state.ts';
 import type { ConditionEvaluator, ConditionResult } from '../evaluate/evaluation.ts';
 import { slotOf } from '../state/layout.ts';

@@ -3,7 +3,7 @@
 import { limits } from '#core/base/limits.ts';
 import { maxMember } from '#core/base/task-id.ts';
 import type { MapStep, Plan } from '#core/canvas/plan.ts';
-import { countsItems } from '#core/resources/max-failures.ts';
+import { countsItems } from '#core/resources/workflow/max-failures.ts';
 import { failedAs } from '../evaluate/element-state.ts';
 import { missingInputOf, type MissingInput } from '../evaluate/missing-input.ts';
 import { maxFetchesPerEvaluation } from '../evaluate/walk.ts';

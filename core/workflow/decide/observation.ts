@@ -1,7 +1,7 @@
 // The input of the workflow engine: what the operator has learned about a task from its stored result or from an
 // attempt event. `decide.ts` applies observations to the state of a run.
 import type { JsonText } from '#core/base/json-text.ts';
-import type { Clearable } from '#core/celery/continuation-placeholders.ts';
+import type { Clearable } from '#core/celery/headers/continuation-placeholders.ts';
 import type { Failure } from '../state/failure.ts';
 
 /** One fact about one attempt of one member of a step. Observations may be missed, duplicated, late or out of order. */

@@ -2,10 +2,10 @@
 // its worker is escalated to another queue.
 import type { RetryPolicy } from '#core/canvas/element.ts';
 import { nullText } from '#core/base/json-text.ts';
-import { celeryException, encodeException } from '#core/celery/exception.ts';
+import { celeryException, encodeException } from '#core/celery/results/exception.ts';
 import { describePoison } from '#core/celery/poison.ts';
 import type { FailureType } from '#core/resources/reasons.ts';
-import { isDerivedFrom } from '#core/celery/exception-classes.ts';
+import { isDerivedFrom } from '#core/celery/results/exception-classes.ts';
 import { parseRetryCondition, evaluateRetryCondition } from '#core/expressions/retry-condition.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { isEngineFailure, readFailure, type Failure } from '../state/failure.ts';

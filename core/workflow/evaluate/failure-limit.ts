@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import { membersOf, parallelMembersOf } from '#core/canvas/members.ts';
 import { stepAt, type ChordStep, type GroupStep, type MapStep, type PlanStep } from '#core/canvas/plan.ts';
-import { allowedFailures, countsItems } from '#core/resources/max-failures.ts';
+import { allowedFailures, countsItems } from '#core/resources/workflow/max-failures.ts';
 import { groupingOf } from '../state/item-groups.ts';
 import { slotStateAt } from '../state/slots.ts';
 import { failedAs, isOver, type ElementState, type MemberSummary } from './element-state.ts';

@@ -5,8 +5,8 @@ import { nullText, stringifyJson, type JsonText } from '#core/base/json-text.ts'
 import { limits } from '#core/base/limits.ts';
 import { listTooLargeHint, raiseLimitHint } from '#core/base/payload-limits.ts';
 import { isLongerThan, utf8Length } from '#core/base/utf8-length.ts';
-import { neutralizeReferences } from '#core/celery/large-value.ts';
-import { joinListItems } from '#core/celery/list-parts.ts';
+import { neutralizeReferences } from '#core/celery/values/large-value.ts';
+import { joinListItems } from '#core/celery/values/list-parts.ts';
 import { mapCall } from '#core/celery/map-call.ts';
 import {
   ownArgumentsOf,

@@ -1,7 +1,7 @@
 // Defines the digest of a Workflow's spec, by which the operator detects that the immutable part of the spec has
 // changed since the run began.
 import { canonicalJson, type JsonText } from '#core/base/json-text.ts';
-import { mutableSpecKeys, runFields } from '#core/resources/workflow.ts';
+import { mutableSpecKeys, runFields } from '#core/resources/workflow/workflow.ts';
 
 /**
  * Returns the text whose SHA-256 is the digest: the spec as the API server returns it, sorted, without mutable fields.

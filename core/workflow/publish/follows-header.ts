@@ -6,7 +6,7 @@ import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import { stepAt, type Plan, type TaskStep } from '#core/canvas/plan.ts';
 import { continuationOf } from '#core/canvas/continuation.ts';
-import { followsHeader } from '#core/celery/continuation-placeholders.ts';
+import { followsHeader } from '#core/celery/headers/continuation-placeholders.ts';
 import { mayAddToChord } from '../values/added-members.ts';
 import { childrenOf, isEmptyGroup, resultIdOf } from './children.ts';
 

@@ -1,9 +1,9 @@
 // Builds the headers of a step's task message: those of the Celery client, Arpeggio's own, and the trace context.
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { sentMessageOf, type Plan, type TaskStep } from '#core/canvas/plan.ts';
-import { headerFields, mergeClientHeaders, type HeaderFields } from '#core/celery/client-headers.ts';
-import { joinHeader, type Join } from '#core/celery/join-header.ts';
-import { cacheFolderOf, valuesAboveHeader, valuesInHeader } from '#core/celery/large-value.ts';
+import { headerFields, mergeClientHeaders, type HeaderFields } from '#core/celery/headers/client-headers.ts';
+import { joinHeader, type Join } from '#core/celery/values/join-header.ts';
+import { cacheFolderOf, valuesAboveHeader, valuesInHeader } from '#core/celery/values/large-value.ts';
 import { keyHeader, maxDeathsHeader, nameWorkerHeader, onLostHeader } from '#core/celery/task-message.ts';
 import type { TraceHeaders } from '#core/telemetry/trace.ts';
 import { escalatesAfterDeath } from '../decide/retry-policy.ts';

@@ -6,7 +6,7 @@ import { defaultCacheLimits } from '#core/cache/cache-entry.ts';
 import { joinsOf, maxJoinBytes } from '#core/canvas/joins.ts';
 import { tasksReadByConditions, tasksSplitByOperator } from '#core/canvas/read-values.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
-import type { Join } from '#core/celery/join-header.ts';
+import type { Join } from '#core/celery/values/join-header.ts';
 import { resultLimitOf } from '../decide/result-limit.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { slotCount, slotOf } from '../state/layout.ts';

@@ -3,9 +3,9 @@
 import { entries } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import type { Argument, Plan, TaskStep } from '#core/canvas/plan.ts';
-import { binaryHeader } from '#core/celery/binary-value.ts';
-import { hasReference } from '#core/celery/large-value.ts';
-import { streamHeader } from '#core/celery/streamed-arguments.ts';
+import { binaryHeader } from '#core/celery/values/binary-value.ts';
+import { hasReference } from '#core/celery/values/large-value.ts';
+import { streamHeader } from '#core/celery/values/streamed-arguments.ts';
 import type { Call } from './call.ts';
 
 /** Returns no headers for a task that has neither option. */

@@ -161,7 +161,7 @@ const copying: WriteStrategy = {
  * Applies a request to one run atomically, in this order: a new round's slots, expansions, records, publishes. `stored`
  * is not modified unless `writing` does so.
  *
- * The Lua script in `io/runs/redis` follows the same rules, which `test/conformance/run-store.test.ts` checks. What
+ * The Lua script in `io/runs/redis` follows the same rules, which `test/conformance/run-store/run-store.test.ts` checks. What
  * concerns more than one run is left to the store, which does it when `next` is given: it pushes messages, and
  * maintains the sums of all backlog counts and the shard's fence.
  */

@@ -7,7 +7,7 @@ import { entries } from '#core/base/json-span.ts';
 import { nullText, parseJson, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { strictJson } from '#core/base/python-json.ts';
-import { messageFromTraceback } from '#core/celery/python-message.ts';
+import { messageFromTraceback } from '#core/celery/results/python-message.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { RetainedText } from './unfetched-texts.ts';
 

@@ -4,7 +4,7 @@ import { elements, elementSpans } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { namedListOf, type MapStep } from '#core/canvas/plan.ts';
-import { listItems } from '#core/celery/list-parts.ts';
+import { listItems } from '#core/celery/values/list-parts.ts';
 import { groupCount, type Grouping } from './item-groups.ts';
 import { TextsLeft, type TextOrUnfetched, type UnfetchedTexts } from './unfetched-texts.ts';
 

@@ -15,7 +15,7 @@ export function retainedFieldParts(maps: ExpandedMaps, slot: number): StepMember
   return isInnerMap(maps, enclosingMapOf(maps, slot) ?? -1) ? { step: slot, member: 0 } : stepMemberOfSlot(maps, slot);
 }
 
-/** The format must not change, because workers read these fields too (`core/celery/list-parts.ts`). */
+/** The format must not change, because workers read these fields too (`core/celery/values/list-parts.ts`). */
 export function retainedField(maps: ExpandedMaps, slot: number): string {
   const { step, member } = retainedFieldParts(maps, slot);
   return `${step}:${member}`;

@@ -32,6 +32,6 @@ export interface RunState {
   readonly listCharacters?: number | undefined;
   /** There is a value store, and workers can read the retained results, so lists may have any size. */
   readonly hasValueStore?: boolean;
-  /** Lists are passed by reference (`core/celery/list-parts.ts`). Only `orByReference` sets this, for one value. */
+  /** Lists are passed by reference (`core/celery/values/list-parts.ts`). Only `orByReference` sets this, for one value. */
   readonly isByReference?: boolean;
 }

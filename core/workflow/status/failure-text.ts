@@ -1,5 +1,5 @@
 // Formats the failure of a step as a sentence for the message of a Workflow's `Succeeded` condition.
-import type { StepFailure } from '#core/resources/workflow-status.ts';
+import type { StepFailure } from '#core/resources/workflow/workflow-status.ts';
 
 /** Readable replacements for Celery exception messages that say too little, by exception type. */
 const readableMessages = new Map<string, (failure: StepFailure) => string>([

@@ -2,7 +2,7 @@
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 
 /** The lists of a status, in the order in which they are truncated. Failures go last. */
 const lists = ['steps', 'handlers', 'notStopped', 'failures'] as const;

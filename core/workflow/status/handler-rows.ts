@@ -2,7 +2,7 @@
 // `handlers`, and the summary of those that failed.
 import { limits } from '#core/base/limits.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
-import type { HandlerStatus } from '#core/resources/workflow-status.ts';
+import type { HandlerStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunView, RunDisplayView } from '../evaluate/run-view.ts';
 import { failureAt } from '../evaluate/failed-member.ts';
 import type { RunIdentity } from '../publish/message.ts';

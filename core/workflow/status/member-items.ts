@@ -1,7 +1,7 @@
 // Lists the items that one member of a map processes (one item, or a chunk or batch), so that users can see which input
 // a task failed on.
 import { truncateText } from '#core/base/truncate.ts';
-import { neutralizeReferences } from '#core/celery/large-value.ts';
+import { neutralizeReferences } from '#core/celery/values/large-value.ts';
 import type { MapStep, PlanStep } from '#core/canvas/plan.ts';
 import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
 import type { RunView } from '../evaluate/run-view.ts';

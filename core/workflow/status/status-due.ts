@@ -3,8 +3,8 @@
 // written.
 import { msOf } from '#core/base/iso-date.ts';
 import { limits } from '#core/base/limits.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { deliberateStopsIn, stableCauseText } from '#core/why/cause-in-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { deliberateStopsIn, stableCauseText } from '#core/why/runs/cause-in-status.ts';
 
 /** Minimum interval between two writes of a status. The first and the last write do not wait for it. */
 export const minStatusIntervalMs = 1_000;

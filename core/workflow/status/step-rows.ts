@@ -2,7 +2,7 @@
 // its state and progress.
 import { limits } from '#core/base/limits.ts';
 import { stepAt, type MapStep, type PlanStep, type TaskStep } from '#core/canvas/plan.ts';
-import type { StepStatus } from '#core/resources/workflow-status.ts';
+import type { StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { addToSummary, combinedState, isOver, newMemberSummary, type ElementState } from '../evaluate/element-state.ts';
 import { displayedTaskIdOf, type RunIdentity } from '../publish/message.ts';

@@ -7,7 +7,7 @@ import { parseJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
 import { describeEndedChains } from './ended-chains.ts';
-import type { HandlerStatus, NotStopped, StepFailure, StepStatus } from '#core/resources/workflow-status.ts';
+import type { HandlerStatus, NotStopped, StepFailure, StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunView, RunDisplayView } from '../evaluate/run-view.ts';
 import { isDone, isOver, type ElementState } from '../evaluate/element-state.ts';
 import { readError } from '../state/failure.ts';

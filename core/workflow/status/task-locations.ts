@@ -4,7 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { stepAt } from '#core/canvas/plan.ts';
-import type { HandlerStatus, StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { HandlerStatus, StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { failureAt } from '../evaluate/failed-member.ts';
 import { slotOf } from '../state/layout.ts';
 import type { RunView } from '../evaluate/run-view.ts';

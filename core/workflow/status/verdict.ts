@@ -2,9 +2,9 @@
 // message that says how far the run is or why it ended.
 import { formatDuration } from '#core/base/format-duration.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
-import type { LostStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { causeText } from '#core/why/cause-in-status.ts';
-import { describeUnresponsiveWorker } from '#core/why/unresponsive-worker.ts';
+import type { LostStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { causeText } from '#core/why/runs/cause-in-status.ts';
+import { describeUnresponsiveWorker } from '#core/why/runs/unresponsive-worker.ts';
 import type { Cause } from '#core/why/why.ts';
 import type { Cancelled } from '../state/advance.ts';
 import { endingOf } from '../evaluate/ending.ts';

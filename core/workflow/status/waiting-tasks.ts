@@ -1,6 +1,6 @@
 // Finds the tasks in a Workflow's status that are waiting for a worker, so that `status.ts` can report why nobody takes
 // them from their queues.
-import type { HandlerStatus, StepStatus } from '#core/resources/workflow-status.ts';
+import type { HandlerStatus, StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import { endOf, mapsWithin } from '../state/expanded-map.ts';
 import type { RunState } from '../state/run-state.ts';
 import type { RunView } from '../evaluate/run-view.ts';

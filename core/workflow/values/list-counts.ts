@@ -1,7 +1,7 @@
 // Counts the items of a map whose input is the output of a map with `chunk` or `batch`, and so consists of many lists.
 // The lists are counted incrementally, because together they may not fit in memory.
 import { limits } from '#core/base/limits.ts';
-import { itemCount } from '#core/celery/list-parts.ts';
+import { itemCount } from '#core/celery/values/list-parts.ts';
 import { NotAList } from '../state/items.ts';
 import { TextsLeft, type TextOrUnfetched } from '../state/unfetched-texts.ts';
 import type { RunState } from '../state/run-state.ts';

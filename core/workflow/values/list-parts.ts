@@ -1,7 +1,7 @@
 // Reassembles the results of a map with `chunk` or `batch` in the original order of its items. Cache grouping may have
 // given one member items from all over the list, so its result list is cut into parts.
 import type { JsonText } from '#core/base/json-text.ts';
-import { joinListItems, listItems, type ItemSpan } from '#core/celery/list-parts.ts';
+import { joinListItems, listItems, type ItemSpan } from '#core/celery/values/list-parts.ts';
 import type { TextOrUnfetched } from '../state/unfetched-texts.ts';
 import type { CollectedList } from './collected-list.ts';
 

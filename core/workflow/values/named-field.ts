@@ -4,7 +4,7 @@ import { topLevelSpan, type Span } from '#core/base/json-span.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type NamedValue, type Plan } from '#core/canvas/plan.ts';
-import { fieldReference } from '#core/celery/large-value.ts';
+import { fieldReference } from '#core/celery/values/large-value.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { slotOf } from '../state/layout.ts';
 import type { TextOrUnfetched } from '../state/unfetched-texts.ts';

@@ -1,6 +1,6 @@
 // Builds a list of results by reference, for when it is too large for a message. The list names ranges of the hash
 // fields in which the run retains the results, and the worker reads them from Redis itself.
-import { rangeText, type ItemSpan } from '#core/celery/list-parts.ts';
+import { rangeText, type ItemSpan } from '#core/celery/values/list-parts.ts';
 import type { ExpandedMaps } from '../state/expanded-map.ts';
 import { retainedFieldParts } from '../state/retained-field.ts';
 import type { TextOrUnfetched } from '../state/unfetched-texts.ts';

@@ -1,7 +1,7 @@
 // The dialog that scales a WorkerPool from the pool's page.
 import { useState, type SyntheticEvent } from 'react';
 import { patchCommand } from '#core/why/suggested-commands.ts';
-import type { WorkerPoolSpec } from '#core/resources/worker-pool.ts';
+import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { asProblem } from '../connection/problem.ts';
 import { arpeggioPath, patch } from '../connection/request.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';

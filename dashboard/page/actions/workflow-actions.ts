@@ -1,11 +1,11 @@
 // Decides which actions a Workflow or CanvasRun offers in its current state: suspend, resume, cancel, retry, resubmit
 // and promote. Resubmit creates a copy, and the others patch the spec.
 import { apiVersion } from '#core/resources/api-group.ts';
-import { copyOfRun } from '#core/resources/copy-of-run.ts';
+import { copyOfRun } from '#core/resources/workflow/copy-of-run.ts';
 import { patchCommand, pluginCommand, pluralOfRun } from '#core/why/suggested-commands.ts';
-import { retryPatchOf } from '#core/why/next-round.ts';
+import { retryPatchOf } from '#core/why/runs/next-round.ts';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
-import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
+import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { pageHref } from '../address/routes.ts';
 import { Problem } from '../connection/problem.ts';

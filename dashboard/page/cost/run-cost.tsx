@@ -3,14 +3,14 @@
 import { useMemo } from 'react';
 import { numberedElements, type GraphElement } from '#core/canvas/graph-element.ts';
 import { costNumbersOf } from '#core/cost/run-cost.ts';
-import type { CostReport, UsageReport } from '#core/resources/cost.ts';
-import { runUidOf } from '#core/resources/run-uid.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { CostReport, UsageReport } from '#core/resources/workflow/cost.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Loading } from '../parts/notice.tsx';
-import { tryGraphOf } from '../workflow/try-graph.ts';
-import type { PastRun } from '../workflow/past-runs.ts';
+import { tryGraphOf } from '../workflow/graph/try-graph.ts';
+import type { PastRun } from '../workflow/history/past-runs.ts';
 import { CostTable } from './cost-table.tsx';
 
 const REFRESH_MS = 3_000;

@@ -11,7 +11,7 @@ import { AttemptList } from '../tasks/attempt-list.tsx';
 import type { TaskFailure } from '../tasks/task-lists.ts';
 import { Traceback } from '../tasks/traceback.tsx';
 import { formatCount } from '../text/counts.ts';
-import { AttemptOutput } from '../workflow/attempt-output.tsx';
+import { AttemptOutput } from '../workflow/logs/attempt-output.tsx';
 
 /** Loads the group once and does not poll, so that a traceback does not change while the user reads it. */
 export function FailurePage({ route: route }: { readonly route: RouteOf<'failure'> }) {

@@ -13,7 +13,7 @@ import { DetailList } from '../parts/detail-list.tsx';
 import { Loading, ProblemNotice } from '../parts/notice.tsx';
 import { resultCommand } from '../text/task-commands.ts';
 import { WaitingTaskSearch } from '../waiting/waiting-task-search.tsx';
-import { AttemptOutput } from '../workflow/attempt-output.tsx';
+import { AttemptOutput } from '../workflow/logs/attempt-output.tsx';
 
 interface FoundResult {
   readonly namespace: string;

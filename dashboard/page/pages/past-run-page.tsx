@@ -9,9 +9,9 @@ import { Loading, ProblemNotice } from '../parts/notice.tsx';
 import { StatRow } from '../parts/stat-row.tsx';
 import { ObjectHeader } from '../parts/object-header.tsx';
 import { ElapsedTime } from '../parts/elapsed-time.tsx';
-import { Durations } from '../workflow/durations.tsx';
+import { Durations } from '../workflow/history/durations.tsx';
 import { RunFailures } from '../workflow/failures.tsx';
-import type { PastRun } from '../workflow/past-runs.ts';
+import type { PastRun } from '../workflow/history/past-runs.ts';
 
 export function PastRunPage({ route: route }: { readonly route: RouteOf<'pastRun'> }) {
   const { namespace, name } = route.parameters;

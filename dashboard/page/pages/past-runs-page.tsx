@@ -11,8 +11,8 @@ import { SearchField } from '../parts/search-field.tsx';
 import { StateLabel } from '../parts/state-icon.tsx';
 import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
-import { readPastRuns, type PastRun } from '../workflow/past-runs.ts';
-import { pastRunSelectorOf } from '../workflow/past-run-selectors.ts';
+import { readPastRuns, type PastRun } from '../workflow/history/past-runs.ts';
+import { pastRunSelectorOf } from '../workflow/history/past-run-selectors.ts';
 
 const periodLabels = { '24h': 'A day', '168h': 'A week', '': 'All that are kept' } as const;
 const DEFAULT_PERIOD = '168h';

@@ -1,7 +1,7 @@
 // The dashboard page for one WorkerPool: its size and the reason for it, charts, scaling history and pods, with buttons
 // to scale and pause it.
 import { useState } from 'react';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { pauseAction } from '../actions/pause-action.ts';
 import { ScaleForm } from '../actions/scale-form.tsx';

@@ -20,7 +20,7 @@ import { RunningTime, WaitingTime } from '../tasks/attempt-timing.tsx';
 import { Traceback } from '../tasks/traceback.tsx';
 import { stateStyleOf } from '../text/state-styles.ts';
 import { WaitingTaskSearch } from '../waiting/waiting-task-search.tsx';
-import { AttemptOutput } from '../workflow/attempt-output.tsx';
+import { AttemptOutput } from '../workflow/logs/attempt-output.tsx';
 
 const REFRESH_MS = 3_000;
 

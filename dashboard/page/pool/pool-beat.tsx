@@ -1,9 +1,9 @@
 // The section of a pool's page about Celery beat: whether it is sending, and the last run, next run and missed runs of
 // each periodic task.
-import type { BeatEntry } from '#core/resources/beat-status.ts';
+import type { BeatEntry } from '#core/resources/worker-pool/beat-status.ts';
 import type { Condition } from '#core/resources/condition.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { describeBeatFailures } from '#core/why/beat-trouble.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { describeBeatFailures } from '#core/why/pools/beat-trouble.ts';
 import { RelativeTime } from '../parts/relative-time.tsx';
 
 /** Renders nothing for a pool without `celery.beat`. */

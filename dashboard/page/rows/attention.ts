@@ -1,8 +1,8 @@
 // Computes the "Needs attention" list of the overview page, and its badge in the menu. It applies the checks of
 // `kubectl arpeggio doctor` to the live lists, and yields one entry for each root cause.
 import type { ResourceKind } from '#core/resources/api-group.ts';
-import { hasFailed, withFailedRuns, type RunOutcome } from '#core/why/failed-runs.ts';
-import { findTroubles, type Finding, type ObservedNamespace, type Subject } from '#core/why/troubles.ts';
+import { hasFailed, withFailedRuns, type RunOutcome } from '#core/why/doctor/failed-runs.ts';
+import { findTroubles, type Finding, type ObservedNamespace, type Subject } from '#core/why/doctor/troubles.ts';
 import type { ObservedRun, Why } from '#core/why/why.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { pageHref } from '../address/routes.ts';

@@ -3,8 +3,8 @@
 import { truncateText } from '#core/base/truncate.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { combineSeriousTroubles } from '#core/why/combine-explanations.ts';
-import { poolTroubles, whyPool } from '#core/why/why-pool.ts';
-import { queueTroubles, whyQueue } from '#core/why/why-queue.ts';
+import { poolTroubles, whyPool } from '#core/why/pools/why-pool.ts';
+import { queueTroubles, whyQueue } from '#core/why/queues/why-queue.ts';
 import { conditionOf, isBlockingCause, type WhyContext, type Why } from '#core/why/why.ts';
 import type { PoolRow, QueueRow } from '../../messages.ts';
 import type { LiveLists } from './row-store.ts';

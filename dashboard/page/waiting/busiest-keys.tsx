@@ -3,7 +3,7 @@
 import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { BusyKey } from '#core/resources/queue-contents/parked.ts';
-import { keyRuleWarnings, keysText } from '#core/why/why-keys.ts';
+import { keyRuleWarnings, keysText } from '#core/why/queues/why-keys.ts';
 import type { QueueRow } from '../../messages.ts';
 import { asProblem } from '../connection/problem.ts';
 import { dataPath, readJson } from '../connection/request.ts';

@@ -2,7 +2,7 @@
 // but no TaskQueue.
 import { parseWarningHeader } from '#core/base/http-warnings.ts';
 import { strayLabel, type Backlog } from '#core/queue-contents/show-backlog.ts';
-import { whyStray } from '#core/why/why-stray.ts';
+import { whyStray } from '#core/why/queues/why-stray.ts';
 import { readAcrossNamespaces } from '../connection/fan-out.ts';
 import { dataPath, request } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';

@@ -1,7 +1,7 @@
 // Loads CanvasRuns (runs without a Workflow object) from the data API, so that the dashboard can list and show them
 // together with Workflows.
 import { useMemo } from 'react';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { workflowRow } from '../../server/rows/workflow-row.ts';
 import { useObservable } from '../connection/observable.ts';

@@ -1,10 +1,10 @@
 // The section of a run's page that lists its failed tasks, each with its error, traceback and log.
-import type { StepFailure, StepStatus } from '#core/resources/workflow-status.ts';
+import type { StepFailure, StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import { Collapsible } from '../parts/collapsible.tsx';
 import { StateIcon } from '../parts/state-icon.tsx';
-import { AttemptOutput } from './attempt-output.tsx';
-import { formatItemIndex } from './item-index.ts';
-import type { LoggedAttempt } from './log-panel.tsx';
+import { AttemptOutput } from './logs/attempt-output.tsx';
+import { formatItemIndex } from './tasks/item-index.ts';
+import type { LoggedAttempt } from './logs/log-panel.tsx';
 
 interface RunFailuresProps {
   readonly namespace: string;

@@ -1,6 +1,6 @@
 // Merges a run's live progress from the data API into the status of its Workflow, which can be minutes old.
 import type { WorkflowProgressFields } from '#core/resources/queue-contents/workflow-progress.ts';
-import type { StepStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 
 /**
  * Whether status can lag behind in this state. In other states either no task ends, or status is written immediately.

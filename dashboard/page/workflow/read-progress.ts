@@ -2,7 +2,7 @@
 // of a long run is written only every few minutes, to limit the load on the API server.
 import { useMemo } from 'react';
 import type { WorkflowProgressFields } from '#core/resources/queue-contents/workflow-progress.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { mapSettled } from '../connection/fan-out.ts';
 import { asProblem, type Problem } from '../connection/problem.ts';

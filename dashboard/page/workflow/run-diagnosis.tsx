@@ -1,6 +1,6 @@
-import type { Workflow } from '#core/resources/workflow.ts';
-import { isRunBlocked } from '#core/why/cause-in-status.ts';
-import { whyWorkflow } from '#core/why/why-workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { isRunBlocked } from '#core/why/runs/cause-in-status.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import { useObservable } from '../connection/observable.ts';
 import { lists } from '../connection/live-lists.ts';
 import { Diagnosis } from '../parts/diagnosis.tsx';

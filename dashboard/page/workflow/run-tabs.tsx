@@ -1,15 +1,15 @@
 // The tabs of a run's page: Graph, Tasks, Timeline, Durations, Cost, Spec and Events. The URL's query selects the tab,
 // and the task whose side panel is open.
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { hrefWithQuery, type RouteOf } from '../address/routes.ts';
 import { CostView } from '../cost/run-cost.tsx';
 import { EventList } from '../events/event-list.tsx';
-import { DurationsView } from './durations.tsx';
-import { GraphView } from './graph-view.tsx';
+import { DurationsView } from './history/durations.tsx';
+import { GraphView } from './graph/graph-view.tsx';
 import { SpecView } from './spec-view.tsx';
-import { TaskPanel } from './task-panel.tsx';
-import { TasksView } from './tasks-view.tsx';
-import { TimelineView } from './timeline.tsx';
+import { TaskPanel } from './tasks/task-panel.tsx';
+import { TasksView } from './tasks/tasks-view.tsx';
+import { TimelineView } from './tasks/timeline.tsx';
 import { useIsRunFinal } from './use-is-run-final.ts';
 
 const tabTitles = {

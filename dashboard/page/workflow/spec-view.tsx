@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import { truncateText } from '#core/base/truncate.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { pluralOfRun } from '#core/why/suggested-commands.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import type { Detail } from '../parts/detail-list.tsx';

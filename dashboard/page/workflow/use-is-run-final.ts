@@ -1,5 +1,5 @@
 // A hook that tells the tabs and panels of a run's page when they can stop polling.
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { useNow } from '../connection/use-now.ts';
 import { hasEnded } from '../text/state-styles.ts';
 import { parseTimestamp } from '../text/format-time.ts';

@@ -1,8 +1,8 @@
 // The header of a run's page: its name, action buttons, state, progress and timing, and what it is doing or waiting
 // for.
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { workflowActions } from '../actions/workflow-actions.ts';
@@ -14,9 +14,9 @@ import { formatProgress } from '../text/counts.ts';
 import { StateLabel } from '../parts/state-icon.tsx';
 import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { hasEnded, displayStateOf } from '../text/state-styles.ts';
-import { failedAndCancelledOf } from './element-statuses.ts';
+import { failedAndCancelledOf } from './graph/element-statuses.ts';
 import { RunDiagnosis } from './run-diagnosis.tsx';
-import { ExpectedEnd } from './expected-end.tsx';
+import { ExpectedEnd } from './history/expected-end.tsx';
 
 interface WorkflowHeaderProps {
   readonly workflow: Workflow;

@@ -1,8 +1,8 @@
 // Converts a WorkerPool to the compact row that the dashboard's server streams to browsers.
 import { defined } from '#core/base/defined.ts';
-import type { WorkerPool, WorkerPoolSpec, WorkerPoolStatus } from '#core/resources/worker-pool.ts';
-import { failedEntries } from '#core/why/beat-trouble.ts';
-import { describeScalingDecision } from '#core/why/scaling-decision-text.ts';
+import type { WorkerPool, WorkerPoolSpec, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
+import { failedEntries } from '#core/why/pools/beat-trouble.ts';
+import { describeScalingDecision } from '#core/why/pools/scaling-decision-text.ts';
 import type { ObservedPool } from '#core/why/why.ts';
 import type { PoolRow } from '../../messages.ts';
 import { identityOf, isConditionTrue, rowMetadataOf, rowSentenceOf } from './row-fields.ts';

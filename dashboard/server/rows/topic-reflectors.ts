@@ -1,10 +1,10 @@
 // Defines which Kubernetes resource each of the dashboard's topics watches, and creates the reflector (list and watch)
 // that caches its objects as rows.
 import type { Log } from '#core/base/log.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { workerSelector } from '#core/resources/worker-labels.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import { workerSelector } from '#core/resources/worker-pool/worker-labels.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { Reflector } from '#io/kube/reflector.ts';

@@ -1,7 +1,7 @@
 // Converts a worker pod to the compact row that the dashboard's server streams to browsers, including why the pod is
 // not running or how its container last ended.
 import { defined } from '#core/base/defined.ts';
-import { poolLabel } from '#core/resources/worker-labels.ts';
+import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { WorkerRow } from '../../messages.ts';
 import { isConditionTrue, rowMetadataOf, rowSentenceOf, falseConditionMessage } from './row-fields.ts';

@@ -1,11 +1,11 @@
 // Converts a Workflow to the compact row of the dashboard's list. The server streams these rows to browsers, and the
 // page builds them for CanvasRuns.
 import { defined } from '#core/base/defined.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import { queuesBlocking } from '#core/why/run-troubles.ts';
-import { isRunBlocked } from '#core/why/cause-in-status.ts';
-import { whyWorkflow } from '#core/why/why-workflow.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { queuesBlocking } from '#core/why/doctor/run-troubles.ts';
+import { isRunBlocked } from '#core/why/runs/cause-in-status.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { rowMetadataOf, rowSentenceOf } from './row-fields.ts';
 

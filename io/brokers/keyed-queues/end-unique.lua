@@ -4,7 +4,7 @@
 --
 -- ARGV: the key prefix, the message's header `UNIQUE_HEADER`, its id, and one of these:
 -- - `Ended`: it has an outcome. The worker serializes that only if duplicates wait for it.
--- - `Outcome`, text: that outcome (`core/celery/merged-call.ts`).
+-- - `Outcome`, text: that outcome (`core/celery/headers/merged-call.ts`).
 -- - `Unshared`, text: it has done its work or passed it on, but its outcome cannot be shared. With `First` a duplicate
 --   runs instead. With `Last` that would undo newer work, so the duplicates end with the text, which is a failure.
 -- - `Gone`: it has not done its work, because it was revoked or has expired. A duplicate runs instead.

@@ -1,10 +1,10 @@
 // An in-memory `Broker` for local runs and tests, which need no Redis. It follows the Redis broker's behaviour for
 // priorities, requeueing, cordons and traffic rules.
-import { revokeRequest } from '#core/celery/control-message.ts';
-import { inspectRequest } from '#core/celery/inspection.ts';
+import { revokeRequest } from '#core/celery/control/control-message.ts';
+import { inspectRequest } from '#core/celery/control/inspection.ts';
 import { queueKey, queueKeys } from '#core/celery/queue-key.ts';
-import { markLost, type Loss } from '#core/celery/redelivery.ts';
-import { suspicionIn } from '#core/celery/suspicion.ts';
+import { markLost, type Loss } from '#core/celery/headers/redelivery.ts';
+import { suspicionIn } from '#core/celery/headers/suspicion.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { Broker, ControlHandler, DeadLetter, Delivery, Publication, WorkerEnd } from '../broker.ts';
 import { findTaskHolders, type TaskHolders } from '../task-holders.ts';

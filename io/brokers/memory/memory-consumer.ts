@@ -1,6 +1,6 @@
 // The `Consumer` through which a worker claims and acknowledges messages of the in-memory broker, in local runs and
 // tests.
-import { isSuspicionCleared } from '#core/celery/suspicion.ts';
+import { isSuspicionCleared } from '#core/celery/headers/suspicion.ts';
 import type { ResultStore } from '../../results/result-store.ts';
 import { processTimers } from '../../process-timers.ts';
 import type { Consumer, ControlHandler, Delivery, Settlement } from '../broker.ts';

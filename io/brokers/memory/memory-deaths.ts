@@ -1,6 +1,6 @@
 // Tracks worker deaths under investigation for the in-memory broker, like the key `arp:deaths` in Redis. When a worker
 // dies while running several tasks, each is a suspect and reruns in isolation until the cause is known.
-import { suspicionIn, type Suspicion } from '#core/celery/suspicion.ts';
+import { suspicionIn, type Suspicion } from '#core/celery/headers/suspicion.ts';
 
 /** How long one worker remains the one that frees slots for a death's suspects. The same time as in Redis. */
 const freeSlotsMs = 10_000;

@@ -2,7 +2,7 @@
 // so that the worker gets no more messages than it has free slots. If it has slots for their whole prefetch they
 // linger, which saves a cancel, a get and a consume for each step of a chain of quick tasks.
 import { processTimers } from '../../process-timers.ts';
-import type { QueueReader } from './queue-reader.ts';
+import type { QueueReader } from './amqp/queue-reader.ts';
 
 /**
  * The prefetch of a lingering consumer. While it holds fewer messages, its queue is empty, or it would have received

@@ -4,7 +4,7 @@ import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { ManagementAddress } from '#core/connection/management-address.ts';
 import type { ServerFailure } from '../../server-failure.ts';
 import type { OperatorBroker } from '../operator-broker.ts';
-import { openAmqp } from './amqp-transport.ts';
+import { openAmqp } from './amqp/amqp-transport.ts';
 import { operatorBrokerOnRabbit, type RabbitOperatorBrokerOptions } from './rabbit-operator-broker.ts';
 
 export interface RabbitSettings {

@@ -2,7 +2,7 @@
 // show a message without delivering it, so they stay unacknowledged. They are requeued only by closing their channel,
 // and never republished.
 import type { PrefetchedMessages, CanvasSearchOptions } from '../canvas-broker.ts';
-import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
+import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp/amqp-transport.ts';
 
 const PAGE_SIZE = 16;
 const LARGE_MESSAGE_BYTES = 256 * 1024;

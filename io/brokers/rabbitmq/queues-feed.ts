@@ -2,11 +2,11 @@
 // the worker has free slots, and uses consumers to wake the worker while it is idle.
 import { weightedShuffle } from '#core/traffic/weighted-order.ts';
 import { processTimers } from '../../process-timers.ts';
-import { unavailable } from './amqp-failure.ts';
+import { unavailable } from './amqp/amqp-failure.ts';
 import { IdleConsumers } from './idle-consumers.ts';
-import { QueueReader, type AmqpDelivery, type QueueReaderOptions } from './queue-reader.ts';
+import { QueueReader, type AmqpDelivery, type QueueReaderOptions } from './amqp/queue-reader.ts';
 
-export type { AmqpDelivery } from './queue-reader.ts';
+export type { AmqpDelivery } from './amqp/queue-reader.ts';
 
 /** Messages that woke the worker are requeued if it does not claim them within this time. */
 const UNCLAIMED_TIMEOUT_MS = 2_000;

@@ -1,7 +1,7 @@
 // The `CanvasBroker` for RabbitMQ, through which the operator reads the canvases that Celery clients send. Messages
 // stay unacknowledged until they are removed, so RabbitMQ requeues them if the operator dies.
 import type { Redis } from 'ioredis';
-import { revokedIds, terminates } from '#core/celery/control-message.ts';
+import { revokedIds, terminates } from '#core/celery/control/control-message.ts';
 import { writeWithReserve } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { markWithdrawnLua } from '../lua-scripts.ts';
@@ -20,9 +20,9 @@ import { messageId } from '../message-text.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
 import { queryEarlierRevokes } from '../earlier-revokes.ts';
 import type { WorkerInspector } from '../worker-inspector.ts';
-import type { AmqpDelivery, AmqpTransport } from './amqp-transport.ts';
+import type { AmqpDelivery, AmqpTransport } from './amqp/amqp-transport.ts';
 import { PrefetchedCanvases } from './prefetched-canvases.ts';
-import { RabbitControl } from './rabbit-control.ts';
+import { RabbitControl } from './control/rabbit-control.ts';
 
 const markAll = redisScript(markWithdrawnLua);
 

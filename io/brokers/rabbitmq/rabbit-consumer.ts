@@ -9,15 +9,15 @@ import type { RunningPrimaries, PrimaryEnd } from '../keyed-queues/key-queues.ts
 import { openRedisConsumer, type RedisConsumer, type RedisConsumerOptions } from '../redis/redis-consumer.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import { SingleActiveLocks } from './single-active-locks.ts';
-import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
+import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp/amqp-transport.ts';
 import { mayBeCopy, overSeconds } from './in-flight/in-flight-recorder.ts';
 import { isAckOnly, dropsLaterCopies } from './in-flight/settlement-kinds.ts';
 import { ClaimedMessages, type ClaimedMessage } from './in-flight/claimed-messages.ts';
 import { WaitingCopies } from './in-flight/waiting-copies.ts';
 import { WorkerParking } from './parking/worker-parking.ts';
-import { RabbitControl } from './rabbit-control.ts';
+import { RabbitControl } from './control/rabbit-control.ts';
 import { openWorkerPublisher, type RabbitWorkerPublisher } from './worker-publisher.ts';
-import { DeclaredQueues } from './declared-queues.ts';
+import { DeclaredQueues } from './declarations/declared-queues.ts';
 
 /**
  * RabbitMQ closes the channel of a message that is not acknowledged within 30 minutes, and redelivers it. So a long

@@ -4,9 +4,9 @@ import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../broker-keys.ts';
 import type { OperatorBroker } from '../operator-broker.ts';
 import type { QueueContents } from '../queue-contents.ts';
-import { countMessages, dropMessages } from '../redis/queue-backlog.ts';
-import { deadLettersIn } from '../redis/redis-contents.ts';
-import type { AmqpTransport } from './amqp-transport.ts';
+import { countMessages, dropMessages } from '../redis/waiting/queue-backlog.ts';
+import { deadLettersIn } from '../redis/waiting/redis-contents.ts';
+import type { AmqpTransport } from './amqp/amqp-transport.ts';
 
 export interface RabbitContentsPorts {
   readonly transport: Pick<AmqpTransport, 'waiting' | 'purge'>;

@@ -1,7 +1,7 @@
 // The `OperatorBroker` for RabbitMQ. RabbitMQ carries the messages and remote control. Everything about workers and
 // their in-flight messages is delegated to a Redis broker (`redisBroker`), because RabbitMQ cannot report it.
 import type { Redis } from 'ioredis';
-import type { QueueFacts } from '#core/resources/queue-facts.ts';
+import type { QueueFacts } from '#core/resources/task-queue/queue-facts.ts';
 import { processTimers } from '../../process-timers.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import type { BrokerDepths, DepthsRequest } from '../broker-depths.ts';
@@ -12,18 +12,18 @@ import { withBrokerErrors } from '../redis/broker-errors.ts';
 import { QueueLists } from '../redis/queue-lists.ts';
 import { readOldest } from '../redis/read-oldest.ts';
 import { AbsentMessages } from './absent-messages.ts';
-import type { AmqpTransport } from './amqp-transport.ts';
-import { readQueueSettings, type ManagementOptions } from './management-api.ts';
+import type { AmqpTransport } from './amqp/amqp-transport.ts';
+import { readQueueSettings, type ManagementOptions } from './declarations/management-api.ts';
 import { OperatorParking } from './parking/operator-parking.ts';
 import { asBeforeParking, queuesToUnpark } from './parking/unparked-messages.ts';
-import { factsOf } from './queue-settings.ts';
+import { factsOf } from './declarations/queue-settings.ts';
 import { RabbitCanvases } from './rabbit-canvases.ts';
 import { contentsOnRabbit } from './rabbit-contents.ts';
 import { scheduleOnRabbit } from './rabbit-schedule.ts';
-import { openRabbitWorkers } from './rabbit-workers.ts';
+import { openRabbitWorkers } from './control/rabbit-workers.ts';
 import { Republisher } from './republish.ts';
 import { ReliableSender, type OutgoingMessage } from './reliable-sender.ts';
-import { DeclaredQueues } from './declared-queues.ts';
+import { DeclaredQueues } from './declarations/declared-queues.ts';
 import { withdrawWaiting } from './withdraw-waiting.ts';
 
 export interface RabbitOperatorBrokerOptions {

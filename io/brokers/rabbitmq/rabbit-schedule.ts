@@ -1,12 +1,12 @@
 // The operator's schedule of messages with a countdown or eta, when the broker is RabbitMQ. The schedule itself is in
 // the Redis of the results. Due messages are published to RabbitMQ, and revokes are received from there.
-import { isRevoke } from '#core/celery/control-message.ts';
+import { isRevoke } from '#core/celery/control/control-message.ts';
 import type { QueueLists } from '../redis/queue-lists.ts';
 import { RedisSchedule, type RedisScheduleOptions } from '../redis/redis-schedule.ts';
 import { revokesOnRedis } from '../revokes/redis-revokes.ts';
 import type { OperatorSchedule } from '../schedule.ts';
-import type { AmqpTransport } from './amqp-transport.ts';
-import { RabbitControl } from './rabbit-control.ts';
+import type { AmqpTransport } from './amqp/amqp-transport.ts';
+import { RabbitControl } from './control/rabbit-control.ts';
 import { sampleEtasOnRabbit } from './sample-etas.ts';
 import { dueMessagePublisher } from './send-due.ts';
 

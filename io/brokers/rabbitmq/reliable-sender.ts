@@ -2,9 +2,9 @@
 // only unconfirmed messages are published again. A message that may already have arrived is marked as redelivered, so
 // that workers check it for being a copy.
 import { amqpFromText } from '#core/celery/amqp-message.ts';
-import { markRequeued } from '#core/celery/redelivery.ts';
+import { markRequeued } from '#core/celery/headers/redelivery.ts';
 import { BrokerUnavailable } from '../broker.ts';
-import type { AmqpPublication, AmqpTransport, Fate } from './amqp-transport.ts';
+import type { AmqpPublication, AmqpTransport, Fate } from './amqp/amqp-transport.ts';
 
 /** A message to publish. `about` is the object that identifies it across repeated calls. */
 export interface OutgoingMessage extends AmqpPublication {

@@ -5,7 +5,7 @@ import { parsePythonJson } from '#core/base/python-json.ts';
 import { processTimers } from '../../process-timers.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
-import type { AmqpPublication, AmqpTransport } from './amqp-transport.ts';
+import type { AmqpPublication, AmqpTransport } from './amqp/amqp-transport.ts';
 
 const BATCH_SIZE = 100;
 const RETRY_INTERVAL_MS = 30_000;

@@ -2,17 +2,17 @@
 // due yet. RabbitMQ has no way to peek, so the messages are fetched and then requeued. A message is early if its eta is
 // in the future.
 import type { Redis } from 'ioredis';
-import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
-import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
+import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { isEarly } from '#core/scaling/early-messages.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { attemptKey, messageEta, messageId, messagePriority } from '../message-text.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
 import { sampleLimits } from '../schedule.ts';
-import type { AmqpDelivery, AmqpTransport } from './amqp-transport.ts';
+import type { AmqpDelivery, AmqpTransport } from './amqp/amqp-transport.ts';
 import { callOf } from './in-flight/call-identity.ts';
-import type { QueueReader } from './queue-reader.ts';
+import type { QueueReader } from './amqp/queue-reader.ts';
 
 export interface SamplePorts {
   readonly transport: Pick<AmqpTransport, 'tap' | 'publish'>;

@@ -1,7 +1,7 @@
 // Publishes scheduled messages to RabbitMQ once their countdown or eta is due. The schedule in Redis calls it, and gets
 // for each message true (confirmed), false (refused) or undefined (unknown).
 import type { SendDue } from '../redis/redis-schedule.ts';
-import type { AmqpTransport } from './amqp-transport.ts';
+import type { AmqpTransport } from './amqp/amqp-transport.ts';
 
 /** A missing queue is declared, so that the next attempt finds it. */
 export function dueMessagePublisher(transport: Pick<AmqpTransport, 'publish' | 'prepare'>): SendDue {

@@ -9,8 +9,8 @@ import { setSingleActiveLockLua } from '../lua-scripts.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
-import { isLocked } from './amqp-failure.ts';
-import type { AmqpTransport, QueueWish } from './amqp-transport.ts';
+import { isLocked } from './amqp/amqp-failure.ts';
+import type { AmqpTransport, QueueWish } from './amqp/amqp-transport.ts';
 
 /**
  * How often a worker renews or requests its locks, and how often a worker without such queues checks whether one of its

@@ -3,7 +3,7 @@
 // refusals.
 
 import type { QueueDeclaration } from '../operator-broker.ts';
-import { hasSingleActiveConsumer } from './prepare-queue.ts';
+import { hasSingleActiveConsumer } from './declarations/prepare-queue.ts';
 
 /** RabbitMQ logs each refusal as a channel error, so probes are rare. */
 const PROBE_INTERVAL_MS = 30_000;

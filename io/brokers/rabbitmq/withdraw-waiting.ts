@@ -6,7 +6,7 @@ import { markWithdrawnLua } from '../lua-scripts.ts';
 import { MARKED_SECONDS, type BrokerKeys } from '../broker-keys.ts';
 import type { Broker } from '../broker.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
-import type { RabbitWorkers } from './rabbit-workers.ts';
+import type { RabbitWorkers } from './control/rabbit-workers.ts';
 
 const markAll = redisScript(markWithdrawnLua);
 

@@ -6,7 +6,7 @@ import type { WorkerPublisher } from '../redis/redis-settlements.ts';
 import type { ClaimedMessages } from './in-flight/claimed-messages.ts';
 import { dueMessagePublisher } from './send-due.ts';
 import { ReliableSender } from './reliable-sender.ts';
-import { DeclaredQueues, type DeclaredQueuesPorts } from './declared-queues.ts';
+import { DeclaredQueues, type DeclaredQueuesPorts } from './declarations/declared-queues.ts';
 
 export interface RabbitWorkerPublisher extends WorkerPublisher {
   /** Starts publishing. A later `send` of these publications waits for that, and repeats only what has failed. */

@@ -5,7 +5,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 import { DEAD_LETTER_BATCH_SIZE } from '../broker-keys.ts';
 import type { DeadLetterRetention } from '../queue-contents.ts';
 import { withBrokerErrors } from './broker-errors.ts';
-import { takeEntry } from './list-contents.ts';
+import { takeEntry } from './waiting/list-contents.ts';
 import { pruneDeadLettersLua, resendDeadLetterLua } from '../lua-scripts.ts';
 
 const sendAgainScript = redisScript(resendDeadLetterLua);

@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import type { StoredBeatState } from '#core/resources/beat-status.ts';
+import type { StoredBeatState } from '#core/resources/worker-pool/beat-status.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 

@@ -8,7 +8,7 @@ import {
   encodeControlRequest,
   revokeRequest,
   type ControlRequest,
-} from '#core/celery/control-message.ts';
+} from '#core/celery/control/control-message.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { withBoundedWrites, writeBounded } from '../../redis/full-redis.ts';
@@ -20,12 +20,12 @@ import type { TaskHolders } from '../task-holders.ts';
 import { RedisKeyQueues } from '../keyed-queues/redis-key-queues.ts';
 import { messageId, messageStepId } from '../message-text.ts';
 import { withBrokerErrors } from './broker-errors.ts';
-import { UnackedSets } from './unacked-sets.ts';
-import { DeadWorkers } from './dead-workers.ts';
-import { readUnackedEntries } from './unacked-entries.ts';
+import { UnackedSets } from './in-flight/unacked-sets.ts';
+import { DeadWorkers } from './in-flight/dead-workers.ts';
+import { readUnackedEntries } from './in-flight/unacked-entries.ts';
 import { QueueLists } from './queue-lists.ts';
 import { readList } from './read-list.ts';
-import { RedisTaskHolderQuery } from './redis-task-holder-query.ts';
+import { RedisTaskHolderQuery } from './control/redis-task-holder-query.ts';
 import { RedisSchedule } from './redis-schedule.ts';
 import { writeRules } from './write-rules.ts';
 

@@ -4,7 +4,7 @@
 import type { Redis } from 'ioredis';
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
-import { isSuspicionCleared } from '#core/celery/suspicion.ts';
+import { isSuspicionCleared } from '#core/celery/headers/suspicion.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { Consumer, ControlHandler, Delivery, Settlement } from '../broker.ts';
@@ -16,7 +16,7 @@ import { clearSuspectsLua, listTagsLua, requeueLua } from '../lua-scripts.ts';
 import { messagePriority } from '../message-text.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import { withBrokerErrors } from './broker-errors.ts';
-import { readUnackedEntries } from './unacked-entries.ts';
+import { readUnackedEntries } from './in-flight/unacked-entries.ts';
 import {
   emptyClaimResult,
   RedisClaims,
@@ -24,11 +24,11 @@ import {
   type KeyedQueueParking,
 } from './in-flight/redis-claims.ts';
 import { QueueLists } from './queue-lists.ts';
-import { RedisControl, type RedisControlOptions } from './redis-control.ts';
+import { RedisControl, type RedisControlOptions } from './control/redis-control.ts';
 import { RedisSchedule } from './redis-schedule.ts';
 import { RedisSettlements, type WorkerPublisher, type ResultsLocation } from './redis-settlements.ts';
 import { QueueWatcher } from './queue-watcher.ts';
-import { messageInEntry } from './requeue-target.ts';
+import { messageInEntry } from './in-flight/requeue-target.ts';
 
 const requeueScript = redisScript(requeueLua);
 const listTags = redisScript(listTagsLua);

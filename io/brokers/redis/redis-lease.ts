@@ -1,7 +1,7 @@
 // The heartbeat of a TypeScript worker in Redis. Its lease proves that it is alive and reports its slots to the
 // operator. Each renewal also refreshes its in-flight messages, and finds those that it has lost.
 import type { Redis } from 'ioredis';
-import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
+import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { renewLeaseLua } from '../lua-scripts.ts';
 import { BrokerKeys } from '../broker-keys.ts';

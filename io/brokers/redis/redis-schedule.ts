@@ -3,7 +3,7 @@
 // their queues.
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
-import { markRequeued } from '#core/celery/redelivery.ts';
+import { markRequeued } from '#core/celery/headers/redelivery.ts';
 import { redisScript, type ScriptArgument } from '../../redis/redis-script.ts';
 import { scheduleLua } from '../lua-scripts.ts';
 import { BrokerUnavailable, type Publication } from '../broker.ts';

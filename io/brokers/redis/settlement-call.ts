@@ -1,7 +1,7 @@
 // Encodes a batch of settlements (the messages, results, dead letters and acknowledgements of finished tasks) as the
 // arguments of `settleScript`, for `redis-settlements.ts`.
-import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
-import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
+import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
 import { ResultStoreUnavailable } from '../../results/result-store.ts';
 import { BrokerUnavailable, type DeadLetter, type Settlement } from '../broker.ts';

@@ -2,8 +2,8 @@
 // reaches workers that start later, and expires those that are no longer needed. `discards.lua` describes the keys, and
 // checks them when a message is claimed.
 import type { Redis } from 'ioredis';
-import { revokedIds, revokedStamps, type ControlRequest } from '#core/celery/control-message.ts';
-import { revokeUniqueCommand } from '#core/celery/running-primary.ts';
+import { revokedIds, revokedStamps, type ControlRequest } from '#core/celery/control/control-message.ts';
+import { revokeUniqueCommand } from '#core/celery/headers/running-primary.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { RedisKeyQueues, type RedisKeyQueuesOptions } from '../keyed-queues/redis-key-queues.ts';
 import { expireRevokesLua } from '../lua-scripts.ts';

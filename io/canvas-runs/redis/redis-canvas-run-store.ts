@@ -3,7 +3,7 @@
 // make the writes.
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import * as lua from '../../brokers/lua-scripts.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';

@@ -1,8 +1,8 @@
 // An in-memory `ResultStore`, for local runs and tests. Like the one in Redis, it never overwrites a success, and
 // notifies subscribers of each stored result.
 import { utf8Length } from '#core/base/utf8-length.ts';
-import { endNumberOf } from '#core/celery/end-number.ts';
-import { mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
+import { endNumberOf } from '#core/celery/results/end-number.ts';
+import { mayHaveEnded, statusOf } from '#core/celery/results/result-meta.ts';
 import {
   engineIdPattern,
   tailBytes,

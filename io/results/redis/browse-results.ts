@@ -2,8 +2,8 @@
 // users.
 import type { Redis } from 'ioredis';
 import type { RawResult } from '#core/queue-contents/show-task-result.ts';
-import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
-import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
+import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { decodeResultBytes } from './decode-result.ts';
 

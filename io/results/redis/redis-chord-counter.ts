@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as after } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { entries } from '#core/base/json-span.ts';
-import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
 import { writeWithReserve, type RedisCommand } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { reportChordMemberLua } from '../../brokers/lua-scripts.ts';

@@ -3,8 +3,8 @@
 import type { Redis } from 'ioredis';
 import { openPartsKey } from '#core/attempts/open-parts.ts';
 import { chunksOf } from '#core/base/chunks.ts';
-import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
-import { mayHaveEnded, resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
+import { mayHaveEnded, resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { isNotPermitted } from '../../redis/not-permitted.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { previewResultsLua, storeResultsLua } from '../../brokers/lua-scripts.ts';

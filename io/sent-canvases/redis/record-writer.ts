@@ -2,8 +2,8 @@
 // adding a record before the first messages are sent, removing it, and submitting requests such as a cancel. The
 // operator and the TypeScript client use it.
 import type { Redis } from 'ioredis';
-import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
-import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
+import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { addRecordsLua, removeRecordsLua, requestOfRecordLua } from '../../brokers/lua-scripts.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import type { CanvasRunRequest } from '../../canvas-runs/run-queries.ts';

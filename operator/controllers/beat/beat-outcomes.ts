@@ -11,7 +11,7 @@ import {
 import { otherTasks } from '#core/attempts/aggregate/retention-limits.ts';
 import { unpackAttempts, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
 import { defined } from '#core/base/defined.ts';
-import type { BeatEntry, BeatStatus } from '#core/resources/beat-status.ts';
+import type { BeatEntry, BeatStatus } from '#core/resources/worker-pool/beat-status.ts';
 import { searchRing } from '#io/attempts/find-attempts.ts';
 import type { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 

@@ -1,6 +1,6 @@
 // Creates the controller that runs Celery beat for WorkerPools, and connects the watches that trigger it.
 import { defined } from '#core/base/defined.ts';
-import { beatLabel, beatSelector } from '#core/resources/worker-labels.ts';
+import { beatLabel, beatSelector } from '#core/resources/worker-pool/worker-labels.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { Reflector } from '#io/kube/reflector.ts';

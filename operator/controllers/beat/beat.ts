@@ -2,9 +2,9 @@
 // beat's state in Redis, and reports that in the pool's status.
 import { defined } from '#core/base/defined.ts';
 import { fail, type Result } from '#core/base/result.ts';
-import { beatEntriesOf, beatStatusOf, type StoredBeatState, type BeatStatus } from '#core/resources/beat-status.ts';
-import { beatNameOf } from '#core/resources/worker-labels.ts';
-import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool.ts';
+import { beatEntriesOf, beatStatusOf, type StoredBeatState, type BeatStatus } from '#core/resources/worker-pool/beat-status.ts';
+import { beatNameOf } from '#core/resources/worker-pool/worker-labels.ts';
+import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import { fieldManager } from '#io/kube/apply.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -21,7 +21,7 @@ import { mountsOf } from '../../desired/connection-volume.ts';
 import { findForbiddenAnnotation, findForbiddenLabel } from '../../desired/pod-annotations.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import type { Deployment, Pod } from '../../observed/observed-objects.ts';
-import { isLivePod, podFactsOf } from '../../observed/pod-facts.ts';
+import { isLivePod, podFactsOf } from '../../observed/workers/pod-facts.ts';
 import { queuesOfPool, type PoolQueues } from '../../observed/pool-queues.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { DeploymentApplier } from '../worker-pool/deployment-applier.ts';

@@ -1,7 +1,7 @@
 // The CronWorkflow controller. Each reconcile creates the Workflow that is due, writes status, cancels runs that are
 // replaced and deletes those beyond the history limits. `decideSchedule` makes the decisions.
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { decideSchedule, withStarted } from '#core/schedules/decide-schedule.ts';
 import type { ScheduleDecision } from '#core/schedules/schedule-decision.ts';
 import { surplusRuns, type OwnedRuns } from '#core/schedules/ended-runs.ts';

@@ -1,7 +1,7 @@
 // An index of the Workflows that each CronWorkflow has created. The watch updates it, and the CronWorkflow controller
 // reads it.
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { OwnedRuns } from '#core/schedules/ended-runs.ts';
 import { scheduledRunOf } from '#core/schedules/scheduled-run.ts';
 import { keyOf } from '#io/kube/object.ts';

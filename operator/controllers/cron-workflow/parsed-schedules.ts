@@ -1,5 +1,5 @@
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import { summariseProblems } from '#core/resources/spec-problem.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import type { ScheduleFacts } from '#core/schedules/schedule-decision.ts';

@@ -1,7 +1,7 @@
 // When the `connection` or `queueName` of a TaskQueue changes, tasks may be left behind in the old broker queue. This
 // module counts them for `status.movedFrom`.
 import { defined } from '#core/base/defined.ts';
-import { maxFormerLocations, type TaskQueue, type TaskQueueStatus } from '#core/resources/task-queue.ts';
+import { maxFormerLocations, type TaskQueue, type TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
 import { failureOf } from '../../connections/connection-state.ts';
 import { queuesOf, wireNameOf } from '../../observed/task-queues.ts';

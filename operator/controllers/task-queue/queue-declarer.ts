@@ -1,6 +1,6 @@
 // Declares the queue of each TaskQueue in brokers such as RabbitMQ, which lose a message that is sent to a missing
 // queue. The TaskQueue controller calls it in each reconcile.
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { defined } from '#core/base/defined.ts';
 import { errorText } from '#core/base/error-text.ts';
 import type { ConnectionFailure, OpenConnection } from '../../connections/connection-state.ts';

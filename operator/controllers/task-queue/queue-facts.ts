@@ -1,7 +1,7 @@
 // Helpers for the status of a TaskQueue that depend on its kind of broker and on what the broker's management API
 // reports.
 import type { Condition } from '#core/resources/condition.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { Verdict } from '../../conditions/condition-list.ts';
 import { judgeMessagesKept } from '../../conditions/messages-kept.ts';
 import type { ConnectionState } from '../../connections/connection-state.ts';

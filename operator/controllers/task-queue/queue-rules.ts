@@ -1,8 +1,8 @@
 // Writes the traffic rules of TaskQueues, such as `paused`, `maxInFlight` and the rate limit, to the Redis where
 // workers read them. It also removes the rules of TaskQueues that were deleted.
 import { errorText } from '#core/base/error-text.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
 import { storedRulesText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { StoredRules } from '#io/brokers/broker-depths.ts';

@@ -1,7 +1,7 @@
 // Computes the counts and rates in the status of a TaskQueue, such as waiting, in-flight, scheduled and dead messages,
 // from the latest depth reading.
 import { defined } from '#core/base/defined.ts';
-import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue.ts';
+import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
 import { formatRate } from '#core/traffic/queue-flow.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
 import { separatedTasks } from '../../conditions/keyed-queue-problems.ts';

@@ -2,7 +2,7 @@
 // the API server.
 import { isSameJson } from '#core/base/same-json.ts';
 import { defined } from '#core/base/defined.ts';
-import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue.ts';
+import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
 import { formatRate } from '#core/traffic/queue-flow.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';

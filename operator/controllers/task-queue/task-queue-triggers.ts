@@ -1,7 +1,7 @@
 // The subscriptions of the TaskQueue controller. They enqueue a TaskQueue for reconciliation when its spec, connection,
 // depth, pools or related queues change.
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { RunningController } from '../../control/controller.ts';

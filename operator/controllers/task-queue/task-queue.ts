@@ -1,9 +1,9 @@
 // The TaskQueue controller. It declares the queue in the broker, stores its traffic rules for workers, and writes its
 // conditions and message counts to status.
 import { defined } from '#core/base/defined.ts';
-import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue.ts';
+import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
 import { findRouteConflict } from '#core/routing/route-conflicts.ts';
-import { leftBehindText } from '#core/why/left-behind.ts';
+import { leftBehindText } from '#core/why/queues/left-behind.ts';
 import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
 import { conditionOf } from '#core/why/why.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -18,10 +18,10 @@ import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { routeGroups } from '../../observed/object-groups.ts';
 import { isLive, isOlder, queuesOnWire, routedQueueOf, wireNameOf } from '../../observed/task-queues.ts';
 import { poolsNaming } from '../../observed/serving-pools.ts';
-import { servingWorkers } from '../../observed/serving-workers.ts';
-import { causeOfStall } from '../../observed/stall-cause.ts';
-import { hasFirstVersionWorker } from '../../observed/worker-capabilities.ts';
-import { isServedByPool } from '../../observed/unserved-queues.ts';
+import { servingWorkers } from '../../observed/workers/serving-workers.ts';
+import { causeOfStall } from '../../observed/diagnoses/stall-cause.ts';
+import { hasFirstVersionWorker } from '../../observed/workers/worker-capabilities.ts';
+import { isServedByPool } from '../../observed/diagnoses/unserved-queues.ts';
 import { recountIntervalMs, findFormerLocations, type FormerLocation } from './former-locations.ts';
 import { mismatchRecheckIntervalMs, QueueDeclarer } from './queue-declarer.ts';
 import { countUntrackedInFlight, messagesKeptOf, withoutOutdatedConditions } from './queue-facts.ts';

@@ -2,7 +2,7 @@
 // nothing, never overwrites a newer version, and leaves a Deployment of another owner alone.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { owningLabels } from '#core/resources/worker-labels.ts';
+import { owningLabels } from '#core/resources/worker-pool/worker-labels.ts';
 import { applyObject } from '#io/kube/apply.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';

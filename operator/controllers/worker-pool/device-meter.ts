@@ -1,6 +1,6 @@
 // Measures how long the accelerators (such as GPUs) of a WorkerPool's pods were busy and idle, for `status.deviceTime`.
-import type { DeviceTime } from '#core/resources/device-time.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { DeviceTime } from '#core/resources/worker-pool/device-time.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import {
   addDeviceSeconds,
   withElapsedSeconds,
@@ -15,7 +15,7 @@ import {
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
-import { scheduledAtMs, holdsNode } from '../../observed/pod-facts.ts';
+import { scheduledAtMs, holdsNode } from '../../observed/workers/pod-facts.ts';
 
 /** How often the totals in status are updated while pods hold devices. */
 const writeIntervalMs = 5 * 60_000;

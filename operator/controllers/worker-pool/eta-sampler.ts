@@ -1,12 +1,12 @@
 // Keeps a WorkerPool from scaling up for messages that only wait for a later eta. It samples the etas in queues whose
 // messages no worker has moved to the schedule yet, and estimates the fraction that is due.
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { dueFractionOf } from '#core/scaling/early-messages.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import { inFlightOf, type DepthReading } from '../../maintenance/depths/depth-reading.ts';
 import { keyedQueues } from '../../maintenance/depths/keyed-queues.ts';
 import { queuesOfPool } from '../../observed/pool-queues.ts';
-import { hasWorker } from '../../observed/serving-workers.ts';
+import { hasWorker } from '../../observed/workers/serving-workers.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
 /** A slow sample does not delay the pool: after this time all messages count as due. */

@@ -1,6 +1,6 @@
 // Annotates each worker pod as busy or idle, so that the Cluster Autoscaler and Karpenter remove only nodes whose
 // workers run no tasks.
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import {
   continuedPeriod,
   decideEvictionState,
@@ -8,7 +8,7 @@ import {
   type ActivityPeriod,
 } from '#core/scaling/eviction-annotation.ts';
 import type { AnnotationPatch } from '#io/kube/annotate.ts';
-import { deletionCostAnnotation, type WorkerPod } from '../../observed/worker-pods.ts';
+import { deletionCostAnnotation, type WorkerPod } from '../../observed/workers/worker-pods.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { PodAnnotator } from './pod-annotator.ts';
 

@@ -1,6 +1,6 @@
 // Measures how long the pods of a WorkerPool take from creation until their worker can run tasks. The result is
 // `status.podStart`, which `startAhead` uses.
-import type { PodStart } from '#core/resources/start-ahead.ts';
+import type { PodStart } from '#core/resources/worker-pool/start-ahead.ts';
 import { withPodStart } from '#core/scaling/pod-start-time.ts';
 import type { PoolObservation } from './pool-observation.ts';
 

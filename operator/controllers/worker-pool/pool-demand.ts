@@ -2,8 +2,8 @@
 // them in their order of preference, and a stuck pool's part goes to the others.
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
-import { requiredKeyRulesVersion } from '#core/resources/key-rules-version.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import { requiredKeyRulesVersion } from '#core/resources/task-queue/key-rules-version.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
 import { queueKey } from '#core/scaling/ahead/expected-work.ts';
 import type { ScalingSpec } from '#core/scaling/decide-replicas.ts';

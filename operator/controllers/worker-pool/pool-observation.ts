@@ -2,8 +2,8 @@
 // operator's in-memory caches into one snapshot. It makes no requests.
 import { defined } from '#core/base/defined.ts';
 import type { Result } from '#core/base/result.ts';
-import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
 import { type Demand, sumDemand } from '#core/scaling/demand.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -13,17 +13,17 @@ import { withoutServedQueues, type Concerns } from '../../conditions/settings-sa
 import type { PodFacts } from '../../conditions/pod-facts.ts';
 import type { ConnectionState } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
-import { mayKnowUnknownTask } from '../../observed/worker-groups.ts';
+import { mayKnowUnknownTask } from '../../observed/workers/worker-groups.ts';
 import { podUidGroup, poolKeyOf } from '../../observed/reflectors.ts';
 import { poolsSharingWork } from '../../observed/serving-pools.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import type { LastTaskTimes } from '../../observed/last-task-times.ts';
+import type { LastTaskTimes } from '../../observed/workers/last-task-times.ts';
 import type { Deployment, Pod } from '../../observed/observed-objects.ts';
-import { isLivePod, podFactsOf } from '../../observed/pod-facts.ts';
+import { isLivePod, podFactsOf } from '../../observed/workers/pod-facts.ts';
 import { queuesOf as taskQueuesOf, wireNameOf } from '../../observed/task-queues.ts';
-import type { TaskTimes } from '../../observed/task-times.ts';
-import { continuesCanvases, keyRulesVersionOf } from '../../observed/worker-capabilities.ts';
-import { workerPodsOf, type WorkerPod } from '../../observed/worker-pods.ts';
+import type { TaskTimes } from '../../observed/workers/task-times.ts';
+import { continuesCanvases, keyRulesVersionOf } from '../../observed/workers/worker-capabilities.ts';
+import { workerPodsOf, type WorkerPod } from '../../observed/workers/worker-pods.ts';
 import {
   findDemand,
   findQueueCapacities,

@@ -1,4 +1,4 @@
-import type { AheadStatus, PodStart } from '#core/resources/start-ahead.ts';
+import type { AheadStatus, PodStart } from '#core/resources/worker-pool/start-ahead.ts';
 import type { ScalingSpec, ScalingVerdict } from '#core/scaling/decide-replicas.ts';
 import type { ScaleInWait } from '#core/scaling/scale-in.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';

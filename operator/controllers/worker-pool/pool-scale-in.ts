@@ -3,7 +3,7 @@
 import type { ScalingSpec } from '#core/scaling/decide-replicas.ts';
 import { planScaleIn, type ScaleInPlan } from '#core/scaling/scale-in.ts';
 import { isOpenToWorkers, type OpenConnection } from '../../connections/connection-state.ts';
-import { deletionCostAnnotation, type WorkerPod } from '../../observed/worker-pods.ts';
+import { deletionCostAnnotation, type WorkerPod } from '../../observed/workers/worker-pods.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { PodAnnotator } from './pod-annotator.ts';
 import type { PoolObservation } from './pool-observation.ts';

@@ -1,9 +1,9 @@
 // The in-memory state that the WorkerPool controller keeps for each pool between reconciles.
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { resources } from '#io/kube/resource.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
-import { ClockSkewCorrector } from '../../observed/clock-skew-corrector.ts';
-import { OnlineWorkers } from '../../observed/online-workers.ts';
+import { ClockSkewCorrector } from '../../observed/workers/clock-skew-corrector.ts';
+import { OnlineWorkers } from '../../observed/workers/online-workers.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { DeploymentApplier } from './deployment-applier.ts';
 import { DeviceMeter } from './device-meter.ts';

@@ -1,11 +1,11 @@
 // Builds the status of a WorkerPool, including its conditions, from the result of a reconcile. It is pure.
 import { defined } from '#core/base/defined.ts';
 import type { Condition } from '#core/resources/condition.ts';
-import type { DeviceTime } from '#core/resources/device-time.ts';
-import { selectorTextOfPool } from '#core/resources/worker-labels.ts';
-import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool.ts';
-import { beatTroubles } from '#core/why/beat-trouble.ts';
-import { faultInConditions } from '#core/why/pool-blockers.ts';
+import type { DeviceTime } from '#core/resources/worker-pool/device-time.ts';
+import { selectorTextOfPool } from '#core/resources/worker-pool/worker-labels.ts';
+import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
+import { beatTroubles } from '#core/why/pools/beat-trouble.ts';
+import { faultInConditions } from '#core/why/pools/pool-blockers.ts';
 import { buildConditions, formatConditionTime, type Verdict } from '../../conditions/condition-list.ts';
 import { judgePodsSchedulable } from '../../conditions/pods-schedulable.ts';
 import type { PoolReadyFacts } from '../../conditions/pool-ready-facts.ts';

@@ -1,4 +1,4 @@
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import type { PoolReconcileResult } from './pool-reconcile-result.ts';
 

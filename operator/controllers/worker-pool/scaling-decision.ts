@@ -2,7 +2,7 @@
 // size and which sizes it had before.
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
-import type { EarlierDecision, ScalingDecision } from '#core/resources/scaling-decision.ts';
+import type { EarlierDecision, ScalingDecision } from '#core/resources/worker-pool/scaling-decision.ts';
 import { describePredictions } from '#core/scaling/ahead/prediction-text.ts';
 import type { ScalingSpec, WaitTarget } from '#core/scaling/decide-replicas.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';

@@ -1,7 +1,7 @@
 // Implements `autoscaling.startAhead` for one WorkerPool: it adds pods for predicted work to the autoscaler's decision,
 // so that they are ready when the work arrives. `planAhead` makes the predictions.
-import type { AheadStatus } from '#core/resources/start-ahead.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { AheadStatus } from '#core/resources/worker-pool/start-ahead.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { noForecast, type ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
 import type { Prediction } from '#core/scaling/ahead/prediction.ts';
 import { planAhead, type AheadPlan } from '#core/scaling/ahead/plan-ahead.ts';

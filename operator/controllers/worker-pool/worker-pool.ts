@@ -2,7 +2,7 @@
 // applies the pool's Deployment and writes status.
 import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { typicalStartMs } from '#core/scaling/pod-start-time.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { judgeStuck } from '../../conditions/pool-stuck.ts';
@@ -13,11 +13,11 @@ import { type ConnectionMounts, mountsIn, mountsOf } from '../../desired/connect
 import { buildDeployment } from '../../desired/deployment.ts';
 import { keepLauncher } from '../../desired/keep-launcher.ts';
 import { withReadinessProbe } from '../../desired/readiness-probe.ts';
-import type { LastTaskTimes } from '../../observed/last-task-times.ts';
-import { findRuntimeConflict } from '../../observed/mixed-runtimes.ts';
+import type { LastTaskTimes } from '../../observed/workers/last-task-times.ts';
+import { findRuntimeConflict } from '../../observed/diagnoses/mixed-runtimes.ts';
 import { poolsNaming } from '../../observed/serving-pools.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
-import type { TaskTimes } from '../../observed/task-times.ts';
+import type { TaskTimes } from '../../observed/workers/task-times.ts';
 import { isUnderKueue } from '../../observed/kueue.ts';
 import { findForbiddenAnnotation, findForbiddenLabel } from '../../desired/pod-annotations.ts';
 import type { ControllerDeps } from '../controller-deps.ts';

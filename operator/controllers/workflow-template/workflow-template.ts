@@ -1,7 +1,7 @@
 // The WorkflowTemplate controller. It validates each template, and writes the `Ready` condition and the parameter names
 // to its status.
 import { truncateText } from '#core/base/truncate.ts';
-import { summariseProblems } from '#core/resources/spec-problem.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { parseTemplate } from '#core/resources/templates/parse-template.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { resources } from '#io/kube/resource.ts';

@@ -1,8 +1,8 @@
 // Tracks the runs that the Workflow controller has started or resumed in its current term as leader, and stops them
 // when their Workflow ends, is deleted or is replaced by another of the same name.
-import { runUidOf } from '#core/resources/run-uid.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import type { LostStatus } from '#core/resources/workflow-status.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { LostStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import { queuesOf, wireNameOf } from '../../observed/task-queues.ts';

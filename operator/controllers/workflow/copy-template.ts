@@ -1,9 +1,9 @@
 // Copies the WorkflowTemplate that a Workflow references into the Workflow's own spec, so that later changes of the
 // template do not affect the run.
 import { stringifyJson } from '#core/base/json-text.ts';
-import { summariseProblems } from '#core/resources/spec-problem.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { resolveTemplate, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
-import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
+import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { fieldManager } from '#io/kube/apply.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';

@@ -1,7 +1,7 @@
 // Detects that a Workflow's tasks are stranded because their TaskQueue changed its connection or queue name after they
 // were sent. The result is the status reason `QueueMoved`.
-import type { Workflow } from '#core/resources/workflow.ts';
-import { leftBehindText } from '#core/why/left-behind.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { leftBehindText } from '#core/why/queues/left-behind.ts';
 import { readSlot, slotBytes, slotStateAt, tickMs } from '#core/workflow/state/slots.ts';
 import type { RunReport } from '#core/workflow/status/status.ts';
 import { movedGroup } from '../../observed/object-groups.ts';

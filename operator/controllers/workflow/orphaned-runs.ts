@@ -1,7 +1,7 @@
 // Cleans up orphaned runs: those that are still registered in Redis although they have no live Workflow, because it was
 // deleted or marked as ended while no operator was watching.
-import { runUidOf } from '#core/resources/run-uid.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { RunEngine } from '../../engine/run-engine.ts';

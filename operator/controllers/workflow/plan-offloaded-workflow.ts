@@ -1,5 +1,5 @@
 import type { Result } from '#core/base/result.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { hasOffloadedCanvas, planWorkflow, type PlannedWorkflow } from './workflow-plan.ts';
 

@@ -1,7 +1,7 @@
 // A controller that annotates each Workflow that has run. A restore from a backup drops status but keeps annotations,
 // so this keeps a restored Workflow from running again.
-import { ranAnnotation, ranMarkerDueAtMs, ranMarkerOf } from '#core/resources/restored-workflow.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import { ranAnnotation, ranMarkerDueAtMs, ranMarkerOf } from '#core/resources/workflow/restored-workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { annotateObject } from '#io/kube/annotate.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';

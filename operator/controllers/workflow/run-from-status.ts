@@ -1,7 +1,7 @@
 // Reads a run's revision and checkpoint from the status of its Workflow. The operator compares them with Redis to
 // detect a data loss and to recover from it.
-import { runUidOf } from '#core/resources/run-uid.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { decodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
 import type { RunInStatus } from '../../engine/recovery/recovery.ts';
 

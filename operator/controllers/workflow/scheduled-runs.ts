@@ -1,6 +1,6 @@
 // A Workflow that a CronWorkflow has created may start only once the CronWorkflow's status lists it as active. These
 // helpers let the Workflow controller check for that and wait for it.
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { awaitsItsSchedule } from '#core/schedules/scheduled-run.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
 

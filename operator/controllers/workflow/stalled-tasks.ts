@@ -1,8 +1,8 @@
 // Explains, for the status of a Workflow, why no worker takes its tasks from their queue: for example, no WorkerPool
 // serves the queue, or the pool is stuck.
-import type { Workflow } from '#core/resources/workflow.ts';
-import { causeFields, isRunBlocked, type QueueCause } from '#core/why/cause-in-status.ts';
-import { causeOfStall } from '../../observed/stall-cause.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { causeFields, isRunBlocked, type QueueCause } from '#core/why/runs/cause-in-status.ts';
+import { causeOfStall } from '../../observed/diagnoses/stall-cause.ts';
 import type { Route } from '../../engine/ports/route.ts';
 import type { RunDriver } from '../../engine/driver/run-driver.ts';
 import type { ControllerDeps } from '../controller-deps.ts';

@@ -1,9 +1,9 @@
 // Writes the status of Workflows that no engine is driving: those that wait to start, will never start, or have lost
 // their run.
 import { defined } from '#core/base/defined.ts';
-import { runUidOf } from '#core/resources/run-uid.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Requeue } from '../../control/controller.ts';
 import type { ControllerDeps } from '../controller-deps.ts';

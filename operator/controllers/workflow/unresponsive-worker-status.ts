@@ -1,5 +1,5 @@
-import type { Workflow } from '#core/resources/workflow.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
 import type { RunDriver } from '../../engine/driver/run-driver.ts';

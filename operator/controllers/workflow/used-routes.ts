@@ -1,7 +1,7 @@
 // Caches the route table of a namespace, and tracks which task and queue names its runs have looked up. A change of an
 // unrelated TaskQueue or WorkerPool then wakes no Workflow and does not rebuild the table.
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { isGlob, matchesGlob } from '#core/routing/glob.ts';
 import { fallbackQueueName } from '#core/routing/route-table.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';

@@ -1,8 +1,8 @@
 // Admission control for Workflows. It estimates the memory that each run needs in the operator, and makes new runs wait
 // with the reason `OperatorFull` while the memory budget is used up. A run that has started is never stopped.
-import { isStoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import { runUidOf } from '#core/resources/run-uid.ts';
-import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
+import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { RunAdmission, runMemoryBudgetOf, type AdmissionRequest } from '#core/workflow/admission/run-admission.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { typicalCachedWorkflowBytes, estimateWorkflowMemory } from '#core/workflow/admission/memory-estimate.ts';

@@ -1,5 +1,5 @@
 // Implements `ttlAfterFinished` of Workflows.
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { resources } from '#io/kube/resource.ts';
 import { deleteObject } from '#io/kube/verbs.ts';
 import type { Requeue } from '../../control/controller.ts';

@@ -1,7 +1,7 @@
 // Finds the home of a Workflow's run: the connection whose Redis stores the run's state, and the engine that drives it.
 // If there is none yet, it says why the Workflow waits.
 import type { WorkflowReason } from '#core/resources/reasons.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import {
   type ConnectionState,

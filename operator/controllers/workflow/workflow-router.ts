@@ -3,11 +3,11 @@
 import { defined } from '#core/base/defined.ts';
 import type { RetryPolicy } from '#core/canvas/element.ts';
 import { retryOf } from '#core/canvas/normalise.ts';
-import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
-import { keyRulesOf } from '#core/resources/key-rules-of.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import { keyRulesOf } from '#core/resources/task-queue/key-rules-of.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { buildRouteTable, resolveQueue, type RoutedQueue, type RouteTable } from '#core/routing/route-table.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import type { NoRoute, Route, Router } from '../../engine/ports/route.ts';

@@ -2,11 +2,11 @@
 // whether its run is still live.
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
-import { runUidOf } from '#core/resources/run-uid.ts';
-import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { scheduleLabel } from '#core/schedules/scheduled-run.ts';
 import { traceHeadersOf } from '#core/telemetry/trace.ts';
-import { mayRunAgain } from '#core/why/next-round.ts';
+import { mayRunAgain } from '#core/why/runs/next-round.ts';
 import type { RunSettings } from '../../engine/ports/run-settings.ts';
 import { runSettingsOf } from '../../engine/ports/run-settings-of.ts';
 

@@ -7,7 +7,7 @@ import type { Change } from '#io/kube/object-store.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { RunningController } from '../../control/controller.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
-import { causeOfStall } from '../../observed/stall-cause.ts';
+import { causeOfStall } from '../../observed/diagnoses/stall-cause.ts';
 import { OrphanedRuns } from './orphaned-runs.ts';
 import { onListed } from './scheduled-runs.ts';
 import { UsedRoutes } from './used-routes.ts';

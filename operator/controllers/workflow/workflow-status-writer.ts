@@ -1,9 +1,9 @@
 // Writes the status of Workflows to the API server, and that of CanvasRuns to Redis. It throttles the writes, and never
 // overwrites a newer status than the one that a write was computed from.
-import { isStoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import { runUidOf } from '#core/resources/run-uid.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import { noTelemetry } from '#core/telemetry/telemetry.ts';

@@ -3,9 +3,9 @@
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
-import { restoredState, describeRestore } from '#core/resources/restored-workflow.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import type { LostStatus, WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { restoredState, describeRestore } from '#core/resources/workflow/restored-workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { LostStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { encodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
 import { decide } from '#core/workflow/decide/decide.ts';
 import { fitStatus } from '#core/workflow/status/fit-status.ts';

@@ -2,11 +2,11 @@
 // engine of its home connection, passes on spec changes such as `cancel`, writes status, and cleans up when the run has
 // ended. The engine sends the tasks.
 import { defined } from '#core/base/defined.ts';
-import { isStoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import { runUidOf } from '#core/resources/run-uid.ts';
+import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { slotBytes, tickMs } from '#core/workflow/state/slots.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';

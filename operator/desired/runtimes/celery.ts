@@ -2,10 +2,10 @@
 // user's own image, and the launcher that starts Celery is passed as an argument of `python -c`.
 import type { V1EnvVar, V1Probe } from '@kubernetes/client-node';
 import { defined } from '#core/base/defined.ts';
-import { kibibytesOf } from '#core/resources/child-limits.ts';
-import { celeryVariables } from '#core/resources/celery-worker.ts';
-import type { CeleryWorkerSettings } from '#core/resources/celery-worker.ts';
-import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
+import { kibibytesOf } from '#core/resources/worker-pool/child-limits.ts';
+import { celeryVariables } from '#core/resources/worker-pool/celery-worker.ts';
+import type { CeleryWorkerSettings } from '#core/resources/worker-pool/celery-worker.ts';
+import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Desired } from '../desired.ts';
 import { requeueGraceSeconds, type PodRuntime, restrictedContainer } from '../pod-runtime.ts';
 import { sharedMemoryOf } from '../pod-volumes.ts';

@@ -1,9 +1,9 @@
 // Builds the parts of a worker pod that are specific to Arpeggio's TypeScript worker: its user, environment and
 // liveness probe. Any change here replaces all running pods at the next upgrade of the operator.
 import { defined } from '#core/base/defined.ts';
-import { kibibytesOf } from '#core/resources/child-limits.ts';
-import { healthPort } from '#core/resources/pod-ports-and-probe.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import { kibibytesOf } from '#core/resources/worker-pool/child-limits.ts';
+import { healthPort } from '#core/resources/worker-pool/pod-ports-and-probe.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { requeueGraceSeconds, type PodRuntime, restrictedContainer } from '../pod-runtime.ts';
 import { buildEnvironment, type EnvironmentInputs } from '../worker-environment.ts';
 

@@ -6,7 +6,7 @@ import { itemsExceedCache, type CacheLimits } from '#core/cache/cache-entry.ts';
 import { cachedItemsOf } from '#core/cache/uses-cache.ts';
 import type { CachePolicy } from '#core/canvas/element.ts';
 import { stepAt, type MapStep, type TaskStep } from '#core/canvas/plan.ts';
-import { joinListItems } from '#core/celery/list-parts.ts';
+import { joinListItems } from '#core/celery/values/list-parts.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { callOf, callWithItems, orByReference, type Call } from '#core/workflow/publish/call.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';

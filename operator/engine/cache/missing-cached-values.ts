@@ -1,7 +1,7 @@
 // Recovers from a cache hit whose large value no longer exists. The operator cannot read volumes, so it learns of this
 // only when a later task fails. The cached task then runs after all, and the failed task is retried.
 import { limits } from '#core/base/limits.ts';
-import { folderOf, isCacheFolder, storedReferences, runOfFolder } from '#core/celery/large-value.ts';
+import { folderOf, isCacheFolder, storedReferences, runOfFolder } from '#core/celery/values/large-value.ts';
 import { missingValueMessage } from '#core/connection/value-store-errors.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';

@@ -1,7 +1,7 @@
 // Turns the results of succeeded tasks into entries of the result cache, and writes them to the cache store.
 import { chunksOf } from '#core/base/chunks.ts';
 import { sizeOfResult, type NewEntry } from '#core/cache/cache-entry.ts';
-import { listItems } from '#core/celery/list-parts.ts';
+import { listItems } from '#core/celery/values/list-parts.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { CacheStore, CacheWriteResult } from '#io/cache/cache-store.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';

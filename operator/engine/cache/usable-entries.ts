@@ -6,7 +6,7 @@ import type { CacheEntry } from '#core/cache/cache-entry.ts';
 import { isProducedByImages } from '#core/cache/entry-images.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import { tasksReadByConditions } from '#core/canvas/read-values.ts';
-import { storedReferences } from '#core/celery/large-value.ts';
+import { storedReferences } from '#core/celery/values/large-value.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { joinFor } from '#core/workflow/publish/join.ts';

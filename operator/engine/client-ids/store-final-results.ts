@@ -2,9 +2,9 @@
 // worker pools to copy them to an app's own result backend.
 import { isoOf } from '#core/base/iso-date.ts';
 import { limits } from '#core/base/limits.ts';
-import { encodeCopyRequest } from '#core/celery/copy-request.ts';
-import { resultTtlSeconds, type ResultExpiry } from '#core/celery/result-expiry.ts';
-import { encodeResultMeta, mayHaveEnded } from '#core/celery/result-meta.ts';
+import { encodeCopyRequest } from '#core/celery/results/copy-request.ts';
+import { resultTtlSeconds, type ResultExpiry } from '#core/celery/results/result-expiry.ts';
+import { encodeResultMeta, mayHaveEnded } from '#core/celery/results/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { Failure } from '#core/workflow/state/failure.ts';
 import type { ResultStore } from '#io/results/result-store.ts';

@@ -1,8 +1,8 @@
 // Wraps the engine's result store and broker so that the rest of the engine deals only in encoded task ids. Where a
 // message carries an id that a Celery client chose, the wrappers translate in both directions.
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { isResultCopy } from '#core/celery/result-copy.ts';
-import { mayHaveEnded } from '#core/celery/result-meta.ts';
+import { isResultCopy } from '#core/celery/results/result-copy.ts';
+import { mayHaveEnded } from '#core/celery/results/result-meta.ts';
 import type { ResultSubscription, ResultListener, ResultStore } from '#io/results/result-store.ts';
 import type { RunBroker, RunPorts } from '../ports/run-ports.ts';
 import type { ClientIdRegistry } from './client-id-registry.ts';

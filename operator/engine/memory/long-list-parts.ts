@@ -3,7 +3,7 @@
 import { limits } from '#core/base/limits.ts';
 import { joinsOf } from '#core/canvas/joins.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import { hasReference } from '#core/celery/large-value.ts';
+import { hasReference } from '#core/celery/values/large-value.ts';
 import type { SlotRecord } from '#core/workflow/state/advance.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { slotCount } from '#core/workflow/state/layout.ts';

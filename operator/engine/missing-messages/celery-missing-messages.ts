@@ -2,7 +2,7 @@
 // they run it, so the operator must query them by remote control. A worker that does not reply may still be running any
 // task, so nothing counts as lost until all have replied.
 import { entries } from '#core/base/json-span.ts';
-import { decodeResultMeta } from '#core/celery/result-meta.ts';
+import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import {
   classifyMissingMessage,

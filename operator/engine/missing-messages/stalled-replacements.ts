@@ -1,7 +1,7 @@
 // Detects lost tasks in a replacement. A task that calls Celery's `self.replace()` leaves its step waiting for other
 // tasks, the parts; if one of those vanishes, the step would wait forever.
 import { decodeOpenParts } from '#core/attempts/open-parts.ts';
-import { mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
+import { mayHaveEnded, statusOf } from '#core/celery/results/result-meta.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import type { MissingMessage } from './missing-message.ts';

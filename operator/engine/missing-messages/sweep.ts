@@ -1,7 +1,7 @@
 // The safety net behind result notifications: polls the result store for all attempts in flight, delivers the results
 // whose notification was missed, and then searches for lost messages.
 import { errorText } from '#core/base/error-text.ts';
-import { mayHaveEnded, resultBytesOf, isFinalResult, statusOf } from '#core/celery/result-meta.ts';
+import { mayHaveEnded, resultBytesOf, isFinalResult, statusOf } from '#core/celery/results/result-meta.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import { limits } from '#core/base/limits.ts';
 import { taskIdOf } from '#core/workflow/publish/message.ts';

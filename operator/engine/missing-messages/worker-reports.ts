@@ -4,7 +4,7 @@
 import { decodeAttemptEvent, isAttemptEventText, eventTimes, type AttemptEvent } from '#core/attempts/attempt-event.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId, encodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
-import { decodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
+import { decodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/results/result-meta.ts';
 import { endsStep, isAttemptActive, observeAttemptEvent } from '#core/workflow/decide/observe-attempt-event.ts';
 import { isWithinAborted } from '#core/workflow/state/aborted.ts';
 import { taskSlotOf } from '#core/workflow/state/layout.ts';

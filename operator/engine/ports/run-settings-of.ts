@@ -1,6 +1,6 @@
 import { parseDurationMs } from '#core/base/duration.ts';
 import { plainNumber } from '#core/base/json-text.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { RunFacts } from '#core/workflow/decide/evaluate-conditions.ts';
 import type { RunSettings } from './run-settings.ts';
 

@@ -1,6 +1,6 @@
 // Builds the task result cache (the `cache` option of tasks) on a connection's Redis, for the engine of that
 // connection.
-import { folderOf } from '#core/celery/large-value.ts';
+import { folderOf } from '#core/celery/values/large-value.ts';
 import { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
 import type { Config } from '../../config.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';

@@ -1,7 +1,7 @@
 // The in-memory copy of a run's transactional outbox: messages that are recorded in Redis with the run's state, and
 // still have to be published to a broker on another server. `OutboxSender` publishes them.
 import { limits } from '#core/base/limits.ts';
-import { markRequeued } from '#core/celery/redelivery.ts';
+import { markRequeued } from '#core/celery/headers/redelivery.ts';
 import { messageStepId } from '#io/brokers/message-text.ts';
 import { decodeOutboxEntry, type OutboxEntry } from '#io/brokers/outbox-entry.ts';
 

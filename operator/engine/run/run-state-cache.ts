@@ -4,7 +4,7 @@ import { limits } from '#core/base/limits.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
-import { hasReference } from '#core/celery/large-value.ts';
+import { hasReference } from '#core/celery/values/large-value.ts';
 import type { AdvanceRequest, RunHead, StoredRun } from '#core/workflow/state/advance.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { EvaluationCache } from '#core/workflow/evaluate/evaluation-cache.ts';

@@ -2,7 +2,7 @@
 // that waits in a queue which they do not serve, and a worker that starts later might not know of the revoke and run
 // it.
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { decodeResultMeta } from '#core/celery/result-meta.ts';
+import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
 import { readError } from '#core/workflow/state/failure.ts';
 import { isCancelledOrAborted } from '#core/workflow/state/aborted.ts';

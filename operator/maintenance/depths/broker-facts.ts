@@ -1,4 +1,4 @@
-import type { QueueFacts } from '#core/resources/queue-facts.ts';
+import type { QueueFacts } from '#core/resources/task-queue/queue-facts.ts';
 
 /**
  * The latest queue statistics from a broker that implements `readQueueFacts` (RabbitMQ), or why they are unavailable.

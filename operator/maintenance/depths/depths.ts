@@ -1,4 +1,4 @@
-// The in-memory cache of queue depths. The job in `operator/maintenance/read-depths.ts` stores a reading for each
+// The in-memory cache of queue depths. The job in `operator/maintenance/queues/read-depths.ts` stores a reading for each
 // connection, and controllers read it and subscribe to changes.
 import { ConnectionFindings } from '../../connections/connection-findings.ts';
 import { connectionKeyOf, type ConnectionRef } from '../../connections/connection-state.ts';

@@ -1,6 +1,6 @@
 // Computes how many tasks the live workers of each queue can run concurrently. The engine sizes a queue's backpressure
 // limit from this number.
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { connectionKeyOf, type ConnectionRef } from '../../connections/connection-state.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';

@@ -5,17 +5,17 @@ import type { ClusterFacts } from '#core/attempts/aggregate/track-worker.ts';
 import { QueueWaitEstimator } from '#core/attempts/aggregate/queue-wait-estimator.ts';
 import { containerEndAt } from '#core/deaths/container-end.ts';
 import type { DeathCause } from '#core/deaths/death-cause.ts';
-import { poolLabel } from '#core/resources/worker-labels.ts';
+import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { connectionKeyOf, type OpenConnection } from '../../connections/connection-state.ts';
 import type { DepthChange, Depths } from '../../maintenance/depths/depths.ts';
 import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
-import { containerEndsOf } from '../../observed/container-terminations.ts';
-import { TerminationHistory } from '../../observed/termination-history.ts';
-import { isNodeLost } from '../../observed/lost-node.ts';
+import { containerEndsOf } from '../../observed/diagnoses/container-terminations.ts';
+import { TerminationHistory } from '../../observed/diagnoses/termination-history.ts';
+import { isNodeLost } from '../../observed/diagnoses/lost-node.ts';
 import { podUidGroup, type Reflectors } from '../../observed/reflectors.ts';
 import { queuesOf, queuesOnWire } from '../../observed/task-queues.ts';
-import { templateLabel } from '../../observed/worker-pods.ts';
+import { templateLabel } from '../../observed/workers/worker-pods.ts';
 
 type Observed = Pick<Reflectors, 'pods' | 'taskQueues'>;
 

@@ -3,8 +3,8 @@
 import type { Log } from '#core/base/log.ts';
 import { isSameJson } from '#core/base/same-json.ts';
 import { isCostWorthShowing, mayShowCost, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
-import type { StatusCost } from '#core/resources/cost.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { StatusCost } from '#core/resources/workflow/cost.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { CostStore } from '#io/cost/cost-store.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';

@@ -2,13 +2,13 @@
 // accounting charges the slots and GPUs of a pod for that period.
 import { costLimits } from '#core/cost/cost-limits.ts';
 import type { PodSize } from '#core/cost/pod-account.ts';
-import { poolLabel } from '#core/resources/worker-labels.ts';
+import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { nameOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import type { DepthChange, Depths } from '../../maintenance/depths/depths.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
-import { scheduledAtMs, holdsNode } from '../../observed/pod-facts.ts';
+import { scheduledAtMs, holdsNode } from '../../observed/workers/pod-facts.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
 import type { HeldPods } from './held-pods.ts';
 

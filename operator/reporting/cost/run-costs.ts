@@ -10,9 +10,9 @@ import {
   type RunCost,
 } from '#core/cost/run-cost.ts';
 import { shapeOf } from '#core/history/run-shape.ts';
-import type { CostReport, StatusCost } from '#core/resources/cost.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { CostReport, StatusCost } from '#core/resources/workflow/cost.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { nameOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import type { CanvasRunRegistry } from '../../sent-canvases/canvas-runs/canvas-run-registry.ts';

@@ -13,9 +13,9 @@ import {
 import { pastDetails, pastSummary, type EndedRun } from '#core/history/past-run.ts';
 import { shapeOf } from '#core/history/run-shape.ts';
 import { stepTimesOf } from '#core/history/step-times.ts';
-import { runUidOf } from '#core/resources/run-uid.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { RunIdentity } from '#core/workflow/publish/message.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
 import { TaskTimes } from '#core/workflow/status/task-times.ts';
@@ -40,7 +40,7 @@ export interface RunHistoryOptions {
   readonly connections: { get(ref: ConnectionRef): ConnectionState };
   readonly store: { readonly add: typeof addPastRuns; readonly times: typeof readPastTimes };
   readonly bounds: HistoryLimits;
-  /** Whether runs are to be copied to PostgreSQL (`maintenance/copy-past-runs.ts`). */
+  /** Whether runs are to be copied to PostgreSQL (`retention/copy-past-runs.ts`). */
   readonly areCopied: boolean;
   /** Whether the runs of a namespace record the timings of all their steps, for `startAhead`. Default: no. */
   readonly timesStepsIn?: (namespace: string) => boolean;

@@ -2,10 +2,10 @@
 // Controllers treat them as Workflows, but read, watch and patch them here instead of through the API server.
 import { limits } from '#core/base/limits.ts';
 import { run48Of } from '#core/base/task-id.ts';
-import { isStoredCanvasRun, promotionOriginOf, type StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import { runUidOf } from '#core/resources/run-uid.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import { isStoredCanvasRun, promotionOriginOf, type StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { SmallRunCounts } from '#core/telemetry/cluster-gauges.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';

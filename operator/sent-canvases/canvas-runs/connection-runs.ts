@@ -3,8 +3,8 @@
 // ended runs.
 import { errorText } from '#core/base/error-text.ts';
 import { limits } from '#core/base/limits.ts';
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import { runUidOf } from '#core/resources/run-uid.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { trimBatchSize, type CanvasRunStore } from '#io/canvas-runs/canvas-run-store.ts';
 import type { ConnectionRef, OpenConnection } from '../../connections/connection-state.ts';

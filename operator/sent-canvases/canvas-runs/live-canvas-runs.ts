@@ -1,7 +1,7 @@
 // A write-through cache of one connection's live CanvasRuns (runs of sent canvases that have no Workflow object).
 // Memory changes only after Redis has accepted the write, and concurrent changes are batched into one call with
 // optimistic locking.
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import type { CanvasRunStore, CanvasRunWrite } from '#io/canvas-runs/canvas-run-store.ts';

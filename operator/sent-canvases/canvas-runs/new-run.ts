@@ -3,9 +3,9 @@
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import type { TaskQueueSpec } from '#core/resources/task-queue/task-queue.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { SmallCanvas } from '../intake/read-canvas.ts';
 

@@ -1,6 +1,6 @@
 // Decides which CanvasRuns get a Workflow object although no user requested one: runs that were promised one, and long
 // runs. It respects each TaskQueue's limit on Workflows, and a rate limit.
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { Slots } from '#core/workflow/state/slots.ts';
 import { promisedBatchSize, type CanvasRunStore } from '#io/canvas-runs/canvas-run-store.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';

@@ -1,8 +1,8 @@
 // The two API server writes that promote a CanvasRun to a Workflow: create the object, then copy the run's status to
 // it. Both are idempotent. `Promotions` decides when they run.
 import { plainLine } from '#core/base/plain-text.ts';
-import { promotedRunAnnotation, promotionOriginOf, type StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import { promotedRunAnnotation, promotionOriginOf, type StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { withGitOpsCondition } from '#core/workflow/status/gitops-conditions.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { KubeEventInput, EventRecorder } from '#io/kube/event-recorder.ts';

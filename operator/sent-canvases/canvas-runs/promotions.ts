@@ -1,7 +1,7 @@
 // Promotes CanvasRuns, which exist only in Redis, to Workflow objects, with limited concurrency and retries. Every step
 // is idempotent, so the next leader can continue wherever this one stops.
 import { errorText } from '#core/base/error-text.ts';
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { withRefusal } from './run-updates.ts';
 import { createWorkflowForRun, transferRunTo } from './promotion-steps.ts';

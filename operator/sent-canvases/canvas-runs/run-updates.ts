@@ -1,7 +1,7 @@
 // Pure functions that return an updated copy of a CanvasRun. A CanvasRun has the shape of a Workflow object but is
 // stored in Redis, so these functions do the versioning that the API server would do.
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { CanvasRunRequest } from '#io/canvas-runs/run-queries.ts';
 import { isLive, settingsOf } from '../../controllers/workflow/workflow-settings.ts';
 

@@ -1,6 +1,6 @@
 // Measures how long each CanvasRun has had a task running, by sampling its state slots. A run that reaches its queue's
 // `workflowAfter` is promoted to a Workflow.
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { slotBytes, slotStates, type Slots } from '#core/workflow/state/slots.ts';
 
 interface SampledRun {

@@ -1,9 +1,9 @@
 // Applies the limits in a TaskQueue's `spec.canvases`: how many sent canvases may have a live Workflow object, and how
 // many finished CanvasRuns are retained.
 import { limits } from '#core/base/limits.ts';
-import { canvasDefaults } from '#core/resources/queue-canvases.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { isLive } from '../../controllers/workflow/workflow-settings.ts';
 
 /** How many Workflows of a canvas queue are live, and how many of those are not just waiting for a countdown or eta. */

@@ -1,8 +1,8 @@
 // Computes how many more canvases a canvas queue may start, and how many of them may get a Workflow object immediately,
 // from its run counts, its `maxRunning` and the engine's limits.
 import { limits } from '#core/base/limits.ts';
-import type { CanvasLimitReason } from '#core/resources/takes-canvases-reasons.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { CanvasLimitReason } from '#core/resources/task-queue/takes-canvases-reasons.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { remainingWorkflowQuota } from '../canvas-runs/workflow-limits.ts';
 
 /** Counts of one kind of live runs of a canvas queue: either Workflows or CanvasRuns. */

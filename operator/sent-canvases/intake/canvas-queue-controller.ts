@@ -1,8 +1,8 @@
 // The controller for canvas queues: TaskQueues with `spec.canvases`, whose messages are whole canvases sent by Celery
 // clients. It turns each message into a run through `CanvasIntake`, and keeps the rule for direct sending up to date.
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { keyOf, nameOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { Requeue, RunningController } from '../../control/controller.ts';

@@ -1,13 +1,13 @@
 // The controller that writes the progress and outcome of a sent canvas to the result store, under the task id that its
 // Celery client holds, so that `AsyncResult` works. It also cancels the run when that id is revoked.
 import { limits } from '#core/base/limits.ts';
-import { withEndNumber } from '#core/celery/end-number.ts';
-import { runOutcomeTtlSeconds } from '#core/celery/result-expiry.ts';
-import { statusOf } from '#core/celery/result-meta.ts';
+import { withEndNumber } from '#core/celery/results/end-number.ts';
+import { runOutcomeTtlSeconds } from '#core/celery/results/result-expiry.ts';
+import { statusOf } from '#core/celery/results/result-meta.ts';
 import { encodeCanvasOutcome, encodeCanvasProgress } from '#core/from-celery/canvas-state.ts';
-import { isStoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import { restoredState } from '#core/resources/restored-workflow.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import { restoredState } from '#core/resources/workflow/restored-workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';

@@ -1,8 +1,8 @@
 // Counts the live runs of each canvas queue, both Workflows and CanvasRuns, so that intake can apply the queue's
 // limits. The cost of counting one run does not grow with the number of others.
-import type { StoredCanvasRun } from '#core/resources/stored-canvas-run.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { isRunning } from '../canvas-runs/workflow-limits.ts';

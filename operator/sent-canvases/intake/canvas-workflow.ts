@@ -2,13 +2,13 @@
 // origin: the task id, the queue and the client's result settings.
 import { elements } from '#core/base/json-span.ts';
 import { limits } from '#core/base/limits.ts';
-import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#core/celery/result-expiry.ts';
+import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#core/celery/results/result-expiry.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { stampsAnnotation, type Translation } from '#core/from-celery/translate-canvas.ts';
-import { canvasQueueAnnotation } from '#core/resources/canvas-queue-annotation.ts';
-import { canvasDefaults } from '#core/resources/queue-canvases.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import { canvasQueueAnnotation } from '#core/resources/sent-canvases/canvas-queue-annotation.ts';
+import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { baggageHeader, traceAnnotationsOf } from '#core/telemetry/trace.ts';
 import { ignoredResultsIn } from '#core/sent-canvases/step-claim.ts';
 import type { KubeObject } from '#io/kube/object.ts';

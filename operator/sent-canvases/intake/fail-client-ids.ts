@@ -4,11 +4,11 @@
 import { randomUUID } from 'node:crypto';
 import { chunksOf } from '#core/base/chunks.ts';
 import { nullText } from '#core/base/json-text.ts';
-import { encodeException } from '#core/celery/exception.ts';
-import { copyResultToId } from '#core/celery/result-copy.ts';
-import { decodeResultMeta } from '#core/celery/result-meta.ts';
+import { encodeException } from '#core/celery/results/exception.ts';
+import { copyResultToId } from '#core/celery/results/result-copy.ts';
+import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { IdsInCanvas } from '#core/from-celery/ids-in-canvas.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { forEachClientId } from '#core/workflow/publish/client-id.ts';
 import { queuesOf, wireNameOf } from '../../observed/task-queues.ts';
 import { queuesWithOwnResults } from '../../observed/app-result-backend.ts';

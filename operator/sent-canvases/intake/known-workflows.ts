@@ -1,6 +1,6 @@
 // Lists the Workflows of a namespace, including those that were just created and that the watch has not reported yet.
 // Those must count toward the limits of a canvas queue too.
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { Reflector } from '#io/kube/reflector.ts';
 
 /** The watch cache of Workflows, plus the ones that it is expected to report. */

@@ -1,7 +1,7 @@
 // Finds the live runs whose tasks may have sent a canvas, from the parent and root task ids in its message. Intake uses
 // it to recognize child canvases, which start even when their queue is full.
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { runUidOf } from '#core/resources/run-uid.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { RunDriver } from '../../engine/driver/run-driver.ts';
 import type { ControllerDeps } from '../../controllers/controller-deps.ts';
 import { sentCanvasOf } from './canvas-workflow.ts';

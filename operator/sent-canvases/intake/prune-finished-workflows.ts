@@ -1,7 +1,7 @@
 // Enforces `canvases.maxFinished` of a TaskQueue by deleting the oldest finished Workflows of its sent canvases.
-import { canvasDefaults } from '#core/resources/queue-canvases.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { deleteObject } from '#io/kube/verbs.ts';

@@ -1,12 +1,12 @@
 // Parses a sent canvas together with the queues and priorities that its Celery app declares for its tasks. Workers
 // report those options. If none has, the canvas waits while a pod is started, and eventually goes ahead with a warning.
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import type { DeclaredTasksReply } from '#io/brokers/declared-tasks.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
-import { podFactsOf } from '../../observed/pod-facts.ts';
+import { podFactsOf } from '../../observed/workers/pod-facts.ts';
 import { appOf, celeryPoolsOn, currentPodsOf, poolAppsOn } from '../../observed/pool-apps.ts';
 import { queuesOf } from '../../observed/task-queues.ts';
 import type { ControllerDeps } from '../../controllers/controller-deps.ts';

@@ -1,8 +1,8 @@
 // Subscribes to the revoke commands that Celery clients broadcast, and remembers the revoked ids. A revoked canvas that
 // still waits is withdrawn from its queue immediately, and the listener cancels one that is running.
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { celeryException, encodeException } from '#core/celery/exception.ts';
-import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import { celeryException, encodeException } from '#core/celery/results/exception.ts';
+import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { wireNameOf, queuesOf } from '../../observed/task-queues.ts';
 import type { Revoke } from '../../engine/client-ids/revoked-ids.ts';
 import type { ControllerDeps } from '../../controllers/controller-deps.ts';

@@ -2,9 +2,9 @@
 // worker has answered, this module chooses the pool that starts a pod for that purpose, and decides when to stop
 // waiting.
 import { formatDuration } from '#core/base/format-duration.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { StuckPool } from '../../conditions/pool-stuck.ts';
-import { canHavePods } from '../../observed/worker-groups.ts';
+import { canHavePods } from '../../observed/workers/worker-groups.ts';
 import { workerReplyTimeoutMs } from './declared-task-options.ts';
 
 /** How long to wait for a ready pod, which may need a new node and a large image. */

@@ -1,6 +1,6 @@
-import { summariseProblems } from '#core/resources/spec-problem.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { resolveTemplate, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { ControllerDeps } from '../../controllers/controller-deps.ts';
 import { readTemplate } from '../../controllers/workflow-template/read-template.ts';

@@ -75,7 +75,7 @@ class ClientIdResults:
         self.second_keys.pop(key, None)
 
     def mark_whole_value(self, get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
-        """The operator ignores a result that ends with this mark (`core/celery/result-copy.ts`)."""
+        """The operator ignores a result that ends with this mark (`core/celery/results/result-copy.ts`)."""
         meta, request = get_meta(*args, **kwargs), kwargs.get('request')
         if self._whole_values and request and request.id in self._whole_values:
             meta.update({'task_id': request.id, shared.COPY_FIELD: True})

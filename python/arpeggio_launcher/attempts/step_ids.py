@@ -37,7 +37,7 @@ def step_header_of(fields: Any) -> Any:
 
 
 def step_of_client_id(task_id: object, fields: Any) -> str | None:
-    """The encoded id of a step whose message has an id that a client gave (`core/celery/step-id-header.ts`)."""
+    """The encoded id of a step whose message has an id that a client gave (`core/celery/headers/step-id-header.ts`)."""
     header = step_header_of(fields) if hasattr(fields, 'get') else None
     is_of_task = isinstance(header, list) and header[1:] == [task_id] and is_step_id(header[0])
     return str(header[0]) if is_of_task and header else None

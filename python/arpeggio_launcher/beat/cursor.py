@@ -21,7 +21,7 @@ BEFORE_START_TIME = timedelta(days=365 * 30)
 
 
 class Cursor(NamedTuple):
-    """Times are microseconds since 1970. `core/resources/beat-status.ts` reads these fields."""
+    """Times are microseconds since 1970. `core/resources/worker-pool/beat-status.ts` reads these fields."""
 
     # The scheduler's `last_run_at`. Before the first run, when the entry was first seen.
     at: int

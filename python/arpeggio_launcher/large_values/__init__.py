@@ -1,1 +1,1 @@
-"""Passes arguments and results that are too large for Redis by reference (`core/celery/large-value.ts`)."""
+"""Passes arguments and results that are too large for Redis by reference (`core/celery/values/large-value.ts`)."""

@@ -1,6 +1,6 @@
 """Encodes results that contain bytes or NumPy arrays as safetensors files, and decodes them.
 
-The format is that of `core/celery/binary-value.ts`. NumPy is imported only to give a task an array, and nothing is
+The format is that of `core/celery/values/binary-value.ts`. NumPy is imported only to give a task an array, and nothing is
 pickled.
 """
 

@@ -1,7 +1,7 @@
 """Resolves the references in a task's arguments: fetches and decodes the large values that they point to.
 
-`arguments.py` calls it. In a list, one reference may represent many items (`core/celery/list-parts.ts`).
-`worker-image/tasks/value-reader.ts` does the same.
+`arguments.py` calls it. In a list, one reference may represent many items (`core/celery/values/list-parts.ts`).
+`worker-image/tasks/values/value-reader.ts` does the same.
 """
 
 from __future__ import annotations

@@ -109,7 +109,7 @@ class LargeResults:
         return reference
 
     def _is_large(self, backend: RedisBackend, size: int, request: Context) -> bool:
-        """Whether a result is large by itself, or as part of its list (`core/celery/join-header.ts`)."""
+        """Whether a result is large by itself, or as part of its list (`core/celery/values/join-header.ts`)."""
         above, join = request.get(shared.VALUES_ABOVE_HEADER), request.get(shared.JOIN_HEADER)
         if (above and size > above) or (join and size > join['most']):
             return True

@@ -1,7 +1,7 @@
 """Requeues an unstarted message by publishing a copy, if a quorum queue has already redelivered it.
 
 Such a queue deletes a message that exceeds its delivery limit. A policy may set any limit, and a worker cannot query
-it. `io/brokers/rabbitmq/queue-reader.ts` does the same.
+it. `io/brokers/rabbitmq/amqp/queue-reader.ts` does the same.
 """
 
 from __future__ import annotations

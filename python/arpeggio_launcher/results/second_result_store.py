@@ -74,7 +74,7 @@ class SecondResultStore:
             self._failing_bodies.pop(task_id, None)
 
     def copy_on_request(self, app: Celery) -> None:
-        """The operator asks for copies of the ends that it has stored (`core/celery/copy-request.ts`)."""
+        """The operator asks for copies of the ends that it has stored (`core/celery/results/copy-request.ts`)."""
         task = app.tasks[COPY_RESULTS_TASK]
         run = task.run
 

@@ -1,4 +1,4 @@
 """Isolates suspects: tasks that were running when a worker died.
 
-The operator marks them (`core/celery/redelivery.ts`).
+The operator marks them (`core/celery/headers/redelivery.ts`).
 """

@@ -1,6 +1,6 @@
 """Reads why the workers that previously ran a task died, for the error message of that task (`admission.py`).
 
-The operator stores the causes in Redis (`io/brokers/redis/death-causes.ts`).
+The operator stores the causes in Redis (`io/brokers/redis/in-flight/death-causes.ts`).
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Finds the deduplicated (`unique`) calls whose outcome depends on a task, from the headers of its message.
 
 If such a task calls `self.replace`, every task of the replacement gets a header that lists those calls, so that the
-last one can report the outcome. `core/celery/running-primary.ts` describes the header and the roles.
+last one can report the outcome. `core/celery/headers/running-primary.ts` describes the header and the roles.
 """
 
 from __future__ import annotations

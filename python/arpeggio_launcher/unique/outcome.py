@@ -1,7 +1,7 @@
 """Serializes the result or exception of a `unique` task, so that the duplicates merged into that call can share it.
 
 `primary_calls.py` encodes the outcome, and `merged_calls.py` decodes it from a header. The format is that of
-`core/celery/merged-call.ts`.
+`core/celery/headers/merged-call.ts`.
 """
 
 from __future__ import annotations

@@ -5,10 +5,10 @@ import { translateBeat } from '#core/from-celery/beat/translate-beat.ts';
 import type { Timing } from '#core/resources/schedules/timing.ts';
 import { parseCronExpression } from '#core/schedules/cron-expression.ts';
 import { readTimetable, timesIn } from '#core/schedules/timetable.ts';
-import { SeededRandom } from '../../../tools/simulation/kernel/chance.ts';
-import { celeryPython, cronLibraries } from '../../support/celery.ts';
-import { skipWithoutPythonFor } from '../../support/older-python.ts';
-import { pythonWith } from '../../support/python-venv.ts';
+import { SeededRandom } from '../../../tools/simulation/kernel/seeded-random.ts';
+import { celeryPython, cronLibraries } from '../../support/celery/celery.ts';
+import { skipWithoutPythonFor } from '../../support/python/skip-without-python.ts';
+import { pythonWith } from '../../support/python/venv.ts';
 
 function printedBy(python: string, script: string, input: unknown = null): unknown {
   const options = { input: JSON.stringify(input), encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 } as const;

@@ -4,19 +4,19 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { stringifyJson } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { CanvasRun } from '#core/queue-contents/show-canvas-run.ts';
-import type { RunningDataApi } from '#operator/data-api/data-api.ts';
+import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { bundlePage } from '../../../scripts/page-bundle.ts';
-import { builtOnce } from '../../support/built-once.ts';
+import { builtOnce } from '../../support/vitest/built-once.ts';
 import { tokenIn } from '../../../tools/cluster/service-account.ts';
-import { openDashboardPage, startBrowser } from '../../support/dashboard-page.ts';
-import { startTestDashboard } from '../../support/dashboard.ts';
+import { openDashboardPage, startBrowser } from '../../support/dashboard/dashboard-page.ts';
+import { startTestDashboard } from '../../support/dashboard/dashboard-server.ts';
 import { startTestDataApi } from '../../support/data-api.ts';
-import { kubectlOf, type Kubectl } from '../../support/kubectl.ts';
-import { openTestNamespace } from '../../support/namespace.ts';
+import { kubectlOf, type Kubectl } from '../../support/kubernetes/kubectl.ts';
+import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
 import { startTestOperator } from '../../support/operator.ts';
-import { buildPlugin, pluginOf, type Plugin } from '../../support/plugin.ts';
-import { redisClient } from '../../support/run-stores.ts';
+import { buildPlugin, pluginOf, type Plugin } from '../../support/kubernetes/kubectl-plugin.ts';
+import { redisClient } from '../../support/runs/run-stores.ts';
 import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
 
 /** Runs without a Workflow as people with the roles `edit` and `view` see them: in kubectl, the plugin and a browser. */

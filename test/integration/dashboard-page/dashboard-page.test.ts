@@ -3,10 +3,10 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { Change, WorkflowRow } from '../../../dashboard/messages.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
-import { redisClient } from '../../support/run-stores.ts';
+import { redisClient } from '../../support/runs/run-stores.ts';
 import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
 import { startPageLab, type PageLab } from './page-lab.ts';
-import { coloursOf, tooWideIn } from './page-looks.ts';
+import { coloursOf, tooWideIn } from './page-appearance.ts';
 
 const HTML_TASK = '<b/onclick=alert(1)>';
 

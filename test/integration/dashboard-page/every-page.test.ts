@@ -6,12 +6,12 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { pageNames, parseRoute } from '../../../dashboard/page/address/routes.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
-import { tourDashboard, type TourObjects } from '../../support/dashboard-tour.ts';
-import { redisClient } from '../../support/run-stores.ts';
+import { tourDashboard, type TourObjects } from '../../support/dashboard/dashboard-tour.ts';
+import { redisClient } from '../../support/runs/run-stores.ts';
 import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
 import { layoutFaultsIn } from './layout-faults.ts';
 import { startPageLab, type PageLab } from './page-lab.ts';
-import { coloursOf, tooWideIn } from './page-looks.ts';
+import { coloursOf, tooWideIn } from './page-appearance.ts';
 
 const namespace = 'accounting-of-the-northern-subsidiaries-staging';
 /** Of a queue, its pool, a template and a schedule. */

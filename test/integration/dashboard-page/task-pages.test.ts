@@ -4,9 +4,9 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { TrendStore } from '#io/trends/trend-store.ts';
-import { seedAttempts, slowerTask } from '../../../tools/bench/fill-tasks.ts';
-import { whatGotSlower, whatRunsNow, whyDidItFail } from '../../support/flower-questions.ts';
-import { redisClient } from '../../support/run-stores.ts';
+import { seedAttempts, slowerTask } from '../../../tools/bench/seed-attempts.ts';
+import { whatGotSlower, whatRunsNow, whyDidItFail } from '../../support/dashboard/flower-questions.ts';
+import { redisClient } from '../../support/runs/run-stores.ts';
 import { startPageLab, type PageLab } from './page-lab.ts';
 
 let lab: PageLab;

@@ -10,8 +10,8 @@ import { pullBase } from '../../../scripts/images/base-image.ts';
 import { buildImages, type Architecture } from '../../../scripts/images/build-images.ts';
 import { checkPush, pushedDigest, pushImage } from '../../../scripts/images/push-image.ts';
 import { runCommand } from '../../../tools/cluster/command.ts';
-import { pushEmptyBase } from '../../support/base-image.ts';
-import { REGISTRY_LOGIN, startRegistry, type Registry } from '../../support/registry.ts';
+import { pushEmptyBase } from '../../support/release/base-image.ts';
+import { REGISTRY_LOGIN, startRegistry, type Registry } from '../../support/release/image-registry.ts';
 import { version } from './users-shell.ts';
 
 /** Images that are built without an engine, and a real registry. The cluster suite runs them. */

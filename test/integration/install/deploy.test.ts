@@ -10,8 +10,8 @@ import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { applyChart } from '../../../tools/deploy/deploy.ts';
 import { preflight } from '../../../tools/deploy/preflight.ts';
 import { parseDeployRequest } from '../../../tools/deploy/request.ts';
-import { helm3Folder } from '../../support/helm-3.ts';
-import { startRegistry, type Registry } from '../../support/registry.ts';
+import { helm3Folder } from '../../support/kubernetes/helm-3.ts';
+import { startRegistry, type Registry } from '../../support/release/image-registry.ts';
 import { documentedInstalls } from './documented-installs.ts';
 import { typed, version } from './users-shell.ts';
 

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { tryCommand } from '../../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
-import { celeryPython } from '../../support/celery.ts';
+import { celeryPython } from '../../support/celery/celery.ts';
 import { documentedInstalls, ways } from './documented-installs.ts';
 import { emptyVenv } from './empty-venv.ts';
 import { npmArchive } from './npm-archive.ts';

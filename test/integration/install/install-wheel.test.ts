@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { makeCliWheel } from '../../../scripts/release/cli-wheel.ts';
 import { root, type Ended } from '../../scenarios/cli/process.ts';
-import { celeryPython, exampleRequirements, withPytest } from '../../support/celery.ts';
+import { celeryPython, exampleRequirements, withPytest } from '../../support/celery/celery.ts';
 import { documentedInstalls, ways } from './documented-installs.ts';
 import { emptyVenv } from './empty-venv.ts';
 import { copySources, typed, version } from './users-shell.ts';

@@ -1,7 +1,7 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
-import { builtOnce } from '../../support/built-once.ts';
+import { builtOnce } from '../../support/vitest/built-once.ts';
 import { copySources, typed, version } from './users-shell.ts';
 
 /** The path of the archive that `npm run package` has made in a copy of the repository, once for all test files. */

@@ -10,9 +10,9 @@ import { publishRelease } from '../../../scripts/release/publish-release.ts';
 import { chartFileOf, type Release } from '../../../scripts/release/release.ts';
 import { writeTar } from '../../../scripts/tar.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
-import { emptyBase } from '../../support/base-image.ts';
-import { openPublishSandbox, type PublishSandbox } from '../../support/publisher.ts';
-import { REGISTRY_LOGIN, startRegistry, type Registry } from '../../support/registry.ts';
+import { emptyBase } from '../../support/release/base-image.ts';
+import { openPublishSandbox, type PublishSandbox } from '../../support/release/publish-sandbox.ts';
+import { REGISTRY_LOGIN, startRegistry, type Registry } from '../../support/release/image-registry.ts';
 import { typed, version } from './users-shell.ts';
 
 /** What goes wrong in publishing, with the real chart and tiny images. The cluster suite publishes the real ones. */

@@ -1,5 +1,5 @@
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
-import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeFailure } from '#core/workflow/state/failure.ts';
@@ -9,7 +9,7 @@ import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { memoryLimitsFor, payloadsWithin } from '#operator/engine/memory/memory-limits.ts';
 import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
 import { RunWorld } from '../../scenarios/run-world.ts';
-import { redisClient } from '../../support/run-stores.ts';
+import { redisClient } from '../../support/runs/run-stores.ts';
 
 /**
  * The engine of an operator with so much memory, on a real Redis, and nothing else in the process: a run whose tasks return

@@ -1,7 +1,7 @@
 // Runs the command line as the npm package has it. The tests start it over a hundred times, and the sources start slower.
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { builtOnce } from '../../support/built-once.ts';
+import { builtOnce } from '../../support/vitest/built-once.ts';
 import { CliProcess, root, type CliOptions, type Ended } from './process.ts';
 
 const home = await builtOnce('cli', async (folder) => {

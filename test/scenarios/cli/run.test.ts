@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { arpeggio, startCli } from './bundled-cli.ts';
 import { CliProcess, root, type Ended } from './process.ts';
 

@@ -8,12 +8,12 @@ import {
 } from '#cli/testing/testing-api.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { current } from '#worker/tasks/context.ts';
-import { SeededRandom } from '../../../tools/simulation/kernel/chance.ts';
+import { SeededRandom } from '../../../tools/simulation/kernel/seeded-random.ts';
 import type { Entries } from './cache-model.ts';
 import { callText, differences, factsOfCall, type Call, type Fact } from './facts.ts';
 import type { Element, Graph } from './graph.ts';
 import { Model, type StopTime } from './model.ts';
-import { behaviourOf, taskNames } from './stand-ins.ts';
+import { behaviourOf, taskNames } from './stub-tasks.ts';
 import { Timeline, type Step } from './timeline.ts';
 
 /** How many orders of simultaneous steps are tried before a difference counts. */

@@ -5,7 +5,7 @@
 import { CacheModel, inBatches, type Entries } from './cache-model.ts';
 import { callText, factsOfCall, type Fact } from './facts.ts';
 import { conditions, type Bound, type Element, type Graph, type MapFields, type TaskFields } from './graph.ts';
-import { behaviourOf } from './stand-ins.ts';
+import { behaviourOf } from './stub-tasks.ts';
 import type { Step, Timeline } from './timeline.ts';
 
 /** When a call that was asked to stop at `askedMs` did stop. The manual gives only a bound. */

@@ -1,4 +1,4 @@
-import { SeededRandom } from '../../../tools/simulation/kernel/chance.ts';
+import { SeededRandom } from '../../../tools/simulation/kernel/seeded-random.ts';
 import { conditions, type Bound, type Element, type Graph, type MapFields, type TaskFields } from './graph.ts';
 
 interface Spot {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { oneTimer, severalTimers, withStartAhead } from '../../../tools/simulation/pools/ahead-worlds.ts';
-import { runSeed } from '../../../tools/simulation/seed-run.ts';
+import { oneTimer, severalTimers, withStartAhead } from '../../../tools/simulation/pools/start-ahead-worlds.ts';
+import { runSeed } from '../../../tools/simulation/runner/run-seed.ts';
 
 const worlds = 24;
 

@@ -1,7 +1,7 @@
 // Differential test of canvases: runs each one as a Workflow and in native Celery, and compares both outcomes with the
 // reference model of Celery's user guide (`reference.ts`).
-import type { CeleryOptions } from '../celery.ts';
-import type { CeleryWorkflows } from '../celery-workflows.ts';
+import type { CeleryOptions } from '../celery/celery.ts';
+import type { CeleryWorkflows } from '../celery/celery-workflows.ts';
 import type { Canvas } from './canvas.ts';
 import { differences, type Difference } from './difference.ts';
 import { defectsIn } from './native-defects.ts';

@@ -1,7 +1,7 @@
 // Runs test canvases in native Celery, without Arpeggio, and reads their outcomes from Redis: the result, and the calls
 // that the tasks of `recording.py` recorded.
 import type { Redis } from 'ioredis';
-import { runPython, type CeleryOptions } from '../celery.ts';
+import { runPython, type CeleryOptions } from '../celery/celery.ts';
 import { withRunName, tasksOf, type Canvas, type Json } from './canvas.ts';
 import type { CanvasCall, CanvasOutcome, CanvasState } from './reference.ts';
 

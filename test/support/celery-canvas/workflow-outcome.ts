@@ -1,6 +1,6 @@
 // Arpeggio's side of the differential tests: runs a test canvas as a Workflow, and returns its outcome in the form that
 // can be compared with native Celery's.
-import type { CeleryWorkflows, EndedWorkflow } from '../celery-workflows.ts';
+import type { CeleryWorkflows, EndedWorkflow } from '../celery/celery-workflows.ts';
 import { withRunName, tasksOf, type Canvas, type Json } from './canvas.ts';
 import { callsOf } from './native.ts';
 import type { CanvasOutcome, CanvasState } from './reference.ts';

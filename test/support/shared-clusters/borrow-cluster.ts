@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { openKubeApi } from '../../../tools/cluster/kube-api.ts';
 import { serviceAccountKubeconfig } from '../../../tools/cluster/service-account.ts';
-import { startClusterWithChart, type ClusterWithChart } from '../chart.ts';
-import { endWithFile } from '../leftovers.ts';
+import { startClusterWithChart, type ClusterWithChart } from '../kubernetes/chart.ts';
+import { endWithFile } from '../vitest/leftovers.ts';
 
 /** The environment variable with the path of the lender's socket. */
 export const LENDER_SOCKET_VARIABLE = 'ARPEGGIO_TEST_CLUSTER_LENDER';

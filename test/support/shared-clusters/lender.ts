@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorText } from '#core/base/error-text.ts';
 import { LENDER_SOCKET_VARIABLE, type LenderReply } from './borrow-cluster.ts';
-import { ReusableClusters } from './cluster-stock.ts';
+import { ReusableClusters } from './reusable-clusters.ts';
 
 /** Starts to listen, and returns the teardown that stops all clusters. */
 export async function setup(): Promise<() => Promise<void>> {

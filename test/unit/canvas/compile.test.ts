@@ -3,7 +3,7 @@ import { parseJson } from '#core/base/json-text.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import type { Plan, PlanStep } from '#core/canvas/plan.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 
 const plan = (spec: WorkflowSpec): Plan => planOf(normalise(spec));
 const t = (task: string, given: object = {}) => ({ task, ...given });

@@ -3,7 +3,7 @@ import { parseJson } from '#core/base/json-text.ts';
 import { argumentText } from '#core/canvas/argument-text.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 
 const planOfSpec = (spec: unknown) => planOf(normalise(parseJson(JSON.stringify(spec)) as WorkflowSpec));
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import { tasksReadByOperator } from '#core/canvas/read-values.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 
 const a = { task: 'a' };
 const each = { task: 'each' };

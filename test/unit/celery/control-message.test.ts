@@ -5,7 +5,7 @@ import {
   isAddressedTo,
   revokedIds,
   revokeRequest,
-} from '#core/celery/control-message.ts';
+} from '#core/celery/control/control-message.ts';
 
 /** As a Python client publishes it. */
 function asPublished(body: object): string {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { messageFromTraceback } from '#core/celery/python-message.ts';
+import { messageFromTraceback } from '#core/celery/results/python-message.ts';
 
 const frame = '  File "/app/tasks.py", line 7, in run\n    raise problem\n    ^^^^^^^^^^^^^\n';
 const begin = `Traceback (most recent call last):\n${frame}`;

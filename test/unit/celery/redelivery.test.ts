@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { lossesOf, markLost, markRequeued, type Losses } from '#core/celery/redelivery.ts';
+import { lossesOf, markLost, markRequeued, type Losses } from '#core/celery/headers/redelivery.ts';
 import type { TaskMessage, TaskMessageDraft } from '#core/celery/task-message.ts';
 
 const died = (raw: string): string => markLost(raw, { isDeath: true })!;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
+import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
 
 /** As celery/backends/base.py of each release joins `global_keyprefix`: 5.5 to 5.7, then 5.3 and 5.4, then 5.2. */
 test.each([

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { graphOf, formatElementRow } from '#core/canvas/graph-element.ts';
 import { renderMermaid } from '#cli/graph/mermaid.ts';
 import { treeRows } from '#cli/graph/tree-rows.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 
 function specOf(value: object): WorkflowSpec {
   const parsed = parseWorkflowSpec(value);

@@ -10,7 +10,7 @@ import { fieldsOf } from '#cli/manifest/manifest.ts';
 import { parseManifests } from '#cli/manifest/parse-manifests.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
-import { performed } from './kubectl/stand-in-call.ts';
+import { performed } from './kubectl/fake-call.ts';
 
 const queue = (name: string, more: object = {}) => ({
   name,

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { withRetries } from '../../../tools/cluster/attempts.ts';
+import { withRetries } from '../../../tools/cluster/retry.ts';
 
 describe('what rests on the network', () => {
   let told: string[];

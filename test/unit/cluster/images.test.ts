@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
-import { BASE_IMAGE } from '../../../tools/cluster/local-images.ts';
+import { BASE_IMAGE } from '../../../tools/cluster/base-images.ts';
 import { REDIS_IMAGE } from '../../../tools/cluster/redis-image.ts';
 
 const read = (...path: string[]): string => readFileSync(join(REPOSITORY, ...path), 'utf8');

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { runCostFromStatus } from '#core/cost/run-cost.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { RunCosts, type RunCostsDeps } from '#operator/reporting/cost/run-costs.ts';
-import { aRunView } from '../../support/run-view.ts';
+import { aRunView } from '../../support/runs/run-view.ts';
 
 const [noop, other] = [aRunView({ task: 'noop' }).plan, aRunView({ task: 'noop', queue: 'gpu' }).plan];
 const numbers = { slotSeconds: { running: 2, idle: 0 } };

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { PoolRow, WorkerRow } from '../../../dashboard/messages.ts';
 import { Problem, type ProblemKind } from '../../../dashboard/page/connection/problem.ts';
 import { unloadedLists } from '../../../dashboard/page/rows/row-store.ts';
-import { describeEmptySearch, podsServing, searchLogs } from '../../../dashboard/page/workflow/log-search.ts';
+import { describeEmptySearch, podsServing, searchLogs } from '../../../dashboard/page/workflow/logs/log-search.ts';
 
 test('a task without a pod is looked for in the started pods of its queue, or else of its namespace', () => {
   const pools = ['cpu', 'gpu'].map((name) => ({ namespace: 'ml', name, queues: [name] }) as unknown as PoolRow);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { WorkflowRow } from '../../../dashboard/messages.ts';
 import { attentionItemsOf } from '../../../dashboard/page/rows/attention.ts';
 import { unloadedLists, RowStore } from '../../../dashboard/page/rows/row-store.ts';
@@ -7,7 +7,7 @@ import { filterWorkflows } from '../../../dashboard/page/rows/workflow-filter.ts
 import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';
 import { queueRow } from '../../../dashboard/server/rows/queue-row.ts';
 import { workflowRow } from '../../../dashboard/server/rows/workflow-row.ts';
-import { queue, workflow } from '../../support/why-objects.ts';
+import { queue, workflow } from '../../support/fixtures/why-objects.ts';
 
 const row = (name: string, fields: Partial<WorkflowRow> = {}): WorkflowRow => ({
   uid: name,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readLogContainingTask } from '../../../dashboard/page/workflow/pod-log.ts';
+import { readLogContainingTask } from '../../../dashboard/page/workflow/logs/pod-log.ts';
 
 test('the last lines of a task that killed its worker are in the log of before the restart', async () => {
   const logs = new Map([

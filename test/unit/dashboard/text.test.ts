@@ -7,7 +7,7 @@ import {
   formatTimeSpan,
   parseTimestamp,
 } from '../../../dashboard/page/text/format-time.ts';
-import { formatLogLine } from '../../../dashboard/page/workflow/pod-log.ts';
+import { formatLogLine } from '../../../dashboard/page/workflow/logs/pod-log.ts';
 
 test('spans and moments are said in words', () => {
   expect([420, 12_345, 192_000, 7_500_000, 273_600_000].map(formatTimeSpan)).toEqual([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { timelineOf } from '../../../dashboard/page/workflow/timeline-model.ts';
-import type { RunTask } from '../../../dashboard/page/workflow/run-task.ts';
+import { timelineOf } from '../../../dashboard/page/workflow/tasks/timeline-model.ts';
+import type { RunTask } from '../../../dashboard/page/workflow/tasks/run-task.ts';
 
 test('the timeline reaches from the first task that was due to the last that ended, or to now', () => {
   const task = (name: string, dueAt?: string, finishedAt?: string): RunTask =>

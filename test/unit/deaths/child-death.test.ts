@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ChildDeaths } from '#worker/runtime/child-death.ts';
+import { ChildDeaths } from '#worker/runtime/runners/child-death.ts';
 
 const version2 = { own: '0::/\n', events: '/sys/fs/cgroup//memory.events', limit: '/sys/fs/cgroup//memory.max' };
 const version1 = {

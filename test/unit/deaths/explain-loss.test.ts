@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { markLost } from '#core/celery/redelivery.ts';
+import { markLost } from '#core/celery/headers/redelivery.ts';
 import { onLostHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import { lossOf } from '#io/brokers/lost-messages.ts';
 import { explainLoss } from '#worker/runtime/explain-loss.ts';

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { apiRecoveryMs, recoveryMs } from '../../../tools/simulation/oracle/aftermath.ts';
 import { allowanceNames } from '../../../tools/simulation/oracle/allowances.ts';
-import { invariantNames } from '../../../tools/simulation/oracle/promises.ts';
+import { invariantNames } from '../../../tools/simulation/oracle/invariants.ts';
 import { silenceNoticedMs } from '../../../tools/simulation/servers/watch-stream.ts';
 
 const root = new URL('../../../', import.meta.url);

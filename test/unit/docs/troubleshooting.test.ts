@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { beatSendingReasons } from '#core/resources/beat-sending-reasons.ts';
+import { beatSendingReasons } from '#core/resources/worker-pool/beat-sending-reasons.ts';
 import * as reasons from '#core/resources/reasons.ts';
-import { redisMemoryReasons } from '#core/resources/redis-memory-reasons.ts';
-import { takesCanvasesReasons } from '#core/resources/takes-canvases-reasons.ts';
+import { redisMemoryReasons } from '#core/resources/task-queue/redis-memory-reasons.ts';
+import { takesCanvasesReasons } from '#core/resources/task-queue/takes-canvases-reasons.ts';
 import { cronWorkflowReasons, skipReasons } from '#core/resources/schedules/schedule-reasons.ts';
 import { workerLostExceptions } from '#core/workflow/decide/observe-result.ts';
 

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
-import { elementSchema } from '#core/resources/element.ts';
-import { mapLeaves } from '#core/resources/map.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import { retrySchema } from '#core/resources/retry.ts';
-import { summariseProblems } from '#core/resources/spec-problem.ts';
-import { runFields } from '#core/resources/workflow.ts';
+import { elementSchema } from '#core/resources/workflow/element.ts';
+import { mapLeaves } from '#core/resources/workflow/map.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { retrySchema } from '#core/resources/workflow/retry.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
+import { runFields } from '#core/resources/workflow/workflow.ts';
 
 const pages = ['workflows', 'maps', 'conditions', 'retries', 'failures', 'cache', 'streams-and-arrays']
   .map((name) => readFileSync(new URL(`../../../docs/write/${name}.md`, import.meta.url), 'utf8'))

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import { canvasesOf, resultOf, specOf, type Canvas, type Step } from '../../../tools/endurance/celery/canvases.ts';
 import { wavesOf, withDelays } from '../../../tools/endurance/celery/delays.ts';
 import { readCalls } from '../../../tools/endurance/celery/journal.ts';
-import { checkCalls, type ObservedCalls } from '../../../tools/endurance/celery/judge-calls.ts';
-import { expectedCallsOf } from '../../../tools/endurance/celery/parts.ts';
+import { checkCalls, type ObservedCalls } from '../../../tools/endurance/celery/check-calls.ts';
+import { expectedCallsOf } from '../../../tools/endurance/celery/expected-calls.ts';
 import { returnsFromZero } from '../../../tools/endurance/celery/returns-from-zero.ts';
-import { SeededRandom } from '../../../tools/simulation/kernel/chance.ts';
+import { SeededRandom } from '../../../tools/simulation/kernel/seeded-random.ts';
 
 const stepOf = (key: string, more: Partial<Step> = {}): Step => ({
   task: 'work',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkEntry } from '../../../tools/endurance/beat/judge-beat.ts';
+import { checkEntry } from '../../../tools/endurance/beat/check-beat.ts';
 
 const [crontab, interval] = [{ seconds: 60, phase: 0 }, { seconds: 20 }];
 

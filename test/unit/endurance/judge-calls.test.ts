@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { canvasesOf, prerequisitesOf, specOf, type Canvas, type Step } from '../../../tools/endurance/celery/canvases.ts';
 import { readCalls } from '../../../tools/endurance/celery/journal.ts';
-import { checkCalls, type ObservedCalls } from '../../../tools/endurance/celery/judge-calls.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import { SeededRandom } from '../../../tools/simulation/kernel/chance.ts';
+import { checkCalls, type ObservedCalls } from '../../../tools/endurance/celery/check-calls.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { SeededRandom } from '../../../tools/simulation/kernel/seeded-random.ts';
 
 const stepOf = (key: string, queue = 'python'): Step => ({ task: 'work', key, queue, hold: 0 });
 const chain: Canvas = { name: 'c', sender: 'Client', kind: 'chain', steps: [stepOf('a'), stepOf('b')], afterMs: 0 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { detectGrowth } from '../../../tools/endurance/memory/judge-growth.ts';
+import { detectGrowth } from '../../../tools/endurance/memory/detect-growth.ts';
 
 test.each([
   ['memory that rises only during the warm-up', (minute: number) => Math.min(minute, 11) * 50_000, false],

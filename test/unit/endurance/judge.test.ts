@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { checkOutcomes, type ObservedWorkflow } from '../../../tools/endurance/judge.ts';
-import { parseTaskLog } from '../../../tools/endurance/ledger.ts';
+import { checkOutcomes, type ObservedWorkflow } from '../../../tools/endurance/check-outcomes.ts';
+import { parseTaskLog } from '../../../tools/endurance/task-log.ts';
 
 const healthy: ObservedWorkflow = { name: 'w', isHealthy: true, outcome: 'Succeeded', tasks: ['w/1'] };
 

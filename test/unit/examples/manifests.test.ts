@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { loadAll } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import { taskQueueSpecSchema } from '#core/resources/task-queue.ts';
-import { workerPoolSpecSchema } from '#core/resources/worker-pool.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { taskQueueSpecSchema } from '#core/resources/task-queue/task-queue.ts';
+import { workerPoolSpecSchema } from '#core/resources/worker-pool/worker-pool.ts';
 import { loadTasks } from '#worker/tasks/load-tasks.ts';
 
 type Manifest = { readonly kind: string; readonly metadata: { readonly name: string }; readonly spec: unknown };

@@ -3,9 +3,9 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { noResultMarkerIdOf } from '#core/base/task-id.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { isResultCopy } from '#core/celery/result-copy.ts';
-import { encodeResultMeta } from '#core/celery/result-meta.ts';
-import { encodeStepIdHeader, stepIdHeader } from '#core/celery/step-id-header.ts';
+import { isResultCopy } from '#core/celery/results/result-copy.ts';
+import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
+import { encodeStepIdHeader, stepIdHeader } from '#core/celery/headers/step-id-header.ts';
 import type { EndOutcome } from '#core/execution/outcome.ts';
 import { settle } from '#core/execution/settle.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readDeclaredOptions } from '#core/from-celery/declared-options.ts';
+import { readDeclaredOptions } from '#core/from-celery/app/declared-options.ts';
 import { translateCanvas } from '#core/from-celery/translate-canvas.ts';
 
 describe('what a worker says about its tasks', () => {

@@ -11,7 +11,7 @@ import {
 import { milestonesOf, shapeOf } from '#core/history/run-shape.ts';
 import { stepDurations } from '#core/history/step-durations.ts';
 import { TaskTimes } from '#core/workflow/status/task-times.ts';
-import { aRunView, type MemberState } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 const at = (seconds: number, member = 0): MemberState => ({ state: 'Succeeded', kept: '1', atTicks: seconds * 100, member });
 

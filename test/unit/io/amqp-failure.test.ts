@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ConnectionBlocked, describeAmqpFailure } from '#io/brokers/rabbitmq/amqp-failure.ts';
+import { ConnectionBlocked, describeAmqpFailure } from '#io/brokers/rabbitmq/amqp/amqp-failure.ts';
 
 const address = { tls: false, host: 'rabbit', port: 5672, vhost: 'shop' };
 

@@ -5,7 +5,7 @@ import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import { environmentProxy } from '#io/kube/kubeconfig/environment-proxy.ts';
 import { credentialsIn, loadKubeconfig, programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 
-/** What cannot be compared with kubectl in `test/integration/kubectl-kubeconfig.test.ts`. Nothing here connects. */
+/** What cannot be compared with kubectl in `test/integration/cli/kubectl-kubeconfig.test.ts`. Nothing here connects. */
 
 const top = mkdtempSync(join(tmpdir(), 'arpeggio-kubeconfig-'));
 afterAll(() => rmSync(top, { recursive: true }));

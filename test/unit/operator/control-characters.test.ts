@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { beatEntriesOf } from '#core/resources/beat-status.ts';
+import { beatEntriesOf } from '#core/resources/worker-pool/beat-status.ts';
 import { buildConditions } from '#operator/conditions/condition-list.ts';
-import type { ServedResource } from '#operator/data-api/contents/served-resource.ts';
-import { handleResourceRequest } from '#operator/data-api/serving/resource-handler.ts';
-import type { ApiRequest } from '#operator/data-api/serving/respond.ts';
+import type { ServedResource } from '#data-api/contents/served-resource.ts';
+import { handleResourceRequest } from '#data-api/serving/resource-handler.ts';
+import type { ApiRequest } from '#data-api/serving/respond.ts';
 
 /** `kubectl describe` prints texts as they are. */
 

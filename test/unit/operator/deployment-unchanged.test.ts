@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { canonicalJson } from '#core/base/json-text.ts';
-import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
+import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { buildDeployment, type DeploymentInputs } from '#operator/desired/deployment.ts';
 import { withReadinessProbe } from '#operator/desired/readiness-probe.ts';
 import type { Deployment } from '#operator/observed/observed-objects.ts';

@@ -5,7 +5,7 @@ import { showWorkflowTask, type WorkflowTask } from '#core/queue-contents/show-w
 import { parseWorkflowTaskName } from '#core/queue-contents/workflow-task-name.ts';
 import { encodeFailure, engineFailure } from '#core/workflow/state/failure.ts';
 import { TaskTimes } from '#core/workflow/status/task-times.ts';
-import { aRunView, type MemberState } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };
 const done = (seconds: number, member = 0): MemberState => ({

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { familyOf, keyFamilies } from '#core/redis-keys/key-families.ts';
 import { ROOT } from '../../../scripts/command.ts';
 
-// `test/integration/redis-keys.test.ts` sees only the keys of the work that it runs. This finds those of rare paths too.
+// `test/integration/connections/redis-keys.test.ts` sees only the keys of the work that it runs. This finds those of rare paths too.
 test('every kind of key that the sources name is in the table of key families', () => {
   const kindsIn = (text: string): string[] => text.match(/(?<![\w-])arp:[a-z][a-z-]*/g) ?? [];
   const families = Object.values(keyFamilies).flat();

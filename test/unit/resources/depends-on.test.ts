@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import { tasksReadByOperator } from '#core/canvas/read-values.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import { summariseProblems } from '#core/resources/spec-problem.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { parseTemplate } from '#core/resources/templates/parse-template.ts';
 
 function problemsOf(spec: object): string {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { parseJson } from '#core/base/json-text.ts';
-import { allowedFailures } from '#core/resources/max-failures.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import { summariseProblems } from '#core/resources/spec-problem.ts';
+import { allowedFailures } from '#core/resources/workflow/max-failures.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 
 function problemsOf(value: unknown): string {
   const parsed = parseWorkflowSpec(value);

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { withoutEmptyKeys } from '#core/resources/empty-keys.ts';
-import { lostNullPattern } from '#core/resources/lost-nulls.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
+import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
+import { lostNullPattern } from '#core/resources/workflow/lost-nulls.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 
 describe('a key that was left empty is as if it were not there', () => {
   test('at every depth, but for what tasks are given', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { elementSchema, stepFields } from '#core/resources/element.ts';
-import { buildFrozenSpecExpression } from '#core/resources/frozen-spec.ts';
-import { mutableSpecKeys, runFields } from '#core/resources/workflow.ts';
+import { elementSchema, stepFields } from '#core/resources/workflow/element.ts';
+import { buildFrozenSpecExpression } from '#core/resources/workflow/frozen-spec.ts';
+import { mutableSpecKeys, runFields } from '#core/resources/workflow/workflow.ts';
 import { buildGeneratedFiles } from '../../../scripts/generated/files.ts';
 
 describe('the expression that freezes a spec', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { perKeySchema } from '#core/resources/key-fields.ts';
-import { keyRulesOf, type KeyedSpec } from '#core/resources/key-rules-of.ts';
+import { perKeySchema } from '#core/resources/task-queue/key-fields.ts';
+import { keyRulesOf, type KeyedSpec } from '#core/resources/task-queue/key-rules-of.ts';
 import { encodeKeyRules } from '#core/traffic/key-rules.ts';
 
 const storedText = (spec: KeyedSpec) => {

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { usages } from '#cli/usage.ts';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import { summariseProblems } from '#core/resources/spec-problem.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 
 function problemsOf(value: unknown): string {
   const parsed = parseWorkflowSpec(value);

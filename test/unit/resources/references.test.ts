@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
-import { summariseProblems } from '#core/resources/spec-problem.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 
 function problemsOf(value: unknown): string {
   const parsed = parseWorkflowSpec(value);

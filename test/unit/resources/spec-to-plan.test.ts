@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 
 const names = ['a', 'b', 'c'];
 const reference = fc.constantFrom(...names).map((name) => ({ args: [{ $result: name }] }));

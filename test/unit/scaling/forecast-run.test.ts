@@ -4,7 +4,7 @@ import { stepTimesOf, type RunStepTimes } from '#core/history/step-times.ts';
 import { forecastRun, type ForecastRun } from '#core/scaling/ahead/forecast-run.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { TaskTimes } from '#core/workflow/status/task-times.ts';
-import { aRunView, type MemberState } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 type Slots = Readonly<Record<string, readonly MemberState[]>>;
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { CronWorkflow, CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { decideSchedule, withStarted } from '#core/schedules/decide-schedule.ts';
 import type { ScheduleState } from '#core/schedules/schedule-decision.ts';
 import { surplusRuns } from '#core/schedules/ended-runs.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Timing } from '#core/resources/schedules/timing.ts';
-import { summariseProblems } from '#core/resources/spec-problem.ts';
+import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { zonedText } from '#core/schedules/time-text.ts';
 import { readTimetable, timeBefore, timesIn } from '#core/schedules/timetable.ts';
 

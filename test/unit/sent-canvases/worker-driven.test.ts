@@ -19,7 +19,7 @@ import { readSlot, slotStateAt, ticksSince } from '#core/workflow/state/slots.ts
 import { drivenQueuesOf } from '#operator/sent-canvases/driven-queues.ts';
 import { readCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
 import { ENDING, EngineCapacity } from '#operator/sent-canvases/engine-capacity.ts';
-import { canvasParseContext, chain, chord, group, runMessage, sig } from '../../support/sent-canvas.ts';
+import { canvasParseContext, chain, chord, group, runMessage, sig } from '../../support/runs/sent-canvas.ts';
 
 const uid = '11111111-2222-8a7e-8333-444455555555';
 const [a, b, c] = ['a', 'b', 'c'].map((task) => sig(task)) as [object, object, object];

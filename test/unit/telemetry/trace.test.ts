@@ -12,7 +12,7 @@ import {
   traceRatioOf,
 } from '#core/telemetry/trace.ts';
 import { traceHeadersForCall } from '../../../sdk/caller-trace.ts';
-import { traceContextFor } from '#worker/tasks/trace-context.ts';
+import { traceContextFor } from '#worker/tasks/calls/trace-context.ts';
 
 const traceId = '0af7651916cd43dd8448eb211c80319c';
 const traceparent = `00-${traceId}-b7ad6b7169203331-01`;

@@ -11,7 +11,7 @@ import { installPeers } from '../../../tools/bench/peers.ts';
 import type { Figure, PeerName, Row } from '../../../tools/bench/row.ts';
 import { fanOutRow } from '../../../tools/bench/rows/fan-out.ts';
 import { figureJson, formatTable } from '../../../tools/bench/table.ts';
-import { runInterleaved, type Side } from '../../../tools/bench/turns.ts';
+import { runInterleaved, type Side } from '../../../tools/bench/rounds.ts';
 
 const ratioTarget = { times: 1.5, of: ['asynq', 'BullMQ'] } as const;
 const rate: Figure = { key: 'rate', what: 'tasks', unit: '/s', better: 'Higher', ratioTarget };

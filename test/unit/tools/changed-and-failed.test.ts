@@ -6,7 +6,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../../scripts/command.ts';
 import { changesIn } from '../../../tools/test-run/changes.ts';
 import { recordLastRuns, readLastRuns } from '../../../tools/test-run/last-runs.ts';
-import { affectedTestsFinder } from '../../../tools/test-run/reach.ts';
+import { affectedTestsFinder } from '../../../tools/test-run/affected-tests.ts';
 import { SUITES } from '../../../tools/test-run/request.mjs';
 import { testFilesOf } from '../../../tools/test-run/test-files.ts';
 
@@ -59,7 +59,7 @@ describe('in this repository', () => {
     ['cli/kubectl/main.ts', 'integration/kubectl-plugin', 'integration/workflow'],
     ['dashboard/page/main.tsx', 'integration/dashboard-page/steering', 'integration/workflow'],
     ['docs/operate/connections.md', 'integration/celery-client-settings', 'integration/workflow'],
-    ['test/support/shared-clusters/stored-objects.ts', 'integration/workflow', 'conformance/run-store'],
+    ['test/support/shared-clusters/etcd-snapshot.ts', 'integration/workflow', 'conformance/run-store'],
     ['test/integration/celery/greeted.py', 'integration/celery-launcher', 'conformance/run-store'],
     ['tools/cluster/controlplane/main.go', 'servers/kube-real', 'conformance/run-store'],
   ])('%s reaches %s and not %s', (changed, reached, other) => {

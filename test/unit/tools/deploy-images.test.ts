@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { KubeClient } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { imageValues, planChart } from '../../../tools/deploy/chart-plan.ts';
-import { registryProblems } from '../../../tools/deploy/cluster-needs.ts';
+import { registryProblems } from '../../../tools/deploy/cluster-checks.ts';
 import { baseOptionsOf } from '../../../tools/deploy/deploy.ts';
 import type { Helm } from '../../../tools/deploy/helm.ts';
 import { parseDeployRequest } from '../../../tools/deploy/request.ts';

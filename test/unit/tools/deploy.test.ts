@@ -4,9 +4,9 @@ import { dirname, join } from 'node:path';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import type { KubeClient } from '#io/kube/client.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
-import { architecturesOfNodes, OLDEST_KUBERNETES, versionProblems } from '../../../tools/deploy/cluster-needs.ts';
+import { architecturesOfNodes, OLDEST_KUBERNETES, versionProblems } from '../../../tools/deploy/cluster-checks.ts';
 import { pluginFolderOf } from '../../../tools/deploy/plugin.ts';
-import { podFailureOf } from '../../../tools/deploy/pod-trouble.ts';
+import { podFailureOf } from '../../../tools/deploy/pod-failure.ts';
 import { parseDeployRequest } from '../../../tools/deploy/request.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'arpeggio-home-'));

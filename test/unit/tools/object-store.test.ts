@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { startObjectStore } from '../../support/object-store.ts';
+import { startObjectStore } from '../../support/servers/object-store.ts';
 
 test('a store that does not start in time leaves no process and no folder', async ({ onTestFinished }) => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-store-'));

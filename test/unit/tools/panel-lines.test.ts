@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { linesOf, type Series } from '../../../tools/board/panel-lines.ts';
+import { linesOf, type Series } from '../../../tools/grafana-preview/panel-lines.ts';
 
 const metric = { namespace: 'ml', queue: 'gpu' };
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { hasEnded, emptyObservation, type Observation, type SeenPod } from '../../../tools/demo/observation.ts';
-import { checkExpectations, exampleExpectations } from '../../../tools/demo/promise.ts';
+import { checkExpectations, exampleExpectations } from '../../../tools/demo/expectations.ts';
 
 function seeing(workflow: string, status: WorkflowStatus, pods: Record<string, SeenPod> = {}): Observation {
   return { ...emptyObservation, workflows: new Map([[workflow, status]]), pods: new Map(Object.entries(pods)) };

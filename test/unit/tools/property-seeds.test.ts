@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { alsoWithSeeds, propertySeed, SEED_VARIABLE } from '../../support/property-seeds.ts';
+import { alsoWithSeeds, propertySeed, SEED_VARIABLE } from '../../support/vitest/property-seeds.ts';
 
 const seedOfAProperty = (): number => fc.check(fc.property(fc.nat(), () => true)).seed;
 const seedOfRun = propertySeed(process.env[SEED_VARIABLE]);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
-import { WorkflowClient } from '../../../tools/bench/workflow-feed.ts';
+import { WorkflowClient } from '../../../tools/bench/workflow-client.ts';
 
 const ended = (name: string, resourceVersion: string) => ({
   metadata: { name, resourceVersion },

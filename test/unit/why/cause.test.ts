@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
-import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { whyPool } from '#core/why/why-pool.ts';
-import { whyQueue } from '#core/why/why-queue.ts';
-import { whyWorkflow } from '#core/why/why-workflow.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { whyPool } from '#core/why/pools/why-pool.ts';
+import { whyQueue } from '#core/why/queues/why-queue.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import type { CauseName } from '#core/why/why.ts';
 import { poolHealth, queueHealth } from '../../../dashboard/page/rows/queue-pool-health.ts';
 import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';
 import { queueRow } from '../../../dashboard/server/rows/queue-row.ts';
-import { atMaxReplicas, condition, pool, queue, ready, workflow } from '../../support/why-objects.ts';
+import { atMaxReplicas, condition, pool, queue, ready, workflow } from '../../support/fixtures/why-objects.ts';
 
 const pods = (count: number, busy: number, free: number) => ({
   replicas: count,

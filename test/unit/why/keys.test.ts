@@ -5,14 +5,14 @@ import { showParked, shownKey, type ParkedFacts } from '#core/queue-contents/wai
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { QueuedTaskFields } from '#core/resources/queue-contents/queued-task.ts';
 import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
-import { findTroubles } from '#core/why/troubles.ts';
-import { keyRuleWarnings } from '#core/why/why-keys.ts';
-import { whyPool } from '#core/why/why-pool.ts';
-import { whyQueue } from '#core/why/why-queue.ts';
-import { whyAttempt } from '#core/why/why-unqueued-task.ts';
-import { whyWaitingTask } from '#core/why/why-waiting-task.ts';
-import { condition, pool, queue, workflow } from '../../support/why-objects.ts';
-import { listOf, performed } from '../cli/kubectl/stand-in-call.ts';
+import { findTroubles } from '#core/why/doctor/troubles.ts';
+import { keyRuleWarnings } from '#core/why/queues/why-keys.ts';
+import { whyPool } from '#core/why/pools/why-pool.ts';
+import { whyQueue } from '#core/why/queues/why-queue.ts';
+import { whyAttempt } from '#core/why/queues/why-unqueued-task.ts';
+import { whyWaitingTask } from '#core/why/queues/why-waiting-task.ts';
+import { condition, pool, queue, workflow } from '../../support/fixtures/why-objects.ts';
+import { listOf, performed } from '../cli/kubectl/fake-call.ts';
 
 const mutex = { perKey: { key: 'kwargs.tenant', maxInFlight: 1 } };
 const pods = (busy: number, free: number) => ({ replicas: 1, readyReplicas: 1, slots: { busy, free } });

@@ -3,15 +3,15 @@ import { withClusterFlags } from '#cli/kubectl/suggested-commands.ts';
 import { resourceKinds } from '#core/resources/api-group.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import { setTroubleGauges } from '#core/telemetry/trouble-gauges.ts';
-import { observedRunOf } from '#core/why/run-troubles.ts';
+import { observedRunOf } from '#core/why/doctor/run-troubles.ts';
 import { flattenWhy, formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
-import { findTroubles, type ObservedNamespace } from '#core/why/troubles.ts';
-import { whyPool } from '#core/why/why-pool.ts';
+import { findTroubles, type ObservedNamespace } from '#core/why/doctor/troubles.ts';
+import { whyPool } from '#core/why/pools/why-pool.ts';
 import { whySchedule } from '#core/why/why-schedule.ts';
-import { whyWorkflow } from '#core/why/why-workflow.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';
-import { everyReason, conditionMessage } from '../../support/every-reason.ts';
-import { at, condition, pool, queue, workflow } from '../../support/why-objects.ts';
+import { everyReason, conditionMessage } from '../../support/fixtures/every-reason.ts';
+import { at, condition, pool, queue, workflow } from '../../support/fixtures/why-objects.ts';
 
 /** With these reasons nobody has to do anything. Every other reason, also a new one, must be found as a trouble. */
 const harmless: Readonly<Record<string, string>> = {

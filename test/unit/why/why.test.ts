@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { whyPool } from '#core/why/why-pool.ts';
-import { whyQueue } from '#core/why/why-queue.ts';
-import { whyWorkflow } from '#core/why/why-workflow.ts';
-import { at, condition, pool, queue, ready, workflow } from '../../support/why-objects.ts';
+import { whyPool } from '#core/why/pools/why-pool.ts';
+import { whyQueue } from '#core/why/queues/why-queue.ts';
+import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
+import { at, condition, pool, queue, ready, workflow } from '../../support/fixtures/why-objects.ts';
 
 const small = pool('gpu', {
   replicas: 2,

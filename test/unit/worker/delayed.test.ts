@@ -6,11 +6,11 @@ import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { systemClock } from '#io/system-clock.ts';
-import { DelayBuffer, delayedLimits } from '#worker/runtime/delay-buffer.ts';
-import { InlineRunner } from '#worker/runtime/inline-runner.ts';
+import { DelayBuffer, delayedLimits } from '#worker/runtime/intake/delay-buffer.ts';
+import { InlineRunner } from '#worker/runtime/runners/inline-runner.ts';
 import { TaskWorker } from '#worker/runtime/worker.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
-import { ManualClock } from '../../support/hand-clock.ts';
+import { ManualClock } from '../../support/fixtures/manual-clock.ts';
 
 function held(bounds: { most: number; maxTextLength: number }) {
   const clock = new ManualClock();

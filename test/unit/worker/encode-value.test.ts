@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { EncodeError, encodeValue } from '#worker/tasks/encode-value.ts';
-import { decodeValue } from '#worker/tasks/typed-value.ts';
+import { EncodeError, encodeValue } from '#worker/tasks/values/encode-value.ts';
+import { decodeValue } from '#worker/tasks/values/typed-value.ts';
 
 const circle: { self?: unknown } = {};
 circle.self = { back: circle };

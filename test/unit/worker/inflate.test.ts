@@ -2,7 +2,7 @@ import { brotliCompressSync, deflateSync, gzipSync, zstdCompressSync } from 'nod
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { decodeMessage } from '#worker/runtime/decode-message.ts';
+import { decodeMessage } from '#worker/runtime/intake/decode-message.ts';
 
 interface Message {
   body: string;

@@ -3,10 +3,10 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import { logTaskFailure } from '#worker/runtime/log-failure.ts';
-import type { CallHost, TaskRequest } from '#worker/tasks/call.ts';
+import { logTaskFailure } from '#worker/runtime/reporting/log-failure.ts';
+import type { CallHost, TaskRequest } from '#worker/tasks/calls/call.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
-import { runCall } from '#worker/tasks/run-call.ts';
+import { runCall } from '#worker/tasks/calls/run-call.ts';
 
 function told(outcome: Outcome, key = '"uid/3/0"'): unknown[] {
   const [argsText, kwargsText] = ['["secret"]' as JsonText, '{}' as JsonText];

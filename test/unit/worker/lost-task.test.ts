@@ -5,7 +5,7 @@ import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { systemClock } from '#io/system-clock.ts';
-import { InlineRunner } from '#worker/runtime/inline-runner.ts';
+import { InlineRunner } from '#worker/runtime/runners/inline-runner.ts';
 import { TaskWorker } from '#worker/runtime/worker.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
 

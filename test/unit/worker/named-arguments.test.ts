@@ -1,7 +1,7 @@
 /* oxlint-disable typescript/unbound-method, typescript/no-unsafe-return -- functions as users write them */
 import { describe, expect, test } from 'vitest';
-import { parametersOf } from '#worker/tasks/parameters.ts';
-import { bindArguments } from '#worker/tasks/bind-arguments.ts';
+import { parametersOf } from '#worker/tasks/values/parameters.ts';
+import { bindArguments } from '#worker/tasks/values/bind-arguments.ts';
 import type { TaskFunction } from '#worker/tasks/task.ts';
 
 /** What a task gets that is called with these arguments and named ones. */

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { ControlRequest } from '#core/celery/control-message.ts';
+import type { ControlRequest } from '#core/celery/control/control-message.ts';
 import { parseRateLimitMs } from '#core/celery/rate-limit.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
@@ -10,11 +10,11 @@ import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import type { ControlPorts } from '#worker/control/controlled-worker.ts';
 import { scheduled } from '#worker/control/inspect-tasks.ts';
 import { registered } from '#worker/control/inspect-worker.ts';
-import { InlineRunner } from '#worker/runtime/inline-runner.ts';
+import { InlineRunner } from '#worker/runtime/runners/inline-runner.ts';
 import { TaskWorker } from '#worker/runtime/worker.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
 import { task } from '#worker/tasks/task.ts';
-import { ManualClock, settle } from '../../support/hand-clock.ts';
+import { ManualClock, settle } from '../../support/fixtures/manual-clock.ts';
 
 const nothing = (): void => undefined;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Revocations } from '#worker/runtime/revocations.ts';
+import { Revocations } from '#worker/runtime/intake/revocations.ts';
 
 const HOURS_3 = 3 * 3_600_000;
 

@@ -6,7 +6,7 @@ import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
 import type { StoreVerdict, WorkerSchedule } from '#io/brokers/schedule.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { systemClock } from '#io/system-clock.ts';
-import { InlineRunner } from '#worker/runtime/inline-runner.ts';
+import { InlineRunner } from '#worker/runtime/runners/inline-runner.ts';
 import { TaskWorker } from '#worker/runtime/worker.ts';
 
 /** Counts what it claims, and is heard by remote control when the test says so. */

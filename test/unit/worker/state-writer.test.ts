@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { StateWriter } from '#worker/runtime/state-writer.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import type { CallHost, TaskRequest } from '#worker/tasks/call.ts';
+import type { CallHost, TaskRequest } from '#worker/tasks/calls/call.ts';
 import { current } from '#worker/tasks/context.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
-import { runCall } from '#worker/tasks/run-call.ts';
+import { runCall } from '#worker/tasks/calls/run-call.ts';
 
 /** A store whose writes end when the test says so. */
 function heldStore() {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { toRaisedError } from '#worker/tasks/to-celery-exception.ts';
-import { isHardStop, stopError } from '#worker/tasks/stop-error.ts';
+import { toRaisedError } from '#worker/tasks/errors/to-celery-exception.ts';
+import { isHardStop, stopError } from '#worker/tasks/errors/stop-error.ts';
 
 test('a soft time limit that a task throws on is told by its name, without frames of the worker', () => {
   const reason = stopError('SoftTimeLimitExceeded');

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import { defined } from '#core/base/defined.ts';
 import type { TaskLocationStatus } from '#io/brokers/task-locations.ts';
-import { UnknownTasks } from '#worker/runtime/unknown-tasks.ts';
-import { settle } from '../../support/hand-clock.ts';
+import { UnknownTasks } from '#worker/runtime/intake/unknown-tasks.ts';
+import { settle } from '../../support/fixtures/manual-clock.ts';
 
 const log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const delivery = (tag: string) => ({ tag, queue: 'q', text: '' });

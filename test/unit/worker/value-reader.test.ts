@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { sliceText } from '#core/celery/large-value.ts';
-import { encodeValue } from '#worker/tasks/encode-value.ts';
-import { decodeStoredValue, TensorWriter, storedValueAsJson } from '#worker/tasks/tensors.ts';
-import { ValueReader } from '#worker/tasks/value-reader.ts';
+import { sliceText } from '#core/celery/values/large-value.ts';
+import { encodeValue } from '#worker/tasks/values/encode-value.ts';
+import { decodeStoredValue, TensorWriter, storedValueAsJson } from '#worker/tasks/values/tensors.ts';
+import { ValueReader } from '#worker/tasks/values/value-reader.ts';
 
 const MIB = 1024 ** 2;
 const marked = { 'arpeggio.dev/mark': 'm' };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TaskCounters } from '#worker/runtime/task-counters.ts';
+import { TaskCounters } from '#worker/runtime/reporting/task-counters.ts';
 
 const nowMs = Date.UTC(2027, 5);
 

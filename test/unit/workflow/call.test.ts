@@ -7,7 +7,7 @@ import { normalise } from '#core/canvas/normalise.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import { decodeCarrier } from '#core/celery/carrier.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { callOf, type RunOutcome } from '#core/workflow/publish/call.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';

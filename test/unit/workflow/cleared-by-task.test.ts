@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import type { Clearable } from '#core/celery/continuation-placeholders.ts';
+import type { Clearable } from '#core/celery/headers/continuation-placeholders.ts';
 import { decide } from '#core/workflow/decide/decide.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { describeEndedChains } from '#core/workflow/status/ended-chains.ts';
 import { valueOf } from '#core/workflow/values/value.ts';
-import { aRunView } from '../../support/run-view.ts';
+import { aRunView } from '../../support/runs/run-view.ts';
 
 const sent = { stop: [{ state: 'Published' as const }] };
 

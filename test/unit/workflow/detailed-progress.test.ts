@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { AttemptReport } from '#core/workflow/decide/observation.ts';
 import { detailedProgress } from '#core/workflow/status/detailed-progress.ts';
 import { summarise } from '#core/workflow/status/summary.ts';
-import { aRunView } from '../../support/run-view.ts';
+import { aRunView } from '../../support/runs/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };
 const report = (done?: number, total?: number, attempt = 0): AttemptReport => ({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { Cancelled } from '#core/workflow/state/advance.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import { initialState } from '#core/workflow/state/initial-state.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '#core/base/limits.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { fitStatus } from '#core/workflow/status/fit-status.ts';
 
 const long = 'ü'.repeat(500);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { overdueAttempts } from '#core/workflow/status/overdue.ts';
-import { aRunView, type MemberState } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 const published: MemberState = { state: 'Published', atTicks: 1_000 };
 const running: MemberState = { state: 'Running', atTicks: 1_000 };

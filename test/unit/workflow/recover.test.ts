@@ -5,7 +5,7 @@ import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
 import { planVersion, type Plan, type TaskStep } from '#core/canvas/plan.ts';
-import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { callOf } from '#core/workflow/publish/call.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';

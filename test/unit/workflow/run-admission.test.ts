@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { RunAdmission } from '#core/workflow/admission/run-admission.ts';
 import { estimateWorkflowMemory } from '#core/workflow/admission/memory-estimate.ts';
 

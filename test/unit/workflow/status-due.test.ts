@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { reportDueMs, statusDue } from '#core/workflow/status/status-due.ts';
-import { condition } from '../../support/why-objects.ts';
+import { condition } from '../../support/fixtures/why-objects.ts';
 
 const running: WorkflowStatus = {
   state: 'Running',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { engineFailure, encodeFailure } from '#core/workflow/state/failure.ts';
 import { summarise } from '#core/workflow/status/summary.ts';
-import { aRunView, type MemberState } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };
 const ok: MemberState = { state: 'Succeeded', kept: '1' };

@@ -3,7 +3,7 @@ import { encodeFailure, engineFailure } from '#core/workflow/state/failure.ts';
 import { summarise } from '#core/workflow/status/summary.ts';
 import { verdictOf } from '#core/workflow/status/verdict.ts';
 import type { Cancelled } from '#core/workflow/state/advance.ts';
-import { aRunView, type MemberState } from '../../support/run-view.ts';
+import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };
 const ok: MemberState = { state: 'Succeeded', kept: '1' };

@@ -1,13 +1,13 @@
 // Benchmark row `ahead`: measures whether `startAhead` hides the startup time of a slow pod. A chain's last step needs
 // a GPU pod, and the row reports how long that step waits for the pod, and how long the pod idles before the step.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { poolLabel } from '#core/resources/worker-labels.ts';
+import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { until } from '../../cluster/kube-api.ts';
-import type { BoundProcess } from '../../../test/support/bound-process.ts';
-import type { TestNamespace } from '../../../test/support/namespace.ts';
+import type { BoundProcess } from '../../../test/support/processes/bound-process.ts';
+import type { TestNamespace } from '../../../test/support/kubernetes/namespace.ts';
 import type { BenchOptions } from '../bench-options.ts';
-import { withNamespace } from '../many-pools.ts';
+import { withNamespace } from '../row-isolation.ts';
 import { startWorkerProcess, type WorkerTarget } from '../programs.ts';
 import type { Row } from '../row.ts';
 import { rowTimeoutMs, repeats, waitMs } from '../size.ts';

@@ -2,7 +2,7 @@
 // with native Celery.
 import type { BenchOptions } from '../bench-options.ts';
 import { chainLength, chordOf, sharedMembers } from '../canvases.ts';
-import { drainRate } from '../drained.ts';
+import { drainRate } from '../drain-rate.ts';
 import { withArpeggioOn, withCeleryOn, type BrokerName, type CeleryOnBroker, type ArpeggioOnBroker } from '../on-broker.ts';
 import { median } from '../percentile.ts';
 import type { Row, MeasureOptions, Values } from '../row.ts';

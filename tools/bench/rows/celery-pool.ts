@@ -5,7 +5,7 @@ import type { Bench } from '../bench.ts';
 import { chainLength, sharedMembers } from '../canvases.ts';
 import { poolQueue, poolQueueInRedis, withCeleryPool, withPeerLikePool } from '../celery-pool.ts';
 import type { CeleryPeer } from '../celery-peer.ts';
-import { drainRate, drainRateWithCpu } from '../drained.ts';
+import { drainRate, drainRateWithCpu } from '../drain-rate.ts';
 import { observedMs } from '../redis-observer.ts';
 import type { Row, MeasureOptions, Values } from '../row.ts';
 import { formatCount, repeats } from '../size.ts';

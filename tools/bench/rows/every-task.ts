@@ -3,7 +3,7 @@
 import { bucketsSince } from '#core/attempts/show/show-summary.ts';
 import { attemptRings, searchRing } from '#io/attempts/find-attempts.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
-import { seedAttempts } from '../fill-tasks.ts';
+import { seedAttempts } from '../seed-attempts.ts';
 import { isBaseline } from '../baseline.ts';
 import type { Row } from '../row.ts';
 import { formatCount, sized } from '../size.ts';

@@ -3,10 +3,10 @@
 import type { BenchOptions } from '../bench-options.ts';
 import { benchQueue, type Bench } from '../bench.ts';
 import type { TenantCalls } from '../bullmq-peer.ts';
-import { timedDrain } from '../drained.ts';
-import { measureNoisyTenant, NOISY_TASK_MS } from '../loud-tenant.ts';
+import { timedDrain } from '../drain-rate.ts';
+import { measureNoisyTenant, NOISY_TASK_MS } from '../noisy-tenant.ts';
 import type { Figure, Row, Values } from '../row.ts';
-import { bytesOfIdleKeyQueues, setRules, type Rules } from '../ruled-queue.ts';
+import { bytesOfIdleKeyQueues, setRules, type Rules } from '../queue-rules.ts';
 import { formatCount, repeats, sized } from '../size.ts';
 
 const [tasks, keys, fewKeys, backlog, warmUps] = [20_000, 10_000, 100, 100_000, 5_000];

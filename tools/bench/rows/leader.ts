@@ -1,7 +1,7 @@
 // Benchmark row `leader`: the failover time of the operator. The leader is killed or stopped between two steps of a
 // run, and the row measures how long it takes until the standby publishes the next step.
 import type { Bench } from '../bench.ts';
-import { ManualWorker } from '../claimer.ts';
+import { ManualWorker } from '../manual-worker.ts';
 import type { Row } from '../row.ts';
 import { rowTimeoutMs, repeats } from '../size.ts';
 

@@ -1,8 +1,8 @@
 // Benchmark row `live`: the operator's memory and restart time with 10,000 live Workflows, which all wait for a queue
 // without workers.
 import { until } from '../../cluster/kube-api.ts';
-import { backlogOf } from '../due-in.ts';
-import { forEachConcurrently } from '../each.ts';
+import { backlogOf } from '../queue-backlog.ts';
+import { forEachConcurrently } from '../for-each-concurrently.ts';
 import { residentMb } from '../process-usage.ts';
 import type { Row } from '../row.ts';
 import { capped, formatCount, noteWithCap, rowTimeoutMs } from '../size.ts';

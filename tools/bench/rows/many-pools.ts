@@ -5,8 +5,8 @@ import { collectionPath, resources } from '#io/kube/resource.ts';
 import { until } from '../../cluster/kube-api.ts';
 import { apiWrites } from '../api-writes.ts';
 import type { Bench } from '../bench.ts';
-import { forEachConcurrently } from '../each.ts';
-import { withNamespace, withoutPods } from '../many-pools.ts';
+import { forEachConcurrently } from '../for-each-concurrently.ts';
+import { withNamespace, withoutPods } from '../row-isolation.ts';
 import type { Row, Values } from '../row.ts';
 import { formatCount, rowTimeoutMs, sized } from '../size.ts';
 

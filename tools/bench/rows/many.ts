@@ -1,7 +1,7 @@
 // Benchmark row `many`: the time to create and finish 1,000 and 5,000 one-task Workflows, compared with as many Celery
 // tasks, and the operator's memory afterwards.
 import type { Bench } from '../bench.ts';
-import { forEachConcurrently } from '../each.ts';
+import { forEachConcurrently } from '../for-each-concurrently.ts';
 import { residentMb } from '../process-usage.ts';
 import type { Row, Values } from '../row.ts';
 import { formatCount, rowTimeoutMs, sized } from '../size.ts';

@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { until } from '../../cluster/kube-api.ts';
-import { forEachConcurrently } from '../each.ts';
-import { withNamespace } from '../many-pools.ts';
+import { forEachConcurrently } from '../for-each-concurrently.ts';
+import { withNamespace } from '../row-isolation.ts';
 import { cpuSeconds } from '../process-usage.ts';
 import type { Row } from '../row.ts';
 import { formatCount, rowTimeoutMs, sized, waitMs } from '../size.ts';

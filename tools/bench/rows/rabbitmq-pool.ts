@@ -7,7 +7,7 @@ import { withCanvasQueue } from '../canvas-queue.ts';
 import { chainLength, sharedMembers } from '../canvases.ts';
 import { driveClient } from '../celery-peer.ts';
 import { poolQueueInRedis, withCeleryPool, withPeerLikePool } from '../celery-pool.ts';
-import { drainRateWithCpu } from '../drained.ts';
+import { drainRateWithCpu } from '../drain-rate.ts';
 import type { CeleryOnBroker, ArpeggioOnBroker } from '../on-broker.ts';
 import { median } from '../percentile.ts';
 import type { Figure, MeasureOptions, Values } from '../row.ts';

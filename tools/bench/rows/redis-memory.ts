@@ -4,7 +4,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { collectionPath, resources } from '#io/kube/resource.ts';
-import { bytesOf, readInventory, type StoredKey } from '../../../test/support/redis-inventory.ts';
+import { bytesOf, readInventory, type StoredKey } from '../../../test/support/redis/inventory.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { withCanvasQueue } from '../canvas-queue.ts';

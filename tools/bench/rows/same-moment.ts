@@ -1,7 +1,7 @@
 // Benchmark row `same-moment`: the tasks of 1,000 Workflows end at the same moment. Measures how long the operator
 // needs to write the final status of all of them.
-import { ManualWorker } from '../claimer.ts';
-import { forEachConcurrently } from '../each.ts';
+import { ManualWorker } from '../manual-worker.ts';
+import { forEachConcurrently } from '../for-each-concurrently.ts';
 import type { Row } from '../row.ts';
 import { formatCount, rowTimeoutMs, sized } from '../size.ts';
 

@@ -3,10 +3,10 @@
 import type { Redis } from 'ioredis';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { until } from '../../cluster/kube-api.ts';
-import { fakeWorkerLeases } from '../../../test/support/reporting-pods.ts';
+import { fakeWorkerLeases } from '../../../test/support/kubernetes/fake-worker-leases.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
-import { withNamespace } from '../many-pools.ts';
+import { withNamespace } from '../row-isolation.ts';
 import type { Row } from '../row.ts';
 import { formatCount, rowTimeoutMs, sized } from '../size.ts';
 

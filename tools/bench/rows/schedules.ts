@@ -8,7 +8,7 @@ import { until } from '../../cluster/kube-api.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { chainOf } from '../canvases.ts';
-import { forEachConcurrently } from '../each.ts';
+import { forEachConcurrently } from '../for-each-concurrently.ts';
 import { percentile } from '../percentile.ts';
 import { cpuSeconds } from '../process-usage.ts';
 import { progress } from '../progress.ts';

@@ -6,7 +6,7 @@ import type { Bench } from '../bench.ts';
 import { deleteCanvasWorkflows, withChainClient } from '../canvas-queue.ts';
 import { cpuSeconds, machineCpuSeconds } from '../process-usage.ts';
 import type { Row, MeasureOptions, Values } from '../row.ts';
-import { timeChains, type ChainClient, type ChainWorkload } from '../sent-and-read.ts';
+import { timeChains, type ChainClient, type ChainWorkload } from '../time-chains.ts';
 import { formatCount, repeats, sized, waitMs } from '../size.ts';
 import { untilSteady } from '../steady.ts';
 

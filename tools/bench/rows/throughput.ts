@@ -6,7 +6,7 @@ import { isBaseline } from '../baseline.ts';
 import { benchQueue, type Bench } from '../bench.ts';
 import { mapCap, mapOf } from '../canvases.ts';
 import { celeryQueue, type CeleryPeer } from '../celery-peer.ts';
-import { drainRate, drainRateWithCpu, messageWithoutArguments } from '../drained.ts';
+import { drainRate, drainRateWithCpu, messageWithoutArguments } from '../drain-rate.ts';
 import { cpuSeconds } from '../process-usage.ts';
 import type { Row, MeasureOptions, Values } from '../row.ts';
 import { capped, formatCount, noteWithCap, repeats, sized } from '../size.ts';

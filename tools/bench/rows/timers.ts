@@ -1,7 +1,7 @@
 // Benchmark row `timers`: 100,000 tasks wait for a countdown of an hour. Measures the operator's CPU use and memory
 // meanwhile, and how late other tasks start after their eta. Compared with Celery.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import { until } from '../../cluster/kube-api.ts';
 import type { BenchOptions } from '../bench-options.ts';

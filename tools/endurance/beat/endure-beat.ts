@@ -1,13 +1,13 @@
 // The endurance test of Celery beat. It repeatedly kills, deletes and rolls out the beat's pod in a real cluster, and
 // then checks that every due periodic task was sent exactly once.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { beatEntriesOf, beatStatusOf } from '#core/resources/beat-status.ts';
-import { isLivePod, podFactsOf } from '#operator/observed/pod-facts.ts';
+import { beatEntriesOf, beatStatusOf } from '#core/resources/worker-pool/beat-status.ts';
+import { isLivePod, podFactsOf } from '#operator/observed/workers/pod-facts.ts';
 import { durationText } from '../../../scripts/command.ts';
 import { until } from '../../cluster/kube-api.ts';
 import { killPodProcesses } from '../../cluster/pod-process.ts';
-import { keys, deployBeat, type BeatDeployment } from './beat-stage.ts';
-import { entries, gapsOf, checkEntry, sentTasksIn } from './judge-beat.ts';
+import { keys, deployBeat, type BeatDeployment } from './beat-deployment.ts';
+import { entries, gapsOf, checkEntry, sentTasksIn } from './check-beat.ts';
 
 const POLL_INTERVAL_MS = 300;
 const TIMEOUT_MS = 180_000;

@@ -18,7 +18,7 @@ def note(entry: str, at: float) -> None:
     pass
 
 
-# `entries` in `judge-beat.ts` says the same.
+# `entries` in `check-beat.ts` says the same.
 schedules = {
     'every-2s': 2,
     'every-10s': 10.0,

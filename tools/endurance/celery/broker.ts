@@ -1,10 +1,10 @@
 // The servers of the Celery endurance test: Redis, or RabbitMQ with a Redis for the results. The test kills and
 // restarts them while tasks run.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { startRabbit } from '../../../test/support/rabbitmq.ts';
+import { startRabbit } from '../../../test/support/rabbitmq/rabbitmq.ts';
 import { startRedis, type RunningRedis } from '../../../test/support/redis.ts';
-import { openTcpSwitch } from '../../../test/support/tcp-switch.ts';
-import type { TimeSpan } from './judge-calls.ts';
+import { openTcpSwitch } from '../../../test/support/network/tcp-switch.ts';
+import type { TimeSpan } from './check-calls.ts';
 
 /** A broker and a result backend. Both keep their data when they are killed. */
 export interface InterruptibleBroker {

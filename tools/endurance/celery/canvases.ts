@@ -1,6 +1,6 @@
 // Generates the random workload of the Celery endurance test: tasks, chains, groups and chords, sent by a Celery client
 // or as Workflows. Also computes each canvas's dependencies and expected result.
-import type { SeededRandom } from '../../simulation/kernel/chance.ts';
+import type { SeededRandom } from '../../simulation/kernel/seeded-random.ts';
 
 export interface Step {
   readonly task: 'work' | 'gather' | 'insist' | 'delegate';

@@ -1,6 +1,6 @@
 // Adds delayed tasks to the workload of the Celery endurance test: countdowns, retries and `self.replace`. Some are
 // long enough that their pool scales to zero while they wait.
-import type { SeededRandom } from '../../simulation/kernel/chance.ts';
+import type { SeededRandom } from '../../simulation/kernel/seeded-random.ts';
 import type { Canvas, Replacement, Step } from './canvases.ts';
 
 /** The queues of the pools that scale to zero, keyed by the pool's name. */

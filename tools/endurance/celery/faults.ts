@@ -1,9 +1,9 @@
 // The faults of the Celery endurance test: kills a container, makes a pod vanish, deletes a pod, kills the operator, or
 // cuts the connections to the broker.
-import { MAX_DEATHS } from '#core/celery/redelivery.ts';
-import type { SeededRandom } from '../../simulation/kernel/chance.ts';
+import { MAX_DEATHS } from '#core/celery/headers/redelivery.ts';
+import type { SeededRandom } from '../../simulation/kernel/seeded-random.ts';
 import { readCalls } from './journal.ts';
-import type { EnduranceEnvironment } from './place.ts';
+import type { EnduranceEnvironment } from './environment.ts';
 
 type FaultKind = 'kill' | 'vanish' | 'delete' | 'operator' | 'cut';
 

@@ -1,7 +1,7 @@
 // Runs the operator as a local process for the Celery endurance test, and restarts it whenever it exits, as its
 // Deployment would.
-import { startBoundProcess, type BoundProcess } from '../../../test/support/bound-process.ts';
-import type { InstalledChart } from '../../../test/support/chart.ts';
+import { startBoundProcess, type BoundProcess } from '../../../test/support/processes/bound-process.ts';
+import type { InstalledChart } from '../../../test/support/kubernetes/chart.ts';
 import { outOfClusterEnvironment } from '../../../test/support/operator.ts';
 import { REPOSITORY } from '../../cluster/folders.ts';
 import { saveOutput } from './process-output.ts';

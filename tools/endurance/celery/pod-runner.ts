@@ -3,7 +3,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { startBoundProcess, type BoundProcess } from '../../../test/support/bound-process.ts';
+import { startBoundProcess, type BoundProcess } from '../../../test/support/processes/bound-process.ts';
 import type { KubeApi } from '../../cluster/kube-api.ts';
 import { saveOutput } from './process-output.ts';
 import { podProgram, type PodContext, type WorkerPod } from './pod-program.ts';

@@ -1,7 +1,7 @@
 // Samples the sizes of the autoscaled pools during the Celery endurance test, which checks that they scale to zero and
 // back.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { EnduranceEnvironment } from './place.ts';
+import type { EnduranceEnvironment } from './environment.ts';
 import type { PoolSize } from './returns-from-zero.ts';
 
 const POLL_INTERVAL_MS = 500;

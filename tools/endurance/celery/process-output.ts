@@ -1,6 +1,6 @@
 import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
-import type { BoundProcess } from '../../../test/support/bound-process.ts';
+import type { BoundProcess } from '../../../test/support/processes/bound-process.ts';
 
 /**
  * Saves the stdout and stderr of a process of the endurance test as `<name>.log` in `folder`. Does nothing without a

@@ -2,15 +2,15 @@
 // benchmark's setup, and checks that the memory of Redis stops growing.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText } from '#core/base/error-text.ts';
-import { bytesOf, readInventory, type StoredKey } from '../../../test/support/redis-inventory.ts';
+import { bytesOf, readInventory, type StoredKey } from '../../../test/support/redis/inventory.ts';
 import type { Bench } from '../../bench/bench.ts';
 import { withCanvasQueue } from '../../bench/canvas-queue.ts';
 import { driveClient } from '../../bench/celery-peer.ts';
 import { poolQueueInRedis, withCeleryPool } from '../../bench/celery-pool.ts';
 import { parseOptions } from '../../bench/options.ts';
-import { SystemsUnderTest } from '../../bench/stage.ts';
+import { SystemsUnderTest } from '../../bench/systems-under-test.ts';
 import { installPrerequisites } from '../../test-run/prerequisites.ts';
-import { detectGrowth, minMinutes, type Sample } from './judge-growth.ts';
+import { detectGrowth, minMinutes, type Sample } from './detect-growth.ts';
 
 const canvasQueue = 'workflows';
 /** Slow and failed runs are promoted to Workflows. The others stay CanvasRuns. */

@@ -3,9 +3,9 @@
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { leaseTimes } from '#operator/control/leader-election.ts';
 import { Actor } from '../kernel/actor.ts';
-import { singleLeaderElection } from '../shares/operator-gate.ts';
-import type { WorldContext } from '../surroundings.ts';
-import type { LeaderElection } from './leadership.ts';
+import { singleLeaderElection } from '../partitions/operator-election.ts';
+import type { WorldContext } from '../world-context.ts';
+import type { LeaderElection } from './scripted-leadership.ts';
 import type { SimulatedOperator } from './simulated-operator.ts';
 
 export const leaseName = { namespace: 'team', name: 'arpeggio-operator' } as const;

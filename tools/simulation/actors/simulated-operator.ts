@@ -1,7 +1,7 @@
 // One operator process in a simulated world. It runs the product's own reflectors, controllers and engine against the
 // fake servers, on virtual time.
 import type { Timers } from '#core/base/timers.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { EventRecorder } from '#io/kube/event-recorder.ts';
 import { Reflector } from '#io/kube/reflector.ts';
@@ -15,11 +15,11 @@ import type { WatchCache } from '#operator/partitions/local-partition.ts';
 import { allNamespaces, type Partition } from '#operator/partitions/partition.ts';
 import { Actor } from '../kernel/actor.ts';
 import { linkedKubeClient } from '../servers/linked-kube-client.ts';
-import type { Election, ElectionDeps } from '../shares/operator-gate.ts';
+import type { Election, ElectionDeps } from '../partitions/operator-election.ts';
 import { secretHosts, secretName } from './connection-secret.ts';
-import type { OperatorContext } from './operator-surroundings.ts';
+import type { OperatorContext } from './operator-context.ts';
 import { SimulatedPorts } from './simulated-ports.ts';
-import { ignoringInjectedKinds, InjectedObjects } from './told-objects.ts';
+import { ignoringInjectedKinds, InjectedObjects } from './injected-objects.ts';
 
 const config = parseConfig({
   ARPEGGIO_NAMESPACE: secretName.namespace,

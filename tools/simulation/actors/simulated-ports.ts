@@ -4,7 +4,7 @@ import { RunEngine } from '#operator/engine/run-engine.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { Link } from '../kernel/link.ts';
-import { canvasDepths, linkedCanvases, linkedCanvasRunStore } from '../sent/canvas-parts.ts';
+import { canvasDepths, linkedCanvases, linkedCanvasRunStore } from '../sent-canvases/canvas-ports.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 import {
   linkErrors,
@@ -14,7 +14,7 @@ import {
   linkedRunBroker,
   linkedRunStore,
 } from '../servers/redis-ports.ts';
-import type { OperatorContext } from './operator-surroundings.ts';
+import type { OperatorContext } from './operator-context.ts';
 import { RedisOpener, type SimulatedBroker } from './redis-opener.ts';
 
 /**

@@ -1,14 +1,14 @@
 import { resources, collectionPath, objectPath } from '#io/kube/resource.ts';
 import type { Canvas } from '../canvas/canvas.ts';
-import { withRandomLimits } from '../canvas/random-bounds.ts';
+import { withRandomLimits } from '../canvas/random-limits.ts';
 import { randomCanvas } from '../canvas/random-canvas.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { SeededRandom } from '../kernel/chance.ts';
-import { stageOf } from '../oracle/ended-run.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
+import { stageOf } from '../oracle/ended-runs/ended-run.ts';
 import { WorkflowCase } from '../oracle/workflow-case.ts';
 import { queuesOf } from '../pools/queue-weights.ts';
-import { defaultQueueName } from '../queues.ts';
-import { namespace, type WorldContext } from '../surroundings.ts';
+import { defaultQueueName } from '../queue-names.ts';
+import { namespace, type WorldContext } from '../world-context.ts';
 import { withCache, withShiftedLists } from '../canvas/random-cache.ts';
 
 /**

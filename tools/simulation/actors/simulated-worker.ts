@@ -4,10 +4,10 @@ import { defined } from '#core/base/defined.ts';
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { stepIdOf } from '#core/celery/step-id-header.ts';
+import { stepIdOf } from '#core/celery/headers/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { isSuspicionCleared } from '#core/celery/suspicion.ts';
-import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import { isSuspicionCleared } from '#core/celery/headers/suspicion.ts';
+import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { messageId, messagePriority } from '#io/brokers/message-text.ts';
@@ -15,14 +15,14 @@ import { Actor } from '../kernel/actor.ts';
 import { Link } from '../kernel/link.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import { Violation } from '../oracle/violation.ts';
-import { isDriven, StepSettler } from '../sent/step-settler.ts';
+import { isDriven, StepSettler } from '../sent-canvases/step-settler.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 import { linkErrors } from '../servers/redis-ports.ts';
 import { revokedOutcome, runMessage, statusByOutcome, type TaskOutcome, type TaskInvocation, type StoredOutcome } from './run-message.ts';
-import { runWithLargeValues } from './with-values.ts';
-import { MessageIntake } from './intake.ts';
-import type { WorkerSettings, WorkerContext } from './worker-surroundings.ts';
-import { retryPublications, primaryCallReportOf, type PrimaryCallReport, type AcceptedMessage } from './worker-judgement.ts';
+import { runWithLargeValues } from './large-values.ts';
+import { MessageIntake } from './message-intake.ts';
+import type { WorkerSettings, WorkerContext } from './worker-context.ts';
+import { retryPublications, primaryCallReportOf, type PrimaryCallReport, type AcceptedMessage } from './worker-triage.ts';
 
 /**
  * How often an idle worker polls. The wake-up list usually wakes it earlier, but not every change pushes to that list.

@@ -8,17 +8,17 @@ import { elements } from '#core/base/json-span.ts';
 import { starmapTask } from '#core/celery/map-call.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { SeededRandom } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { Task } from '../canvas/canvas.ts';
 import { canary } from '../canvas/random-canvas.ts';
-import { retryQueue, defaultQueueName } from '../queues.ts';
-import type { WorldContext } from '../surroundings.ts';
-import { PoisonChecker } from '../oracle/death-judge.ts';
-import { checkRefusal } from '../oracle/refusal-judge.ts';
+import { retryQueue, defaultQueueName } from '../queue-names.ts';
+import type { WorldContext } from '../world-context.ts';
+import { PoisonChecker } from '../oracle/workers/poison-checker.ts';
+import { checkRefusal } from '../oracle/workers/check-refusal.ts';
 import type { Execution } from '../oracle/workflow-case.ts';
 import type { TaskOutcome, TaskInvocation } from './run-message.ts';
 import { SimulatedWorker } from './simulated-worker.ts';
-import type { KeyedQueueHooks, SentCanvasHooks, WorkerSettings } from './worker-surroundings.ts';
+import type { KeyedQueueHooks, SentCanvasHooks, WorkerSettings } from './worker-context.ts';
 
 type AttemptPosition = Pick<Execution, 'round' | 'step' | 'member' | 'attempt'>;
 

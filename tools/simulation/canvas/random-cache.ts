@@ -1,9 +1,9 @@
 // Generates the worlds that test the task cache. Their Workflows share one random canvas in which most tasks have
 // `cache`, so that equal calls occur.
-import type { SeededRandom } from '../kernel/chance.ts';
-import type { SwarmConfig } from '../swarm.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
+import type { SwarmConfig } from '../world-config/swarm-config.ts';
 import type { Canvas, Element, MapElement } from './canvas.ts';
-import { withLimitedCanvases } from './random-bounds.ts';
+import { withLimitedCanvases } from './random-limits.ts';
 
 /** Changes the configuration of a world, so that at least three Workflows share one canvas with cached tasks. */
 export function withCachedCanvases(drawn: SwarmConfig): SwarmConfig {

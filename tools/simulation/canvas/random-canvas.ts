@@ -1,7 +1,7 @@
 // Generates a random canvas for a simulated Workflow: nested chains, groups, chords and maps, with handlers,
 // conditions, timers and scripted failures.
-import type { SeededRandom } from '../kernel/chance.ts';
-import { retryQueue } from '../queues.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
+import { retryQueue } from '../queue-names.ts';
 import type { Argument, Canvas, Element, MapElement, Retry, Task, When } from './canvas.ts';
 import { randomGraph } from './random-graph.ts';
 

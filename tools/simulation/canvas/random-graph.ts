@@ -1,5 +1,5 @@
 // Generates the members of a group as a random acyclic graph of `dependsOn` edges.
-import type { SeededRandom } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { Element } from './canvas.ts';
 
 /** Makes a member with a name. It may refer to `ended`, the members that it waits for, directly or through others. */

@@ -3,10 +3,10 @@
 import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 import { CostAggregator } from '#operator/reporting/cost/cost-aggregator.ts';
 import { CostWriter } from '#operator/reporting/cost/cost-writer.ts';
-import { AttemptEventBatcher } from '#worker/runtime/attempt-event-batcher.ts';
+import { AttemptEventBatcher } from '#worker/runtime/reporting/attempt-event-batcher.ts';
 import type { FaultKind } from '../kernel/faults.ts';
-import type { PlantedBug } from '../planted-bug.ts';
-import { patchMethod } from '../replaced.ts';
+import type { PlantedBug } from '../bugs/planted-bug.ts';
+import { patchMethod } from '../bugs/patch-method.ts';
 
 function bug(what: string, kinds: readonly FaultKind[], spoil: () => () => void): PlantedBug {
   return { what, within: 30, options: { costs: true, kinds, spoil } };

@@ -1,13 +1,13 @@
 import { isoOf } from '#core/base/iso-date.ts';
 import type { PodSize } from '#core/cost/pod-account.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
-import { selectorOfPool } from '#core/resources/worker-labels.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { selectorOfPool } from '#core/resources/worker-pool/worker-labels.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { collectionPath, objectPath, resources, type Resource } from '#io/kube/resource.ts';
 import { epochMs } from '../kernel/timeline.ts';
-import { defaultQueueName } from '../queues.ts';
-import { namespace } from '../surroundings.ts';
-import { connectionName, type CostContext } from './cost-surroundings.ts';
+import { defaultQueueName } from '../queue-names.ts';
+import { namespace } from '../world-context.ts';
+import { connectionName, type CostContext } from './cost-context.ts';
 
 /**
  * Creates and updates the Kubernetes objects of a world that tests cost accounting: the queue, pools, pods and

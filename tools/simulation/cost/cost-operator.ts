@@ -14,8 +14,8 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { Actor } from '../kernel/actor.ts';
 import { Faults } from '../kernel/faults.ts';
 import { linkedKubeClient } from '../servers/linked-kube-client.ts';
-import { namespace } from '../surroundings.ts';
-import { connectionName, latencyMs, LinkFailure, linkToRedis, type CostContext } from './cost-surroundings.ts';
+import { namespace } from '../world-context.ts';
+import { connectionName, latencyMs, LinkFailure, linkToRedis, type CostContext } from './cost-context.ts';
 
 export interface CostOperatorOptions {
   readonly name: string;

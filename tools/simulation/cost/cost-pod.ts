@@ -2,11 +2,11 @@
 // what really happened, so that the checker can compare that with the charged costs.
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { SeededRandom } from '../kernel/chance.ts';
-import type { RealPod } from '../oracle/real-costs.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
+import type { RealPod } from '../oracle/cost/real-costs.ts';
 import type { CostObjects } from './cost-objects.ts';
-import type { CostContext } from './cost-surroundings.ts';
-import { CostWorker } from './noting-worker.ts';
+import type { CostContext } from './cost-context.ts';
+import { CostWorker } from './cost-worker.ts';
 
 export interface CostPodOptions {
   readonly name: string;

@@ -5,19 +5,19 @@ import { isoOf } from '#core/base/iso-date.ts';
 import { dayOf } from '#core/cost/cost-limits.ts';
 import { CostStore } from '#io/cost/cost-store.ts';
 import { Actor } from '../kernel/actor.ts';
-import { SeededRandom } from '../kernel/chance.ts';
+import { SeededRandom } from '../kernel/seeded-random.ts';
 import { Faults, type FaultKind } from '../kernel/faults.ts';
 import { epochMs, Timeline } from '../kernel/timeline.ts';
-import { checkCosts } from '../oracle/cost-judge.ts';
+import { checkCosts } from '../oracle/cost/check-costs.ts';
 import { Findings } from '../oracle/findings.ts';
 import { FakeApiServer } from '../servers/fake-api-server.ts';
-import { namespace } from '../surroundings.ts';
+import { namespace } from '../world-context.ts';
 import type { WorldOptions } from '../world.ts';
 import { CostObjects } from './cost-objects.ts';
 import { CostOperator } from './cost-operator.ts';
 import { CostPod } from './cost-pod.ts';
-import type { CostContext } from './cost-surroundings.ts';
-import { FakeAttemptRedis } from './record-redis.ts';
+import type { CostContext } from './cost-context.ts';
+import { FakeAttemptRedis } from './fake-attempt-redis.ts';
 
 export interface CostWorldOptions extends Pick<WorldOptions, 'seed' | 'only' | 'tell'> {
   /** The kinds of faults to inject. By default, each kind occurs in half of the worlds. */

@@ -1,6 +1,6 @@
 // Lists every kind of fault that the simulation can inject, and decides deterministically from the seed when each one
 // occurs.
-import { hashOf } from './chance.ts';
+import { hashOf } from './seeded-random.ts';
 
 /** The faults that occur at a scheduled time, and not during a call. */
 export const scheduledFaultKinds = [

@@ -1,7 +1,7 @@
 // A simulated network connection from a client to a fake server. It adds latency on virtual time, and injects lost
 // requests, lost replies and slow replies.
 import type { Actor } from './actor.ts';
-import type { SeededRandom } from './chance.ts';
+import type { SeededRandom } from './seeded-random.ts';
 import type { Faults } from './faults.ts';
 import type { Timeline } from './timeline.ts';
 

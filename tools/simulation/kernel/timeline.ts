@@ -3,9 +3,9 @@
 import type { Timers } from '#core/base/timers.ts';
 import type { Clock } from '#operator/engine/ports/run-ports.ts';
 import type { Actor } from './actor.ts';
-import { TimeOrderedEventQueue, type EventQueue, type ScheduledEvent } from './agenda.ts';
-import type { SeededRandom } from './chance.ts';
-import { flushMicrotasks } from './next-turn.ts';
+import { TimeOrderedEventQueue, type EventQueue, type ScheduledEvent } from './event-queue.ts';
+import type { SeededRandom } from './seeded-random.ts';
+import { flushMicrotasks } from './flush-microtasks.ts';
 
 /** When virtual time begins: 1 January 2026. */
 export const epochMs = Date.UTC(2026, 0, 1);

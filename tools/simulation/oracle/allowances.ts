@@ -1,6 +1,6 @@
 // Lists the allowances: the named cases in which a checker of the simulation accepts a broken invariant, or skips a
 // check. Any other violation is a bug.
-import type { InvariantName } from './promises.ts';
+import type { InvariantName } from './invariants.ts';
 
 interface Allowance {
   /** The invariants that it may excuse. */

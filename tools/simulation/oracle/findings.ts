@@ -1,5 +1,5 @@
 import type { AllowanceName, Allowed } from './allowances.ts';
-import type { InvariantName } from './promises.ts';
+import type { InvariantName } from './invariants.ts';
 import { Violation } from './violation.ts';
 
 /**

@@ -1,9 +1,9 @@
 // The test oracle of a simulated world. It observes everything that the operators send, store, log or write, at the
-// point where it arrives, and checks the invariants immediately. It also records what `judge-run.ts` needs to check
+// point where it arrives, and checks the invariants immediately. It also records what `check-run.ts` needs to check
 // each run after it has ended.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { decodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
-import { mergedHeader } from '#core/celery/merged-call.ts';
+import { mergedHeader } from '#core/celery/headers/merged-call.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
@@ -18,20 +18,20 @@ import type { StoredObject } from '../servers/object-rules.ts';
 import type { RunStoreObserver } from '../servers/redis-ports.ts';
 import { canary } from '../canvas/random-canvas.ts';
 import type { FaultWindow } from '../kernel/faults.ts';
-import { allQueueNames, retryQueue } from '../queues.ts';
+import { allQueueNames, retryQueue } from '../queue-names.ts';
 import { Aftermath, anyFault, operatorAffectingFaults } from './aftermath.ts';
 import type { Allowed } from './allowances.ts';
-import { ApiWrites } from './api-writes.ts';
+import { ApiWrites } from './runs/api-writes.ts';
 import { Coverage, escalated, lostAttempt } from './coverage.ts';
-import { stageOf } from './ended-run.ts';
-import { hasSameBytes, checkOutcomesUnchanged } from './ended-slots.ts';
+import { stageOf } from './ended-runs/ended-run.ts';
+import { hasSameBytes, checkOutcomesUnchanged } from './runs/check-final-outcomes.ts';
 import { Findings } from './findings.ts';
-import { checkChange } from './judge-change.ts';
-import type { InvariantName } from './promises.ts';
-import { ResultLatencyChecker } from './result-judge.ts';
+import { checkChange } from './runs/check-change.ts';
+import type { InvariantName } from './invariants.ts';
+import { ResultLatencyChecker } from './runs/result-latency-checker.ts';
 import { assertSame, Violation } from './violation.ts';
-import { FairnessChecker } from './turn-judge.ts';
-import { maxWaiting, type BackpressureInputs } from './window-size.ts';
+import { FairnessChecker } from './runs/fairness-checker.ts';
+import { maxWaiting, type BackpressureInputs } from './runs/backpressure-limit.ts';
 import { attemptKey, type SentMessage, type WorkflowCase } from './workflow-case.ts';
 
 type Change = Parameters<RunStoreObserver['onAdvanced']>[0];

@@ -1,4 +1,4 @@
-import type { InvariantName } from './promises.ts';
+import type { InvariantName } from './invariants.ts';
 
 /**
  * The error that a checker of the simulation throws for a broken invariant. docs/contribute/simulation.md lists the

@@ -7,9 +7,9 @@ import { parseJson, type JsonText } from '#core/base/json-text.ts';
 import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import { decodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
-import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import { everyElement, tasksOf, type Canvas, type Element, type Task } from '../canvas/canvas.ts';
-import { defaultQueueName } from '../queues.ts';
+import { defaultQueueName } from '../queue-names.ts';
 import { specText } from '../canvas/spec-text.ts';
 
 /** The failed task, as a carrier describes it to an unmodified Celery worker. */

@@ -1,7 +1,7 @@
 // Simulates what Kubernetes does with the Deployment of a pool, as its controllers and kubelets would: pods start, roll
 // out, are asked to stop and are killed after their grace period. It also injects evictions, preemptions and lost
 // nodes.
-import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
+import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
 import { createHash } from 'node:crypto';
 import type { KubeRequest } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -10,13 +10,13 @@ import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import type { SimulatedWorker } from '../actors/simulated-worker.ts';
 import type { WorkerFleet } from '../actors/worker-fleet.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { SeededRandom } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { epochMs } from '../kernel/timeline.ts';
-import { namespace, type WorldContext } from '../surroundings.ts';
+import { namespace, type WorldContext } from '../world-context.ts';
 import { busyPod, finishedItsTasks, requeuedItsTasks } from '../oracle/coverage.ts';
-import type { PoolChecker } from '../oracle/pool-judge.ts';
+import type { PoolChecker } from '../oracle/pools/pool-checker.ts';
 import { collectionPaths, poolName } from './pool-objects.ts';
-import type { PoolSwarmConfig } from './pool-swarm.ts';
+import type { PoolSwarmConfig } from './pool-config.ts';
 import { queuesOf } from './queue-weights.ts';
 import { plannedPods } from './rollout.ts';
 import { SimulatedPod, type PodStopReason, type PodTemplate } from './simulated-pod.ts';

@@ -1,4 +1,4 @@
-import type { SwarmConfig } from '../swarm.ts';
+import type { SwarmConfig } from '../world-config/swarm-config.ts';
 
 /**
  * Configures a simulated world in which long tasks run in pods that are terminated again and again: by rollouts, node

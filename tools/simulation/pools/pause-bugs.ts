@@ -1,10 +1,10 @@
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { PoolScaleIn } from '#operator/controllers/worker-pool/pool-scale-in.ts';
-import type { PlantedBug } from '../planted-bug.ts';
-import type { SwarmConfig } from '../swarm.ts';
-import { patchMethod } from '../replaced.ts';
+import type { PlantedBug } from '../bugs/planted-bug.ts';
+import type { SwarmConfig } from '../world-config/swarm-config.ts';
+import { patchMethod } from '../bugs/patch-method.ts';
 import { clientWith } from './pool-bugs.ts';
-import { withCompetingPool } from './pool-swarm.ts';
+import { withCompetingPool } from './pool-config.ts';
 
 /**
  * Planted bugs, which the simulation must detect, in three settings of a pool: `paused`, `preference` and

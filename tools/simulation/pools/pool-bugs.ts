@@ -2,13 +2,13 @@ import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
 import type { DepthReader } from '#operator/maintenance/depths/depth-reader.ts';
 import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
-import { StuckPools } from '#operator/observed/stuck-pools.ts';
-import { UnknownTasks } from '#worker/runtime/unknown-tasks.ts';
-import type { PlantedBug } from '../planted-bug.ts';
-import { namespace } from '../surroundings.ts';
-import type { SwarmConfig } from '../swarm.ts';
-import { patchMethod } from '../replaced.ts';
-import { withNewTasksRollout } from './pool-swarm.ts';
+import { StuckPools } from '#operator/observed/diagnoses/stuck-pools.ts';
+import { UnknownTasks } from '#worker/runtime/intake/unknown-tasks.ts';
+import type { PlantedBug } from '../bugs/planted-bug.ts';
+import { namespace } from '../world-context.ts';
+import type { SwarmConfig } from '../world-config/swarm-config.ts';
+import { patchMethod } from '../bugs/patch-method.ts';
+import { withNewTasksRollout } from './pool-config.ts';
 
 /** Planted bugs, which the simulation must detect, in how the operator scales worker pools. */
 export const poolBugs: Readonly<Record<string, PlantedBug>> = {

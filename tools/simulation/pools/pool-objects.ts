@@ -2,9 +2,9 @@
 import { apiVersion } from '#core/resources/api-group.ts';
 import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
-import { defaultQueueName } from '../queues.ts';
-import { namespace } from '../surroundings.ts';
-import type { PoolSwarmConfig } from './pool-swarm.ts';
+import { defaultQueueName } from '../queue-names.ts';
+import { namespace } from '../world-context.ts';
+import type { PoolSwarmConfig } from './pool-config.ts';
 import type { QueueLimits } from './queue-limits.ts';
 import { queuesOf } from './queue-weights.ts';
 

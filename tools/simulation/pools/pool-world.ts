@@ -11,19 +11,19 @@ import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts
 import type { TermPorts } from '#operator/term-ports.ts';
 import type { WorkerFleet } from '../actors/worker-fleet.ts';
 import { Actor } from '../kernel/actor.ts';
-import type { SeededRandom } from '../kernel/chance.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { Link } from '../kernel/link.ts';
-import { KnownSlots, type SlotRange } from '../oracle/known-slots.ts';
-import type { KeyedQueueChecker } from '../oracle/key-judge.ts';
-import { QueueLimitChecker } from '../oracle/limit-judge.ts';
-import { PoolChecker } from '../oracle/pool-judge.ts';
-import { PreferenceChecker } from '../oracle/preference-judge.ts';
-import { StaleStatusChecker } from '../oracle/unread-judge.ts';
+import { KnownSlots, type SlotRange } from '../oracle/pools/known-slots.ts';
+import type { KeyedQueueChecker } from '../oracle/keyed-queues/keyed-queue-checker.ts';
+import { QueueLimitChecker } from '../oracle/pools/queue-limit-checker.ts';
+import { PoolChecker } from '../oracle/pools/pool-checker.ts';
+import { PreferenceChecker } from '../oracle/pools/preference-checker.ts';
+import { StaleStatusChecker } from '../oracle/pools/stale-status-checker.ts';
 import { Violation } from '../oracle/violation.ts';
-import { WeightChecker } from '../oracle/weight-judge.ts';
-import { lateQueueMs, defaultQueueName } from '../queues.ts';
+import { WeightChecker } from '../oracle/pools/weight-checker.ts';
+import { lateQueueMs, defaultQueueName } from '../queue-names.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
-import type { WorldContext } from '../surroundings.ts';
+import type { WorldContext } from '../world-context.ts';
 import { SimulatedCluster } from './cluster.ts';
 import {
   secondPoolName,
@@ -35,7 +35,7 @@ import {
   queueEdit,
 } from './pool-objects.ts';
 import type { PoolBroker, PoolPorts } from './pool-ports.ts';
-import type { PoolSwarmConfig } from './pool-swarm.ts';
+import type { PoolSwarmConfig } from './pool-config.ts';
 import type { QueueLimits } from './queue-limits.ts';
 import { queuesOf } from './queue-weights.ts';
 

@@ -1,7 +1,7 @@
 // Draws the random limits of a simulated TaskQueue (`paused`, `maxInFlight`, `rateLimit`), and the times at which the
 // user changes them.
-import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
-import type { SeededRandom } from '../kernel/chance.ts';
+import type { TaskQueueSpec } from '#core/resources/task-queue/task-queue.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
 
 export type QueueLimits = Pick<TaskQueueSpec, 'paused' | 'maxInFlight' | 'rateLimit' | 'weight' | 'perKey' | 'unique'>;
 

@@ -1,8 +1,8 @@
 // Configures the simulated worlds in which a pool serves several queues with random weights.
 import type { CanvasSize } from '../canvas/random-canvas.ts';
-import type { SeededRandom } from '../kernel/chance.ts';
-import { extraQueues, defaultQueueName } from '../queues.ts';
-import type { PoolSwarmConfig } from './pool-swarm.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
+import { extraQueues, defaultQueueName } from '../queue-names.ts';
+import type { PoolSwarmConfig } from './pool-config.ts';
 
 /** The part of a world's configuration that these functions read. */
 interface BaseConfig {

@@ -3,7 +3,7 @@
 import { objectPath, resources } from '#io/kube/resource.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import type { SimulatedWorker } from '../actors/simulated-worker.ts';
-import { namespace } from '../surroundings.ts';
+import { namespace } from '../world-context.ts';
 import type { RankedPod } from './scale-down-order.ts';
 
 /** The parts of a pod template that a kubelet and a ReplicaSet need. */

@@ -1,7 +1,7 @@
 import { MemoryTraffic } from '#io/brokers/memory/memory-traffic.ts';
-import type { PlantedBug } from '../planted-bug.ts';
-import type { SwarmConfig } from '../swarm.ts';
-import { patchMethod } from '../replaced.ts';
+import type { PlantedBug } from '../bugs/planted-bug.ts';
+import type { SwarmConfig } from '../world-config/swarm-config.ts';
+import { patchMethod } from '../bugs/patch-method.ts';
 import { withQueueWeights } from './queue-weights.ts';
 
 /** Planted bugs, which the simulation must detect, in how workers choose among their queues by `weight`. */

@@ -4,14 +4,14 @@ import { apiVersion } from '#core/resources/api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { collectionPath, objectPath, resources, type Resource } from '#io/kube/resource.ts';
 import { Actor } from '../kernel/actor.ts';
-import { SeededRandom } from '../kernel/chance.ts';
+import { SeededRandom } from '../kernel/seeded-random.ts';
 import { Faults, type FaultKind } from '../kernel/faults.ts';
 import { epochMs, Timeline } from '../kernel/timeline.ts';
 import { FakeApiServer } from '../servers/fake-api-server.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
-import { checkYear, maxSkewMs, type SeenRun } from './judge-year.ts';
+import { checkYear, maxSkewMs, type SeenRun } from './check-year.ts';
 import { dayMs, yearCases, yearEndMs, type YearCase } from './year-cases.ts';
-import { YearFaults } from './year-fate.ts';
+import { YearFaults } from './year-faults.ts';
 import { startYearOperator } from './year-operator.ts';
 
 export interface YearResult {

@@ -3,7 +3,7 @@
 import type { Log } from '#core/base/log.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';

@@ -1,7 +1,7 @@
 // The event log of the fake Kubernetes API server. It delivers each write to the open watches, and replays earlier
 // writes to a watch that starts from a resource version.
-import { errorLine } from './api-answer.ts';
-import type { ApiPath } from './api-place.ts';
+import { errorLine } from './api-response.ts';
+import type { ApiPath } from './api-path.ts';
 import { isSelected } from './label-selector.ts';
 import type { StoredObject } from './object-rules.ts';
 

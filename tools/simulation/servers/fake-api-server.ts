@@ -4,9 +4,9 @@
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { isSameJson } from '#core/base/same-json.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
-import { ApiRefusal, errorResponse, type ApiResponse } from './api-answer.ts';
+import { ApiRefusal, errorResponse, type ApiResponse } from './api-response.ts';
 import { ApiHistory, type ChangeType, type RecordedWrite, type WatchSubscription } from './api-history.ts';
-import { keyAt, parseApiPath, type ApiPath } from './api-place.ts';
+import { keyAt, parseApiPath, type ApiPath } from './api-path.ts';
 import { isSelected } from './label-selector.ts';
 import { changedObject, checkObject, hasGeneration, newNameOf, type StoredObject } from './object-rules.ts';
 import { ServerSideApply } from './server-side-apply.ts';

@@ -1,6 +1,6 @@
 // A simulated Redis server, built on the product's in-memory stores. It can go down, hang, refuse writes, and lose
 // data. It logs every write, so a data loss is simulated by replaying the log up to an earlier time.
-import { FakeAttemptRedis } from '../cost/record-redis.ts';
+import { FakeAttemptRedis } from '../cost/fake-attempt-redis.ts';
 import type { Server } from '../kernel/link.ts';
 import { Actor } from '../kernel/actor.ts';
 import { epochMs, type Timeline } from '../kernel/timeline.ts';

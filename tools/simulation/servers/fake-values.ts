@@ -1,7 +1,7 @@
 // An in-memory store for large values, which simulated tasks pass by reference. It never fails.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
-import { resolveReferences, type ListSources } from '#core/celery/list-parts.ts';
+import { resolveReferences, type ListSources } from '#core/celery/values/list-parts.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { Violation } from '../oracle/violation.ts';
 

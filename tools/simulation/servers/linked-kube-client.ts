@@ -5,7 +5,7 @@ import { errorOfResponse, KubeError } from '#io/kube/kube-error.ts';
 import type { PoolName } from '#io/kube/connection-pools.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import { Link, type LinkOptions } from '../kernel/link.ts';
-import { errorResponse, type ApiResponse } from './api-answer.ts';
+import { errorResponse, type ApiResponse } from './api-response.ts';
 import type { FakeApiServer } from './fake-api-server.ts';
 import { WatchStream } from './watch-stream.ts';
 

@@ -2,8 +2,8 @@
 // Events, the status subresource, immutable fields and `metadata.generation`.
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import { ApiRefusal } from './api-answer.ts';
-import type { ApiPath } from './api-place.ts';
+import { ApiRefusal } from './api-response.ts';
+import type { ApiPath } from './api-path.ts';
 
 export type StoredObject = KubeObject & {
   readonly spec?: unknown;

@@ -7,10 +7,10 @@ import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { MemoryJoinCounter } from '#io/values/memory/memory-join-counter.ts';
 import { MemoryInquiries } from '../stores/memory-inquiries.ts';
-import { MemoryCanvasRunStore } from '../stores/memory-objectless-store.ts';
+import { MemoryCanvasRunStore } from '../stores/memory-canvas-run-store.ts';
 import { FakeChords } from './fake-chords.ts';
 import { FakeResults } from './fake-results.ts';
-import { RecordingBroker } from './watched-broker.ts';
+import { RecordingBroker } from './recording-broker.ts';
 
 export interface RedisData {
   readonly runs: MemoryRunStore;

@@ -6,7 +6,7 @@ import type { Actor } from '../kernel/actor.ts';
 import type { Faults } from '../kernel/faults.ts';
 import type { Server } from '../kernel/link.ts';
 import type { Timeline } from '../kernel/timeline.ts';
-import { errorLine } from './api-answer.ts';
+import { errorLine } from './api-response.ts';
 import type { FakeApiServer } from './fake-api-server.ts';
 
 export interface WatchStreamOptions {

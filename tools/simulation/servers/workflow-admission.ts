@@ -1,9 +1,9 @@
 // Admission control of the simulation's fake API server for updates of a Workflow. It mirrors the chart's policy and
 // the CRD's rules: most of the spec is immutable, `retryFailed` never decreases, and only a retry clears a cancel.
 import { isSameJson } from '#core/base/same-json.ts';
-import { mutableSpecKeys } from '#core/resources/workflow.ts';
-import { ApiRefusal } from './api-answer.ts';
-import type { ApiPath } from './api-place.ts';
+import { mutableSpecKeys } from '#core/resources/workflow/workflow.ts';
+import { ApiRefusal } from './api-response.ts';
+import type { ApiPath } from './api-path.ts';
 import type { StoredObject } from './object-rules.ts';
 
 interface SpecLike {

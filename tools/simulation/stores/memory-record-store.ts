@@ -2,7 +2,7 @@
 // like the scripts in `io/sent-canvases/redis/`, except that live records do not expire.
 import { limits } from '#core/base/limits.ts';
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
-import { statusOf } from '#core/celery/result-meta.ts';
+import { statusOf } from '#core/celery/results/result-meta.ts';
 import { isRecordComplete, type RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
 import { oldestFirst, type CanvasRunRequest, type RunListCursor } from '#io/canvas-runs/run-queries.ts';
@@ -16,7 +16,7 @@ import type {
   PollRequest,
 } from '#io/sent-canvases/record-store.ts';
 import type { RecordStore, StepClaims } from '#io/sent-canvases/record-store.ts';
-import type { CanvasRunData } from './objectless-data.ts';
+import type { CanvasRunData } from './canvas-run-data.ts';
 import { findEntry, removeEntry, type RecordData, type RecordEntry } from './record-data.ts';
 
 /** The other contents of the same Redis. */

@@ -4,7 +4,7 @@ import { ChurnMap } from '#core/base/churn-map.ts';
 import { processTimers } from '../../../process-timers.ts';
 import type { Publication, Settlement } from '../../broker.ts';
 import { attemptKey, endsWithResult } from '../../message-text.ts';
-import type { AmqpDelivery, AmqpFeed, AmqpTransport } from '../amqp-transport.ts';
+import type { AmqpDelivery, AmqpFeed, AmqpTransport } from '../amqp/amqp-transport.ts';
 import { callOf, type Call } from './call-identity.ts';
 import {
   InFlightRecorder,

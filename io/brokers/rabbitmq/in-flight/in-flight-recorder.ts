@@ -3,8 +3,8 @@
 // this folder.
 import type { Redis } from 'ioredis';
 import { entries, objectOf } from '#core/base/json-span.ts';
-import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
-import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
+import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { redisScript, type RedisScript } from '../../../redis/redis-script.ts';
 import type { BrokerKeys } from '../../broker-keys.ts';
 import { finishOnRabbitLua, keepOnRabbitLua, takeFromRabbitLua } from '../../lua-scripts.ts';

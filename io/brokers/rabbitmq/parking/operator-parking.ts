@@ -5,8 +5,8 @@ import type { BrokerDepths, KeyQueuesDepth } from '../../broker-depths.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
 import type { OperatorBroker } from '../../operator-broker.ts';
 import { withBrokerErrors } from '../../redis/broker-errors.ts';
-import type { AmqpTransport } from '../amqp-transport.ts';
-import type { QueueCounts } from '../queue-counter.ts';
+import type { AmqpTransport } from '../amqp/amqp-transport.ts';
+import type { QueueCounts } from '../amqp/queue-counter.ts';
 import { QueueParker } from './queue-parker.ts';
 import { unparkBatch, type UnparkPorts } from './unparked-messages.ts';
 

@@ -5,11 +5,11 @@ import { processTimers } from '../../../process-timers.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { parkFromRabbitLua } from '../../lua-scripts.ts';
 import { withBrokerErrors } from '../../redis/broker-errors.ts';
-import type { AmqpDelivery } from '../amqp-transport.ts';
+import type { AmqpDelivery } from '../amqp/amqp-transport.ts';
 import { callOf, type Call } from '../in-flight/call-identity.ts';
 import { mayBeCopy, withHeaders, type VerdictReply } from '../in-flight/in-flight-recorder.ts';
 import { RecentAcks } from '../in-flight/recent-acks.ts';
-import type { QueueReader } from '../queue-reader.ts';
+import type { QueueReader } from '../amqp/queue-reader.ts';
 
 const park = redisScript(parkFromRabbitLua);
 

@@ -1,9 +1,9 @@
 // A parker moves the messages of one keyed queue from RabbitMQ into its per-key queues in Redis. Only one parker
 // consumes at a time, which preserves their order. The operator runs it, or a worker while the operator does not.
 import { processTimers, abortableSleep } from '../../../process-timers.ts';
-import { isForbidden } from '../amqp-failure.ts';
-import type { AmqpDelivery, AmqpTransport } from '../amqp-transport.ts';
-import type { QueueReader } from '../queue-reader.ts';
+import { isForbidden } from '../amqp/amqp-failure.ts';
+import type { AmqpDelivery, AmqpTransport } from '../amqp/amqp-transport.ts';
+import type { QueueReader } from '../amqp/queue-reader.ts';
 import { ParkingBuffer, type ParkingState, type ParkingBufferOptions, type ParkerPresence } from './parking-buffer.ts';
 
 /** How long a parker's lock on the queue lasts after its last script call. */

@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { entries, objectOf } from '#core/base/json-span.ts';
 import { markAsRepublished } from '#core/celery/amqp-message.ts';
-import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { mergedHeader, uniqueHeader } from '#core/celery/headers/merged-call.ts';
 import { queueKeySuffixes, prioritySeparator } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { BrokerKeys } from '../../broker-keys.ts';

@@ -2,7 +2,7 @@
 // takes those queues out of its feed. While nobody else does, it also parks their messages in the per-key queues in
 // Redis.
 import type { KeyedQueueParking } from '../../redis/in-flight/redis-claims.ts';
-import type { AmqpFeed } from '../amqp-transport.ts';
+import type { AmqpFeed } from '../amqp/amqp-transport.ts';
 import { QueueParker, type QueueParkerOptions } from './queue-parker.ts';
 
 export interface WorkerParkingOptions extends Pick<QueueParkerOptions, 'transport' | 'client' | 'prefix'> {

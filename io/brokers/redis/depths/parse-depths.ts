@@ -1,6 +1,6 @@
 // Parses the flat arrays that `read-depths.lua` returns into in-flight counts and worker leases. Workers of any version
 // write leases, so each field is validated, and an unreadable lease is skipped.
-import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
+import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
 import type { InFlightCount, WorkerLease } from '../../broker-depths.ts';
 
 /** A script's reply in which each record is several consecutive values. */

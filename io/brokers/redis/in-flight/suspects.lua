@@ -1,4 +1,4 @@
--- Part of `claim.lua`: handles suspects, the tasks that were running when a worker died (`core/celery/suspicion.ts`).
+-- Part of `claim.lua`: handles suspects, the tasks that were running when a worker died (`core/celery/headers/suspicion.ts`).
 -- They are claimed first, but only by a worker that runs few enough other tasks. If all workers are busy, one of them
 -- frees slots: it claims nothing else until the suspect fits or another worker has it. The other workers skip the
 -- suspect.

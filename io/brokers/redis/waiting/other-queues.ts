@@ -6,7 +6,7 @@ import { BrokerUnavailable } from '../../broker.ts';
 import type { OtherQueues } from '../../queue-contents.ts';
 import { withBrokerErrors } from '../broker-errors.ts';
 import type { QueueListsOptions } from '../queue-lists.ts';
-import { contentsOnRedis } from '../redis-contents.ts';
+import { contentsOnRedis } from './redis-contents.ts';
 
 /** One call takes Redis about a millisecond. */
 const SCAN_BATCH_SIZE = 1_000;

@@ -1,11 +1,11 @@
 // The Redis side of garbage collection for ended runs: compacts their state, and later deletes it.
-// `operator/maintenance/collect-runs.ts` decides which runs, and when. Every call is idempotent and may be interrupted,
+// `operator/maintenance/retention/collect-runs.ts` decides which runs, and when. Every call is idempotent and may be interrupted,
 // and none changes a run that is registered as live.
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import { latestAttemptEventIdOf, run48Of, shardOf } from '#core/base/task-id.ts';
-import { resultKeyPrefixesOf } from '#core/celery/result-key.ts';
-import { mayHaveEnded, resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
+import { mayHaveEnded, resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import {
   duplicatesAtEnd,
   hasNoFailure,

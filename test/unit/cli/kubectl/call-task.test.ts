@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { callTask } from '#cli/kubectl/runs/call-task.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
-import { listOf, performed } from './stand-in-call.ts';
+import { listOf, performed } from './fake-call.ts';
 
 test.each([
   [[], {}, 'give one task'],

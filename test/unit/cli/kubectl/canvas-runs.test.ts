@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { showWhy } from '#cli/kubectl/runs/why-command.ts';
-import { listOf, performed } from './stand-in-call.ts';
+import { listOf, performed } from './fake-call.ts';
 
 test.each([
   [{ workflowAfter: '10s' }, 'warning: runs without a Workflow are not shown: the data API is not installed\n'],

@@ -3,7 +3,7 @@ import type { Invocation } from '#cli/kubectl/invocation.ts';
 import { handleDeadLetters } from '#cli/kubectl/fleet/dead-letters.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
-import { listOf, performed } from './stand-in-call.ts';
+import { listOf, performed } from './fake-call.ts';
 
 /** Three dead letters are listed, and the second is gone when its turn comes. */
 async function dropped(words: readonly string[], options: object) {

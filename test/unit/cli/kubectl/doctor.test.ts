@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { runDoctor } from '#cli/kubectl/doctor/doctor.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
-import { listOf, performed } from './stand-in-call.ts';
+import { listOf, performed } from './fake-call.ts';
 
 const pod = { metadata: { name: 'a', namespace: 'ml' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } };
 

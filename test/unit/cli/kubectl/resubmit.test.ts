@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labelsOfCopy, stemOf } from '#core/resources/copy-of-run.ts';
+import { labelsOfCopy, stemOf } from '#core/resources/workflow/copy-of-run.ts';
 
 test('a run that is submitted again keeps its name, and gets other letters in place of earlier ones', () => {
   expect(['nightly', 'nightly-x7k2p', 'model-train', 'load-2026'].map(stemOf)).toEqual([

@@ -3,9 +3,9 @@ import { combineStates } from '#cli/kubectl/runs/element-states.ts';
 import { renderRunView } from '#cli/kubectl/runs/run-view.ts';
 import { elementRows } from '#cli/local/element-rows.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
-import { aRunView } from '../../../support/run-view.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { aRunView } from '../../../support/runs/run-view.ts';
 
 const at = (seconds: number): string => new Date(Date.UTC(2026, 11, 23, 8, 0, seconds)).toISOString();
 const plain = (_format: unknown, text: string): string => text;

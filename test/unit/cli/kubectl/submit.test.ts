@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import type { Invocation } from '#cli/kubectl/invocation.ts';
 import { submitRun } from '#cli/kubectl/runs/submit.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
-import { performed } from './stand-in-call.ts';
+import { performed } from './fake-call.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'arpeggio-submit-'));
 afterAll(() => rmSync(folder, { recursive: true }));

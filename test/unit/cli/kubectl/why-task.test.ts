@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { showWhy } from '#cli/kubectl/runs/why-command.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
-import { listOf, performed } from './stand-in-call.ts';
+import { listOf, performed } from './fake-call.ts';
 
 const attempt = { metadata: {}, task: 'parse', pod: 'py-1' };
 const objects: Readonly<Record<string, object>> = {

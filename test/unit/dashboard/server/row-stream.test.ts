@@ -4,7 +4,7 @@ import type { RowChange } from '../../../../dashboard/server/changes/cluster-row
 import { RowStream, type RowStreamOptions } from '../../../../dashboard/server/changes/row-stream.ts';
 import type { CachedRow } from '../../../../dashboard/server/rows/topic-reflectors.ts';
 import type { Change } from '../../../../dashboard/messages.ts';
-import { ManualClock, settle } from '../../../support/hand-clock.ts';
+import { ManualClock, settle } from '../../../support/fixtures/manual-clock.ts';
 
 /** The Workflows of a cluster, as the server holds them. */
 class Workflows {

@@ -1,0 +1,58 @@
+// Builds and encodes exceptions in the form that Celery's result backend stores: `exc_type`, `exc_message` and
+// `exc_module`.
+import { stringifyJson, type JsonText } from '../../base/json-text.ts';
+import { pythonRepr } from '../python-repr.ts';
+
+/** An exception as Celery stores it. Its names are only data, and are never resolved to code. */
+export interface CeleryException {
+  readonly type: string;
+  /** The exception's arguments, as the JSON text of an array. */
+  readonly messageText: JsonText;
+  readonly module: string;
+  /** Names of the base classes, where the worker knows them. Celery has no such field, and ignores it. */
+  readonly bases?: readonly string[];
+}
+
+/** The Python module of each exception that Celery itself raises, and of Arpeggio's own. */
+const modules = {
+  NotRegistered: 'celery.exceptions',
+  MaxRetriesExceededError: 'celery.exceptions',
+  TaskRevokedError: 'celery.exceptions',
+  ChordError: 'celery.exceptions',
+  Reject: 'celery.exceptions',
+  SoftTimeLimitExceeded: 'billiard.exceptions',
+  TimeLimitExceeded: 'billiard.exceptions',
+  WorkerLostError: 'billiard.exceptions',
+  EncodeError: 'kombu.exceptions',
+  // Not one of Celery's: it must differ from WorkerLostError, because a task that kills its workers must not be
+  // retried.
+  PoisonMessage: 'arpeggio',
+  OutcomeNotShared: 'arpeggio',
+  ValueNotStored: 'arpeggio',
+  ValueUnavailable: 'arpeggio',
+} as const;
+
+export type CeleryExceptionName = keyof typeof modules;
+
+/** One of Celery's own exceptions with these arguments. */
+export function celeryException(type: CeleryExceptionName, ...args: readonly unknown[]): CeleryException {
+  return { type, messageText: stringifyJson(args), module: modules[type] };
+}
+
+/** Always writes Celery's three keys: Python clients raise an error when a failure lacks `exc_type`. */
+export function encodeException({ type, messageText, module, bases = [] }: CeleryException): JsonText {
+  const standardFields = `"exc_type":${JSON.stringify(type)},"exc_message":${messageText},"exc_module":${JSON.stringify(module)}`;
+  return `{${standardFields}${bases.length === 0 ? '' : `,"exc_bases":${JSON.stringify(bases)}`}}` as JsonText;
+}
+
+/** Formats an exception as Python does, `Boom('kaput', 42)`. Celery quotes an exception within another in this form. */
+export function exceptionRepr({ type, messageText }: CeleryException): string {
+  let args: unknown;
+  try {
+    args = JSON.parse(messageText);
+  } catch {
+    args = [];
+  }
+  const list: readonly unknown[] = Array.isArray(args) ? args : [args];
+  return `${type}(${list.map(pythonRepr).join(', ')})`;
+}

@@ -1,0 +1,17 @@
+// The versions of the key rules, which say which options of `perKey` and `unique` a worker supports. Workers report
+// their version in their lease.
+import { needsCurrentWorkers, type KeyRules } from '../../traffic/key-rules.ts';
+
+export const keyRulesVersions = {
+  /** Workers from before 0.4.0 take nothing from a queue with key rules. */
+  none: 0,
+  /** Workers of 0.4.0 merge calls whose headers differ, and take nothing from a queue with later options. */
+  first: 1,
+  current: 2,
+} as const;
+
+/** Returns the lowest version that a worker needs to take tasks from a queue with these rules. */
+export function requiredKeyRulesVersion(rules: KeyRules | undefined): number {
+  if (rules === undefined) return keyRulesVersions.none;
+  return needsCurrentWorkers(rules) ? keyRulesVersions.current : keyRulesVersions.first;
+}

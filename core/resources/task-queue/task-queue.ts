@@ -1,0 +1,234 @@
+// The schemas and types of a TaskQueue: a Celery queue in a broker, with the tasks that are routed to it and its
+// limits. The CRD and the reference documentation are generated from these schemas.
+import { z } from 'zod';
+import type { apiVersion } from '../api-group.ts';
+import { conditionsSchema, observedGeneration } from '../condition.ts';
+import { deadLettersSchema } from './dead-letters.ts';
+import { keyedStatusFields, maxParkedSchema, perKeySchema, rateLimit, uniqueSchema } from './key-fields.ts';
+import { largeValuesSchema } from './large-values.ts';
+import { count, objectName, timestamp } from '../scalar-schemas.ts';
+import { queueArgumentsSchema } from './queue-arguments.ts';
+import { canvasesSchema } from './queue-canvases.ts';
+import { queueName } from './queue-name.ts';
+import { queueRetrySchema } from '../workflow/retry.ts';
+import type { ObjectMetadata } from '../object-metadata.ts';
+
+/** The name of the connection Secret that is used when a TaskQueue names none. */
+export const defaultConnectionName = 'arpeggio';
+
+const taskOrGlob = () =>
+  z
+    .string()
+    .min(1)
+    .max(255)
+    .regex(/^\S+( +\S+)*$/, 'must be a task name or a glob, without leading or trailing whitespace');
+
+export const taskQueueSpecSchema = z
+  .strictObject({
+    connection: objectName()
+      .default(defaultConnectionName)
+      .describe(
+        'The name of a Secret of type arpeggio.dev/connection in this namespace. The Secret has the addresses ' + 'of the broker and the result store.',
+      ),
+    queueName: queueName()
+      .exactOptional()
+      .describe(
+        'The name of the queue in the broker, as Celery clients use it. The default is the name of this ' + 'object. It may contain any characters except , * ? $ " and the backslash.',
+      ),
+    queueType: z
+      .enum(['classic', 'quorum'])
+      .exactOptional()
+      .describe(
+        'Only for RabbitMQ: the type of the queue, if the operator has to create it. The default is that of the virtual host, usually classic. Celery applications must declare the same type.',
+      ),
+    maxPriority: z
+      .int()
+      .min(1)
+      .max(255)
+      .exactOptional()
+      .describe(
+        'Only for classic queues of RabbitMQ: the number of priorities, if the operator has to create the queue. Use 9 for the priorities of Workflows. Celery applications must declare the same x-max-priority. Without this field, RabbitMQ ignores priorities.',
+      ),
+    queueArguments: queueArgumentsSchema.exactOptional(),
+    routes: z
+      .array(taskOrGlob())
+      .max(1000)
+      .meta({ 'x-kubernetes-list-type': 'set' })
+      .exactOptional()
+      .describe(
+        'The names of the tasks that are routed to this queue, as in Celery task_routes. A name can be a glob: ' + '* matches any characters, and ? matches one. An exact name wins over a glob. Among globs, the longer ' + 'literal prefix wins. Two queues that match a task equally get the condition reason RouteConflict.',
+      ),
+    tasks: z
+      .array(taskOrGlob())
+      .min(1)
+      .max(1000)
+      .meta({ 'x-kubernetes-list-type': 'set' })
+      .exactOptional()
+      .describe(
+        'The only tasks that Workflows may send to this queue, by name or glob. The default is every task. Tasks from other Celery clients are not checked.',
+      ),
+    retry: queueRetrySchema
+      .exactOptional()
+      .describe(
+        "The retry policy for tasks of Workflows that have no retry of their own. Tasks from other Celery clients keep Celery's own retries.",
+      ),
+    paused: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        'If true, workers do not consume from this queue. Running tasks continue, and new tasks wait. Pods ' + 'that have no other work may be removed.',
+      ),
+    maxInFlight: z
+      .int()
+      .min(1)
+      .max(10_000)
+      .exactOptional()
+      .describe(
+        'The maximum number of tasks of this queue that are in flight at once, across all pods. Other tasks ' + 'wait in the queue, and no pods are started for them.',
+      ),
+    rateLimit: rateLimit()
+      .exactOptional()
+      .describe(
+        "How many tasks of this queue may start in a second, minute or hour, across all pods: 10/s, 5/m or 100/h. The starts are evenly spaced. The limit is for the whole queue, whereas Celery's rate_limit is for each worker.",
+      ),
+    perKey: perKeySchema.exactOptional(),
+    unique: uniqueSchema.exactOptional(),
+    maxParked: maxParkedSchema.exactOptional(),
+    etaWaitsIn: z
+      .enum(['Redis', 'Worker'])
+      .exactOptional()
+      .describe(
+        'Where a message waits for its eta or countdown. Redis, the default: in Redis, where it needs no pod. ' + 'Worker: in the memory of a worker, as in Celery, where it bypasses paused and rateLimit. A change to ' + 'Worker returns all scheduled messages to the queue.',
+      ),
+    inFlightRecord: z
+      .enum(['Batched', 'Synchronous'])
+      .exactOptional()
+      .describe(
+        'Only for Celery pools on RabbitMQ: when a worker records in Redis that it runs a task. Batched, the ' + 'default: a busy worker writes every 50 ms, so a worker crash or a duplicate delivery in that time may ' + 'go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces the ' + 'pods of the Celery pools that serve the queue.',
+      ),
+    largeValues: largeValuesSchema.exactOptional(),
+    deadLetters: deadLettersSchema.exactOptional(),
+    weight: z
+      .int()
+      .min(1)
+      .max(100)
+      .exactOptional()
+      .describe(
+        'The share of this queue when several queues of one WorkerPool have work. A queue with weight 3 starts three times as many tasks as one with weight 1. The default is 1. Celery pools on RabbitMQ ignore it.',
+      ),
+    canvases: canvasesSchema
+      .exactOptional()
+      .describe(
+        "Makes this a queue of canvases; {} is enough. Celery clients send canvases with " + "send_task('arpeggio.run', [canvas]), and the operator creates a Workflow for each. No worker may " + "consume from this queue. To set this field, you need permission to create Workflows.",
+      ),
+  })
+  .meta({
+    'x-kubernetes-validations': [
+      {
+        rule: "!has(self.maxPriority) || !has(self.queueType) || self.queueType == 'classic'",
+        message:
+          'maxPriority is valid only for classic queues: RabbitMQ refuses it for a quorum queue, which has ' + 'built-in priorities',
+      },
+      {
+        rule: '!has(self.canvases) || (!has(self.maxInFlight) && !has(self.rateLimit))',
+        message: 'maxInFlight and rateLimit cannot be combined with canvases; use canvases.maxRunning to limit the ' + 'running Workflows',
+      },
+      {
+        rule: '!has(self.canvases) || (!has(self.perKey) && !has(self.unique))',
+        message: 'perKey and unique cannot be combined with canvases; set them on the queues to which the tasks of the ' + 'canvases are sent',
+      },
+      {
+        rule: '!has(self.canvases) || !has(self.weight)',
+        message: 'weight cannot be combined with canvases: it applies to queues of WorkerPools, and no pool serves a ' + 'queue of canvases',
+      },
+    ],
+  })
+  .describe('A queue, and the tasks that are routed to it.');
+
+const rate = () => z.string().max(20);
+const rateDescription =
+  'per minute (5/m) or per second (12/s), over the last minute. It is updated with the other numbers, and otherwise once a minute. It is absent in the same cases as oldestSince.';
+
+export const maxFormerLocations = 8;
+
+export const taskQueueStatusSchema = z
+  .strictObject({
+    observedGeneration: observedGeneration(),
+    conditions: conditionsSchema
+      .exactOptional()
+      .describe(
+        'Ready: the queue can be used, because its connection works and its routes conflict with no other ' + 'queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker consumes them. ' + 'TakesCanvases, only with canvases: no limit delays new canvases. RedisMemoryAvailable: each Redis of ' + 'the connection uses less than 80 % of its maxmemory.',
+      ),
+    queueName: z.string().max(253).exactOptional().describe('The name that the queue has in the broker.'),
+    connection: z.string().max(253).exactOptional().describe('The connection that the queue uses.'),
+    movedFrom: z
+      .array(
+        z
+          .strictObject({
+            connection: z.string().max(253).describe('The connection that the queue used.'),
+            queueName: z.string().max(253).describe('The name that the queue had in the broker.'),
+            at: timestamp().describe('When the operator saw the change.'),
+            waiting: count()
+              .exactOptional()
+              .describe('Tasks still waiting in the old queue, including scheduled ones. Absent while it is not known.'),
+          })
+          .describe('A former location of the queue.'),
+      )
+      .max(maxFormerLocations)
+      .exactOptional()
+      .describe(
+        'The locations of the queue before connection or queueName changed. No pool serves them. An empty ' + 'location is listed for an hour after the change.',
+      ),
+    waiting: count()
+      .exactOptional()
+      .describe('Messages in the broker that no worker has received yet. Absent while it is not known.'),
+    ...keyedStatusFields,
+    held: count()
+      .exactOptional()
+      .describe(
+        'Due tasks of Workflows that the operator holds back until a worker can start them soon. They count ' + 'towards scaling. Absent while it is not known.',
+      ),
+    dead: count()
+      .exactOptional()
+      .describe(
+        'Dead letters: messages that will never run, because they cannot be read or have killed their workers repeatedly. Each is kept with the reason. Absent while it is not known.',
+      ),
+    inFlight: count()
+      .exactOptional()
+      .describe(
+        'Messages that workers have received and not finished. Absent while it is not known. With RabbitMQ, ' + 'workers outside WorkerPools count only if the connection Secret has a management key.',
+      ),
+    scheduled: count()
+      .exactOptional()
+      .describe(
+        "Tasks that wait for their countdown, their eta or a retry. They do not count towards scaling. Messages in Celery's delay queues on RabbitMQ are unknown and not included. Absent while it is not known.",
+      ),
+    oldestSince: timestamp()
+      .exactOptional()
+      .describe(
+        'The oldest waiting or held task has waited since this time or longer: an operator that has just ' + 'started has no earlier data. Absent if no task waits. Also absent if workers outside WorkerPools ' + 'serve the queue, because the tasks that they consume are not counted.',
+      ),
+    rateIn: rate().exactOptional().describe(`How many tasks arrived, ${rateDescription}`),
+    rateOut: rate().exactOptional().describe(`How many tasks were consumed by workers or withdrawn, ${rateDescription}`),
+    rateTaken: rate()
+      .exactOptional()
+      .describe(
+        'The part of rateOut that workers consumed. Present only if other tasks were withdrawn or dropped in ' + 'that minute.',
+      ),
+    workers: count()
+      .exactOptional()
+      .describe('Workers of WorkerPools that are online and serve the queue. Absent while it is not known.'),
+  })
+  .describe('The observed state of the queue.');
+
+export type TaskQueueSpec = z.output<typeof taskQueueSpecSchema>;
+export type TaskQueueStatus = z.output<typeof taskQueueStatusSchema>;
+
+/** A TaskQueue as the API server returns it: validated, with defaults. */
+export interface TaskQueue {
+  readonly apiVersion: typeof apiVersion;
+  readonly kind: 'TaskQueue';
+  readonly metadata: ObjectMetadata;
+  readonly spec: TaskQueueSpec;
+  readonly status?: TaskQueueStatus;
+}

@@ -1,0 +1,31 @@
+// Translates a TaskQueue's spec into its traffic rules: the settings that control how workers take tasks from the
+// queue, such as pause, concurrency limit, rate limit and weight.
+import { parseRateLimitMs } from '../../celery/rate-limit.ts';
+import { defined } from '#core/base/defined.ts';
+import { limits } from '#core/base/limits.ts';
+import type { TrafficRules } from '../../traffic/traffic-rules.ts';
+import { keyRulesOf, type KeyedSpec } from './key-rules-of.ts';
+import type { TaskQueueSpec } from './task-queue.ts';
+
+type TrafficSpec = KeyedSpec &
+  Pick<TaskQueueSpec, 'paused' | 'maxInFlight' | 'rateLimit' | 'weight' | 'canvases' | 'deadLetters'>;
+
+/** Returns the traffic rules, or undefined if all settings have their defaults. */
+export function trafficRulesOf(spec: TrafficSpec): TrafficRules | undefined {
+  const { paused, maxInFlight, rateLimit, weight, canvases } = spec;
+  const everyMs = rateLimit === undefined ? 0 : (parseRateLimitMs(rateLimit) ?? 0);
+  const rules = defined({
+    isPaused: paused === true ? true : undefined,
+    maxInFlight,
+    everyMs: everyMs > 0 ? everyMs : undefined,
+    weight: weight === 1 ? undefined : weight,
+    takesCanvases: canvases === undefined ? undefined : true,
+    byKey: keyRulesOf(spec),
+    keptFailures: keptFailuresOf(spec),
+  });
+  return Object.keys(rules).length === 0 ? undefined : rules;
+}
+
+function keptFailuresOf({ deadLetters = {} }: TrafficSpec): number | undefined {
+  return deadLetters.keepFailed === true ? (deadLetters.maxKept ?? limits.deadLetters) : undefined;
+}

@@ -1,0 +1,273 @@
+// Validates the whole tree of a Workflow's spec, and reports each problem with its path. The API server checks only two
+// levels of nesting, so a spec must pass here before it is compiled into a plan.
+import { limits } from '#core/base/limits.ts';
+import { fail, ok, type Result } from '#core/base/result.ts';
+import { checkBinaryResults } from './check-binary.ts';
+import { checkLeaves, checkTask, memberFieldNames, taskFieldNames } from './check-fields.ts';
+import { checkDependsOn, hasParents, type Sibling } from './check-depends-on.ts';
+import { checkMap } from './check-map.ts';
+import { checkMaxFailures } from './check-max-failures.ts';
+import { isNamedResult } from '../workflow/named-result.ts';
+import { checkReferences } from './check-references.ts';
+import { checkStep, misplacedDependsOn, refuseMemberFields, refuseStepFields } from './check-step.ts';
+import {
+  maxChainLength,
+  elementKinds,
+  elementSchema,
+  maxGroupSize,
+  handlerSchema,
+  maxHandlers,
+  stepFields,
+  type ElementKind,
+} from '../workflow/element.ts';
+import { checkTemplateCopy } from '../templates/check-template-copy.ts';
+import { signatureSchema } from '../workflow/signature.ts';
+import { withoutEmptyKeys } from './empty-keys.ts';
+import type { SpecProblem } from './spec-problem.ts';
+import {
+  asFields,
+  asList,
+  checkKeys,
+  hasMaxProblems,
+  addProblem,
+  startSpecWalk,
+  type Fields,
+  type SpecWalk,
+} from './spec-walk.ts';
+import { handlerOrder, runPosition, childPosition, type TreePosition } from './tree-position.ts';
+import { runFields, type WorkflowSpec } from '../workflow/workflow.ts';
+
+const elementKeys = Object.keys(elementSchema.shape);
+const runKeys = Object.keys(runFields);
+const rootKeys = [...elementKeys.filter((key) => !Object.hasOwn(stepFields, key)), ...runKeys];
+const runLeafKeys = runKeys.filter((key) => key !== 'finally');
+// `memberFieldNames` count as known here, because `refuseMemberFields` has a better message for them than "unknown
+// field".
+const handlerKeys = [...Object.keys(handlerSchema.shape), ...memberFieldNames];
+const signatureKeys = [...Object.keys(signatureSchema.shape), ...memberFieldNames];
+
+/**
+ * Checks a spec, as parsed from JSON: known keys, exactly one kind for each element, the schemas of the fields, at most
+ * 16 levels and 250,000 members, conditions, and that every referenced step has ended before it is read.
+ *
+ * Returns the value itself and not a copy, unless it contains keys with the value null, so numbers keep their source
+ * text. The tree traversal is hand-written, and only the fields use zod schemas: this gives better error messages, and
+ * checks 10,000 members in a few milliseconds.
+ */
+export function parseWorkflowSpec(value: unknown): Result<WorkflowSpec, readonly SpecProblem[]> {
+  const walk = startSpecWalk();
+  const fields = asFields(value, 'spec', walk);
+  if (fields !== undefined) {
+    checkRoot(fields, walk);
+    const context = { walk, spot: childPosition(runPosition, 0), isInHandler: false, hasInput: false };
+    checkElement(fields, 'spec', context);
+    checkSignatures(fields['finally'], 'spec.finally', { walk, spot: childPosition(runPosition, 1) });
+    checkLeaves(fields, 'spec', { walk, keys: runLeafKeys });
+    checkReferences(walk);
+    if (walk.problems.length === 0) checkTemplateCopy(fields, walk);
+    if (walk.problems.length === 0 && walk.hasBinary) checkBinaryResults(withoutEmptyKeys(value) as WorkflowSpec, walk);
+  }
+  return walk.problems.length === 0 ? ok(withoutEmptyKeys(value) as WorkflowSpec) : fail(walk.problems);
+}
+
+interface ElementContext {
+  readonly walk: SpecWalk;
+  readonly spot: TreePosition;
+  /** Whether the element is a callback or errback, or inside one. */
+  readonly isInHandler: boolean;
+  /** Whether the element receives a value, from the previous step or as an item of a map. */
+  readonly hasInput: boolean;
+}
+
+/** Rejects the fields that describe a step among others. They have no meaning at the root, which is the whole run. */
+function checkRoot(fields: Fields, walk: SpecWalk): void {
+  const { name: _, when: __, onFailure: ___, dependsOn, ...known } = fields;
+  if (dependsOn !== undefined) addProblem(walk, 'spec.dependsOn', misplacedDependsOn);
+  for (const key of Object.keys(stepFields))
+    if (fields[key] !== undefined && key !== 'dependsOn')
+      addProblem(
+        walk,
+        `spec.${key}`,
+        'is not valid at the top level of spec; wrap the element in a chain with one step, and set this field ' + 'on that step',
+      );
+  checkKeys(known, 'spec', { walk, keys: rootKeys });
+}
+
+function checkElement(fields: Fields, path: string, context: ElementContext, isSibling = false): void {
+  const { walk, spot } = context;
+  if (!mayDescend(path, context)) return;
+  if (spot.order === handlerOrder) checkKeys(fields, path, { walk, keys: handlerKeys });
+  else if (spot.parent !== runPosition) {
+    checkKeys(fields, path, { walk, keys: elementKeys });
+    checkStep(fields, path, context, isSibling);
+  }
+  for (const key of ['link', 'linkError']) checkHandlers(fields[key], `${path}.${key}`, context);
+  const kind = kindOf(fields, path, walk);
+  checkMaxFailures(fields, path, kind, walk);
+  if (context.isInHandler) refuseMemberFields(fields, path, walk);
+  if (kind === 'task') checkTask(fields, path, context);
+  else if (kind !== undefined) {
+    checkTaskFieldsAbsent(fields, path, { kind, walk });
+    checkComposite[kind](fields[kind], `${path}.${kind}`, context);
+  }
+}
+
+/** Counts the element and checks the limits. Returns false when the walk must not go deeper. */
+function mayDescend(path: string, { walk, spot }: Pick<ElementContext, 'walk' | 'spot'>): boolean {
+  countMembers(1, path, walk);
+  if (spot.depth > limits.canvasDepth) {
+    addProblem(
+      walk,
+      path,
+      `elements are nested more than ${limits.canvasDepth} levels deep; flatten chains within chains`,
+    );
+    return false;
+  }
+  return walk.members <= limits.canvasMembers && !hasMaxProblems(walk);
+}
+
+function countMembers(count: number, path: string, walk: SpecWalk): void {
+  const membersBefore = walk.members;
+  walk.members += count;
+  if (membersBefore <= limits.canvasMembers && walk.members > limits.canvasMembers)
+    addProblem(walk, path, `the workflow has more than ${limits.canvasMembers} members; split it into several`);
+}
+
+function kindOf(fields: Fields, path: string, walk: SpecWalk): ElementKind | undefined {
+  const found = elementKinds.filter((kind) => fields[kind] !== undefined);
+  if (found.length === 1) return found[0];
+  const choice = elementKinds.join(', ');
+  addProblem(
+    walk,
+    path,
+    found.length === 0
+      ? `does not specify what to run; give exactly one of ${choice}`
+      : `has ${found.join(' and ')} in the same element; give exactly one of ${choice}, and nest one in the ` + 'other or put both into a chain or group',
+  );
+  return undefined;
+}
+
+function checkTaskFieldsAbsent(
+  fields: Fields,
+  path: string,
+  { kind, walk }: { readonly kind: ElementKind; readonly walk: SpecWalk },
+): void {
+  const target = kind === 'map' ? 'into the map, next to its task' : 'to the tasks inside it';
+  for (const key of taskFieldNames)
+    if (fields[key] !== undefined)
+      addProblem(walk, `${path}.${key}`, `is valid only on a task; this element is a ${kind}, so move the field ${target}`);
+}
+
+type CheckComposite = (value: unknown, path: string, context: ElementContext) => void;
+
+const checkComposite: Readonly<Record<Exclude<ElementKind, 'task'>, CheckComposite>> = {
+  chain: (value, path, context) => checkElements(value, path, { ...context, max: maxChainLength, inOrder: true }),
+  group: (value, path, context) => checkElements(value, path, { ...context, max: maxGroupSize, inOrder: false }),
+  chord: checkChord,
+  map: checkMapElement,
+};
+
+function checkChord(value: unknown, path: string, context: ElementContext): void {
+  const { walk, spot } = context;
+  const fields = asFields(value, path, walk);
+  if (fields === undefined) return;
+  const keys = ['header', 'body'];
+  checkKeys(refuseStepFields(fields, path, walk), path, { walk, keys: [...keys, 'maxFailures'] });
+  checkLeaves(fields, path, { walk, keys: ['maxFailures'] });
+  for (const key of keys)
+    if (fields[key] === undefined)
+      addProblem(
+        walk,
+        path,
+        `has no ${key}; a chord is a header, which is a list of elements, and a body, which is one element`,
+      );
+  const { header, body } = fields;
+  if (header !== undefined) checkElements(header, `${path}.header`, { ...context, max: maxGroupSize, inOrder: false });
+  const inner = body === undefined ? undefined : asFields(body, `${path}.body`, walk);
+  if (inner !== undefined)
+    checkElement(inner, `${path}.body`, { ...context, spot: childPosition(spot, 1), hasInput: true });
+}
+
+function checkMapElement(value: unknown, path: string, context: ElementContext): void {
+  const { walk, spot } = context;
+  const fields = asFields(value, path, walk);
+  if (fields === undefined) return;
+  if (context.isInHandler) refuseMemberFields(fields, path, walk);
+  const items = checkMap(fields, path, context);
+  if (fields['over'] === undefined && fields['range'] === undefined) checkMapOverInput(path, context);
+  refuseNamedListInHandler(fields, path, context);
+  const membersBefore = walk.members;
+  const each = fields['each'] === undefined ? undefined : asFields(fields['each'], `${path}.each`, walk);
+  if (each === undefined) countMembers(1, path, walk);
+  else checkElement(each, `${path}.each`, { ...context, spot: childPosition(spot, 0, true), hasInput: true });
+  if (items !== undefined && items > 1) countMembers((items - 1) * (walk.members - membersBefore), path, walk);
+}
+
+/**
+ * Rejects a `$result` as the items of a map in a handler. A handler runs again in each round, but its map keeps the
+ * members that it had.
+ */
+function refuseNamedListInHandler({ over }: Fields, path: string, { walk, isInHandler }: ElementContext): void {
+  if (isInHandler && isNamedResult(over))
+    addProblem(walk, `${path}.over`, 'must be a literal list within link and linkError; to use {$result: name}, pass it to a task in args');
+}
+
+function checkMapOverInput(path: string, { walk, hasInput, isInHandler }: ElementContext): void {
+  if (isInHandler) addProblem(walk, path, 'has no items: within link and linkError a map needs over or range');
+  else if (!hasInput)
+    addProblem(
+      walk,
+      path,
+      'has no items, because it receives no result from a previous step; give over or range, or put a task ' + 'that returns a list before it',
+    );
+}
+
+interface ListContext extends ElementContext {
+  readonly max: number;
+  /** Whether the elements run one after the other. */
+  readonly inOrder: boolean;
+}
+
+function checkElements(value: unknown, path: string, { max, inOrder, ...place }: ListContext): void {
+  const { walk } = place;
+  const list = asList(value, path, { walk, max });
+  const members: Sibling[] = [];
+  for (let index = 0; index < list.length && !hasMaxProblems(walk); index += 1) {
+    const inner = `${path}[${index}]`;
+    const fields = asFields(list[index], inner, walk);
+    if (fields === undefined) continue;
+    const hasInput = place.hasInput || (inOrder ? index > 0 : hasParents(fields));
+    const spot = childPosition(place.spot, inOrder ? index : 0);
+    checkElement(fields, inner, { ...place, spot, hasInput }, !inOrder);
+    members.push({ fields, path: inner, spot });
+  }
+  if (!inOrder && !place.isInHandler) checkDependsOn(members, walk);
+}
+
+function checkHandlers(value: unknown, path: string, context: ElementContext): void {
+  if (value === undefined) return;
+  const { walk } = context;
+  for (const [index, item] of asList(value, path, { walk, max: maxHandlers }).entries()) {
+    const fields = asFields(item, `${path}[${index}]`, walk);
+    // A handler does not count as a nesting level, so that an element on the last level may have handlers.
+    const spot = {
+      ...childPosition(context.spot, handlerOrder),
+      depth: context.spot.depth + Number(context.isInHandler),
+    };
+    if (fields !== undefined) checkElement(fields, `${path}[${index}]`, { ...context, spot, isInHandler: true });
+  }
+}
+
+function checkSignatures(value: unknown, path: string, { walk, spot }: Pick<ElementContext, 'walk' | 'spot'>): void {
+  if (value === undefined) return;
+  for (const [index, item] of asList(value, path, { walk, max: maxHandlers }).entries()) {
+    const inner = `${path}[${index}]`;
+    const fields = asFields(item, inner, walk);
+    countMembers(1, inner, walk);
+    if (fields === undefined || walk.members > limits.canvasMembers || hasMaxProblems(walk)) continue;
+    checkKeys(fields, inner, { walk, keys: signatureKeys });
+    if (fields['task'] === undefined) addProblem(walk, inner, 'has no task; only single tasks are allowed here');
+    refuseMemberFields(fields, inner, walk);
+    checkTask(fields, inner, { walk, spot });
+  }
+}

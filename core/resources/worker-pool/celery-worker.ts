@@ -1,0 +1,161 @@
+// The schema of `spec.celery` of a WorkerPool, which says how to run an image that contains a Celery app, and the CEL
+// rules that check it against the pool's other fields.
+import { z } from 'zod';
+import { workerOptions } from '../../celery/settings/worker-options.ts';
+import { celeryBeatSchema } from './celery-beat.ts';
+import { maxMemory, maxTasks } from './child-limits.ts';
+
+/**
+ * One CEL rule for each `celery worker` option that `args` must not contain. A short option may have its value
+ * attached, as in `-c4`.
+ */
+const argumentRules = workerOptions.flatMap((option) => {
+  if (option.verdict !== 'Refused') return [];
+  const long = option.names.flatMap((name) => (name.startsWith('--') ? [name.slice(2)] : []));
+  const short = option.names.flatMap((name) => (name.startsWith('--') ? [] : [name.slice(1)])).join('');
+  const shape = `^(--(${long.join('|')})(=.*)?${short === '' ? '' : `|-[${short}].*`})$`;
+  const message = `leave out ${option.names.join(', ')}: ${option.wayOut}`;
+  return [{ rule: `self.all(each, !each.matches('${shape}'))`, message }];
+});
+
+export const celeryWorkerSchema = z
+  .strictObject({
+    app: z
+      .string()
+      .min(1)
+      .max(255)
+      .meta({
+        'x-kubernetes-validations': [
+          {
+            rule: "self.matches('^[^ /-][^ /]*$') && !self.endsWith('.py')",
+            message: 'is not a valid Celery app; use the same value as for celery -A, such as proj or proj.celery:app',
+          },
+        ],
+      })
+      .describe(
+        'The Celery app in the image, as passed to celery -A, such as proj or proj.celery:app. It is imported ' + 'from the working directory of the image.',
+      ),
+    pool: z
+      .enum(['prefork', 'threads', 'gevent', 'eventlet', 'solo'])
+      .default('prefork')
+      .describe(
+        'How the worker runs tasks in parallel, as in celery worker --pool. prefork uses processes, threads uses threads, and solo runs one task at a time. gevent and eventlet use greenlets, and must be installed in the image.',
+      ),
+    command: z
+      .array(z.string().min(1).max(1024))
+      .min(1)
+      .max(16)
+      .exactOptional()
+      .describe(
+        'The command that starts the Python in which Celery is installed, such as [/app/.venv/bin/python] or [poetry, run, python]. The default is python.',
+      ),
+    keep: z
+      .array(z.enum(['ResultBackend', 'Entrypoint', 'Home']))
+      .max(3)
+      .exactOptional()
+      .describe(
+        "Settings of the app and its image that the operator must not override. ResultBackend: the app keeps " + "its result_backend, such as django-db, and tasks of Workflows also store their results in the " + "connection. Entrypoint: the image's ENTRYPOINT runs once, with the worker's command as its arguments. " + "Home: HOME is that of the image instead of /tmp, which Poetry and pip --user require.",
+      ),
+    canvasQueue: z
+      .string()
+      .min(1)
+      .max(255)
+      .exactOptional()
+      .describe(
+        "The queue through which canvases started by tasks are sent to Arpeggio. Use the broker's name of a " + "TaskQueue with spec.canvases, such as workflows. The workers install arpeggio_celery in the app; the " + "image does not need that package.",
+      ),
+    beat: celeryBeatSchema
+      .exactOptional()
+      .describe(
+        "Runs the app's celery beat in a separate pod, which has no GPU and keeps running when the pool scales " + "to zero. Each due entry is sent once, even across rollouts and killed pods. Write beat: {} for the " + "defaults.",
+      ),
+    maxTasksPerChild: maxTasks()
+      .exactOptional()
+      .describe('Replaces a worker process after this many tasks, to limit leaks. Only with prefork.'),
+    maxMemoryPerChild: maxMemory()
+      .exactOptional()
+      .describe(
+        'Replaces a worker process that uses more memory than this, such as 500Mi. The process finishes its task first. Only with prefork.',
+      ),
+    args: z
+      .array(z.string().min(1).max(1024))
+      .max(32)
+      .meta({ 'x-kubernetes-validations': argumentRules })
+      .exactOptional()
+      .describe('More options of celery worker, such as [--loglevel=INFO, -O, fair].'),
+  })
+  .meta({
+    'x-kubernetes-validations': [
+      {
+        rule: "self.pool == 'prefork' || !(has(self.maxTasksPerChild) || has(self.maxMemoryPerChild))",
+        message:
+          'maxTasksPerChild and maxMemoryPerChild need pool: prefork, because the other pool types have no ' + 'child processes to replace',
+      },
+    ],
+  });
+
+export type CeleryWorkerSettings = z.output<typeof celeryWorkerSchema>;
+
+/** The environment variables through which the operator passes the connection to a Celery worker. */
+export const celeryVariables = [
+  'CELERY_BROKER_URL',
+  'CELERY_BROKER_READ_URL',
+  'CELERY_BROKER_WRITE_URL',
+  'CELERY_RESULT_BACKEND',
+] as const;
+
+/** CEL rules over the whole spec of a pool, for fields that depend on each other. */
+export const celeryRules = [
+  {
+    rule: "self.runtime == 'Celery' || !has(self.celery)",
+    message: 'celery needs runtime: Celery; set that, or leave celery out',
+  },
+  {
+    rule: "self.runtime != 'Celery' || has(self.celery)",
+    message: 'runtime: Celery needs celery.app: set it to the value that you pass to celery -A, such as proj',
+  },
+  {
+    rule: "self.runtime != 'Celery' || has(self.image)",
+    message: 'runtime: Celery needs image: set it to the image that contains your Celery app',
+  },
+  {
+    rule: "self.runtime != 'Celery' || !(has(self.maxTasksPerChild) || has(self.maxMemoryPerChild))",
+    message: 'with runtime: Celery, use celery.maxTasksPerChild and celery.maxMemoryPerChild instead of the top-level ' + 'fields',
+  },
+  {
+    rule: "self.runtime != 'Celery' || !has(self.ownProcess)",
+    message: 'ownProcess applies only to runtime: TypeScript; with runtime: Celery, set celery.pool: prefork to run ' + 'tasks in processes',
+  },
+  {
+    rule: "self.runtime == 'Celery' || !(has(self.prefetch) || has(self.acks))",
+    message:
+      'prefetch and acks need runtime: Celery; a TypeScript worker fetches a task when it has a free slot, and ' + 'acknowledges it when its result is stored',
+  },
+  {
+    rule: "!has(self.accelerator) || !has(self.accelerator.perTask) || (has(self.celery) && self.celery.pool == 'prefork')",
+    message:
+      'accelerator.perTask needs runtime: Celery with celery.pool: prefork; otherwise all tasks of a pod run ' + 'in one process, which sees all its devices: remove perTask, set accelerator.count: 1 and give the pool ' + 'more pods',
+  },
+  {
+    rule: '!has(self.accelerator) || !has(self.accelerator.perTask) || self.concurrency * self.accelerator.perTask == self.accelerator.count',
+    message:
+      'with accelerator.perTask, concurrency x perTask must equal accelerator.count, so that each device is ' + 'used by one task',
+  },
+  {
+    rule: "!has(self.accelerator) || !has(self.accelerator.perTask) || self.accelerator.resource.startsWith('nvidia.com/') || self.accelerator.resource.startsWith('amd.com/')",
+    message:
+      'accelerator.perTask works with devices of nvidia.com and amd.com; for others leave it out and set accelerator.count: 1',
+  },
+  {
+    rule: "!has(self.celery) || self.celery.pool != 'solo' || self.concurrency == 1",
+    message: 'a solo worker runs one task at a time: set concurrency: 1, or celery.pool: threads',
+  },
+  {
+    rule: `self.runtime != 'Celery' || !has(self.env) || self.env.all(each, !(each.name in [${celeryVariables.map((name) => `'${name}'`).join(', ')}]) || (each.name == 'CELERY_RESULT_BACKEND' && has(self.celery.keep) && 'ResultBackend' in self.celery.keep))`,
+    message: `leave ${celeryVariables.join(', ')} out of env: the operator sets them from the connection of the queues`,
+  },
+  {
+    rule: "self.runtime != 'Celery' || !has(self.env) || self.env.all(each, each.name != 'REMAP_SIGTERM')",
+    message: 'leave REMAP_SIGTERM out of env: tasks would be lost whenever a pod stops',
+  },
+] as const;

@@ -1,0 +1,167 @@
+// The schemas of the pod settings in a WorkerPool's spec, such as image, GPUs, tolerations and volumes. This is an
+// allow-list, never a PodSpec or a patch: whatever a user sets here, the pods meet the Pod Security level `restricted`
+// and use only objects in their own namespace.
+import { z } from 'zod';
+import { quantity, objectName } from '../scalar-schemas.ts';
+import { containerSettings, sideContainersSchema } from './pod-containers.ts';
+import { labelKey, labelValue, placementSettings } from './pod-placement.ts';
+import { livenessProbeSchema, portsSchema } from './pod-ports-and-probe.ts';
+import { environmentSourcesSchema, volumesSchema } from './pod-volumes.ts';
+
+const acceleratorSchema = z.strictObject({
+  resource: z
+    .string()
+    .min(3)
+    .max(317)
+    .regex(/^[a-z0-9.-]+\/[A-Za-z0-9_.-]+$/, 'is not a valid extended resource name; write one such as nvidia.com/gpu')
+    .default('nvidia.com/gpu')
+    .describe('The extended resource that the device plugin offers on nodes.'),
+  count: z.number().int().min(1).max(64).default(1).describe('Devices for each pod.'),
+  perTask: z
+    .number()
+    .int()
+    .min(1)
+    .max(64)
+    .exactOptional()
+    .describe(
+      'How many devices each task sees, if a pod has several. Each process of a Celery worker gets its own devices, in CUDA_VISIBLE_DEVICES or ROCR_VISIBLE_DEVICES. By default, every task sees all devices. Needs celery.pool prefork, and concurrency x perTask = count.',
+    ),
+  products: z
+    .array(z.string().min(1).max(63))
+    .min(1)
+    .max(32)
+    .meta({ 'x-kubernetes-list-type': 'set' })
+    .exactOptional()
+    .describe(
+      'The acceptable device models, as values of the node label. The label is nvidia.com/gpu.product, ' + 'nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other vendors it ' + 'is <resource>.product. The default is any model.',
+    ),
+  productLabel: labelKey()
+    .exactOptional()
+    .describe(
+      "The node label that products is compared with, instead of the vendor's. An autoscaler starts a node " + "only for a label that it recognizes, such as karpenter.k8s.aws/instance-gpu-name or " + "cloud.google.com/gke-accelerator.",
+    ),
+});
+
+const tolerationSchema = z.strictObject({
+  key: labelKey()
+    .exactOptional()
+    .describe('The key of the taint. With operator Exists, leave it out to match every taint.'),
+  operator: z
+    .enum(['Exists', 'Equal'])
+    .exactOptional()
+    .describe('How key and value are compared. The default is Equal.'),
+  value: labelValue().exactOptional().describe('The value of the taint; only with Equal.'),
+  effect: z
+    .enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute'])
+    .exactOptional()
+    .describe('The effect of the taint. The default is every effect.'),
+  tolerationSeconds: z
+    .number()
+    .int()
+    .exactOptional()
+    .describe('How many seconds a NoExecute taint is tolerated. The default is for ever.'),
+});
+
+/** The part of a WorkerPool's spec that is copied into its pods unchanged. */
+export const podSettings = {
+  image: z
+    .string()
+    .min(1)
+    .max(500)
+    .regex(/^\S+$/, 'is not a valid image: it must not contain whitespace')
+    .exactOptional()
+    .describe(
+      'The image of the workers. With runtime TypeScript, build it FROM the Arpeggio worker image, with the task modules in /app/tasks. The default is workerImage of the Helm chart. That image must then contain tasks, and the plain worker image has none. With runtime Celery, use any image in which Celery and your Celery app are installed.',
+    ),
+  imagePullPolicy: z
+    .enum(['Always', 'IfNotPresent', 'Never'])
+    .exactOptional()
+    .describe(
+      'When nodes pull the image. The default is that of Kubernetes: Always for the tag latest, otherwise IfNotPresent.',
+    ),
+  imagePullSecrets: z
+    .array(
+      z.strictObject({
+        name: objectName().describe('Name of a Secret with registry credentials in this namespace.'),
+      }),
+    )
+    .max(16)
+    .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] })
+    .exactOptional()
+    .describe('Secrets in this namespace that nodes use to pull the image.'),
+  accelerator: acceleratorSchema
+    .exactOptional()
+    .describe(
+      'Devices each pod gets, such as GPUs. Pods with an accelerator are replaced one at a time, because devices are scarce.',
+    ),
+  resources: containerSettings.resources
+    .exactOptional()
+    .describe('CPU, memory and other resources of each worker pod.'),
+  nodeSelector: z
+    .record(labelKey(), labelValue())
+    .meta({ maxProperties: 64 })
+    .exactOptional()
+    .describe('Labels that a node must carry to run these workers.'),
+  tolerations: z
+    .array(tolerationSchema)
+    .max(32)
+    .exactOptional()
+    .describe('The node taints that these workers tolerate.'),
+  ...placementSettings,
+  podLabels: z
+    .record(labelKey(), labelValue())
+    .meta({ maxProperties: 32 })
+    .exactOptional()
+    .describe(
+      'Labels of the worker pods and of their Deployment, such as azure.workload.identity/use or kueue.x-k8s.io/queue-name. Each must be listed in allowedPodLabels of the Helm chart.',
+    ),
+  podAnnotations: z
+    .record(labelKey(), z.string().max(4096))
+    .meta({ maxProperties: 32 })
+    .exactOptional()
+    .describe(
+      'Annotations of the worker pods, such as prometheus.io/scrape: "true". Each must be listed in allowedPodAnnotations of the Helm chart.',
+    ),
+  serviceAccountName: objectName()
+    .exactOptional()
+    .describe(
+      "ServiceAccount of the worker pods. Without this field, they use the namespace's default ServiceAccount and get no token.",
+    ),
+  priorityClassName: objectName().exactOptional().describe('PriorityClass of the worker pods.'),
+  runtimeClassName: objectName().exactOptional().describe('RuntimeClass of the worker pods, such as nvidia or gvisor.'),
+  runAsUser: containerSettings.runAsUser
+    .exactOptional()
+    .describe(
+      'The user ID of the worker, never 0 (root). Set it for an image whose files only its own user may read. The default is 65532 with runtime TypeScript and 1000 with Celery. On OpenShift, the namespace assigns the default.',
+    ),
+  env: containerSettings.env
+    .exactOptional()
+    .describe('Environment variables of the workers, in addition to those that the operator sets.'),
+  envFrom: environmentSourcesSchema
+    .exactOptional()
+    .describe('ConfigMaps and Secrets whose keys become environment variables. A variable in env overrides them.'),
+  volumes: volumesSchema
+    .exactOptional()
+    .describe('The volumes of each worker pod and their mount paths, for models, data or configuration files.'),
+  ports: portsSchema
+    .exactOptional()
+    .describe("Named ports of the workers, such as that of the app's own metrics. The pod of celery.beat has none."),
+  livenessProbe: livenessProbeSchema
+    .exactOptional()
+    .describe(
+      "A liveness probe for the worker container. If it fails, the worker finishes its tasks and restarts. It " + "must also pass while the worker is not consuming tasks. With runtime Celery it begins when the worker " + "is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.",
+    ),
+  sidecars: sideContainersSchema
+    .exactOptional()
+    .describe(
+      'Containers beside the worker, such as a proxy for a database. They start before initContainers, and stop after the worker has finished its tasks.',
+    ),
+  initContainers: sideContainersSchema
+    .exactOptional()
+    .describe('Containers that run to completion, in this order, before the worker starts.'),
+  sharedMemory: quantity()
+    .exactOptional()
+    .describe(
+      "The size of /dev/shm, such as 2Gi. PyTorch's data loaders need it. It counts towards the memory of the pod. The default is 64 MB with runtime TypeScript. With Celery, the default is all the memory that the pod may use.",
+    ),
+} as const;

@@ -1,0 +1,53 @@
+// The schemas for predictive scaling of a WorkerPool. With `autoscaling.startAhead`, the operator starts pods before
+// expected work arrives. The status shows how long pods take to start, and the predictions (`guesses`) that have pods.
+import { z } from 'zod';
+import { maxHoursRule, count, duration, timestamp } from '../scalar-schemas.ts';
+
+/** Maximum number of predictions in a pool's status, which is about 40 kB. */
+export const maxPredictions = 100;
+/** The typical start time is the median over this many recent pods. */
+export const podStartSampleSize = 5;
+export const maxPredictionTextLength = 400;
+
+export const startAheadSchema = duration()
+  .exactOptional()
+  .describe(
+    'Starts pods early so that they are ready for expected work, and keeps a pod that will be needed again ' + 'shortly. The value, such as 10m, is the maximum time, including startup, that a pod waits for work that ' + 'does not arrive. Use at least twice status.podStart.usual. Work is predicted from timers, delayed ' + 'messages, schedules, and the step times of earlier Workflow runs. By default pods start only for work ' + 'that is due.',
+  )
+  .meta(maxHoursRule('startAhead', 24));
+
+const time = () => z.string().max(32);
+
+export const podStartSchema = z.strictObject({
+  usual: time().describe('The median of the recent startup times, such as 61.2s.'),
+  latest: z
+    .array(time())
+    .max(podStartSampleSize)
+    .meta({ 'x-kubernetes-list-type': 'atomic' })
+    .describe('The startup times of the latest pods, the newest first.'),
+});
+
+const predictionSchema = z.strictObject({
+  id: z.string().max(maxPredictionTextLength).describe('The unique id of this prediction.'),
+  work: z.string().max(maxPredictionTextLength).describe('A description of the expected work, such as train of Workflow nightly-1.'),
+  workflow: z.string().max(253).exactOptional().describe('The Workflow whose step is expected, if there is one.'),
+  source: z.string().max(64).describe('The source of the prediction: Timer, DelayedMessage, Schedule, Beat or History.'),
+  expectedAt: timestamp().describe('When the work was expected, as predicted at the time in the field since.'),
+  pods: count().describe('How many pods are reserved for this work now.'),
+  since: timestamp().exactOptional().describe('When these pods were reserved. Absent while there are none.'),
+  kept: z.boolean().exactOptional().describe('True if these pods already existed, and would otherwise have been removed.'),
+  spent: time().exactOptional().describe('How long pods were reserved for this work earlier. This counts towards startAhead.'),
+});
+
+export const aheadStatusSchema = z.strictObject({
+  pods: count().describe('How many pods the pool has only because of expected work.'),
+  guesses: z
+    .array(predictionSchema.describe('Work that is expected.'))
+    .max(maxPredictions)
+    .meta({ 'x-kubernetes-list-type': 'atomic' })
+    .describe('The expected work for which pods are reserved, or were reserved and that has not arrived yet.'),
+});
+
+export type PodStart = z.output<typeof podStartSchema>;
+export type AheadStatus = z.output<typeof aheadStatusSchema>;
+export type PredictionStatus = z.output<typeof predictionSchema>;

@@ -1,0 +1,253 @@
+// The schemas and types of a WorkerPool: a set of identical worker pods that serve some TaskQueues, with a fixed size
+// or autoscaling. The CRD and the reference documentation are generated from these schemas.
+import { z } from 'zod';
+import { limits } from '#core/base/limits.ts';
+import type { apiVersion } from '../api-group.ts';
+import { beatStatusSchema } from './beat-status.ts';
+import { celeryRules, celeryWorkerSchema } from './celery-worker.ts';
+import { threadLimits } from './child-limits.ts';
+import { conditionsSchema, observedGeneration } from '../condition.ts';
+import { deviceTimeSchema } from './device-time.ts';
+import { keepLogsSchema } from './keep-logs.ts';
+import { maxHoursRule, count, duration, objectName } from '../scalar-schemas.ts';
+import type { ObjectMetadata } from '../object-metadata.ts';
+import { portRules } from './pod-ports-and-probe.ts';
+import { podSettings } from './pod-settings.ts';
+import { earlierDecisionSchema, scalingDecisionSchema } from './scaling-decision.ts';
+import { aheadStatusSchema, podStartSchema, startAheadSchema } from './start-ahead.ts';
+
+const autoscalingSchema = z
+  .strictObject({
+    minReplicas: z
+      .number()
+      .int()
+      .min(0)
+      .max(10_000)
+      .default(0)
+      .describe('The number of pods that stay when there is no work. With 0, the pool has no pods until work arrives.'),
+    maxReplicas: z
+      .number()
+      .int()
+      .min(1)
+      .max(10_000)
+      .describe('The maximum number of pods, however deep the queues are.'),
+    tasksPerSlot: z
+      .number()
+      .int()
+      .min(1)
+      .max(10_000)
+      .default(1)
+      .describe(
+        'How many tasks may wait or run for each slot before another pod is added: pods = tasks / (concurrency x tasksPerSlot), rounded up.',
+      ),
+    targetWait: duration()
+      .exactOptional()
+      .describe(
+        'How long a task may wait for a slot, such as 30s. The operator measures how long tasks take, and computes the tasks for each slot from that. The start of a new pod adds to the wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses tasksPerSlot 1.',
+      )
+      .meta(maxHoursRule('targetWait', 24)),
+    scaleDownDelay: duration()
+      .default('60s')
+      .describe(
+        'How long the load must stay low before pods are removed, such as 30s or 10m. The delay is at least a ' + 'second. Idle pods are removed then, and busy pods when they have finished. Scaling up never waits.',
+      )
+      .meta(maxHoursRule('scaleDownDelay', 24)),
+    idleTimeout: duration()
+      .exactOptional()
+      .describe(
+        'How long one pod stays after the last task, such as 30m. Use it for pods that take minutes to start. The default is the value of scaleDownDelay.',
+      )
+      .meta(maxHoursRule('idleTimeout', 168)),
+    startAhead: startAheadSchema,
+  })
+  .meta({
+    'x-kubernetes-validations': [
+      { rule: 'self.minReplicas <= self.maxReplicas', message: 'minReplicas must not be greater than maxReplicas' },
+      {
+        rule: '!has(self.targetWait) || self.tasksPerSlot == 1',
+        message:
+          'give either targetWait or tasksPerSlot: with targetWait, the operator computes the tasks for each slot',
+      },
+    ],
+  });
+
+export const workerPoolSpecSchema = z
+  .strictObject({
+    queues: z
+      .array(objectName())
+      .min(1)
+      .max(64)
+      .meta({ 'x-kubernetes-list-type': 'set' })
+      .describe('TaskQueues of this namespace whose tasks these workers run. All must use the same connection.'),
+    runtime: z
+      .enum(['TypeScript', 'Celery'])
+      .default('TypeScript')
+      .describe(
+        'The kind of worker. TypeScript is the Arpeggio worker image with task modules in TypeScript or JavaScript. Celery is your own image with an unmodified Celery app in Python.',
+      ),
+    celery: celeryWorkerSchema
+      .exactOptional()
+      .describe(
+        'The Celery app and the settings of its worker. Required with runtime Celery, and not allowed otherwise.',
+      ),
+    ...podSettings,
+    concurrency: z
+      .number()
+      .int()
+      .min(1)
+      .max(1000)
+      .default(1)
+      .describe('How many tasks one pod runs at the same time. This is its number of slots.'),
+    prefetch: z
+      .number()
+      .int()
+      .min(1)
+      .max(1000)
+      .exactOptional()
+      .describe(
+        "Celery's worker_prefetch_multiplier: how many tasks a Celery worker reserves for each slot, including " + "the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait " + "behind long ones. The default is the smallest value that works well with the Celery version of the " + "image.",
+      ),
+    acks: z
+      .enum(['Late', 'Early'])
+      .exactOptional()
+      .describe(
+        'When a Celery worker acknowledges a task. Late, the default, acknowledges after the task has ended, so the task runs again if its pod dies. Early acknowledges before the task starts, so the task never runs twice, but is lost if its pod dies.',
+      ),
+    ...threadLimits,
+    keepLogs: keepLogsSchema,
+    autoscaling: autoscalingSchema
+      .exactOptional()
+      .describe(
+        'Lets the operator choose the number of pods from the depth of the queues. Set either this or replicas.',
+      ),
+    replicas: z
+      .number()
+      .int()
+      .min(0)
+      .max(10_000)
+      .exactOptional()
+      .describe(
+        'A fixed number of pods. kubectl scale sets this field. Without replicas and autoscaling, the pool has 1 pod. When the number is lowered, idle pods are removed first.',
+      ),
+    paused: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        'If true, the pods take no more tasks, finish their running tasks, and are removed. Other pools get the work.',
+      ),
+    preference: z
+      .number()
+      .int()
+      .min(0)
+      .max(1000)
+      .exactOptional()
+      .describe(
+        'The rank of this pool among pools that serve the same queue. The pool with the highest number gets the work, up to its maximum size, and the next pool gets the rest. The next pool also takes over when a pool cannot run its pods. The default is 0.',
+      ),
+    drainTimeout: duration()
+      .default('1h')
+      .describe(
+        'How long a stopping pod may take to finish its running tasks, such as 30s or 2h. After that, ' + 'unfinished tasks are requeued.',
+      )
+      .meta(maxHoursRule('drainTimeout', 168)),
+  })
+  .meta({
+    'x-kubernetes-validations': [
+      {
+        rule: '!(has(self.autoscaling) && has(self.replicas))',
+        message: 'give either autoscaling or replicas: with autoscaling, change minReplicas and maxReplicas instead',
+      },
+      ...celeryRules,
+      ...portRules,
+    ],
+  })
+  .describe('The workers, their queues and their kind of node.');
+
+/** Every pod has the pool's name in a label, and the value of a label has at most 63 characters. */
+export const workerPoolNameRule = {
+  rule: 'self.metadata.name.size() <= 63',
+  message: 'the name of a WorkerPool must be at most 63 characters, because it is used as a label value on its pods',
+} as const;
+
+export const workerPoolStatusSchema = z
+  .strictObject({
+    observedGeneration: observedGeneration(),
+    keyRulesVersion: z
+      .int()
+      .min(0)
+      .exactOptional()
+      .describe(
+        "Present while the pool's workers are too old for some options of perKey and unique. 0: they are older " + "than version 0.4.0 and support none. 1: they are version 0.4.0.",
+      ),
+    continuesCanvases: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        "Whether the pool's workers send the next steps of small canvases themselves, which needs version " + "0.5.0. Absent until a worker has run with the pool's image. Unless it is true, the operator sends " + "every step of a canvas that uses one of the pool's queues.",
+      ),
+    rolledOutGeneration: z
+      .int()
+      .min(0)
+      .exactOptional()
+      .describe(
+        'The latest metadata.generation that was fully rolled out: the pool was ready and had no older pods. ' + 'While it is the current generation, starting pods are due to scaling, not to a rollout.',
+      ),
+    why: z
+      .string()
+      .max(64)
+      .exactOptional()
+      .describe(
+        'For the WHY column: the reason why the pool is missing pods, what is wrong with its beat, or else the ' + 'reason for its latest scaling decision.',
+      ),
+    conditions: conditionsSchema
+      .exactOptional()
+      .describe(
+        'Ready: the pool matches its spec. ScalingLimited: the load needs more pods than maxReplicas allows. ' + 'PodsSchedulable: every pod is scheduled. SettingsSafe, with runtime Celery: no setting of the app ' + 'loses, duplicates or hides tasks. BeatSending, with celery.beat: a pod is sending the periodic tasks.',
+      ),
+    selector: z
+      .string()
+      .max(2048)
+      .exactOptional()
+      .describe('The label selector for the pods of this pool. kubectl scale and autoscalers need it.'),
+    replicas: count().exactOptional().describe('Pods that exist.'),
+    readyReplicas: count().exactOptional().describe('Pods whose worker has started.'),
+    slots: z
+      .strictObject({
+        busy: count().describe('Slots that are running a task.'),
+        free: count().describe('Slots that are idle.'),
+      })
+      .exactOptional()
+      .describe('The slots of all pods. A slot runs one task at a time. Absent while it is not known.'),
+    deviceTime: deviceTimeSchema
+      .exactOptional()
+      .describe('How long the GPUs or other devices of the accelerator were busy and idle.'),
+    podStart: podStartSchema
+      .exactOptional()
+      .describe('How long pods took from their creation until they could begin tasks. Absent until one was measured.'),
+    ahead: aheadStatusSchema
+      .exactOptional()
+      .describe('With autoscaling.startAhead: the expected work for which pods were started or kept.'),
+    beat: beatStatusSchema.exactOptional().describe('With celery.beat: the last and the next run of each entry.'),
+    lastDecision: scalingDecisionSchema
+      .exactOptional()
+      .describe('The latest decision about the number of pods, with its inputs.'),
+    earlierDecisions: z
+      .array(earlierDecisionSchema)
+      .max(limits.earlierDecisions)
+      .meta({ 'x-kubernetes-list-type': 'atomic' })
+      .exactOptional()
+      .describe('The sizes that the pool had before the latest decision, the newest first.'),
+  })
+  .describe('The observed state of the pool.');
+
+export type WorkerPoolSpec = z.output<typeof workerPoolSpecSchema>;
+export type WorkerPoolStatus = z.output<typeof workerPoolStatusSchema>;
+
+/** A WorkerPool as the API server returns it: validated, with defaults. */
+export interface WorkerPool {
+  readonly apiVersion: typeof apiVersion;
+  readonly kind: 'WorkerPool';
+  readonly metadata: ObjectMetadata;
+  readonly spec: WorkerPoolSpec;
+  readonly status?: WorkerPoolStatus;
+}

@@ -1,0 +1,25 @@
+import { z } from 'zod';
+import { positiveDuration } from '../scalar-schemas.ts';
+
+/** The schema of a task's `cache` field: for how long, and under which version, its results are reused. */
+export const cacheSchema = z.strictObject(
+  {
+    ttl: positiveDuration().describe(
+      'How long a result is cached, such as 7d. The task also ignores results older than this.',
+    ),
+    version: z
+      .string('must be text; put a number in quotes, as in "3"')
+      .max(255, 'is longer than 255 characters')
+      .exactOptional()
+      .describe(
+        'Only cached results of the same version are used. Change it when the code or data of the task change. ' + 'The default is an empty string.',
+      ),
+    sameImage: z
+      .boolean('must be true or false')
+      .exactOptional()
+      .describe(
+        "Ignore cached results from other images. Compares the image names in the queue's WorkerPools.",
+      ),
+  },
+  'must be an object, such as {ttl: 24h}',
+);

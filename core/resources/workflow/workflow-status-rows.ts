@@ -1,0 +1,140 @@
+// The schemas of the list entries in a Workflow's status: steps, failures, tasks that did not stop when cancelled, and
+// handlers.
+import { z } from 'zod';
+import { limits } from '#core/base/limits.ts';
+import { count, timestamp } from '../scalar-schemas.ts';
+import { taskLocationFields } from './task-location-fields.ts';
+
+export const stateNameSchema = () =>
+  z
+    .string()
+    .max(64)
+    .regex(/^[A-Z][A-Za-z]*$/);
+const path = () => z.string().max(512);
+export const taskId = () => z.string().max(255);
+const member = () =>
+  count()
+    .exactOptional()
+    .describe('For a task inside a map: the member of the map. A member is an item, a chunk or a batch.');
+export const itemPath = () =>
+  z
+    .array(count())
+    .max(limits.canvasDepth)
+    .exactOptional()
+    .describe('Inside a map within a map: the index of the item in each of these maps, the outermost first.');
+const taskNameField = () => z.string().max(255);
+const elementNameField = () =>
+  z.string().max(63).exactOptional().describe('The name that the element was given in spec.');
+
+export const stepStatusSchema = z.strictObject({
+  id: count().describe("The step's number: the position of its element in the tree as written, counted from the root."),
+  path: path().describe('The path of the element in spec, such as spec.chain[2].group[0].'),
+  name: elementNameField(),
+  task: taskNameField().exactOptional().describe("The task's name. Absent if the element is not a task."),
+  state: stateNameSchema().describe(
+    'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is due ' + 'and not sent yet. Queued: it was sent and not seen to start. Running: a worker runs it. Retrying: its ' + 'worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or ' + 'maxFailures allows that. Lost: it was lost with its worker. PassedOver: its condition was false, or a ' + 'task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or ' + 'an enclosing element was passed over or had no items. Cancelled: it was cancelled.',
+  ),
+  member: member().describe(
+    'For a map with only one unfinished task: the member of that task. The field worker then refers to this task.',
+  ),
+  attempt: count().exactOptional().describe('How often the task was started again. It is 0 for the first attempt.'),
+  taskId: taskId()
+    .exactOptional()
+    .describe("The Celery task id of the latest attempt. Celery's AsyncResult finds the result by this id."),
+  dueAt: timestamp()
+    .exactOptional()
+    .describe('For a scheduled task: when it is due, by countdown, eta or the backoff of a retry.'),
+  lastError: z
+    .string()
+    .max(limits.shownErrorCharacters)
+    .exactOptional()
+    .describe(
+      'For a task that is retried: the type and message of its last error. It is lost when the operator restarts.',
+    ),
+  report: z
+    .string()
+    .max(64)
+    .exactOptional()
+    .describe('The last state that the running task reported with update_state, such as PROGRESS.'),
+  progress: z
+    .string()
+    .max(64)
+    .exactOptional()
+    .describe(
+      'The progress, such as 30/100. For a running task, these are the values done (or current) and total that it reported. For a map, they are its ended members and all its members.',
+    ),
+  failed: count().exactOptional().describe('For a map: the ended members that failed, allowed or not.'),
+  cancelled: count().exactOptional().describe('For a map: the ended members that were cancelled.'),
+  heldBack: count().exactOptional().describe('For a map: the members that wait because of its maxParallel.'),
+  cached: count()
+    .exactOptional()
+    .describe('How many tasks of the step took their result from the cache: 1 for a task, and up to all for a map.'),
+  cachedFrom: z
+    .string()
+    .max(253)
+    .exactOptional()
+    .describe(
+      'The Workflow that produced the cached result. For a map: that of the latest hit. Absent if it is not ' + 'known.',
+    ),
+  cachedItems: count().exactOptional().describe('For a map with chunk or batch: the number of items in the cached tasks.'),
+  cachedByOtherImage: count()
+    .exactOptional()
+    .describe("How many of the cached results came from an image that the queue's pools do not use."),
+  otherImage: z.string().max(512).exactOptional().describe('The latest image counted in cachedByOtherImage.'),
+  waitsFor: z
+    .string()
+    .max(253)
+    .exactOptional()
+    .describe('A Workflow that runs the same cached call at present. The step waits for its result.'),
+  ...taskLocationFields(),
+});
+
+export const stepFailureSchema = z.strictObject({
+  step: count().describe("The step's number, as in steps."),
+  path: path().describe('The path of the element in spec.'),
+  name: elementNameField(),
+  task: taskNameField().exactOptional().describe("The task's name."),
+  attempt: count().exactOptional().describe('How often the task had been started again. Absent for the first attempt.'),
+  member: member(),
+  item: count()
+    .exactOptional()
+    .describe(
+      "The index of the map's item that failed, counted from 0. For a chunk or a batch, it is the index of its first item.",
+    ),
+  items: count().exactOptional().describe('For a chunk or a batch: its number of items.'),
+  itemPath: itemPath(),
+  taskId: taskId().exactOptional().describe('The Celery task id of the attempt that failed.'),
+  type: z.string().max(255).describe('The type of the error, such as ValueError.'),
+  message: z
+    .string()
+    .max(limits.shownErrorCharacters * 4)
+    .exactOptional()
+    .describe('The beginning of the error message.'),
+  ...taskLocationFields(),
+});
+
+export const notStoppedSchema = z.strictObject({
+  step: count().describe("The step's number, as in steps."),
+  path: path().describe('The path of the element in spec.'),
+  name: elementNameField(),
+  task: taskNameField().describe("The task's name."),
+  member: member(),
+  taskId: taskId().describe('The Celery task id of the attempt that is still running.'),
+  ...taskLocationFields(),
+});
+
+export const handlerStatusSchema = z.strictObject({
+  kind: z.enum(['Link', 'LinkError', 'Finally']).describe('The kind of handler.'),
+  path: path().describe('The path of the handler in spec.'),
+  task: taskNameField().describe("The task's name."),
+  member: member(),
+  state: stateNameSchema().describe('The state of the handler.'),
+  taskId: taskId().exactOptional().describe("The handler's Celery task id."),
+  type: z
+    .string()
+    .max(255)
+    .exactOptional()
+    .describe('If the handler failed: the type of the error, such as ValueError.'),
+  message: z.string().max(1024).exactOptional().describe('Why the handler did not run or did not succeed.'),
+  ...taskLocationFields(),
+});

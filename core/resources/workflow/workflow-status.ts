@@ -1,0 +1,196 @@
+// The schema of a Workflow's status: the state and progress that users see, and the fields from which an operator finds
+// the run in Redis or recovers it.
+import { z } from 'zod';
+import { limits } from '#core/base/limits.ts';
+import { conditionsSchema, observedGeneration } from '../condition.ts';
+import { statusCostSchema } from './cost.ts';
+import { count, timestamp } from '../scalar-schemas.ts';
+import { unresponsiveWorkerSchema } from './unresponsive-worker-schema.ts';
+import {
+  handlerStatusSchema,
+  notStoppedSchema,
+  stateNameSchema,
+  stepFailureSchema,
+  stepStatusSchema,
+  taskId,
+} from './workflow-status-rows.ts';
+
+const objectName = () => z.string().max(253);
+
+const lostStatusSchema = z.strictObject({
+  times: count().describe('How often Redis was found to have lost data of this run.'),
+  sentAgain: count().describe('Tasks that were sent again because they were unfinished when Redis lost the data.'),
+  runAgain: count().describe('Finished tasks that ran again because their result was lost and still needed.'),
+});
+
+const homeSchema = z.strictObject({
+  connection: z.string().max(253).describe('Name of the connection Secret whose result store holds the run.'),
+  runId: z.string().max(64).describe('The run_id of that Redis when the run began.'),
+});
+
+export const workflowStatusSchema = z
+  .strictObject({
+    observedGeneration: observedGeneration(),
+    conditions: conditionsSchema
+      .exactOptional()
+      .describe('Succeeded is Unknown while the Workflow runs, and then True or False. Its reason is the state.'),
+    state: stateNameSchema()
+      .exactOptional()
+      .describe('The reason of the condition Succeeded, repeated for the STATE column.'),
+    progress: z.string().max(64).exactOptional().describe('Finished tasks out of all tasks, such as 3/5.'),
+    detailedProgress: z
+      .string()
+      .max(64)
+      .exactOptional()
+      .describe(
+        'Like progress, with the percentage that running tasks report, such as 3/5 40%. For several tasks it is their mean. Absent while no running task reports progress. It is at most 30 s old, unless very many Workflows report at once.',
+      ),
+    done: count().exactOptional().describe('Tasks that have finished, successfully or not.'),
+    total: count().exactOptional().describe('The total number of tasks.'),
+    running: count().exactOptional().describe('Tasks that are sent and not finished.'),
+    failed: count().exactOptional().describe('Tasks that failed.'),
+    cached: count()
+      .exactOptional()
+      .describe('Tasks that did not run, because the cache had their results. Absent while there are none.'),
+    cachedByOtherImage: count()
+      .exactOptional()
+      .describe('Cached tasks whose results came from a different or unknown image. Absent while there are none.'),
+    held: count()
+      .exactOptional()
+      .describe(
+        'Tasks that are due and not sent, because no worker can start them soon, maxParallel or suspend holds ' + 'them back, no queue accepts them, or they are waiting for the cache.',
+      ),
+    nextDueAt: timestamp()
+      .exactOptional()
+      .describe(
+        'When the next task starts. Present only if nothing runs, and the Workflow waits for a countdown, an eta or a retry.',
+      ),
+    expectedEnd: timestamp()
+      .exactOptional()
+      .describe(
+        'The expected end, estimated from earlier runs with the same steps. Absent while it is not known, and once it has passed.',
+      ),
+    silentWorker: unresponsiveWorkerSchema
+      .exactOptional()
+      .describe(
+        'An unresponsive worker that holds a task of this Workflow. If there are several, this is the first.',
+      ),
+    pausedQueue: objectName()
+      .exactOptional()
+      .describe('A TaskQueue in which tasks of this Workflow wait because its spec.paused is true.'),
+    unservedQueue: objectName()
+      .exactOptional()
+      .describe(
+        'A TaskQueue in which tasks of this Workflow wait for a worker. No WorkerPool serves the queue, and no ' + 'worker has consumed from it for 10 s.',
+      ),
+    stuckPool: objectName()
+      .exactOptional()
+      .describe(
+        'A WorkerPool whose pods are needed by waiting tasks of this Workflow. No worker has consumed from ' + 'their queue for 10 s, and no WorkerPool that serves it can run its pods. The condition Succeeded says ' + 'why.',
+      ),
+    step: z
+      .string()
+      .max(512)
+      .exactOptional()
+      .describe('The step that is running now: its name if it has one, otherwise its task.'),
+    startedAt: timestamp().exactOptional().describe('When the operator started the Workflow.'),
+    finishedAt: timestamp()
+      .exactOptional()
+      .describe('When the Workflow ended. It is removed when retryFailed restarts the run.'),
+    failedHandler: z
+      .string()
+      .max(512)
+      .exactOptional()
+      .describe(
+        'The task of a callback, errback or clean-up that failed, with the number of other failed ones, such as clean_up +1. It does not change the outcome of the Workflow. The field handlers has the details.',
+      ),
+    duration: z
+      .string()
+      .max(32)
+      .exactOptional()
+      .describe('The time from start to end, such as 1m3s. It is set at the end.'),
+    cost: statusCostSchema
+      .exactOptional()
+      .describe(
+        'The worker slot and GPU seconds that the run has used, including retries. Only the field settled is ' + 'present if no worker has recorded its tasks, or if it took or used less than a second; the ' + 'PastWorkflow then has the numbers.',
+      ),
+    result: z
+      .unknown()
+      .meta({ 'x-kubernetes-preserve-unknown-fields': true, nullable: true })
+      .exactOptional()
+      .describe('The final result, if it is small. Use resultTaskId to get a larger one.'),
+    resultTaskId: taskId()
+      .exactOptional()
+      .describe("The Celery task id of the final result. Celery's AsyncResult finds the result by this id."),
+    home: homeSchema.exactOptional().describe('The Redis that stores the live run. A run never moves to another one.'),
+    run: z
+      .string()
+      .max(12)
+      .regex(/^[0-9a-f]{12}$/)
+      .exactOptional()
+      .describe('The first twelve hex digits of every task id of this run.'),
+    runUid: z
+      .string()
+      .max(36)
+      .exactOptional()
+      .describe("The UID of the run, if it began before this Workflow was created. Otherwise the run has the Workflow's " + "UID."),
+    round: count()
+      .exactOptional()
+      .describe(
+        'How often the run was restarted, by retryFailed or after a loss of data. This number is part of the ' + 'task ids.',
+      ),
+    retried: count()
+      .exactOptional()
+      .describe(
+        'The value of spec.retryFailed that the operator last acted on. A greater value in spec requests ' + 'another retry.',
+      ),
+    rev: z
+      .number()
+      .int()
+      .min(0)
+      .exactOptional()
+      .describe("The run's revision when this status was written. Every change of the run increments it."),
+    steps: z
+      .array(stepStatusSchema)
+      .max(limits.statusSteps)
+      .meta({ 'x-kubernetes-list-type': 'atomic' })
+      .exactOptional()
+      .describe(
+        'The steps of the run. Running and failed steps take precedence. A large Workflow shows only some steps.',
+      ),
+    failures: z
+      .array(stepFailureSchema)
+      .max(limits.statusFailures)
+      .exactOptional()
+      .describe('The failures, in the order of their tasks in spec. If there are many, only some are shown.'),
+    notStopped: z
+      .array(notStoppedSchema)
+      .max(limits.statusFailures)
+      .exactOptional()
+      .describe(
+        `Tasks that were still running ${limits.stopGraceSeconds} s after cancel, deadline or maxFailures asked them to stop. If there are many, only some are shown.`,
+      ),
+    lost: lostStatusSchema
+      .exactOptional()
+      .describe('The work that was repeated because Redis lost data. Absent if no data was lost.'),
+    handlers: z
+      .array(handlerStatusSchema)
+      .max(limits.statusSteps)
+      .exactOptional()
+      .describe('The states of the tasks in link, linkError and finally. Inside a map, only failed ones are shown.'),
+    checkpoint: z
+      .string()
+      .max(limits.checkpointBytes)
+      .exactOptional()
+      .describe(
+        'An internal record of which tasks had ended, and how, when this status was written. The operator continues from it if Redis has lost the run. It is not meant for people to read.',
+      ),
+  })
+  .describe('The state of the Workflow.');
+
+export type StepStatus = z.output<typeof stepStatusSchema>;
+export type StepFailure = z.output<typeof stepFailureSchema>;
+export type HandlerStatus = z.output<typeof handlerStatusSchema>;
+export type NotStopped = z.output<typeof notStoppedSchema>;
+export type LostStatus = z.output<typeof lostStatusSchema>;
+export type WorkflowStatus = z.output<typeof workflowStatusSchema>;

@@ -1,0 +1,126 @@
+// The schema and types of a Workflow: one run of a Celery canvas. This file has the fields that apply to the whole run,
+// and says which of them may change after creation. `element.ts` has the canvas itself.
+import { z } from 'zod';
+import { limits } from '#core/base/limits.ts';
+import { maxRound } from '#core/base/task-id.ts';
+import type { apiVersion } from '../api-group.ts';
+import { maxHandlers, type Element, type stepFields } from './element.ts';
+import { objectName, positiveDuration, limitedDuration } from '../scalar-schemas.ts';
+import type { ObjectMetadata } from '../object-metadata.ts';
+import { signatureSchema } from './signature.ts';
+import { usedTemplateSchema } from '../templates/template-reference.ts';
+import type { WorkflowStatus } from './workflow-status.ts';
+
+/**
+ * Each increment of `retryFailed` begins a round, and task ids count rounds from 0 to `maxRound`. One round is reserved
+ * for recovery from data loss.
+ */
+const maxRetryFailed = maxRound - 1;
+
+/** Fields of the whole run. A Workflow's spec consists of these and of the fields of an element. */
+export const runFields = {
+  finally: z
+    .array(signatureSchema)
+    .max(maxHandlers)
+    .exactOptional()
+    .describe(
+      'Tasks that run once at the very end, whatever the outcome. Each gets {state, reason, failed} as its first argument, unless immutable is true.',
+    ),
+  defaultQueue: objectName()
+    .exactOptional()
+    .describe(
+      'The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. Without this field, it is the TaskQueue named default.',
+    ),
+  deadline: positiveDuration()
+    .exactOptional()
+    .describe(
+      'The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. May be changed.',
+    ),
+  ttlAfterFinished: limitedDuration()
+    .exactOptional()
+    .describe(
+      'How long the Workflow is kept after it has ended. Without this field, it is never deleted. May be changed.',
+    ),
+  suspend: z
+    .boolean('must be true or false')
+    .exactOptional()
+    .describe('If true, no more tasks are sent. Tasks that were already sent continue. May be changed.'),
+  cancel: z
+    .boolean('must be true or false')
+    .exactOptional()
+    .describe(
+      'If true, waiting tasks are withdrawn and running tasks are asked to stop. linkError and finally still ' + 'run. May be changed, but reset to false only if retryFailed is increased at the same time.',
+    ),
+  retryFailed: z
+    .int('must be an integer')
+    .min(0, 'must be 0 or more')
+    .max(maxRetryFailed, `must be at most ${maxRetryFailed}`)
+    .exactOptional()
+    .describe(
+      'Increase this number after the run has ended to run its failed, lost and cancelled tasks again. May be ' + 'changed, but never lowered.',
+    ),
+  retryItems: z
+    .boolean('must be true or false')
+    .exactOptional()
+    .describe(
+      'If true, increasing retryFailed also reruns map items whose failure was tolerated, and then all steps ' + 'after them. That also works after Succeeded. May be changed.',
+    ),
+  maxParallel: z
+    .int('must be an integer')
+    .min(1, 'must be 1 or more')
+    .max(limits.canvasMembers, `must be at most ${limits.canvasMembers}`)
+    .exactOptional()
+    .describe(
+      'The maximum number of tasks of this run that are queued or running at the same time. The default is no limit.',
+    ),
+  noCache: z
+    .boolean('must be true or false')
+    .exactOptional()
+    .describe(
+      'If true, tasks with cache run even if the cache has their results. Their new results replace the old ones. The default is false.',
+    ),
+  showResult: z
+    .boolean('must be true or false')
+    .exactOptional()
+    .describe(
+      'Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true.',
+    ),
+  celeryCanvas: z
+    .string('must be text')
+    .max(1_500_000, 'is longer than 1500000 characters')
+    .exactOptional()
+    .describe(
+      'The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ' + 'ids and headers from it; the other fields are only for display. Remove it from a copy in which you ' + 'change tasks.',
+    ),
+  template: usedTemplateSchema
+    .exactOptional()
+    .describe(
+      'Instead of an element: the WorkflowTemplate to run, and values for its parameters. Fields of the whole ' + 'run may also be set, and override those of the template.',
+    ),
+} as const;
+
+export const runSchema = z.strictObject(runFields);
+
+/** Keys of spec that can change during the run. All other keys are frozen when the Workflow is created. */
+export const mutableSpecKeys: readonly string[] = [
+  'suspend',
+  'cancel',
+  'retryFailed',
+  'retryItems',
+  'deadline',
+  'ttlAfterFinished',
+];
+
+/**
+ * A Workflow's spec. Only `parseWorkflowSpec` creates this type, because the API server checks no more than two levels.
+ */
+export interface WorkflowSpec extends Omit<Element, keyof typeof stepFields>, z.output<typeof runSchema> {}
+
+/** A Workflow as the API server returns it. Do not trust its spec before `parseWorkflowSpec` has checked it. */
+export interface Workflow {
+  readonly apiVersion: typeof apiVersion;
+  readonly kind: 'Workflow';
+  readonly metadata: ObjectMetadata;
+  readonly spec: unknown;
+  readonly status?: WorkflowStatus;
+}

@@ -1,0 +1,122 @@
+// Part of `kubectl arpeggio why`: explains why a WorkerPool takes no tasks or cannot run its pods. It may be paused or
+// scaled to zero, its workers may be too old, or its pods may crash or be unschedulable. Each cause comes with a
+// command that helps.
+import { defined } from '#core/base/defined.ts';
+import type { Condition } from '#core/resources/condition.ts';
+import { keyRulesOf } from '#core/resources/task-queue/key-rules-of.ts';
+import { keyRulesVersions, requiredKeyRulesVersion } from '#core/resources/task-queue/key-rules-version.ts';
+import { createQueueCommand, describeCommand, pluginCommand, podsCommand, scaleCommand } from '../suggested-commands.ts';
+import { rootCauseInMessage } from '../doctor/root-cause.ts';
+import {
+  conditionOf,
+  type Cause,
+  type PoolFault,
+  type ObservedPool,
+  type ObservedQueue,
+  type WhyContext,
+} from '../why.ts';
+
+/** Returns why a pool takes no task of a queue at all. Undefined if it takes some, or will without intervention. */
+export function poolBlockerOf(pool: ObservedPool, context: WhyContext, queue: ObservedQueue): Cause | undefined {
+  return poolBlockersOf(pool, context, queue)[0];
+}
+
+/** Returns every reason why a pool takes no task of a queue. */
+export function poolBlockersOf(pool: ObservedPool, context: WhyContext, queue: ObservedQueue): readonly Cause[] {
+  const broken = faultCauses(pool, context).filter(({ cause }) => cause === 'PoolBroken');
+  const isAffected =
+    (pool.status?.keyRulesVersion ?? keyRulesVersions.none) < requiredKeyRulesVersion(keyRulesOf(queue.spec));
+  return [...deliberateStops(pool), ...broken, ...(isAffected ? tooOldWorkers(pool) : [])];
+}
+
+/**
+ * Returns the cause if the pool's workers are too old for the key rules of a queue. Their pods run, and they still
+ * serve the queues whose rules they support.
+ */
+export function tooOldWorkers(pool: ObservedPool): readonly Cause[] {
+  const [{ name }, ready] = [pool.metadata, conditionOf(pool, 'Ready')];
+  if (ready?.reason !== 'WorkersTooOld') return [];
+  const sentence = `WorkerPool ${name} cannot run tasks with perKey or unique: ${ready.message}`;
+  return [{ cause: 'PoolBroken', pool: name, sentence, command: describeCommand('workerpools', pool.metadata) }];
+}
+
+/** Returns the ways in which somebody has deliberately stopped the pool. */
+export function deliberateStops({ metadata, spec }: ObservedPool): readonly Cause[] {
+  const { name } = metadata;
+  const stops: Cause[] = [];
+  if (spec.paused === true) {
+    const command = pluginCommand('resume pool/', metadata);
+    stops.push({ cause: 'PoolPaused', pool: name, sentence: `WorkerPool ${name} is paused`, command });
+  }
+  if (spec.autoscaling === undefined && spec.replicas === 0) {
+    const sentence = `WorkerPool ${name} has no pods, because its spec.replicas is 0`;
+    stops.push({ cause: 'PoolScaledToZero', pool: name, sentence, command: scaleCommand(metadata, 1) });
+  }
+  return stops;
+}
+
+/** Returns why a pool cannot run some or all of its pods. */
+export function faultCause(pool: ObservedPool, context: WhyContext): Cause | undefined {
+  return faultCauses(pool, context)[0];
+}
+
+/** Returns every such reason: a quota may reject one pod while another finds no node. */
+export function faultCauses(pool: ObservedPool, { firstHand }: WhyContext): readonly Cause[] {
+  const faults = firstHand === undefined ? faultsInConditions(pool) : [firstHand.faultOf(pool) ?? []].flat();
+  const { name } = pool.metadata;
+  const ofPods = faults.filter(({ reason }) => reason !== 'WorkersTooOld');
+  return ofPods.map((fault) => ({
+    cause: fault.running === 0 ? 'PoolBroken' : 'PoolCannotGrow',
+    pool: name,
+    sentence: `WorkerPool ${name} cannot run ${fault.running === 0 ? 'its pods' : 'all its pods'}: ${fault.message}`,
+    command: faultCommand(pool, fault),
+    ...defined({ root: fault.reason === 'ConnectionNotReady' ? rootCauseInMessage(fault.message) : undefined }),
+  }));
+}
+
+/** Returns the first fault in the conditions of a pool. */
+export function faultInConditions(pool: Pick<ObservedPool, 'status'>): PoolFault | undefined {
+  return faultsInConditions(pool)[0];
+}
+
+function faultsInConditions(pool: Pick<ObservedPool, 'status'>): readonly PoolFault[] {
+  const [ready, schedulable] = [conditionOf(pool, 'Ready'), conditionOf(pool, 'PodsSchedulable')];
+  const running = pool.status?.readyReplicas ?? 0;
+  const unschedulable = schedulable?.status === 'False' ? [schedulable] : [];
+  const failing = [
+    ...(ready !== undefined && isFault(ready, unschedulable.length > 0) ? [ready] : []),
+    ...unschedulable,
+  ];
+  return failing.map(({ reason, message }) => ({ reason, message, running }));
+}
+
+/** If pods are unschedulable, `Stuck` only repeats that. */
+function isFault({ status, reason }: Condition, areUnschedulable: boolean): boolean {
+  if (reason === 'Stuck' || reason === 'PartlyStuck') return !areUnschedulable;
+  return status === 'False' && reason !== 'Progressing';
+}
+
+const seenInLogs: ReadonlySet<string> = new Set(['AppNotImportable', 'WorkerNotOnline']);
+const seenInPods: ReadonlySet<string> = new Set([
+  'ImagePullFailed',
+  'ContainerConfigError',
+  'Unschedulable',
+  'SchedulingGated',
+  'Progressing',
+  'Stuck',
+  'PartlyStuck',
+]);
+
+/** Only a person knows the right image, node or code, so most of these commands show the evidence. */
+function faultCommand({ metadata, spec }: ObservedPool, { reason, message }: PoolFault): string {
+  if (reason === 'ContainerCrashing') return podsCommand('logs', metadata, '--previous --tail=50 --prefix');
+  if (seenInLogs.has(reason)) return podsCommand('logs', metadata, '--tail=50 --prefix');
+  if (seenInPods.has(reason)) return podsCommand('describe pods', metadata);
+  const missing = reason === 'QueueNotFound' ? /no TaskQueue ([-a-z0-9.]+)/.exec(message)?.[1] : undefined;
+  if (missing !== undefined) return createQueueCommand(missing, metadata.namespace);
+  const quota = /(?:exceeded|failed) quota: ([-a-z0-9.]+)/.exec(message)?.[1];
+  if (quota !== undefined) return `kubectl describe resourcequota ${quota} -n ${metadata.namespace}`;
+  if (reason === 'ConnectionNotReady')
+    return `kubectl arpeggio queues ${spec.queues.join(' ')} -n ${metadata.namespace}`;
+  return describeCommand('workerpools', metadata);
+}

@@ -1,0 +1,91 @@
+// Implements `kubectl arpeggio why` for a WorkerPool: explains why it has the pods that it has, or none, and lists its
+// problems.
+import { beatTroubles, missedRuns } from './beat-trouble.ts';
+import { queueCauseOf } from '../queues/queue-cause.ts';
+import { describeCommand, doctorCommand } from '../suggested-commands.ts';
+import { queuesByName } from '../object-indexes.ts';
+import { withPredictions } from './pods-ahead.ts';
+import { slotsText, startingPodsCause } from './pool-capacity.ts';
+import { deliberateStops, faultCauses, tooOldWorkers } from './pool-blockers.ts';
+import { troubleOf } from '../doctor/root-cause.ts';
+import { combineWhys, warningsOf, combineSeriousTroubles } from '../combine-explanations.ts';
+import { withCause, conditionOf, pluralize, tasksWait, waitingIn } from '../why.ts';
+import type { Cause, ObservedPool, WhyContext, Trouble, Why } from '../why.ts';
+
+/** The most serious cause comes first. */
+export function whyPool(pool: ObservedPool, context: WhyContext = {}): Why {
+  const troubles = poolTroubles(pool, context);
+  const { metadata, status } = pool;
+  const notReconciled = {
+    sentence: `the operator has not reconciled WorkerPool ${metadata.name} yet`,
+    command: doctorCommand(metadata),
+  };
+  const why =
+    combineSeriousTroubles(troubles) ??
+    (status?.conditions === undefined
+      ? notReconciled
+      : (blockedByQueue(pool, context) ?? withPredictions(describeWorkingPool(pool, context), pool, context)));
+  return combineWhys([why, ...warningsOf(troubles)]);
+}
+
+/**
+ * Returns the problems of the pool itself. It counts as too small only if that is why tasks of one of its queues wait.
+ */
+export function poolTroubles(pool: ObservedPool, context: WhyContext = {}): readonly Trouble[] {
+  const stops = [...deliberateStops(pool), ...faultCauses(pool, context), ...tooOldWorkers(pool)];
+  const own = stops.map(({ root, ...cause }) => troubleOf(cause, root));
+  const ofPods = own.length > 0 ? own : tooSmall(pool, context);
+  return [...ofPods, ...beatTroubles(pool), ...unsafeSetting(pool), ...missedRuns(pool)];
+}
+
+function tooSmall(pool: ObservedPool, context: WhyContext): readonly Trouble[] {
+  const small = waitsOf(pool, context).filter(({ cause }) => cause.cause === 'PoolTooSmall');
+  const [first] = small;
+  if (first === undefined) return [];
+  const waiting = small.reduce((sum, each) => sum + each.waiting, 0);
+  return [troubleOf(withCause(tasksWait(waiting), first.cause), first.cause.sentence)];
+}
+
+const queueCauses: ReadonlySet<string> = new Set(['QueuePaused', 'RateLimit', 'MaxInFlight', 'KeyLimit', 'EqualCall']);
+
+/** A paused or throttled queue creates no demand, so the pool itself sees no work. */
+function blockedByQueue(pool: ObservedPool, context: WhyContext): Why | undefined {
+  const held = waitsOf(pool, context).find(({ cause }) => queueCauses.has(cause.cause));
+  if (held === undefined) return undefined;
+  const hasPods = (pool.status?.replicas ?? 0) > 0;
+  const pods = hasPods ? describeWorkingPool(pool, context).sentence : `WorkerPool ${pool.metadata.name} has no pods`;
+  return withCause(`${pods}; ${held.waiting === 0 ? 'no tasks are being consumed' : tasksWait(held.waiting)}`, held.cause);
+}
+
+/** Returns the pool's queues that have waiting tasks or are paused, with their causes. */
+function waitsOf(
+  pool: ObservedPool,
+  context: WhyContext,
+): readonly { readonly waiting: number; readonly cause: Cause }[] {
+  const { queues = [], pools = [pool] } = context;
+  return queuesByName(queues, pool.spec.queues).flatMap((queue) => {
+    const waiting = waitingIn(queue) ?? 0;
+    if (waiting === 0 && queue.spec.paused !== true) return [];
+    const cause = queueCauseOf(queue, { ...context, pools });
+    return (cause.pool ?? pool.metadata.name) === pool.metadata.name ? [{ waiting, cause }] : [];
+  });
+}
+
+function unsafeSetting(pool: ObservedPool): readonly Trouble[] {
+  const { status = 'True', message: sentence = '' } = conditionOf(pool, 'SettingsSafe') ?? {};
+  if (status === 'True') return [];
+  const trouble = troubleOf({ sentence, command: describeCommand('workerpools', pool.metadata) });
+  return [status === 'False' ? trouble : { ...trouble, level: 'Warning' }];
+}
+
+function describeWorkingPool(pool: ObservedPool, context: WhyContext): Why {
+  const { name } = pool.metadata;
+  const { replicas = 0, slots } = pool.status ?? {};
+  if (replicas === 0) return { sentence: `there is no work for WorkerPool ${name}, so it has no pods` };
+  const busy = slots === undefined ? '' : `, and ${slotsText(pool)}`;
+  return (
+    startingPodsCause(pool, context) ?? {
+      sentence: `WorkerPool ${name} is running normally: ${pluralize(replicas, 'pod')} ready${busy}`,
+    }
+  );
+}

@@ -1,0 +1,68 @@
+// Part of `kubectl arpeggio why`: explains when the `maxInFlight` or `rateLimit` of a TaskQueue is what holds its tasks
+// back, and gives the command that raises the limit.
+import { parseRateLimitMs } from '#core/celery/rate-limit.ts';
+import { patchCommand } from '../suggested-commands.ts';
+import { seesNoNeedToScale } from '../pools/pool-capacity.ts';
+import { pluralize, type Cause, type ObservedPool, type ObservedQueue } from '../why.ts';
+
+/** The largest `maxInFlight` that a TaskQueue may have. */
+const maxInFlightCeiling = 10_000;
+
+/** Returns the cause if the queue has reached `maxInFlight`. */
+export function inFlightLimitCause({ metadata, spec: { maxInFlight }, status }: ObservedQueue): Cause | undefined {
+  const inFlight = status?.inFlight ?? 0;
+  if (maxInFlight === undefined || inFlight < maxInFlight) return undefined;
+  const more = Math.min(maxInFlightCeiling, maxInFlight * 2);
+  const command = patchCommand('taskqueues', metadata, { maxInFlight: more > inFlight ? more : null });
+  return { cause: 'MaxInFlight', sentence: inFlightText(metadata.name, maxInFlight), command };
+}
+
+/**
+ * Returns the cause if tasks wait although a slot is free, and messages may be waiting for their eta in workers. Those
+ * messages hold a permit under `maxInFlight`, but the status does not count them as in flight.
+ */
+export function etaPermitsCause({ metadata, spec: { maxInFlight, etaWaitsIn } }: ObservedQueue): Cause | undefined {
+  if (maxInFlight === undefined || etaWaitsIn !== 'Worker') return undefined;
+  const early = 'with etaWaitsIn: Worker, tasks that are waiting for a countdown or a retry also count towards that limit';
+  // Workers keep the messages that they already have, so the limit must be raised as well.
+  const spec = { etaWaitsIn: 'Redis', maxInFlight: Math.min(maxInFlightCeiling, maxInFlight * 2) };
+  return {
+    cause: 'MaxInFlight',
+    sentence: `${inFlightText(metadata.name, maxInFlight)}, and ${early}`,
+    command: patchCommand('taskqueues', metadata, spec),
+  };
+}
+
+function inFlightText(name: string, maxInFlight: number): string {
+  return `TaskQueue ${name} is limited to ${pluralize(maxInFlight, 'running task')} at a time (maxInFlight)`;
+}
+
+/**
+ * A queue that delivers this fraction of its rate limit counts as throttled. The measured rate is a mean over a minute.
+ */
+const nearRate = 0.8;
+/** A rate limit with at most this interval would have let a task start within the measured minute. */
+const seenWithinMs = 30_000;
+
+/** Returns the cause if `rateLimit` holds tasks back: the queue runs at its rate, or its pools could do more. */
+export function rateLimitCause(
+  queue: ObservedQueue,
+  pools: readonly ObservedPool[],
+  hasFreeSlot: boolean,
+): Cause | undefined {
+  const { metadata, spec, status: { rateOut = '' } = {} } = queue;
+  if (spec.rateLimit === undefined) return undefined;
+  const intervalMs = parseRateLimitMs(spec.rateLimit) ?? 0;
+  if (rateOut === '0/m' && intervalMs <= seenWithinMs) return undefined;
+  if (!isAtRate(rateOut, intervalMs) && !hasFreeSlot && !pools.some(seesNoNeedToScale)) return undefined;
+  return {
+    cause: 'RateLimit',
+    sentence: `TaskQueue ${metadata.name} is limited to a rate of ${spec.rateLimit} (rateLimit); remove the limit only ` + 'if it is safe to run the tasks faster',
+    command: patchCommand('taskqueues', metadata, { rateLimit: null }),
+  };
+}
+
+function isAtRate(rateOut: string, intervalMs: number): boolean {
+  const measuredIntervalMs = parseRateLimitMs(rateOut) ?? 0;
+  return measuredIntervalMs > 0 && measuredIntervalMs * nearRate <= intervalMs;
+}

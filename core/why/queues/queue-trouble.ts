@@ -1,0 +1,59 @@
+// Part of `kubectl arpeggio why`: the faults of a TaskQueue's infrastructure. Its connection may be broken, its store
+// for large values may be unavailable, or tasks may be stranded where the queue was before it moved.
+import type { TaskQueueReason } from '#core/resources/reasons.ts';
+import { describeCommand, patchCommand } from '../suggested-commands.ts';
+import { leftBehindText } from './left-behind.ts';
+import { conditionOf, type Cause, type ObservedQueue } from '../why.ts';
+
+/** With these reasons a queue is not ready, but its connection works. */
+const stillServed: ReadonlySet<string> = new Set<TaskQueueReason>([
+  'QueueFull',
+  'RouteConflict',
+  'TakenByWorkers',
+  'QueueNameTaken',
+  'ParkedWithoutPool',
+  'SortingFails',
+]);
+
+export function connectionTrouble(queue: ObservedQueue): Cause | undefined {
+  const { metadata } = queue;
+  const ready = conditionOf(queue, 'Ready');
+  if (ready?.status !== 'False' || stillServed.has(ready.reason)) return undefined;
+  const commands: Readonly<Record<string, string>> = {
+    ConnectionNotFound: `kubectl get secrets -n ${metadata.namespace} --field-selector type=arpeggio.dev/connection`,
+    ConnectionInvalid: editConnection(queue),
+  };
+  return {
+    cause: 'ConnectionNotReady',
+    sentence: `TaskQueue ${metadata.name}: ${ready.message}`,
+    command: commands[ready.reason] ?? describeCommand('taskqueues', metadata),
+  };
+}
+
+/** Returns the cause if the store for large values does not work, so that tasks with a large result cannot finish. */
+export function valueStoreProblem(queue: ObservedQueue): Cause | undefined {
+  const { name, namespace } = queue.metadata;
+  const ready = conditionOf(queue, 'Ready');
+  if (ready?.reason !== 'ValueStoreUnavailable') return undefined;
+  const claim = /PersistentVolumeClaim ([-a-z0-9.]+)/.exec(ready.message)?.[1];
+  return {
+    cause: 'ValueStoreUnavailable',
+    sentence: `TaskQueue ${name}: ${ready.message}`,
+    command: claim === undefined ? editConnection(queue) : `kubectl describe pvc ${claim} -n ${namespace}`,
+  };
+}
+
+/** Returns the cause if tasks wait in a former location of the queue. */
+export function leftBehindCause({ metadata, status }: ObservedQueue): Cause | undefined {
+  const location = status?.movedFrom?.find(({ waiting = 0 }) => waiting > 0);
+  if (location === undefined) return undefined;
+  return {
+    cause: 'TasksLeftBehind',
+    sentence: `TaskQueue ${metadata.name} has moved: ${leftBehindText(location)}`,
+    command: patchCommand('taskqueues', metadata, { connection: location.connection, queueName: location.queueName }),
+  };
+}
+
+function editConnection({ metadata, spec }: ObservedQueue): string {
+  return `kubectl edit secret ${spec.connection} -n ${metadata.namespace}`;
+}

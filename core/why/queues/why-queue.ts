@@ -1,0 +1,145 @@
+// Implements `kubectl arpeggio why` for a TaskQueue: explains why its tasks wait, or says that none does, and lists the
+// problems of the queue and its connection.
+import type { TaskQueueReason } from '#core/resources/reasons.ts';
+import { withBacklogWait } from './backlog-wait.ts';
+import { canvasLimitCause } from './canvas-limit.ts';
+import { queueBlockersOf, queueCauseOf, poolFaultsOfQueue } from './queue-cause.ts';
+import { describeCommand, doctorCommand } from '../suggested-commands.ts';
+import { leftBehindCause, valueStoreProblem } from './queue-trouble.ts';
+import { connectionRoot, troubleOf } from '../doctor/root-cause.ts';
+import { combineWhys, warningsOf, combineSeriousTroubles } from '../combine-explanations.ts';
+import { ignoreHeaderCommand, missingKeyWarning } from './why-keys.ts';
+import { withCause, conditionOf, pluralize, tasksWait, waitingIn } from '../why.ts';
+import type { Cause, CauseName, ObservedQueue, WhyContext, Trouble, Why } from '../why.ts';
+
+const causesEvenWhenEmpty: ReadonlySet<CauseName> = new Set(['ConnectionNotReady', 'QueuePaused', 'PoolBroken']);
+
+/** The most serious cause comes first. */
+export function whyQueue(queue: ObservedQueue, context: WhyContext = {}): Why {
+  const troubles = queueTroubles(queue, context);
+  const faults = (waitingIn(queue) ?? 0) > 0 ? poolFaultsOfQueue(queue, context) : [];
+  return combineWhys([
+    combineSeriousTroubles(troubles) ?? describeHealthyQueue(queue, context),
+    ...faults,
+    ...warningsOf(troubles),
+  ]);
+}
+
+function describeHealthyQueue(queue: ObservedQueue, context: WhyContext): Why {
+  const { metadata } = queue;
+  if (queue.status?.conditions === undefined)
+    return {
+      sentence: `the operator has not reconciled TaskQueue ${metadata.name} yet`,
+      command: doctorCommand(metadata),
+    };
+  const waiting = waitingIn(queue);
+  if (waiting === undefined) return { sentence: `the number of waiting tasks in TaskQueue ${metadata.name} is not known yet` };
+  return waiting === 0
+    ? describeEmptyQueue(queue)
+    : withBacklogWait(withCause(tasksWait(waiting), queueCauseOf(queue, context)), queue);
+}
+
+/** Returns all problems that need a person. A deliberately stopped pool counts only while tasks wait for it. */
+export function queueTroubles(queue: ObservedQueue, context: WhyContext = {}): readonly Trouble[] {
+  const waiting = waitingIn(queue) ?? 0;
+  const blockers = queueBlockersOf(queue, context).filter(({ cause }) => waiting > 0 || causesEvenWhenEmpty.has(cause));
+  const blocked = blockers.map(({ root, ...cause }, at) => {
+    const isCounted = at === 0 && waiting > 0 && cause.cause !== 'ConnectionNotReady';
+    return troubleOf(isCounted ? withCause(tasksWait(waiting), cause) : cause, root ?? rootCauseOf(cause, queue));
+  });
+  const own = [leftBehindCause(queue), valueStoreProblem(queue)].flatMap((cause) =>
+    cause === undefined ? [] : [troubleOf(cause, rootCauseOf(cause, queue))],
+  );
+  const named = [...blocked, ...own, ...heldCanvases(queue)];
+  return [
+    ...named,
+    ...readyConditionTrouble(queue, named),
+    ...lowMemory(queue),
+    ...lostMessages(queue),
+    ...missingKeys(queue),
+  ];
+}
+
+/** Returns the root cause key, which a cause in this queue shares with the same cause in other queues. */
+export function rootCauseOf({ cause, sentence, root }: Cause, { spec }: ObservedQueue): string {
+  if (cause === 'ConnectionNotReady') return connectionRoot(spec.connection);
+  return cause === 'ValueStoreUnavailable' ? `values of ${connectionRoot(spec.connection)}` : (root ?? sentence);
+}
+
+/** Reaching `maxRunning` is only a warning: its author wants canvases to wait, but should still learn that they do. */
+function heldCanvases(queue: ObservedQueue): readonly Trouble[] {
+  const limit = canvasLimitCause(queue);
+  if (limit === undefined) return [];
+  return [limit.cause === 'MaxRunning' ? { ...troubleOf(limit), level: 'Warning' } : troubleOf(limit)];
+}
+
+const warnings: ReadonlySet<string | undefined> = new Set<TaskQueueReason>([
+  'RedisMayEvict',
+  'QueueArgumentsDiffer',
+  'KeyRulesNotKept',
+  'KeyNotFound',
+  'WorkersIgnoreHeaders',
+  'HeaderPreventsMerging',
+]);
+const badThoughReady: ReadonlySet<string> = new Set<TaskQueueReason>(['KeysEvicted', 'WorkerPoolStuck']);
+const ofRedis: ReadonlySet<string | undefined> = new Set<TaskQueueReason>(['RedisMayEvict', 'KeysEvicted']);
+
+/**
+ * Returns what the condition Ready reports beyond the known troubles. The pools give more detail if they can be read.
+ */
+function readyConditionTrouble(queue: ObservedQueue, named: readonly Trouble[]): readonly Trouble[] {
+  const { metadata } = queue;
+  const { status, reason = '', message = '' } = conditionOf(queue, 'Ready') ?? {};
+  const why = { sentence: `TaskQueue ${metadata.name}: ${message}`, command: commandFor(reason, queue) };
+  const isNamed = named.some(
+    (each) => each.why.sentence === why.sentence || (reason === 'WorkerPoolStuck' && each.why.cause !== undefined),
+  );
+  const isBad = status === 'False' || badThoughReady.has(reason);
+  if (isNamed || !(isBad || warnings.has(reason))) return [];
+  const trouble = troubleOf(why, rootCauseOfCondition(queue, reason, message));
+  return [isBad ? trouble : { ...trouble, level: 'Warning' }];
+}
+
+function commandFor(reason: string, queue: ObservedQueue): string {
+  const patch = reason === 'HeaderPreventsMerging' ? ignoreHeaderCommand(queue) : undefined;
+  return patch ?? describeCommand('taskqueues', queue.metadata);
+}
+
+function rootCauseOfCondition({ spec }: ObservedQueue, reason: string, message: string): string | undefined {
+  if (ofRedis.has(reason)) return `memory of ${connectionRoot(spec.connection)}`;
+  return /WorkerPool \S+ cannot run .*/s.exec(message)?.[0];
+}
+
+function lowMemory(queue: ObservedQueue): readonly Trouble[] {
+  const memory = conditionOf(queue, 'RedisMemoryAvailable');
+  if (memory?.status !== 'False') return [];
+  const root = connectionRoot(queue.spec.connection);
+  const why = { sentence: `${root}: ${memory.message}`, command: describeCommand('taskqueues', queue.metadata) };
+  if (memory.reason === 'RedisFull') return [troubleOf({ ...why, cause: 'RedisFull' }, root)];
+  return [{ ...troubleOf({ ...why, cause: 'RedisNearlyFull' }, `memory usage of ${root}`), level: 'Warning' }];
+}
+
+function missingKeys(queue: ObservedQueue): readonly Trouble[] {
+  const why = missingKeyWarning(queue);
+  return why === undefined ? [] : [{ ...troubleOf(why), level: 'Warning' }];
+}
+
+function lostMessages(queue: ObservedQueue): readonly Trouble[] {
+  const { metadata } = queue;
+  const kept = conditionOf(queue, 'MessagesKept');
+  if (kept?.status !== 'False') return [];
+  const sentence = `TaskQueue ${metadata.name} may lose tasks: ${kept.message}`;
+  return [troubleOf({ sentence, command: describeCommand('taskqueues', metadata) })];
+}
+
+function describeEmptyQueue({ metadata, status = {} }: ObservedQueue): Why {
+  const { inFlight = 0, scheduled = 0, dead = 0 } = status;
+  const parts = [
+    `no tasks are waiting in TaskQueue ${metadata.name}`,
+    ...(inFlight === 0 ? [] : [`${pluralize(inFlight, 'task')} in flight`]),
+    ...(scheduled === 0 ? [] : [`${scheduled} scheduled for later`]),
+    ...(dead === 0 ? [] : [pluralize(dead, 'dead letter')]),
+  ];
+  const command = dead === 0 ? {} : { command: `kubectl arpeggio dead list ${metadata.name} -n ${metadata.namespace}` };
+  return { sentence: parts.join('; '), ...command };
+}

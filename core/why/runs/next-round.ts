@@ -1,0 +1,51 @@
+// Builds the patch that retries an ended Workflow, so that its failed tasks run again in a new round. It raises
+// `spec.retryFailed`, and resets the fields that would end that round immediately.
+import { parseDurationMs } from '#core/base/duration.ts';
+import { msOf } from '#core/base/iso-date.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+
+/** The changes of `spec`, which must be applied in one patch. */
+export interface RetryPatch {
+  readonly retryFailed: number;
+  readonly cancel?: false;
+  /** The field stays in the spec, so the value of an earlier round would otherwise apply to this one too. */
+  readonly retryItems?: boolean;
+  /**
+   * Present if the deadline has passed. It counts from the start of the first round, so the next round would end
+   * immediately.
+   */
+  readonly deadline?: null;
+}
+
+const retryableStates: ReadonlySet<string | undefined> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
+
+/** Whether a run has ended in a state in which raising `retryFailed` starts another round. */
+export function mayRunAgain({ spec, status: { state, failed = 0 } = {} }: Pick<Workflow, 'spec' | 'status'>): boolean {
+  if (state !== 'Succeeded') return retryableStates.has(state);
+  return failed > 0 && (spec as { readonly retryItems?: boolean }).retryItems === true;
+}
+
+export function retryPatchOf(
+  workflow: Pick<Workflow, 'spec' | 'status'>,
+  nowMs: number,
+  withItems = false,
+): RetryPatch {
+  const spec = workflow.spec as {
+    readonly retryFailed?: number;
+    readonly cancel?: boolean;
+    readonly retryItems?: boolean;
+  };
+  return {
+    retryFailed: (spec.retryFailed ?? 0) + 1,
+    ...(spec.cancel === true ? { cancel: false } : {}),
+    ...(withItems === (spec.retryItems === true) ? {} : { retryItems: withItems }),
+    ...(isOverdue(workflow, nowMs) ? { deadline: null } : {}),
+  };
+}
+
+/** Whether the deadline has passed. It has not for a run that never began. */
+function isOverdue({ spec, status }: Pick<Workflow, 'spec' | 'status'>, nowMs: number): boolean {
+  const { deadline } = spec as { readonly deadline?: string | null };
+  const lengthMs = parseDurationMs(deadline ?? '');
+  return lengthMs !== undefined && msOf(status?.startedAt ?? '') + lengthMs <= nowMs;
+}

@@ -1,0 +1,25 @@
+// Part of `kubectl arpeggio why`: explains that a task is with a worker that has stopped responding, and suggests
+// deleting its pod or checking its node.
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { Cause } from '../why.ts';
+
+type UnresponsiveWorker = NonNullable<WorkflowStatus['silentWorker']>;
+
+export function describeUnresponsiveWorker({ path, pod, node, since, againAt }: UnresponsiveWorker): string {
+  const who = `${path} is held by the worker in pod ${pod} on node ${node}, which has not responded since ${since}`;
+  if (againAt === undefined)
+    return `${who}; the node is still reported as ready: if the worker does not recover, delete the pod to run the ` + 'task again';
+  return `${who}; the node is not responding either: unless one of them recovers by ${againAt}, the task is requeued ` + 'at that time';
+}
+
+/**
+ * The command sets a short grace period, because a hung worker does not stop when asked to, and its pod would stay for
+ * the whole `drainTimeout`.
+ */
+export function unresponsiveWorkerCause(worker: UnresponsiveWorker, namespace: string): Cause {
+  const command =
+    worker.againAt === undefined
+      ? `kubectl delete pod ${worker.pod} -n ${namespace} --grace-period=1`
+      : `kubectl get node ${worker.node}`;
+  return { cause: 'WorkerSilent', sentence: describeUnresponsiveWorker(worker), command };
+}

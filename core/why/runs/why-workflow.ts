@@ -1,0 +1,169 @@
+// Implements `kubectl arpeggio why` for a Workflow or a CanvasRun: explains what it waits for or how it ended, and
+// suggests a command, with one explanation for each reason of its Succeeded condition.
+import type { WorkflowReason } from '#core/resources/reasons.ts';
+import { canvasQueueAnnotation } from '#core/resources/sent-canvases/canvas-queue-annotation.ts';
+import type { StepFailure, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { canvasLimitCause } from '../queues/canvas-limit.ts';
+import { describeCommand, doctorCommand, pluginCommand, pluralOfRun } from '../suggested-commands.ts';
+import { connectionTrouble, leftBehindCause } from '../queues/queue-trouble.ts';
+import { withoutCommand } from './cause-in-status.ts';
+import { combineWhys } from '../combine-explanations.ts';
+import { blockersOfRun, stepActivitiesOf } from './waiting-steps.ts';
+import { listQueuesCommand, noQueueCommand, queueNamed, routeConflictCommand } from './why-routing.ts';
+import { whyRunning } from './why-running.ts';
+import { withCause, conditionOf, pluralize, type WhyContext, type Why } from '../why.ts';
+import { mayRunAgain } from './next-round.ts';
+
+/**
+ * The run's own status already gives a useful explanation. With the queues and pools of its namespace, the explanation
+ * also names the cause there.
+ */
+export function whyWorkflow(workflow: Workflow, around: WhyContext = {}): Why {
+  const { status } = workflow;
+  const condition = conditionOf(workflow, 'Succeeded');
+  if (condition === undefined || status === undefined)
+    return { sentence: 'the operator has not started the run yet', command: doctorCommand(workflow.metadata) };
+  if (isRetryRequested(workflow)) return { sentence: retryRequestedText, command: describeRun(workflow) };
+  const input: ExplainInput = { workflow, status, message: withoutCommand(condition.message), around };
+  const explain = explainers[condition.reason as WorkflowReason] as ((input: ExplainInput) => Why) | undefined;
+  const why = withCanvasLimit(
+    explain?.(input) ?? { sentence: condition.message, command: describeRun(workflow) },
+    input,
+  );
+  const needsWorkers =
+    status.finishedAt === undefined && condition.status === 'Unknown' && condition.reason !== 'Cancelling';
+  return combineWhys([why, ...(needsWorkers ? blockersOfRun(status, around) : [])]);
+}
+
+/**
+ * Mentions a canvas limit of the run's queue. A live run may be waiting for a canvas that the queue holds back, and is
+ * itself part of the reason why others wait.
+ */
+function withCanvasLimit(why: Why, { workflow, status, around }: ExplainInput): Why {
+  const queue = queueNamed(workflow.metadata.annotations?.[canvasQueueAnnotation], around);
+  const limit = queue === undefined || status.finishedAt !== undefined ? undefined : canvasLimitCause(queue);
+  return limit === undefined || status.state === 'OperatorFull'
+    ? why
+    : { ...why, sentence: `${why.sentence}; ${limit.sentence}` };
+}
+
+/** The status still shows the earlier outcome, so only an Event can say that the new round is waiting. */
+const retryRequestedText = 'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory';
+
+/** Whether the run has ended, and another round has been requested but has not begun. */
+export function isRetryRequested({ spec, status = {} }: Workflow): boolean {
+  const { retryFailed = 0, cancel = false } = spec as { readonly retryFailed?: number; readonly cancel?: boolean };
+  return mayRunAgain({ spec, status }) && retryFailed > (status.retried ?? 0) && !cancel;
+}
+
+interface ExplainInput {
+  readonly workflow: Workflow;
+  readonly status: WorkflowStatus;
+  /** The message of the condition Succeeded. */
+  readonly message: string;
+  readonly around: WhyContext;
+}
+
+const suggestDelete = ({ message, workflow: { metadata } }: ExplainInput): Why => ({
+  sentence: message,
+  command: `kubectl delete workflows.arpeggio.dev ${metadata.name} -n ${metadata.namespace}`,
+});
+
+const suggestDoctor = ({ message, workflow }: ExplainInput): Why => ({
+  sentence: message,
+  command: doctorCommand(workflow.metadata),
+});
+
+const explainers: Readonly<Record<WorkflowReason, (input: ExplainInput) => Why>> = {
+  Pending: suggestDoctor,
+  Running: ({ workflow, status, message, around }) => whyRunning({ workflow, status, message }, around),
+  Finalizing: explainFinalizing,
+  Suspended: ({ workflow: { metadata }, status }) => ({
+    sentence: `the run is suspended; ${status.done ?? 0} of ${pluralize(status.total ?? 0, 'task')} done`,
+    command: pluginCommand('resume', metadata),
+  }),
+  Cancelling: ({ message }) => ({ sentence: message }),
+  Succeeded: ({ message, status, workflow }) => ({
+    sentence: message,
+    ...(status.failedHandler === undefined ? {} : { command: describeRun(workflow) }),
+  }),
+  Failed: ({ message, status, workflow }) => ({
+    sentence: message,
+    command: failureCommand(status.failures?.[0], workflow),
+  }),
+  Cancelled: ({ message, workflow: { metadata } }) => ({
+    sentence: message,
+    command: pluginCommand('retry', metadata),
+  }),
+  DeadlineExceeded: ({ message, workflow: { metadata } }) => ({
+    sentence: message,
+    command: pluginCommand('retry', metadata, '--deadline none'),
+  }),
+  Invalid: suggestDelete,
+  SpecChanged: suggestDelete,
+  DataLost: suggestDelete,
+  Restored: ({ message, workflow: { metadata } }) => ({
+    sentence: message,
+    command: `kubectl arpeggio resubmit ${metadata.name} -n ${metadata.namespace}`,
+  }),
+  TemplateNotFound: ({ message, workflow: { metadata } }) => ({
+    sentence: message,
+    command: `kubectl get workflowtemplates.arpeggio.dev -n ${metadata.namespace}`,
+  }),
+  NoQueue: ({ message, workflow: { metadata } }) => ({
+    sentence: message,
+    command: noQueueCommand(message, metadata.namespace),
+  }),
+  RouteConflict: ({ message, around, workflow: { metadata } }) => ({
+    sentence: message,
+    command: routeConflictCommand(message, metadata.namespace, around),
+  }),
+  QueuesWithDifferentResults: ({ message, workflow: { metadata } }) => ({
+    sentence: message,
+    command: `kubectl get taskqueues.arpeggio.dev -n ${metadata.namespace} -o wide`,
+  }),
+  QueueMoved: explainQueueMoved,
+  ConnectionNotReady: explainConnection,
+  OperatorFull: ({ message }) => ({ sentence: message, command: 'kubectl get taskqueues.arpeggio.dev -A' }),
+  OperatorError: ({ message }) => ({
+    sentence: message,
+    command: 'kubectl get pods -A -l app.kubernetes.io/name=arpeggio,app.kubernetes.io/component=operator',
+  }),
+  UnknownPlanVersion: suggestDoctor,
+};
+
+/** A TaskQueue of that connection knows more about it than the run does. */
+function explainConnection({ message, around, status, workflow: { metadata } }: ExplainInput): Why {
+  const connection = /^connection (\S+):/.exec(message)?.[1] ?? status.home?.connection;
+  const queues = around.queues?.filter(({ spec }) => spec.connection === connection) ?? [];
+  const command = queues.map(connectionTrouble).find((cause) => cause !== undefined)?.command;
+  return { cause: 'ConnectionNotReady', sentence: message, command: command ?? listQueuesCommand(metadata.namespace) };
+}
+
+function explainQueueMoved({ message, around, workflow: { metadata } }: ExplainInput): Why {
+  const queue = queueNamed(/^TaskQueue (\S+) has moved/.exec(message)?.[1], around);
+  const command = (queue && leftBehindCause(queue)?.command) ?? listQueuesCommand(metadata.namespace);
+  return { cause: 'TasksLeftBehind', sentence: message, command };
+}
+
+/** Handlers wait for workers as steps do. */
+function explainFinalizing({ workflow, status, message, around }: ExplainInput): Why {
+  const { cause } = stepActivitiesOf(status, around).find((each) => each.cause !== undefined) ?? {};
+  if (cause === undefined || cause.cause === 'Unknown') return { sentence: `the outcome of the run is already decided: ${message}` };
+  return withCause('the outcome of the run is already decided, and only its handlers remain', whyRunning({ workflow, status, message }, around));
+}
+
+function describeRun(workflow: Workflow): string {
+  return describeCommand(pluralOfRun(workflow), workflow.metadata);
+}
+
+/** Failures of tasks that no worker ever started, so that there are no logs. */
+const neverBegan: ReadonlySet<string> = new Set(['WaitLimitExceeded', 'Expired', 'HandlerTimeout']);
+
+function failureCommand(failure: StepFailure | undefined, workflow: Workflow): string {
+  const { metadata } = workflow;
+  if (failure === undefined) return describeRun(workflow);
+  if (neverBegan.has(failure.type)) return `kubectl arpeggio pools -n ${metadata.namespace}`;
+  return pluginCommand('logs', metadata, '--failed');
+}

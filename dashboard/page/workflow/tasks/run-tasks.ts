@@ -1,0 +1,64 @@
+// React hooks that load the tasks of a run from the data API, which lists all of them, unlike the Workflow's status.
+import { dataPath, readJson } from '../../connection/request.ts';
+import { useRemote, type Remote } from '../../connection/use-remote.ts';
+import type { RunTask } from './run-task.ts';
+
+export interface TaskPages {
+  readonly tasks: readonly RunTask[];
+  /** Whether the run has more matching tasks. */
+  readonly hasMore: boolean;
+}
+
+export interface RunTaskQuery {
+  readonly namespace: string;
+  readonly workflow: string;
+  readonly state?: string | undefined;
+  /** Restricts the list to the tasks of one step, such as the members of a map. */
+  readonly path?: string | undefined;
+  readonly isFailedFirst?: boolean;
+  readonly limit: number;
+}
+
+interface TaskList {
+  readonly metadata: { readonly continue?: string };
+  readonly items: readonly RunTask[];
+}
+
+const PAGE_SIZE = 500;
+const REFRESH_MS = 3_000;
+
+/** Loads the tasks of a run page by page, until it has the requested number. */
+export function useRunTasks(taskQuery: RunTaskQuery, everyMs: number | undefined): Remote<TaskPages> {
+  return useRemote(JSON.stringify(taskQuery), (signal) => readTasks(taskQuery, signal), { everyMs });
+}
+
+/** The single task of a step. Undefined for a step inside a map, and for a user who may not list tasks. */
+export function useStepTask(step: Omit<RunTaskQuery, 'limit'> | undefined, isFinal: boolean): RunTask | undefined {
+  const read = async (signal: AbortSignal) => step && readTasks({ ...step, limit: 2 }, signal);
+  const { value } = useRemote(step && JSON.stringify(step), read, {
+    version: isFinal,
+    everyMs: isFinal ? undefined : REFRESH_MS,
+  });
+  return value?.tasks.find(({ member }) => member === undefined);
+}
+
+async function readTasks(taskQuery: RunTaskQuery, signal: AbortSignal): Promise<TaskPages> {
+  const { namespace, workflow, state, path, isFailedFirst = false, limit } = taskQuery;
+  const fields = [
+    ...(state === undefined ? [] : [`state=${state}`]),
+    ...(path === undefined ? [] : [`path=${path}`]),
+    ...(isFailedFirst ? ['order=FailedFirst'] : []),
+  ];
+  const tasks: RunTask[] = [];
+  let next: string | undefined = '';
+  while (next !== undefined && tasks.length < limit) {
+    const query = new URLSearchParams({ labelSelector: `workflow=${workflow}`, limit: String(PAGE_SIZE) });
+    if (fields.length > 0) query.set('fieldSelector', fields.join(','));
+    if (next !== '') query.set('continue', next);
+    const url = `${dataPath('workflowtasks', namespace)}?${query.toString()}`;
+    const { items, metadata }: TaskList = await readJson<TaskList>(url, signal);
+    tasks.push(...items);
+    next = metadata.continue === '' ? undefined : metadata.continue;
+  }
+  return { tasks, hasMore: next !== undefined };
+}

@@ -1,0 +1,79 @@
+// The Timeline tab of a run's page: a Gantt chart with a line for each task's waiting time and a bar for its running
+// time, which shows where the run spent its time.
+import { useMemo } from 'react';
+import { hrefWithQuery, type RouteOf } from '../../address/routes.ts';
+import { useNow } from '../../connection/use-now.ts';
+import { Loading, Notice, ProblemNotice } from '../../parts/notice.tsx';
+import { stateStyleOf } from '../../text/state-styles.ts';
+import { formatTimeSpan } from '../../text/format-time.ts';
+import { useRunTasks } from './run-tasks.ts';
+import { describeDurations } from './task-times.tsx';
+import { timelineOf, type TimelineBar } from './timeline-model.ts';
+import { formatItemIndex } from './item-index.ts';
+
+interface TimelineViewProps {
+  readonly route: RouteOf<'workflow'>;
+  readonly isOver: boolean;
+}
+
+const MAX_TASKS = 500;
+const REFRESH_MS = 5_000;
+const axisTicks = [0, 0.25, 0.5, 0.75, 1];
+
+export function TimelineView({ route: route, isOver }: TimelineViewProps) {
+  const { namespace, name: workflow } = route.parameters;
+  const taskQuery = { namespace, workflow, limit: MAX_TASKS };
+  const { value, problem, reload } = useRunTasks(taskQuery, isOver ? undefined : REFRESH_MS);
+  const now = useNow();
+  const timeline = useMemo(() => timelineOf(value?.tasks ?? [], now), [value, now]);
+  if (value === undefined)
+    return problem === undefined ? <Loading what="the timeline" /> : <ProblemNotice problem={problem} retry={reload} />;
+  if (timeline.bars.length === 0) return <Notice title="Nothing has begun yet" />;
+  return (
+    <div className="timeline">
+      <div className="timeline-marks" aria-hidden="true">
+        {axisTicks.map((part) => (
+          <span key={part} style={{ left: `${part * 100}%` }}>
+            {formatTimeSpan(part * timeline.spanMs)}
+          </span>
+        ))}
+      </div>
+      <ol>
+        {timeline.bars.map((bar) => (
+          <Bar key={bar.task.metadata.name} route={route} {...bar} />
+        ))}
+      </ol>
+      <p className="faint">A line shows how long a task waited, and a bar how long it ran.</p>
+      {value.hasMore ? <p className="faint">These are the first {MAX_TASKS} tasks.</p> : null}
+    </div>
+  );
+}
+
+function Bar({ route: route, task, from, began, to, spans }: TimelineBar & { readonly route: RouteOf<'workflow'> }) {
+  const { metadata, name, task: label, member, state } = task;
+  const { tone, word } = stateStyleOf(state);
+  const between = (left: number, right: number) => ({ left: `${left * 100}%`, width: `${(right - left) * 100}%` });
+  return (
+    <li>
+      <a href={hrefWithQuery(route, { task: metadata.name, step: '' })}>
+        <span className="timeline-name clip">
+          {name ?? label} <span className="faint">{formatItemIndex(member, task.itemPath)}</span>
+        </span>
+        <span className="timeline-track">
+          {began === undefined ? (
+            <span className={`timeline-bar timeline-unsplit ground-${tone}`} style={between(from, to)} />
+          ) : (
+            <span className="timeline-wait" style={between(from, began)} />
+          )}
+          {began === undefined || spans.ranMs === undefined ? null : (
+            <span className={`timeline-bar ground-${tone}`} style={between(began, to)} />
+          )}
+        </span>
+        <span className="timeline-took">
+          {describeDurations(spans)}
+          <span className="unseen">, {word}</span>
+        </span>
+      </a>
+    </li>
+  );
+}

@@ -1,0 +1,114 @@
+// Reads the CanvasRuns of one connection for the data API, from two stores: the records of worker-driven runs, whose
+// status is derived on request, and the runs that the engine drives. A run only ever moves from the records to the
+// engine's store, so the records are always read first.
+import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import { withSchedule } from '#core/sent-canvases/recorded-state.ts';
+import type { RunRecord } from '#core/sent-canvases/run-record.ts';
+import { statusOfStored } from '#core/sent-canvases/stored-status.ts';
+import type { StoredRun } from '#core/workflow/state/advance.ts';
+import type { CanvasRunReader } from '#io/canvas-runs/canvas-run-store.ts';
+import { oldestFirst, type CanvasRunRequest } from '#io/canvas-runs/run-queries.ts';
+import type { CanvasRunList, ListedCanvasRun } from '#io/canvas-runs/canvas-run-store.ts';
+import type { RunListCursor, RunListQuery } from '#io/canvas-runs/run-queries.ts';
+import { withMutableSpecOnly } from '#io/canvas-runs/canvas-run-codec.ts';
+import type { RedisCanvasRunStore } from '#io/canvas-runs/redis/redis-canvas-run-store.ts';
+import { parseLegacyRunState } from '#io/canvas-runs/legacy-small-runs.ts';
+import type { ResultStore } from '#io/results/result-store.ts';
+import { showsResult } from '#operator/controllers/workflow/workflow-settings.ts';
+import { finishedStatus, observeSteps, SHOWN_BYTES, stateOfRecord } from '#operator/sent-canvases/recorded-run.ts';
+import { translateRecord, type ReadingContext } from '#operator/sent-canvases/recorded-run.ts';
+
+export interface CanvasRunSources extends ReadingContext {
+  readonly store: RedisCanvasRunStore;
+  readonly results: Pick<ResultStore, 'read' | 'preview'>;
+}
+
+/** One instance serves one request. */
+export class CombinedCanvasRunReader implements CanvasRunReader {
+  readonly #sources: CanvasRunSources;
+  #showsResults: Promise<boolean> | undefined;
+
+  constructor(sources: CanvasRunSources) {
+    this.#sources = sources;
+  }
+
+  async list(listName: CanvasRunList, query: RunListQuery): Promise<readonly ListedCanvasRun[]> {
+    const { store } = this.#sources;
+    const { limit: limit, skipsSmall = false, smallWith = '' } = query;
+    const marks =
+      listName === 'Failed' || (listName === 'Live' && skipsSmall) ? [] : await store.records.list(listName, query);
+    const stored = await store.list(listName, query);
+    const all = new Map<string, RunListCursor & { readonly run?: StoredCanvasRun }>(
+      marks.map((mark) => [mark.name, mark]),
+    );
+    for (const { atMs, run } of stored) all.set(run.metadata.name, { name: run.metadata.name, atMs, run });
+    const page = [...all.values()].sort((one, other) => oldestFirst(other, one)).slice(0, limit);
+    const names = page.flatMap(({ name, run }) => (run === undefined ? name : []));
+    const records = (await store.records.read(names, 'WithMessage')).filter((each) => each !== undefined);
+    const wanted = records.filter(({ name, id }) => `${name} ${id}`.toLowerCase().includes(smallWith));
+    const shown = new Map(await Promise.all(wanted.map(async (each) => [each.name, await this.#show(each)] as const)));
+    const listed = page.flatMap(({ name, atMs, run = shown.get(name)?.run }) =>
+      run ? [{ atMs, run: withMutableSpecOnly(run) }] : [],
+    );
+    // Continues with the next page, because an empty page would look like the end of the list.
+    return listed.length > 0 || page.length === 0 ? listed : this.list(listName, { ...query, after: page.at(-1) });
+  }
+
+  async counts(): Promise<Readonly<Record<CanvasRunList, number>>> {
+    const { store } = this.#sources;
+    const [{ Live, Succeeded }, counts] = await Promise.all([store.records.sizes(), store.counts()]);
+    return { ...counts, Live: counts.Live + Live, Succeeded: counts.Succeeded + Succeeded };
+  }
+
+  async read(name: string): Promise<StoredCanvasRun | undefined> {
+    const { store } = this.#sources;
+    const [record] = await store.records.read([name], 'WithMessage');
+    return (record && (await this.#show(record))?.run) ?? store.read(name);
+  }
+
+  /**
+   * Returns the state of a run that is not in the engine's run store. Undefined if the engine has taken the run over
+   * since.
+   */
+  async readState({ metadata: { name, uid } }: StoredCanvasRun): Promise<StoredRun | undefined> {
+    const { store } = this.#sources;
+    const [record] = await store.records.read([name], 'WithMessage');
+    if (record !== undefined) return record.uid === uid ? (await this.#show(record))?.stored : undefined;
+    const released = await store.released.readSmall(name);
+    return released?.uid === uid ? parseLegacyRunState(released)?.stored : undefined;
+  }
+
+  readOffloadedCanvas(uid: string): Promise<string | undefined> {
+    return this.#sources.store.readOffloadedCanvas(uid);
+  }
+
+  async requestChange(name: string, request: CanvasRunRequest): Promise<boolean> {
+    const { store } = this.#sources;
+    return (await store.records.request(name, request)) || store.requestChange(name, request);
+  }
+
+  async #show(record: RunRecord): Promise<{ readonly run: StoredCanvasRun; readonly stored: StoredRun } | undefined> {
+    const { ref, results, store } = this.#sources;
+    const translated = translateRecord(record, this.#sources);
+    if (translated === undefined) return undefined;
+    const [{ workflow, plan }, nowMs] = [translated, Date.now()];
+    const seen = await observeSteps(record, { results, maxBytes: SHOWN_BYTES });
+    const found = stateOfRecord(record, plan, this.#sources, { seen, nowMs });
+    const state = { ...found, stored: withSchedule(found.stored, { record, plan, nowMs }) };
+    const showResult = (await (this.#showsResults ??= store.records.showsResults())) && showsResult(workflow);
+    const status =
+      record.owner === 'Finished'
+        ? finishedStatus(record, state, showResult)
+        : statusOfStored(state, { nowMs, showResult });
+    const run: StoredCanvasRun = {
+      ...workflow,
+      metadata: {
+        ...workflow.metadata,
+        resourceVersion: String(state.stored.head.rev + Number(record.owner === 'Finished')),
+      },
+      status: { ...status, home: { connection: ref.name, runId: '' } },
+      objectless: { ...workflow.objectless, isSmall: true },
+    };
+    return { run, stored: state.stored };
+  }
+}

@@ -1,0 +1,170 @@
+// The AMQP client for one RabbitMQ virtual host, on which the operator, workers and the SDK declare queues, publish and
+// consume. It uses two connections, so that a server that blocks publishers does not block consumers too.
+import type { ChannelModel, ConfirmChannel } from 'amqplib';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
+import { processTimers } from '../../../process-timers.ts';
+import type { AddressGuard } from '../../../redis/guarded-connector.ts';
+import { isCredentialError, type ReloadCredentials } from '../../../credential-rotation.ts';
+import type { ServerFailure } from '../../../server-failure.ts';
+import { dial } from './dial.ts';
+import { createHealthCheck } from './health-check.ts';
+import { ReopeningChannel } from './reopening-channel.ts';
+import { ReconnectingConnection } from './reconnecting-connection.ts';
+import type { QueueDeclaration } from '../../operator-broker.ts';
+import { compareQueue, prepareQueue } from '../declarations/prepare-queue.ts';
+import { Publisher, type AmqpPublication, type PublishOutcome } from './publisher.ts';
+import { purgeQueue } from './purge-queue.ts';
+import { QueueCounter, type QueueCounts } from './queue-counter.ts';
+import { QueueReader, type QueueReaderOptions } from './queue-reader.ts';
+import { QueuesFeed, type AmqpFeed } from '../queues-feed.ts';
+import { SingleActiveQueues } from '../single-active-queues.ts';
+
+export type { AmqpDelivery, AmqpFeed } from '../queues-feed.ts';
+export type { AmqpPublication, PublishOutcome as Fate } from './publisher.ts';
+export type { QueueDeclaration as QueueWish } from '../../operator-broker.ts';
+
+/**
+ * One virtual host of a RabbitMQ. It connects on first use, and reconnects indefinitely. Methods that return a promise
+ * reject with `BrokerUnavailable` and nothing else.
+ */
+export interface AmqpTransport {
+  /**
+   * The reason that the server gave for blocking publishers, such as a lack of memory. Undefined if it does not block
+   * them.
+   */
+  readonly blockedBecause: string | undefined;
+  /** The queues that are known to have `x-single-active-consumer`. Feeds and taps read them only through consumers. */
+  readonly singleActiveQueues: ReadonlySet<string>;
+  /**
+   * Updates `singleActiveQueues` from the settings of a TaskQueue: an addition immediately, a removal in the
+   * background.
+   */
+  updateSingleActive(declaration: QueueDeclaration): void;
+  /** Probes the server. Resolves to what is wrong with it, or to undefined if it works. Never rejects. */
+  findFailure(): Promise<ServerFailure | undefined>;
+  /** Declares the queue as Celery would, if none has this name. An existing queue keeps its settings. */
+  prepare(declaration: QueueDeclaration): Promise<void>;
+  /**
+   * Says in which argument an existing queue differs from the declaration. Undefined if in none, or if the account may
+   * not check.
+   */
+  compare(declaration: QueueDeclaration): Promise<string | undefined>;
+  /**
+   * Publishes messages, and returns the outcome for each. Rejects only if nothing was sent: there is no connection, or
+   * the server blocks publishers.
+   */
+  publish(messages: readonly AmqpPublication[]): Promise<readonly PublishOutcome[]>;
+  /** The number of waiting messages, by queue. A queue that does not exist is missing from the map. */
+  waiting(queues: readonly string[]): Promise<ReadonlyMap<string, number>>;
+  /** Like `waiting`, and also with the number of consumers. */
+  count(queues: readonly string[]): Promise<ReadonlyMap<string, QueueCounts>>;
+  /** Deletes all waiting messages of a queue, and resolves to their number. */
+  purge(queue: string): Promise<number>;
+  /** Opens a reader for several queues. `onClosed` is called whenever one of its channels closes. */
+  feed(queues: readonly string[], onClosed?: () => void): AmqpFeed;
+  /** Opens a reader for single messages of one queue. The caller must close it. */
+  tap(queue: string, onClosed?: () => void): QueueReader;
+  /**
+   * Maintains a channel for remote control and events, until it is closed. While the server blocks publishers, it sends
+   * no replies on this channel. `setup` runs for each new channel: now, and after each disconnect. If it throws, the
+   * channel is closed and reopened.
+   */
+  channel(setup: (channel: ConfirmChannel) => Promise<void>): AmqpClosable;
+  /** Closes the connections. Publications in progress end as `Unknown`. Close the feeds first. */
+  close(): Promise<void>;
+}
+
+export interface AmqpClosable {
+  close(): Promise<void>;
+}
+
+export interface AmqpOptions {
+  readonly address: AmqpAddress;
+  /** PEM of the certificate authority to trust for TLS. Default: the public authorities. */
+  readonly ca?: string | undefined;
+  /** The connection's name, which RabbitMQ shows to administrators. */
+  readonly name: string;
+  /** How the addresses of a guarded host are resolved and checked. */
+  readonly guard?: AddressGuard;
+  /** Rereads the connection settings when the server refuses the account, or its certificate is not trusted. */
+  readonly readAgain?: ReloadCredentials<AmqpAddress> | undefined;
+  /**
+   * Called for every failed attempt to connect, every disconnect, and every refused message. The text contains no
+   * password.
+   */
+  readonly onError?: (message: string) => void;
+  /** How long a publication waits for the server's confirmation. Default: 15 s. */
+  readonly confirmWithinMs?: number;
+}
+
+export function openAmqp(options: AmqpOptions): AmqpTransport {
+  const { address, onError = () => undefined } = options;
+  // A server that is low on memory or disk stops replying on a connection that publishes, so everything else uses a
+  // second one.
+  const [publishing, working] = ['publishes', 'works'].map(
+    (purpose) => new ReconnectingConnection({ dial: () => dialWithLatest(options, purpose), address, onError }),
+  ) as [ReconnectingConnection, ReconnectingConnection];
+  const publisher = new Publisher({ connection: publishing, onError, confirmWithinMs: options.confirmWithinMs });
+  const counter = new QueueCounter(working);
+
+  const resend = async (message: AmqpPublication): Promise<PublishOutcome> =>
+    (await publisher.publish([message]))[0] ?? 'Unknown';
+  const singleActive = new SingleActiveQueues((queue) => refusesGet({ connection: working, resend, queue }));
+  const singleActiveQueues = singleActive.names;
+  const updateSingleActive = (declaration: QueueDeclaration): void =>
+    void singleActive.update(declaration, processTimers.nowMs());
+  const tapOptions = { connection: working, resend, singleActiveQueues };
+
+  return {
+    singleActiveQueues,
+    updateSingleActive,
+    get blockedBecause() {
+      return publishing.blockedBecause;
+    },
+    findFailure: createHealthCheck(address, counter, publishing),
+    prepare: (declaration) => {
+      updateSingleActive(declaration);
+      return prepareQueue(working, declaration);
+    },
+    compare: (declaration) => compareQueue(working, declaration),
+    publish: (messages) => publisher.publish(messages),
+    waiting: async (queues) => {
+      const counts = await counter.count(queues);
+      return new Map([...counts].map(([queue, { waiting }]) => [queue, waiting]));
+    },
+    count: (queues) => counter.count(queues),
+    purge: (queue) => purgeQueue(working, queue),
+    feed: (queues, onClosed) => new QueuesFeed({ ...tapOptions, queues, onClosed }),
+    tap: (queue, onClosed) => new QueueReader({ ...tapOptions, queue, onClosed }),
+    channel: (setup) => ReopeningChannel.keepOpen(publishing, setup),
+    close: async () => {
+      await publisher.close();
+      await Promise.all([publishing.close(), working.close()]);
+    },
+  };
+}
+
+/**
+ * Whether the queue refuses `basic.get`. Uses a separate channel, because a refusal closes the channel. A message that
+ * it receives is requeued.
+ */
+async function refusesGet(options: Omit<QueueReaderOptions, 'singleActiveQueues'>): Promise<boolean> {
+  const refusing = new Set<string>();
+  const tap = new QueueReader({ ...options, singleActiveQueues: refusing });
+  try {
+    for (const delivery of (await tap.take(1)).deliveries) tap.release(delivery, 'Back');
+    return refusing.has(options.queue);
+  } finally {
+    await tap.close();
+  }
+}
+
+async function dialWithLatest(options: AmqpOptions, purpose: string): Promise<ChannelModel> {
+  try {
+    return await dial(options, purpose);
+  } catch (error) {
+    const latest = isCredentialError(error) ? options.readAgain?.() : undefined;
+    if (latest === undefined) throw error;
+    return dial({ ...options, ...latest }, purpose);
+  }
+}

@@ -1,0 +1,126 @@
+// An AMQP connection to RabbitMQ that reconnects with exponential backoff, from its first use until it is closed. It
+// also tracks whether the server blocks publishers.
+import type { ChannelModel } from 'amqplib';
+import { backoffMs } from '#core/base/backoff.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
+import { abortableSleep, processTimers } from '../../../process-timers.ts';
+import { describeAmqpFailure } from './amqp-failure.ts';
+import { closeAmqp } from './close-amqp.ts';
+
+const BACKOFF = { baseMs: 100, capMs: 2_000 };
+
+export interface ReconnectingConnectionOptions {
+  readonly dial: () => Promise<ChannelModel>;
+  readonly address: AmqpAddress;
+  readonly onError: (message: string) => void;
+}
+
+export class ReconnectingConnection {
+  readonly #options: ReconnectingConnectionOptions;
+  readonly #end = new AbortController();
+  #attempt = attempt();
+  #model: ChannelModel | undefined;
+  #blockedBecause: string | undefined;
+  #run: Promise<void> | undefined;
+
+  constructor(options: ReconnectingConnectionOptions) {
+    this.#options = options;
+  }
+
+  get address(): AmqpAddress {
+    return this.#options.address;
+  }
+
+  get isClosed(): boolean {
+    return this.#end.signal.aborted;
+  }
+
+  /** The reason that the server gave for blocking publications on this connection, if it blocks them. */
+  get blockedBecause(): string | undefined {
+    return this.#blockedBecause;
+  }
+
+  /** The open connection, or the outcome of the next attempt to open one. */
+  model(): Promise<ChannelModel> {
+    if (!this.isClosed) this.#run ??= this.#stayConnected();
+    return this.#attempt.promise;
+  }
+
+  /** Drops an unresponsive connection, so that a new one is opened. A blocked connection is left alone. */
+  forceReconnect(): void {
+    if (this.#model !== undefined && this.#blockedBecause === undefined) destroy(this.#model);
+  }
+
+  async close(): Promise<void> {
+    if (this.isClosed) return;
+    this.#end.abort(new Error('the connection was closed'));
+    if (this.#run === undefined) this.#attempt.reject(this.#end.signal.reason);
+    const model = this.#model;
+    if (model === undefined) return;
+    if (!(await closeAmqp(model))) destroy(model);
+  }
+
+  async #stayConnected(): Promise<void> {
+    let failures = 0;
+    while (!this.isClosed) {
+      try {
+        const model = await this.#options.dial();
+        failures = 0;
+        await this.#use(model);
+      } catch (error) {
+        this.#fail(error);
+      }
+      failures += 1;
+      const waitMs = backoffMs(BACKOFF, failures, processTimers.random());
+      await abortableSleep(processTimers, waitMs, this.#end.signal).catch(() => undefined);
+    }
+    this.#attempt.reject(this.#end.signal.reason);
+  }
+
+  /** Resolves when the connection has ended, and throws if it ended unexpectedly. */
+  async #use(model: ChannelModel): Promise<void> {
+    const ended = new Promise<Error | undefined>((resolve) => {
+      let cause: Error | undefined;
+      model.on('error', (error: Error) => {
+        cause = error;
+      });
+      model.on('close', (error?: Error) => resolve(error ?? cause));
+    });
+    model.on('blocked', (reason: string) => {
+      this.#blockedBecause = reason;
+    });
+    model.on('unblocked', () => {
+      this.#blockedBecause = undefined;
+    });
+    if (this.isClosed) destroy(model);
+    this.#model = model;
+    this.#attempt.resolve(model);
+    const cause = await ended;
+    this.#model = undefined;
+    this.#blockedBecause = undefined;
+    this.#attempt = attempt();
+    if (!this.isClosed) throw cause ?? new Error('the connection was closed by the server');
+  }
+
+  #fail(error: unknown): void {
+    const failed = this.#attempt;
+    this.#attempt = attempt();
+    failed.reject(error);
+    if (!this.isClosed) this.#options.onError(describeAmqpFailure(this.address, error).message);
+  }
+}
+
+type Attempt = PromiseWithResolvers<ChannelModel>;
+
+function attempt(): Attempt {
+  const made = Promise.withResolvers<ChannelModel>();
+  // Avoids an unhandled rejection, since often nobody waits for the outcome.
+  made.promise.catch(() => undefined);
+  return made;
+}
+
+/** Destroys the socket of a connection whose server is unresponsive. */
+function destroy(model: ChannelModel): void {
+  const { stream } = model.connection as unknown as { readonly stream: { destroy(error?: Error): void } };
+  stream.destroy(new Error('the server did not respond'));
+}

@@ -1,0 +1,119 @@
+// Reads the arguments, policies and message counts of queues from RabbitMQ's HTTP management API. AMQP does not expose
+// those settings, and the operator needs them to warn of any that can drop messages.
+import { request as requestHttp, type IncomingMessage, type RequestOptions } from 'node:http';
+import { request as requestHttps } from 'node:https';
+import { isIP } from 'node:net';
+import { limits } from '#core/base/limits.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
+import type { ManagementAddress } from '#core/connection/management-address.ts';
+import { isSpecialAddress } from '#core/connection/special-address.ts';
+import { readBody } from '../../../http-body.ts';
+import { AddressNotAllowed, guardedLookup, type AddressGuard } from '../../../redis/guarded-connector.ts';
+import { trustedCaOptions } from '../../../trusted-cas.ts';
+import { describeConnectFailure } from '../../../server-failure.ts';
+import type { QueueSettings } from './queue-settings.ts';
+
+const REQUEST_TIMEOUT_MS = 5_000;
+const columns =
+  'name,arguments,policy,operator_policy,effective_policy_definition,messages_ready,messages_unacknowledged';
+
+/** The management API cannot be used. The message is for users, and contains no password. */
+export class ManagementUnavailable extends Error {
+  override readonly name = 'ManagementUnavailable';
+}
+
+export interface ManagementOptions {
+  readonly address: ManagementAddress;
+  readonly broker: AmqpAddress;
+  readonly ca?: string | undefined;
+  readonly guard?: AddressGuard;
+}
+
+type Row = Readonly<Record<string, unknown>>;
+
+/** Reads these queues with one request. Throws `ManagementUnavailable` and nothing else. */
+export async function readQueueSettings(
+  options: ManagementOptions,
+  queues: readonly string[],
+): Promise<ReadonlyMap<string, QueueSettings>> {
+  const { vhost } = options.broker;
+  const all = `/api/queues/${encodeURIComponent(vhost)}`;
+  // Without statistics the numbers are fresh, and cost the server little.
+  const rows = (await read(options, `${all}?disable_stats=true&enable_queue_totals=true&columns=${columns}`)) as Row[];
+  const wanted = new Set(queues);
+  const found = new Map<string, QueueSettings>();
+  const rowsByPolicy = new Map<string, Row>();
+  for (const row of rows) {
+    const name = String(row['name']);
+    if (!wanted.has(name)) continue;
+    // RabbitMQ 3 returns the settings of a policy only with the statistics, which cost more. So they are fetched once
+    // for each policy.
+    const policies = JSON.stringify([row['policy'], row['operator_policy']]);
+    if (
+      typeof row['policy'] === 'string' &&
+      row['effective_policy_definition'] === undefined &&
+      !rowsByPolicy.has(policies)
+    )
+      rowsByPolicy.set(policies, (await read(options, `${all}/${encodeURIComponent(name)}`)) as Row);
+    found.set(name, settingsOf({ ...row, ...pick(rowsByPolicy.get(policies) ?? {}, 'effective_policy_definition') }));
+  }
+  return found;
+}
+
+function settingsOf(row: Row): QueueSettings {
+  const { arguments: args, policy, effective_policy_definition: settings } = row;
+  const { messages_ready: ready, messages_unacknowledged: unacknowledged } = row;
+  return {
+    arguments: (args ?? {}) as Row,
+    policySettings: (settings ?? {}) as Row,
+    ...(typeof policy === 'string' ? { policy } : {}),
+    ...(typeof ready === 'number' ? { ready } : {}),
+    ...(typeof unacknowledged === 'number' ? { unacknowledged } : {}),
+  };
+}
+
+function pick(row: Row, key: string): Row {
+  return row[key] === undefined ? {} : { [key]: row[key] };
+}
+
+async function read(options: ManagementOptions, path: string): Promise<unknown> {
+  const { address } = options;
+  try {
+    const response = await send(options, path);
+    const text = (await readBody(response, limits.replyBytes, () => new Error('the response is too large'))).toString();
+    if (response.statusCode === 200) return JSON.parse(text) as unknown;
+    throw new ManagementUnavailable(refusalOf(address, response.statusCode ?? 0));
+  } catch (error) {
+    if (error instanceof ManagementUnavailable) throw error;
+    throw new ManagementUnavailable(describeConnectFailure(address, error, describeServer), { cause: error });
+  }
+}
+
+function send({ address, broker, ca, guard = {} }: ManagementOptions, path: string): Promise<IncomingMessage> {
+  const { tls, host, port } = address;
+  const { username = 'guest', password = 'guest' } = address.username === undefined ? broker : address;
+  const { isRefused = isSpecialAddress } = guard;
+  if (address.isGuarded && isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} resolves to ${host}`);
+  const settings: RequestOptions = {
+    ...{ host, port, path: `${address.path}${path}`, auth: `${username}:${password}`, agent: false },
+    signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
+    ...(address.isGuarded ? { lookup: guardedLookup(guard) } : {}),
+  };
+  return new Promise((resolve, reject) => {
+    const request = tls
+      ? requestHttps({ ...settings, ...trustedCaOptions(ca) }, resolve)
+      : requestHttp(settings, resolve);
+    request.once('error', reject);
+    request.end();
+  });
+}
+
+function refusalOf(address: ManagementAddress, status: number): string {
+  if (status === 401 || status === 403)
+    return `${describeServer(address)} rejects the account: give the account the tag management (rabbitmqctl ` + 'set_user_tags), or use another account in the URL';
+  return `${describeServer(address)} responded with HTTP status ${status}: check the URL, and that the plugin ` + 'rabbitmq_management is enabled';
+}
+
+function describeServer({ host, port }: ManagementAddress): string {
+  return `the management API at ${host}:${port}`;
+}

@@ -1,0 +1,107 @@
+// Broadcasts Celery's remote control commands over Redis pub/sub and collects the workers' replies, as `celery inspect`
+// does. Redis reports how many workers received a command, so the wait ends as soon as all have replied.
+import { randomUUID } from 'node:crypto';
+import { setTimeout as after } from 'node:timers/promises';
+import type { Redis } from 'ioredis';
+import {
+  controlExchange,
+  decodeControlReply,
+  encodeControlRequest,
+  replyExchange,
+} from '#core/celery/control/control-message.ts';
+import { redisScript } from '../../../redis/redis-script.ts';
+import { broadcastLua } from '../../lua-scripts.ts';
+import { BrokerKeys } from '../../broker-keys.ts';
+import type { WorkerInspector, WorkerCommand, WorkerReplies } from '../../worker-inspector.ts';
+import { withBrokerErrors } from '../broker-errors.ts';
+import { revokeListenerNodename } from './revoke-listener-nodename.ts';
+import { readOldest } from '../read-oldest.ts';
+import { BINDING_SEPARATOR } from './redis-control.ts';
+
+/** Celery's own clients wait for one second. A busy node gets one second more. */
+const REPLY_TIMEOUT_MS = 2_000;
+const MIN_POLL_MS = 5;
+const MAX_POLL_MS = 100;
+/** Replies that nobody reads expire after this time. */
+const REPLY_TTL_SECONDS = 60;
+/** kombu's own lifetime for bindings that are not permanent. */
+const BINDING_MS = 3_600_000;
+
+const broadcast = redisScript(broadcastLua);
+
+/** The sending side of Celery's remote control. */
+export class RedisInspector implements WorkerInspector {
+  readonly #client: Redis;
+  readonly #keys: BrokerKeys;
+  readonly #routingKey = `arpeggio-${randomUUID()}`;
+
+  constructor({ client, prefix }: { readonly client: Redis; readonly prefix: string }) {
+    this.#client = client;
+    this.#keys = new BrokerKeys(prefix);
+  }
+
+  /**
+   * Sends the commands, and waits until each worker that received them has replied to all, or for two seconds. Throws
+   * `BrokerUnavailable`.
+   */
+  async inspect(questions: readonly WorkerCommand[]): Promise<WorkerReplies> {
+    const tickets = questions.map(() => randomUUID());
+    const queue = `${this.#routingKey}.${replyExchange}`;
+    const list = this.#keys.list(queue);
+    const binding = this.#keys.binding(replyExchange);
+    const member = [this.#routingKey, '', queue].join(BINDING_SEPARATOR);
+    const messages = questions.map((question, at) => {
+      const reply = { routingKey: this.#routingKey, ticket: tickets[at] ?? '' };
+      return encodeControlRequest({ ...question, destination: undefined, pattern: undefined, reply }, randomUUID());
+    });
+    const channel = this.#keys.channel(this.#client.options.db ?? 0, controlExchange);
+    const keys = [binding, this.#keys.bindingDeadlines, list, this.#keys.declared];
+    const args = [member, replyExchange, Date.now() + BINDING_MS, REPLY_TTL_SECONDS, channel, ...messages];
+    try {
+      const recipients = Number(await withBrokerErrors(broadcast.run(this.#client, keys, args)));
+      const replies = (await this.#awaitReplies(list, recipients * questions.length)).flatMap(
+        (text) => decodeControlReply(text) ?? [],
+      );
+      return withoutOperators({
+        recipients,
+        replies: tickets.map((expected) => replies.filter(({ ticket }) => ticket === expected)),
+      });
+    } finally {
+      // If this fails, the keys expire, and the binding is used again.
+      await Promise.allSettled([this.#client.srem(binding, member), this.#client.del(list)]);
+    }
+  }
+
+  /** The permissions that an account needs to query workers, as in `ACL SETUSER`. */
+  requiredPermissions(): string {
+    const channel = this.#keys.channel(this.#client.options.db ?? 0, controlExchange);
+    const replies = `${this.#keys.list('arpeggio-*')}.${replyExchange}`;
+    const keys = [this.#keys.binding(replyExchange), this.#keys.bindingDeadlines, replies];
+    return [`&${channel}`, ...keys.map((key) => `~${key}`)].join(' ');
+  }
+
+  /**
+   * Returns the replies in the list, once all workers have replied or the time is up. The last element of the list is
+   * the script's placeholder.
+   */
+  async #awaitReplies(list: string, count: number): Promise<readonly string[]> {
+    const untilMs = Date.now() + REPLY_TIMEOUT_MS;
+    for (let waitMs = MIN_POLL_MS; Date.now() < untilMs; waitMs = Math.min(MAX_POLL_MS, waitMs * 2)) {
+      if ((await withBrokerErrors(this.#client.llen(list))) > count) break;
+      await after(waitMs);
+    }
+    const texts: string[] = [];
+    for (;;) {
+      const more = await readOldest(this.#client, list, { passed: 1 + texts.length });
+      if (more.length === 0) return texts;
+      texts.push(...more);
+    }
+  }
+}
+
+/** Leaves out operators, which subscribe only to receive revokes. */
+function withoutOperators({ recipients: recipients, replies }: WorkerReplies): WorkerReplies {
+  const listeners = (replies[0] ?? []).filter(({ nodename }) => nodename === revokeListenerNodename).length;
+  const workerReplies = replies.map((all) => all.filter(({ nodename }) => nodename !== revokeListenerNodename));
+  return { recipients: recipients - listeners, replies: workerReplies };
+}

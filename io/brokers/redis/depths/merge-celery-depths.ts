@@ -1,0 +1,50 @@
+// Merges the in-flight messages of Celery workers into a reading of queue depths, so that the scaler can treat them
+// like Arpeggio's own workers.
+import type { InFlightCount, WorkerLease } from '../../broker-depths.ts';
+import type { RedisDepths } from './read-depths.ts';
+
+/**
+ * A Celery worker's running tasks are the messages that it holds. It counts as cordoned only once it reports that
+ * itself.
+ */
+export function mergeCeleryDepths(
+  { unackedSets: unackedSets, ...depths }: RedisDepths,
+  held: readonly InFlightCount[],
+): Omit<RedisDepths, 'unackedSets'> {
+  const taken = [...held, ...depths.leases.flatMap((lease) => earlyAckedTasks(lease, unackedSets))];
+  const running = new Map(unackedSets.map(({ name }) => [podUidOf(name), 0]));
+  for (const { podUid, count, isOver } of taken) {
+    if (isOver !== true) running.set(podUid, (running.get(podUid) ?? 0) + count);
+  }
+  const leases = depths.leases.map((lease): WorkerLease => {
+    const busy = running.get(lease.podUid);
+    return busy === undefined ? lease : { ...lease, busy: Math.min(busy, lease.slots) };
+  });
+  const stillConsuming = new Set(leases.flatMap(({ podUid, isResting }) => (isResting === false ? [podUid] : [])));
+  return {
+    ...depths,
+    leases,
+    ...(depths.taken === undefined ? {} : { taken: [...depths.taken, ...taken] }),
+    resting: new Map([...depths.resting].filter(([podUid]) => !stillConsuming.has(podUid))),
+  };
+}
+
+/**
+ * Tasks that were acknowledged early, and so are in no unacked set. They count as in flight, so that their pod is not
+ * removed while they run.
+ */
+function earlyAckedTasks({ podUid, early = [] }: WorkerLease, unackedSets: RedisDepths['unackedSets']): readonly InFlightCount[] {
+  const incarnation = Math.max(...unackedSets.flatMap(({ name }) => (podUidOf(name) === podUid ? numberOf(name) : [])));
+  return [...Map.groupBy(early, (queue) => queue)].map(([queue, tasks]) => {
+    return { podUid, incarnation, queue, count: tasks.length };
+  });
+}
+
+/** Parses the name of an unacked set: see `UnackedSet`. */
+function podUidOf(name: string): string {
+  return name.slice(name.lastIndexOf(':') + 1, name.lastIndexOf('.'));
+}
+
+function numberOf(name: string): number {
+  return Number(name.slice(name.lastIndexOf('.') + 1));
+}

@@ -1,0 +1,102 @@
+// Requeues the in-flight messages of dead or unresponsive Celery workers, and deletes abandoned unacked sets. Each
+// start of a Celery worker's container records its in-flight messages in its own unacked set in Redis.
+import { redisScript } from '../../../redis/redis-script.ts';
+import { removeAbandonedSetsLua } from '../../lua-scripts.ts';
+import type { WorkerEnd } from '../../broker.ts';
+import { parseUnackedSet, type UnackedSet } from '../../unacked-set.ts';
+import { MARKED_SECONDS } from '../../broker-keys.ts';
+import { byClaimOrder } from '../../delivery-tag.ts';
+import { hadStarted } from '../../lost-messages.ts';
+import { withBrokerErrors } from '../broker-errors.ts';
+import { CeleryQueueResolver, routingIn } from './celery-queue-resolver.ts';
+import { requeueInFlight, type RequeuePorts } from './requeue-in-flight.ts';
+import { requeueMovesOnRabbit } from './rabbit-requeue-target.ts';
+
+/** The member of an unacked set's index that is not a message. Its score is the time of the worker's last report. */
+export const LAST_REPORT_MEMBER = 'arp:reported';
+
+const removeAbandoned = redisScript(removeAbandonedSetsLua);
+
+/** The unacked sets of all Celery workers on one broker. Methods throw `BrokerUnavailable`. */
+export class UnackedSets {
+  readonly #ports: RequeuePorts;
+  readonly #queues: CeleryQueueResolver;
+
+  constructor(ports: RequeuePorts) {
+    this.#ports = ports;
+    this.#queues = new CeleryQueueResolver(ports.client, ports.keys);
+  }
+
+  /** The unacked sets of one pod, or by default of all pods, the oldest first. */
+  async list(podUid?: string): Promise<readonly UnackedSet[]> {
+    const names = await withBrokerErrors(this.#ports.client.hkeys(this.#ports.keys.unackedSets));
+    const unackedSets = names.flatMap((name) => parseUnackedSet(name) ?? []);
+    return unackedSets
+      .filter((unackedSet) => podUid === undefined || unackedSet.podUid === podUid)
+      .sort((one, other) => one.n - other.n);
+  }
+
+  /**
+   * Requeues the messages of all starts below `firstLiveIncarnation`. Deletes unacked sets that are no longer needed,
+   * also those of other pods.
+   */
+  async requeueAndRemove(podUid: string, firstLiveIncarnation: number, end: WorkerEnd): Promise<number> {
+    const { client, keys } = this.#ports;
+    let moved = 0;
+    for (const unackedSet of await this.list(podUid)) {
+      if (unackedSet.n >= firstLiveIncarnation) continue;
+      moved += await this.#requeue(unackedSet, end);
+      await withBrokerErrors(client.del(keys.lease(`${podUid}.${unackedSet.n}`)));
+    }
+    // A set with a message that could not be requeued stays for the next attempt.
+    await withBrokerErrors(removeAbandoned.run(client, [], [keys.list('')]));
+    return moved;
+  }
+
+  /** Requeues the messages of all starts, although the latest may be alive. */
+  async requeueAll(podUid: string, end: WorkerEnd): Promise<number> {
+    let moved = 0;
+    for (const unackedSet of await this.list(podUid)) moved += await this.#requeue(unackedSet, end);
+    return moved;
+  }
+
+  async #requeue({ name, podUid, n }: UnackedSet, end: WorkerEnd): Promise<number> {
+    const { client, keys } = this.#ports;
+    const record = keys.unackedSet(name);
+    const index = await withBrokerErrors(client.zrange(record.unackedIndex, '0', '-1'));
+    const reportedMs =
+      Number((await withBrokerErrors(client.zscore(record.unackedIndex, LAST_REPORT_MEMBER))) ?? 0) * 1_000;
+    const isOnRabbit = await this.#isOnRabbit(name);
+    const tags = index.filter((tag) => tag !== LAST_REPORT_MEMBER).sort(byClaimOrder);
+    const held = {
+      incarnation: `${podUid}.${n}`,
+      book: record,
+      tags,
+      queueOf: ([, entry]: readonly [string, string]) => this.#queueOf(name, entry),
+      mayHaveStarted: (text: string, scoreMs: number) => mayHaveStarted(text, scoreMs, reportedMs),
+      ...(isOnRabbit ? { restore: requeueMovesOnRabbit(this.#ports) } : {}),
+    };
+    const moved = await requeueInFlight(this.#ports, held, end);
+    if (isOnRabbit) for (const tag of tags) await withBrokerErrors(client.expire(keys.lost(tag), MARKED_SECONDS));
+    return moved;
+  }
+
+  async #isOnRabbit(name: string): Promise<boolean> {
+    const about = await withBrokerErrors(this.#ports.client.hget(this.#ports.keys.unackedSets, name));
+    return /"broker":\s*"RabbitMQ"/.test(about ?? '');
+  }
+
+  async #queueOf(setName: string, entry: string): Promise<string | undefined> {
+    const routing = routingIn(entry);
+    return routing === undefined ? undefined : this.#queues.queueOf(setName, routing);
+  }
+}
+
+/** A suspect that waits in the worker until it may run alone has a score in the far future. */
+const WAITING_SUSPECT_MS = 86_400_000;
+const REPORT_INTERVAL_MS = 2_000;
+
+function mayHaveStarted(text: string, scoreMs: number, reportedMs: number): boolean {
+  const lastMs = Math.max(reportedMs, reportedMs === 0 ? scoreMs : 0);
+  return scoreMs < lastMs + WAITING_SUSPECT_MS && hadStarted(text, lastMs + REPORT_INTERVAL_MS);
+}

@@ -1,0 +1,42 @@
+// Background job that polls the settings and statistics of queues from brokers that provide them (RabbitMQ), for the
+// status of TaskQueues.
+import { errorText } from '#core/base/error-text.ts';
+import type { QueueFacts } from '#core/resources/task-queue/queue-facts.ts';
+import { inFlightOf, type DepthReading } from '../depths/depth-reading.ts';
+import { wireNamesOf } from '../../observed/task-queues.ts';
+import type { Job } from '../job.ts';
+
+/** Queue settings rarely change, and no work waits for them. */
+const pollIntervalMs = 10_000;
+/** The interval while a queue is missing that the operator is about to create. */
+const missingQueuePollIntervalMs = 1_000;
+
+/** Does nothing on a connection whose broker has no `readQueueFacts`. */
+export const readQueueFacts: Job = ({ reflectors, depths, brokerFacts }) => ({
+  onConnection: ({ connection: { ref, broker }, report: report }) => {
+    const { readQueueFacts: read } = broker;
+    if (read === undefined) return undefined;
+    const run = async (): Promise<number> => {
+      const names = wireNamesOf(reflectors, ref);
+      try {
+        const queues = await read(names);
+        report(brokerFacts, { queues, elsewhere: countElsewhere(queues, depths.get(ref)) });
+        return names.every((name) => queues.has(name)) ? pollIntervalMs : missingQueuePollIntervalMs;
+      } catch (error) {
+        report(brokerFacts, { unavailable: errorText(error) });
+        return pollIntervalMs;
+      }
+    };
+    return { run, runsImmediately: true };
+  },
+});
+
+function countElsewhere(
+  queues: ReadonlyMap<string, QueueFacts>,
+  reading: DepthReading | undefined,
+): ReadonlyMap<string, number> {
+  if (reading === undefined) return new Map();
+  const count = (queue: string, unacknowledged = 0): number =>
+    Math.max(0, unacknowledged - (inFlightOf(reading, queue) ?? 0));
+  return new Map([...queues].map(([queue, facts]) => [queue, count(queue, facts.unacknowledged)]));
+}

@@ -1,0 +1,150 @@
+// Background job that garbage-collects ended runs in Redis: it compacts those whose Workflows exist, and deletes the
+// state of those whose Workflows were deleted. It reconciles the namespace's index of runs with its Workflows, so it
+// also finds what was deleted while no operator ran.
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { nameOf } from '#io/kube/object.ts';
+import { droppedRunSeconds } from '#io/runs/run-keys.ts';
+import type { EndedRunStatus, RunRetention } from '#io/runs/redis/retention/run-retention.ts';
+import { ignoredResultsOf, ignoresResult, sentCanvasOf } from '../../sent-canvases/intake/canvas-workflow.ts';
+import { isLive } from '../../controllers/workflow/workflow-settings.ts';
+import type { Job, JobDeps, JobScope } from '../job.ts';
+
+const intervalMs = 15_000;
+/**
+ * Delay before the state of a deleted Workflow is removed. Its client's outcome is written from the run's results,
+ * which usually takes a moment.
+ */
+const graceMs = 5_000;
+const concurrency = 32;
+
+export const collectRuns: Job = (deps, scopesIn) => {
+  const { retentionOn } = deps.ports;
+  if (retentionOn === undefined) return undefined;
+  const collectors = new WeakMap<JobScope, RunCollector>();
+  const collectorsOf = (key: string): readonly RunCollector[] =>
+    scopesIn(nameOf(key).namespace).flatMap((scope) => collectors.get(scope) ?? []);
+  const stops = [
+    deps.reflectors.workflows.subscribe(({ key, object, previous }) => {
+      if (previous !== undefined && previous.metadata.uid !== object?.metadata.uid)
+        for (const collector of collectorsOf(key)) collector.onWorkflowDeleted(previous);
+    }),
+    deps.canvasRuns.subscribe(({ key, object, previous }) => {
+      if (previous !== undefined && object === undefined)
+        for (const collector of collectorsOf(key)) collector.onCanvasRunSettled(previous);
+    }),
+  ];
+  return {
+    close: () => stops.forEach((stop) => stop()),
+    onConnection: (scope) => {
+      const collector = new RunCollector(scope, retentionOn(scope.connection), deps);
+      collectors.set(scope, collector);
+      const failure = { message: 'ended runs could not be garbage-collected; trying again' };
+      return { everyMs: intervalMs, failure, run: () => collector.collect() };
+    },
+  };
+};
+
+class RunCollector {
+  readonly #scope: JobScope;
+  readonly #retention: RunRetention;
+  readonly #deps: JobDeps;
+  /** Since when each run's Workflow is known to be deleted, by the run's UID. */
+  readonly #deletedSinceMs = new Map<string, number>();
+  /** Where the clients of deleted canvases expect the outcome, by the run's UID. */
+  readonly #clientResultIds = new Map<string, string>();
+  /** The ends of CanvasRuns that the operator no longer has in memory. */
+  readonly #settled = new Map<string, EndedRunStatus>();
+  #hasIndexedPastRuns = false;
+
+  constructor(scope: JobScope, retention: RunRetention, deps: JobDeps) {
+    this.#scope = scope;
+    this.#retention = retention;
+    this.#deps = deps;
+  }
+
+  onWorkflowDeleted(workflow: Workflow): void {
+    this.#deletedSinceMs.set(runUidOf(workflow), this.#deps.timers.nowMs());
+    const isUnread = ignoresResult(workflow) && workflow.status?.state === 'Succeeded';
+    const resultId = isUnread ? undefined : sentCanvasOf(workflow)?.taskId;
+    if (resultId !== undefined) this.#clientResultIds.set(runUidOf(workflow), resultId);
+    this.#scope.runWithin(2 * graceMs);
+  }
+
+  onCanvasRunSettled(run: Workflow): void {
+    const end = this.#endOf(run);
+    if (end !== undefined) this.#settled.set(runUidOf(run), end);
+  }
+
+  async collect(): Promise<void> {
+    const { reflectors, canvasRuns: canvasRuns, timers } = this.#deps;
+    const index = await this.#retention.list();
+    // The Workflows are read after the index, so the Workflow of a run that has just begun is among them.
+    const workflows = reflectors.workflows.group(this.#scope.connection.ref.namespace);
+    const listed = new Set(workflows.map(runUidOf));
+    const orphans = await canvasRuns.selectUnknownUids(
+      [...index.keys()].filter((uid) => !listed.has(uid)),
+      'Any',
+    );
+    const dueBeforeMs = timers.nowMs() - graceMs;
+    const due = [...this.#deletedSinceMs].flatMap(([uid, sinceMs]) => (sinceMs <= dueBeforeMs ? uid : []));
+    for (const uid of due.filter((each) => !orphans.has(each))) {
+      this.#deletedSinceMs.delete(uid);
+      this.#clientResultIds.delete(uid);
+    }
+    await this.#forEach(
+      due.filter((uid) => orphans.has(uid)),
+      (uid) => this.#retention.delete(uid, this.#clientResultIds.get(uid)),
+    );
+    await this.#compact(workflows, index);
+    await this.#confirmDeleted([...orphans].filter((uid) => !this.#deletedSinceMs.has(uid)));
+    if (this.#hasIndexedPastRuns) return;
+    await this.#retention.indexPastRuns(this.#deps.nowMs());
+    this.#hasIndexedPastRuns = true;
+    this.#scope.runWithin(graceMs);
+  }
+
+  /**
+   * Confirms with the API server that these runs have no Workflow. The watch has not reported a deletion, and it may
+   * not have seen a new Workflow yet.
+   */
+  async #confirmDeleted(uids: readonly string[]): Promise<void> {
+    if (uids.length === 0) return;
+    const { reflectors, timers } = this.#deps;
+    // CanvasRuns are dropped all the time. Their state is about to expire, so they need no request to the API server.
+    const remainingMs = await this.#retention.stateTtlsMs(uids);
+    const mayHaveLostData = remainingMs.some((ms) => ms > droppedRunSeconds * 1_000);
+    const workflows = mayHaveLostData
+      ? await reflectors.workflows.listUncached([this.#scope.connection.ref.namespace])
+      : [];
+    const existing = new Set(workflows.map(runUidOf));
+    const deleted = uids.filter((uid) => !existing.has(uid));
+    for (const uid of deleted) this.#deletedSinceMs.set(uid, timers.nowMs());
+    if (deleted.length > 0) this.#scope.runWithin(2 * graceMs);
+  }
+
+  async #compact(workflows: readonly Workflow[], index: ReadonlyMap<string, string>): Promise<void> {
+    const ends = new Map(this.#settled);
+    this.#settled.clear();
+    for (const workflow of workflows) {
+      const end = this.#endOf(workflow);
+      if (end !== undefined && index.get(runUidOf(workflow)) !== String(end.rev)) ends.set(runUidOf(workflow), end);
+    }
+    await this.#forEach([...ends], ([uid, end]) => this.#retention.compact(uid, end));
+  }
+
+  /** Undefined unless the run has ended, and its home is this connection. */
+  #endOf(workflow: Workflow): EndedRunStatus | undefined {
+    const { home, rev, state } = workflow.status ?? {};
+    if (isLive(workflow) || rev === undefined || home?.connection !== this.#scope.connection.ref.name) return undefined;
+    return { rev, hasSucceeded: state === 'Succeeded', ignoredIds: ignoredResultsOf(workflow) };
+  }
+
+  /** Runs an action on each run, in batches. A run that cannot be read must not hold up the others. */
+  async #forEach<T>(runs: readonly T[], action: (run: T) => Promise<void>): Promise<void> {
+    const { attempt, hasEnded } = this.#scope;
+    const failure = { message: 'an ended run could not be garbage-collected; trying again' };
+    for (let from = 0; from < runs.length && !hasEnded(); from += concurrency)
+      await Promise.all(runs.slice(from, from + concurrency).map((run) => attempt(failure, () => action(run))));
+  }
+}

@@ -1,0 +1,55 @@
+// Background job that persists Celery's revoke broadcasts in Redis. Celery workers keep revokes only in memory, so a
+// pool at zero would miss them and run the task later.
+import type { ControlRequest } from '#core/celery/control/control-message.ts';
+import type { QueueActivity } from '#io/brokers/schedule.ts';
+import type { DepthReading } from '../depths/depth-reading.ts';
+import type { Job } from '../job.ts';
+
+/**
+ * The delay until the next expiry pass, by the outcome of the last one. While no revoke is stored, only one that was
+ * sent to individual workers can go unnoticed.
+ */
+const expireAgainMs = { Unfinished: 0, Done: 2_000, NoneLeft: 60_000 } as const;
+
+const failures = {
+  store: { message: 'a revoke could not be stored; a worker that starts later may run the task', level: 'warn' },
+  expire: { message: 'old revokes could not be removed; trying again', key: 'expire' },
+} as const;
+
+/**
+ * Stores each revoke that is broadcast to the workers. Removes the revokes whose messages have been discarded, so that
+ * their ids can be used again.
+ */
+export const storeRevokes: Job = ({ nowMs }) => ({
+  onConnection: ({ connection, attempt }) => {
+    const { schedule } = connection.broker;
+    let stopListening: (() => void) | undefined;
+    let expireAtMs = 0;
+    const store = async (request: ControlRequest): Promise<void> => {
+      await schedule.storeRevoke(request);
+      expireAtMs = Math.min(expireAtMs, nowMs() + expireAgainMs.Done);
+    };
+    const expire = async (reading: DepthReading): Promise<void> => {
+      expireAtMs = nowMs() + expireAgainMs.Done;
+      expireAtMs = nowMs() + expireAgainMs[await schedule.expireRevokes(activityOf(reading))];
+    };
+    return {
+      see: ({ reading }) => {
+        if (reading?.schedule === undefined) return;
+        stopListening ??= schedule.subscribeToRevokes((request) => void attempt(failures.store, () => store(request)));
+        if (nowMs() >= expireAtMs) void attempt(failures.expire, () => expire(reading));
+      },
+      close: () => stopListening?.(),
+    };
+  },
+});
+
+function activityOf({ waiting, taken, lines, schedule }: DepthReading): ReadonlyMap<string, QueueActivity> {
+  const atWorkers = new Set(taken?.map(({ queue }) => queue));
+  const activity = (queue: string, count: number): QueueActivity => {
+    if (count === 0 && taken !== undefined && !atWorkers.has(queue)) return 'Idle';
+    // Without a schedule, messages wait for their eta at workers.
+    return count > (lines?.get(queue)?.parked ?? 0) || schedule?.off.has(queue) === true ? 'Backlog' : 'Active';
+  };
+  return new Map([...waiting].map(([queue, count]) => [queue, activity(queue, count)]));
+}

@@ -1,0 +1,116 @@
+// Pure functions that read a worker Pod: whether it is scheduled, ready or finished, and why its containers fail. Pool
+// conditions and scaling use them.
+import { defined } from '#core/base/defined.ts';
+import type { PodFacts } from '../../conditions/pod-facts.ts';
+import type { ContainerStatus, ObservedCondition, Pod, TerminatedState } from '../observed-objects.ts';
+
+/** The status of the worker's container. An injected container may come first in the list. */
+export function workerContainerOf({ status }: Pod): ContainerStatus | undefined {
+  const statuses = status?.containerStatuses ?? [];
+  return statuses.find(({ name }) => name === 'worker') ?? statuses[0];
+}
+
+/** Extracts the facts from which the conditions of the pod's pool are computed. */
+export function podFactsOf(pod: Pod): PodFacts {
+  const { metadata, status: { conditions = [] } = {} } = pod;
+  const worker = workerContainerOf(pod) ?? { name: '' };
+  return {
+    name: metadata.name,
+    ...schedulingOf(pod, conditions),
+    ...readinessOf(conditions),
+    ...defined({ createdAtMs: msOf(metadata.creationTimestamp), failingContainer: failingContainerOf(pod) }),
+    ...containerFactsOf(worker),
+    ...(worker.started === true ? { hasStarted: true } : {}),
+  };
+}
+
+type Scheduling = Pick<PodFacts, 'isUnscheduled' | 'schedulerMessage' | 'gate' | 'unscheduledSinceMs'>;
+
+function schedulingOf({ metadata, spec }: Pod, conditions: readonly ObservedCondition[]): Scheduling {
+  const [gate] = spec?.schedulingGates ?? [];
+  if (gate !== undefined)
+    return {
+      isUnscheduled: true,
+      gate: gate.name,
+      ...defined({ unscheduledSinceMs: msOf(metadata.creationTimestamp) }),
+    };
+  const scheduled = conditions.find(({ type }) => type === 'PodScheduled');
+  if (scheduled?.status !== 'False' || scheduled.reason !== 'Unschedulable') return { isUnscheduled: false };
+  const unscheduledSinceMs = msOf(scheduled.lastTransitionTime);
+  return { isUnscheduled: true, ...defined({ schedulerMessage: scheduled.message, unscheduledSinceMs }) };
+}
+
+/** The waiting reasons of a container that is starting normally. */
+const normalWaitingReasons: ReadonlySet<string | undefined> = new Set([
+  undefined,
+  'PodInitializing',
+  'ContainerCreating',
+]);
+
+function failingContainerOf(pod: Pod): PodFacts['failingContainer'] {
+  const isWorkerWaiting = workerContainerOf(pod)?.state?.running === undefined;
+  return pod.status?.initContainerStatuses?.flatMap((status) => {
+    const said = describeContainerFailure(containerFactsOf(status), isWorkerWaiting);
+    return said === undefined ? [] : [{ name: status.name, said }];
+  })[0];
+}
+
+/**
+ * A container that has failed twice also counts as failing between its restarts, so that the condition does not flap.
+ */
+function describeContainerFailure(
+  { restarts, waitingReason, waitingMessage, lastEnd }: ContainerFacts,
+  isWorkerWaiting: boolean,
+): string | undefined {
+  const failure =
+    lastEnd === undefined || lastEnd.exitCode === 0 ? undefined : `it exited with code ${lastEnd.exitCode}`;
+  if (!normalWaitingReasons.has(waitingReason)) return failure ?? waitingMessage ?? waitingReason;
+  return isWorkerWaiting && restarts > 1 ? failure : undefined;
+}
+
+function readinessOf(
+  conditions: readonly ObservedCondition[],
+): Pick<PodFacts, 'isReady' | 'readySinceMs' | 'unreadySinceMs'> {
+  const ready = conditions.find(({ type }) => type === 'Ready');
+  const sinceMs = msOf(ready?.lastTransitionTime);
+  if (ready?.status === 'True') return { isReady: true, ...defined({ readySinceMs: sinceMs }) };
+  return { isReady: false, ...defined({ unreadySinceMs: sinceMs }) };
+}
+
+function msOf(time: string | undefined): number | undefined {
+  return time === undefined ? undefined : Date.parse(time) || undefined;
+}
+
+type ContainerFacts = Pick<PodFacts, 'restarts' | 'waitingReason' | 'waitingMessage' | 'lastEnd'>;
+
+function containerFactsOf({ restartCount = 0, state = {}, lastState = {} }: ContainerStatus): ContainerFacts {
+  const { reason: waitingReason, message: waitingMessage } = state.waiting ?? {};
+  const ended = state.terminated ?? lastState.terminated;
+  const lastEnd = ended === undefined ? undefined : lastEndOf(ended);
+  return { restarts: restartCount, ...defined({ waitingReason, waitingMessage, lastEnd }) };
+}
+
+function lastEndOf({ exitCode, reason = '', message = '' }: TerminatedState): NonNullable<PodFacts['lastEnd']> {
+  return { exitCode, reason, message: message.trim() };
+}
+
+/** Whether the pod still counts for its pool: it is not being deleted, and its containers have not ended for good. */
+export function isLivePod(pod: Pod): boolean {
+  return pod.metadata.deletionTimestamp === undefined && !isEndedPod(pod);
+}
+
+/** Whether the pod reserves its requests on a node. */
+export function holdsNode(pod: Pod): boolean {
+  return pod.spec?.nodeName !== undefined && !isEndedPod(pod);
+}
+
+/** When the pod was scheduled to its node, with a precision of one second. */
+export function scheduledAtMs({ metadata, status }: Pod): number {
+  const scheduled = status?.conditions?.find(({ type }) => type === 'PodScheduled');
+  return msOf(scheduled?.lastTransitionTime ?? metadata.creationTimestamp) ?? 0;
+}
+
+/** Whether the pod's containers have ended and will not be started again. */
+export function isEndedPod({ status }: Pod): boolean {
+  return status?.phase === 'Failed' || status?.phase === 'Succeeded';
+}

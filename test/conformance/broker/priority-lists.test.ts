@@ -1,0 +1,134 @@
+import type { Redis } from 'ioredis';
+import { afterAll, describe, expect, test } from 'vitest';
+import type { Consumer } from '#io/brokers/broker.ts';
+import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
+import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
+import { readdress } from '#io/brokers/redis/readdress.ts';
+import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
+import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
+import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
+import { jobs } from '#operator/maintenance/jobs.ts';
+import { StalledQueues } from '#operator/maintenance/depths/stalled-queues.ts';
+import { jobHarnessOf } from '../../support/fixtures/job-harness.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+
+const redis = redisFixture();
+const client = (): Redis => redis.client();
+const consumers: Consumer[] = [];
+afterAll(() => {
+  for (const each of consumers) each.close();
+});
+
+const message = (id: string, priority: number): string => JSON.stringify({ id, properties: { priority } });
+
+/** As an application declares a queue whose `sep` is this. */
+async function declare(own: Redis, queue: string, separator: string): Promise<void> {
+  await own.sadd(`_kombu.binding.${queue}`, [queue, '', queue].join(separator));
+}
+
+async function consumerOf(queue: string): Promise<Consumer> {
+  const results = { db: 1, prefix: '', expiresSeconds: 60 };
+  const options = { client: client(), openBlocking: client, db: 0, prefix: '', podUid: queue, results };
+  const consumer = await openRedisConsumer({ ...options, queues: [queue] });
+  consumers.push(consumer);
+  return consumer;
+}
+
+describe('what Celery applications write into lists of their own', () => {
+  test.each([
+    { how: 'with another sep', separator: ':', declared: [':'] },
+    { how: 'with two', separator: ':', declared: [':', '\x06\x16'] },
+    { how: 'with other priority_steps', separator: '\x06\x16', declared: [] },
+  ])('$how is counted, found, withdrawn and taken, the most urgent first', async ({ how, separator, declared }) => {
+    const own = client();
+    const queue = how.replaceAll(' ', '-');
+    for (const each of declared) await declare(own, queue, each);
+    await own.lpush(`${queue}${separator}8`, message('low', 8));
+    await own.lpush(`${queue}${separator}1`, message('high', 1), message('gone', 1));
+    const broker = new RedisBroker({ client: own, prefix: '' });
+    expect(await broker.waiting([queue])).toEqual(new Map([[queue, 3]]));
+    expect(await broker.find(queue, new Set(['low', 'none']))).toEqual(new Set(['low']));
+    expect(await broker.withdraw(queue, new Set(['gone']))).toEqual(new Set(['gone']));
+    const lists = new QueueLists({ client: own, prefix: '' });
+    await lists.learn([queue]);
+    const depths = await readBrokerDepths(own, '', {
+      ...{ queues: ['none', queue], podUids: [] },
+      separators: lists.separators([queue]),
+    });
+    expect(depths.waiting.get(queue)).toBe(2);
+    expect(depths.lists).toEqual(new Map([[queue, [`${queue}${separator}1`, `${queue}${separator}8`]]]));
+    const taken = await (await consumerOf(queue)).claim(9);
+    expect(taken.map(({ text }) => (JSON.parse(text) as { id: string }).id)).toEqual(['high', 'low']);
+  });
+});
+
+describe('what is sent to the Celery workers of a queue', () => {
+  const listsOf = async (queue: string, told?: { steps: number[]; separator: string }): Promise<QueueLists> => {
+    const lists = new QueueLists({ client: client(), prefix: '', told });
+    await lists.learn([queue]);
+    return lists;
+  };
+
+  test('goes where they look, by what they declared or what the connection tells', async () => {
+    const own = client();
+    await declare(own, 'one', ':');
+    await declare(own, 'both', ':');
+    await declare(own, 'both', '\x06\x16');
+    expect((await listsOf('one')).listForCelery('one', 4)).toBe('one:3');
+    expect((await listsOf('both')).listForCelery('both', 4)).toBe('both\x06\x163');
+    expect((await listsOf('none')).listForCelery('none', 4)).toBe('none\x06\x163');
+    expect((await listsOf('both', { steps: [0, 4], separator: '|' })).listForCelery('both', 4)).toBe('both|4');
+    // Workers of ours may be of a release that knows kombu's own lists alone.
+    expect((await listsOf('one')).listFor('one', 4)).toBe('one\x06\x163');
+  });
+
+  test('is moved there when it was sent before that was known, in its order', async () => {
+    const own = client();
+    const old = 'late\x06\x163';
+    await own.lpush(old, message('a', 4), message('b', 4));
+    await own.lpush('late', message('c', 0));
+    const lists = await listsOf('late');
+    expect(await readdress(own, lists, 'late')).toBe(0);
+    await declare(own, 'late', ':');
+    await expect.poll(() => readdress(own, lists, 'late')).toBe(2);
+    expect(await own.lrange('late:3', 0, -1)).toEqual([message('b', 4), message('a', 4)]);
+    expect([await own.llen(old), await own.llen('late')]).toEqual([0, 1]);
+  });
+});
+
+test.each([
+  { pools: [], left: 0 },
+  { pools: [{ metadata: {}, spec: { queues: ['gpu'] } }], left: 1 },
+])(
+  'the operator moves what nobody takes, unless one of its pools serves the queue: $left stay',
+  async ({ pools, left }) => {
+    const own = client();
+    const queueName = `stalled${left}`;
+    const ref = { namespace: 'ml', name: 'arpeggio' };
+    await declare(own, queueName, ':');
+    const list = `${queueName}\x06\x163`;
+    await own.lpush(list, message('a', 4));
+    const broker = operatorBrokerOnRedis({ client: own, db: 0, prefix: '', openSubscriber: client });
+    let nowMs = 0;
+    const queue = { metadata: { name: 'gpu' }, spec: { queueName, connection: ref.name } };
+    const { findStalledQueues, readdressStalled } = jobs;
+    const reflectors = { taskQueues: { group: () => [queue] }, workerPools: { group: () => pools } };
+    const bench = jobHarnessOf(
+      { findStalledQueues, readdressStalled },
+      { reflectors, stalled: new StalledQueues(() => nowMs) },
+    );
+    bench.open({ ref, broker });
+    const reading = {
+      ...(await broker.readDepths({ queues: [queueName], podUids: [] })),
+      held: new Map<string, number>(),
+    };
+    expect([reading.waiting.get(queueName), [...reading.unread]]).toEqual([1, [queueName]]);
+    for (const atMs of [0, 9_000, 20_000]) {
+      nowMs = atMs;
+      bench.read(ref, reading);
+      if (atMs < 10_000) expect(await own.llen(list)).toBe(1);
+    }
+    await expect.poll(() => bench.logged.map(({ level }) => level)).toEqual(left === 0 ? ['info'] : []);
+    expect([await own.llen(list), await own.llen(`${queueName}:3`)]).toEqual([left, 1 - left]);
+  },
+);

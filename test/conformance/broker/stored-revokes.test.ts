@@ -1,0 +1,404 @@
+/** Stored revokes, and messages that count for no limit, for the scripts with which both runtimes take messages. */
+import { readFileSync } from 'node:fs';
+import { runInNewContext } from 'node:vm';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { isRevoke, revokeRequest } from '#core/celery/control/control-message.ts';
+import { mergedHeader, uniqueHeader } from '#core/celery/headers/merged-call.ts';
+import { replacedCallsHeader, revokeUniqueCommand } from '#core/celery/headers/running-primary.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import type { Delivery } from '#io/brokers/broker.ts';
+import { endUniqueLua } from '#io/brokers/lua-scripts.ts';
+import { messageId } from '#io/brokers/message-text.ts';
+import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
+import { RedisSchedule } from '#io/brokers/redis/redis-schedule.ts';
+import { revokesOnRedis } from '#io/brokers/revokes/redis-revokes.ts';
+import type { QueueActivity } from '#io/brokers/schedule.ts';
+import { unpackProgram } from '../../released/program-archive.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from '../keyed-queues/keyed-queues-lab.ts';
+import { startLauncherTakers } from '../launcher-consumers.ts';
+import { queue as rabbitQueue, startLauncher, typeScriptTaker } from '../rabbitmq-in-flight/consumers.ts';
+import type { Taker } from './suspects-suite.ts';
+
+const redis = redisFixture();
+const keys = new BrokerKeys('');
+const key = 'kwargs.tenant';
+const hour = 3_600_000;
+const expired = { expires: '2020-01-01T01:00:00+01:00' };
+const stamped = (campaign: unknown): object => ({ stamped_headers: ['campaign'], stamps: { campaign } });
+let launcher: Awaited<ReturnType<typeof startLauncherTakers>>;
+let rabbitLauncher: Awaited<ReturnType<typeof startLauncher>>;
+
+beforeAll(async () => {
+  [launcher, rabbitLauncher] = await Promise.all([startLauncherTakers(), startLauncher()]);
+}, 180_000);
+afterAll(() => Promise.all([launcher.stop(), rabbitLauncher.stop()]));
+beforeEach(() => redis.client().flushall());
+
+/** The ids, with `!` after those that the worker is told to discard. */
+const shown = (taken: readonly Delivery[]): string =>
+  taken.map(({ text, isWithdrawn }) => `${messageId(text)}${isWithdrawn === true ? '!' : ''}`).join(' ');
+
+function openRevokes() {
+  const client = redis.client();
+  const options = { client, prefix: '', lists: new QueueLists({ client, prefix: '' }) };
+  const schedule = new RedisSchedule(options);
+  const { storeRevoke, expireRevokes } = revokesOnRedis(schedule, options);
+  return {
+    schedule,
+    revokeUnique: (id: string) => storeRevoke({ ...revokeRequest([id]), method: revokeUniqueCommand }),
+    revoke: (...ids: string[]) => storeRevoke(revokeRequest(ids, false)),
+    revokeStamps: (headers: unknown) =>
+      storeRevoke({ ...revokeRequest([]), method: 'revoke_by_stamped_headers', arguments: { headers } }),
+    expire: (activity: QueueActivity) => expireRevokes(new Map([['jobs', activity]])),
+    /** Moves all that is stored about revokes into the past. */
+    pass: async (ms: number): Promise<void> => {
+      for (const set of [keys.revoked, keys.discarded('jobs'), keys.revokeMarks('jobs'), keys.marked])
+        for (const member of await client.zrange(set, '0', '-1'))
+          await client.zincrby(set, set === keys.marked ? -ms / 1_000 : -ms, member);
+    },
+  };
+}
+
+describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => {
+  async function lab(rules: Rules = {}) {
+    const opened = await openLab(() => redis.client(), rules);
+    const python = runtime === 'Celery' ? await launcher.open(redis.url(), opened.broker, 'pod', ['jobs']) : undefined;
+    onTestFinished(() => python?.close());
+    const taker: Taker = python ?? (await opened.worker());
+    const take = async (most = 50): Promise<readonly Delivery[]> => {
+      const taken = await taker.claim(most);
+      await taker.settle(taken.map(({ tag }) => ({ publications: [], results: [], deadLetters: [], tag })));
+      return taken;
+    };
+    return { ...opened, ...openRevokes(), taker, take };
+  }
+
+  test.each<[string, Rules]>([
+    ['plain', {}],
+    ['keyed', { perKey: { key } }],
+  ])('is told which %s messages were revoked before it started, by id or by stamp', async (_kind, rules) => {
+    const { send, take, revoke, revokeStamps } = await lab(rules);
+    await revoke('a1', 'a4');
+    await revokeStamps({ campaign: ['spring', 7] });
+    await revokeStamps(['campaign=autumn']);
+    await send([ofTenant('a1'), ofTenant('a2'), ofTenant('a3', stamped('spring')), ofTenant('a4')]);
+    await send(
+      [stamped(['other', 7]), stamped('7'), stamped('autumn')].map((each, at) => ofTenant(`a${at + 5}`, each)),
+    );
+    expect(shown(await take())).toBe('a1! a2 a3! a4! a5! a6 a7!');
+  });
+
+  test('finds an id that JSON escapes, and that of protocol 1', async () => {
+    const { send, take, revoke } = await lab();
+    await revoke('grün', 'old');
+    const ofProtocol1 = JSON.stringify({ body: '', headers: {}, properties: { correlation_id: 'old' } });
+    await send([call('grün').replace('ü', '\\u00fc'), ofProtocol1]);
+    expect((await take()).map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, true]);
+  });
+
+  test('gets a debounced call at once when it is revoked, and a merged call takes its place', async () => {
+    const { send, tend, take, revoke } = await lab({ unique: [{ task: 'work', keep: 'Last', debounce: '1h' }] });
+    await send(['a', 'b', 'c'].map((id) => call(id)));
+    expect(await tend()).toMatchObject({ parked: 3, startable: 0 });
+    await revoke('c', 'a');
+    expect(await tend()).toMatchObject({ parked: 3, startable: 1 });
+    expect(shown(await take())).toBe('c! a!');
+    expect(await tend()).toMatchObject({ parked: 1, startable: 0 });
+  });
+
+  test('clears a revoked campaign while its key and its queue wait for their rates', async () => {
+    const { send, tend, take, revoke, client } = await lab({ rateLimit: '1/h', perKey: { key, rateLimit: '1/h' } });
+    const ids = Array.from({ length: 450 }, (_each, at) => `a${at}`);
+    await send([...ids, 'alive'].map((id) => ofTenant(id)));
+    await tend();
+    expect(shown(await take())).toBe('a0');
+    const rates = () =>
+      Promise.all([client.get(`${keys.traffic}:next:jobs`), client.zscore(`${keys.keyQueues('jobs')}started`, '=a')]);
+    const before = await rates();
+    await revoke(...ids);
+    expect(shown(await take(500))).toBe(`${ids.slice(1).join('! ')}!`);
+    expect(await rates()).toEqual(before);
+    expect(await tend()).toMatchObject({ parked: 1 });
+  });
+
+  test.each<[string, Rules]>([
+    ['the queue', { rateLimit: '1/h' }],
+    ['a key', { perKey: { key, rateLimit: '1/h', maxInFlight: 1 } }],
+    ['a queue with keys', { rateLimit: '1/h', perKey: { key } }],
+  ])('spends the rate of %s on no revoked or expired message', async (_what, rules) => {
+    const { send, take, revoke } = await lab(rules);
+    await revoke('a1');
+    const nested = { custom: expired, expires: '2100-01-01T00:00:00Z' };
+    await send([ofTenant('a1'), ofTenant('a2', expired), ofTenant('a3', expired), ofTenant('a4', nested)]);
+    await send([ofTenant('a5')]);
+    expect(shown(await take())).toBe('a1! a2 a3 a4');
+    expect(await take()).toEqual([]);
+  });
+
+  test('discards the first messages of a plain queue that waits for its rate, unless it is paused', async () => {
+    const { send, take, revoke, setRules } = await lab({ rateLimit: '1/h' });
+    await send([call('a'), call('b'), call('c', '[]', '{}', expired), call('d')]);
+    expect(idsOf(await take())).toBe('a');
+    await revoke('b');
+    await setRules({ rateLimit: '1/h', paused: true });
+    expect(await take()).toEqual([]);
+    await setRules({ rateLimit: '1/h' });
+    expect(shown(await take())).toBe('b! c');
+  });
+
+  test('runs a merged call in the place of an expired one, without waiting for the rate', async () => {
+    const { send, take } = await lab({ perKey: { key, rateLimit: '1/h' }, unique: [{ task: 'work' }] });
+    await send([ofTenant('a1', expired), ofTenant('a2')]);
+    expect(idsOf(await take())).toBe('a1 a2');
+  });
+
+  test.each<[string, Rules]>([
+    ['plain', {}],
+    ['keyed', { perKey: { key } }],
+  ])('runs a %s id again once its message is discarded and the queue has been idle', async (_kind, rules) => {
+    const { send, tend, take, revoke, expire, pass, client } = await lab(rules);
+    await send([ofTenant('a')]);
+    await tend();
+    await revoke('a');
+    expect(shown(await take())).toBe('a!');
+    await pass(60_000);
+    // The message may come back from a lost worker.
+    expect(await expire('Backlog')).toBe('Done');
+    await send([ofTenant('a')]);
+    expect(shown(await take())).toBe('a!');
+    await pass(60_000);
+    expect(await expire('Idle')).toBe('NoneLeft');
+    expect(
+      await client.exists(
+        keys.revoked,
+        keys.marked,
+        keys.revokeCutoffs,
+        keys.revokeMarks('jobs'),
+        keys.discarded('jobs'),
+      ),
+    ).toBe(0);
+    await send([ofTenant('a')]);
+    expect(shown(await take())).toBe('a');
+  });
+
+  test.each([
+    { hours: 2, activity: 'Idle', taken: 'a!' },
+    { hours: 2, activity: 'Active', taken: 'a!' },
+    { hours: 4, activity: 'Idle', taken: 'a' },
+    { hours: 4, activity: 'Active', taken: 'a' },
+    { hours: 167, activity: 'Backlog', taken: 'a!' },
+    { hours: 169, activity: 'Backlog', taken: 'a' },
+  ] as const)(
+    'gets $taken $hours hours after the revoke in a queue that is $activity',
+    async ({ hours, activity, taken }) => {
+      const { send, take, revoke, expire, pass } = await lab();
+      await revoke('a');
+      await pass(hours * hour);
+      await expire(activity);
+      await send([call('a')]);
+      expect(shown(await take())).toBe(taken);
+    },
+  );
+});
+
+/** The queue `jobs` with one TypeScript worker. */
+async function openWithWorker(rules: Rules) {
+  const [lab, revokes] = [await openLab(() => redis.client(), rules), openRevokes()];
+  const worker = await lab.worker();
+  const take = async (most = 50): Promise<string> => {
+    const taken = await worker.claim(most);
+    await worker.end(taken);
+    return shown(taken);
+  };
+  /** Sends a message through the schedule. `meanwhile` runs while it is there. */
+  const viaSchedule = async (id: string, headers: object, meanwhile?: () => Promise<unknown>): Promise<void> => {
+    const eta = '2020-01-01T00:00:00Z';
+    await lab.send([call(id, '[]', '{}', { ...headers, eta })]);
+    const [delivery] = await worker.claim(1);
+    await revokes.schedule.store([{ delivery: delivery!, id, retries: 0, eta, delayMs: 0 }]);
+    await meanwhile?.();
+    await expect.poll(() => revokes.schedule.releaseAll()).toBe(Infinity);
+  };
+  return { ...lab, ...revokes, take, viaSchedule };
+}
+
+const scheduledUnique: Rules = { unique: [{ task: 'work', includeScheduled: true }] };
+const farEta = { eta: '2100-01-01T00:00:00Z' };
+
+describe('a day after a revoke, in a queue that is never idle', () => {
+  test('the id runs again, although another call is parked all the time', async () => {
+    const { send, tend, take, revoke, pass, expire } = await openWithWorker(scheduledUnique);
+    await send([call('loop', '[1]', '{}', farEta)]);
+    await tend();
+    await revoke('nightly');
+    await pass(24 * hour);
+    await expire('Active');
+    await send([call('nightly')]);
+    expect(await take()).toBe('nightly');
+  });
+
+  test('a message that is still parked is discarded, also if it was sorted after the revoke', async () => {
+    const { send, tend, take, revoke, pass, expire } = await openWithWorker({ perKey: { key } });
+    await send([ofTenant('a1')]);
+    await revoke('a1');
+    await tend();
+    for (let days = 0; days < 2; days += 1) {
+      await pass(24 * hour);
+      await expire('Active');
+    }
+    expect(await take()).toBe('a1!');
+  });
+
+  test('a stamp holds until the messages that were parked have left', async () => {
+    const { send, tend, take, revokeStamps, pass, expire } = await openWithWorker({ perKey: { key } });
+    await send([ofTenant('a1', stamped('spring'))], 6);
+    await tend();
+    await revokeStamps({ campaign: 'spring' });
+    await pass(24 * hour);
+    await expire('Active');
+    await send([ofTenant('b1')]);
+    await tend();
+    await expire('Active');
+    expect(await take()).toBe('b1 a1!');
+    await send([ofTenant('a2', stamped('spring'))]);
+    await tend();
+    await expire('Active');
+    expect(await take()).toBe('a2');
+  });
+
+  test('a stamp holds for a message that was in the schedule, and not for a new one with an eta', async () => {
+    const { take, viaSchedule, revokeStamps, pass, expire } = await openWithWorker({});
+    await viaSchedule('old', stamped('spring'), async () => {
+      await revokeStamps({ campaign: 'spring' });
+      await pass(24 * hour);
+      await expire('Active');
+    });
+    expect(await take()).toBe('old!');
+    await viaSchedule('new', stamped('spring'));
+    expect(await take()).toBe('new');
+  });
+
+  test.each(['purged', 'revoked again after its discard'])('the id of a message that was %s runs', async (how) => {
+    const { send, tend, take, revoke, pass, expire, lines, client } = await openWithWorker({ perKey: { key } });
+    await send([ofTenant('a')]);
+    await tend();
+    await revoke('a');
+    await (how === 'purged' ? lines.withdraw('jobs', ['a']) : take());
+    await pass(60_000);
+    if (how !== 'purged') await revoke('a');
+    await pass(24 * hour);
+    await expire('Active');
+    expect(await client.exists(keys.marked, keys.revokeMarks('jobs'))).toBe(0);
+    await send([ofTenant('a')]);
+    expect(await take()).toBe('a');
+  });
+});
+
+test('a full Redis stores every kind of revoke', async () => {
+  const { send, take, revoke, revokeStamps, revokeUnique, client } = await openWithWorker({});
+  const many = Array.from({ length: 20 }, (_each, at) => `many${at}`);
+  await send([call('a'), call('many0'), call('b', '[]', '{}', stamped('spring')), call('c')]);
+  await client.config('SET', 'maxmemory', '1');
+  const stored = await Promise.allSettled([
+    revoke('a'),
+    revoke(...many),
+    revokeStamps({ campaign: 'spring' }),
+    revokeUnique('c'),
+  ]);
+  await client.config('SET', 'maxmemory', '0');
+  expect(stored.filter(({ status }) => status === 'rejected')).toEqual([]);
+  expect(await take()).toBe('a! many0! b! c!');
+});
+
+test('a revoke that only a worker hears frees the calls that wait with a parked one', async () => {
+  const { send, tend, take, schedule } = await openWithWorker(scheduledUnique);
+  await send([call('a', '[]', '{}', farEta)]);
+  await tend();
+  await schedule.revoke(['a']);
+  await send([call('b')]);
+  expect(await take()).toBe('a! b');
+});
+
+describe('revoke_unique', () => {
+  test('ends a waiting group when only the operator hears it', async () => {
+    const { send, tend, revokeUnique, worker } = await openWithWorker(scheduledUnique);
+    expect(isRevoke({ ...revokeRequest(['b']), method: revokeUniqueCommand })).toBe(true);
+    await send(['a', 'b'].map((id) => call(id, '[]', '{}', farEta)));
+    await tend();
+    await revokeUnique('b');
+    const [merged, named] = await (await worker('other')).claim(9);
+    expect(JSON.parse(headerOf(merged, mergedHeader))).toMatchObject({ isRevoked: true });
+    expect(shown([merged!, named!])).toBe('a b!');
+  });
+
+  test('discards the waiting tasks of the replacement, which have other ids', async () => {
+    const { send, take, revokeUnique, worker, client } = await openWithWorker({ unique: [{ task: 'work' }] });
+    await send([call('a')]);
+    const first = await worker('other');
+    const taken = await first.claim(1);
+    const header = headerOf(taken[0], uniqueHeader);
+    await client.eval(endUniqueLua, 0, '', header, 'a', 'Replaced');
+    await first.end(taken);
+    const step = (id: string, calls: string): string =>
+      call(id, '[]', '{}', { task: 'step', [replacedCallsHeader]: calls });
+    const of = (id: string): string => JSON.stringify([[header, id, 'Step']]);
+    await send([step('x', of('a')), step('y', of('another')), step('z', '[7, {')]);
+    await revokeUnique('a');
+    expect(await take()).toBe('x! y z');
+  });
+});
+
+test('a revoke marks no running task, which a Celery worker would terminate, and removes no mark of a cancel', async () => {
+  const { send, worker, broker, client } = await openLab(() => redis.client(), { perKey: { key } });
+  const { revoke, expire, pass } = openRevokes();
+  const taker = await worker();
+  await send([ofTenant('runs'), ofTenant('cancelled')]);
+  await taker.claim(1);
+  await broker.revoke(new Set(['cancelled']));
+  await revoke('runs', 'cancelled');
+  expect(shown(await taker.claim(1))).toBe('cancelled!');
+  await pass(60_000);
+  await expire('Idle');
+  expect(await client.zrange(keys.marked, '0', '-1')).toEqual(['cancelled']);
+});
+
+test('a worker of 0.4.0 is told to discard a parked message that was revoked, past the rate of its key', async () => {
+  const { send, tend, client } = await openLab(() => redis.client(), { perKey: { key, rateLimit: '1/h' } });
+  const program = unpackProgram('64288eb2', 'worker');
+  const source = readFileSync(program.main, 'utf8');
+  program.remove();
+  const script = runInNewContext(/\btakeFromRedisLua=(`(?:\\.|[^\\`])*`)/s.exec(source)![1]!) as string;
+  await send([ofTenant('a1'), ofTenant('a2'), ofTenant('a3')]);
+  await tend();
+  await openRevokes().revoke('a3');
+  const { marked: marks, deaths, traffic: rules } = keys;
+  const worker = JSON.stringify({ tagHead: 'old:', lists: '', marks, deaths, rules, rest: 'none', void: 'none' });
+  const request = JSON.stringify({ queues: ['jobs'], steps: [''], first: 0, most: 9, atWork: 0 });
+  const [facts = '', ...rest] = (await client.eval(script, 2, 'book', 'index', worker, request)) as string[];
+  expect(rest.filter((_each, at) => at % 2 === 1).map((text) => messageId(text))).toEqual(['a3', 'a1']);
+  expect(JSON.parse(facts)).toMatchObject({ withdrawn: [0] });
+});
+
+describe.each(['TypeScript', 'Celery'])('a worker in %s on RabbitMQ', (runtime) => {
+  const open = () =>
+    runtime === 'Celery' ? rabbitLauncher.open('Current', redis.url(), 'pod') : typeScriptTaker(redis.client(), 'pod');
+
+  test.each([undefined, { everyMs: hour }])('discards what was revoked, with the rules %o', async (rules) => {
+    const [worker, { revoke, revokeStamps }] = [await open(), openRevokes()];
+    const { broker } = await openLab(() => redis.client(), {});
+    await broker.setRules(new Map([[rabbitQueue, rules]]));
+    await revoke('a');
+    await revokeStamps({ campaign: 'spring' });
+    const texts = [
+      ofTenant('a'),
+      ofTenant('b', stamped('spring')),
+      ofTenant('c', expired),
+      ofTenant('d'),
+      ofTenant('e'),
+    ];
+    const verdicts: string[] = [];
+    for (const text of texts) verdicts.push(await worker.take(text.replace('{', '{"content-encoding":"utf-8",')));
+    expect(verdicts).toEqual(['Withdrawn', 'Withdrawn', 'Run', 'Run', rules === undefined ? 'Run' : 'Shut']);
+  });
+});

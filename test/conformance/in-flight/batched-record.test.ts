@@ -1,0 +1,127 @@
+import type { Redis } from 'ioredis';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import type { JsonText } from '#core/base/json-text.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { queue, startLauncher, typeScriptTaker, type CurrentTaker } from '../rabbitmq-in-flight/consumers.ts';
+
+const keys = new BrokerKeys('');
+const redis = redisFixture();
+let launcher: Awaited<ReturnType<typeof startLauncher>>;
+let client: Redis;
+let broker: RedisBroker;
+let worker: CurrentTaker;
+let other: CurrentTaker;
+
+beforeAll(async () => {
+  launcher = await startLauncher();
+  client = redis.client();
+  broker = new RedisBroker({ client, prefix: '' });
+});
+beforeEach(async () => {
+  await client.flushall();
+  worker = await launcher.open('Busy', redis.url(), 'busy');
+  other = await typeScriptTaker(client, 'other');
+});
+// The thread of a worker must not write its last batch into the next test.
+afterEach(() => worker.compare());
+afterAll(() => launcher.stop());
+
+function message(id: string, more: object = {}): string {
+  const [argsText, kwargsText] = ['[]' as JsonText, '{}' as JsonText];
+  return encodeTaskMessage({ id, task: 'demo', argsText, kwargsText, queue, deliveryTag: id, ...more });
+}
+
+const one = message('one', { stampedHeaders: '["campaign"]', stamps: '{"campaign": "spring"}' });
+const two = message('two');
+
+/** Runs a task, whose batch renews the permit. */
+async function renewPermit(): Promise<void> {
+  const text = message('earlier');
+  await worker.take(text);
+  await worker.finish(text, 10);
+  await worker.compare();
+}
+
+test('a task begins and ends while Redis refuses writes, and is counted and known as over afterwards', async () => {
+  await broker.setRules(new Map([[queue, { weight: 3 }]]));
+  await client.zadd(keys.revoked, Date.now(), 'another task');
+  await renewPermit();
+  await client.config('SET', 'min-replicas-to-write', '1');
+  const verdict = await worker.take(two).finally(() => client.config('SET', 'min-replicas-to-write', '0'));
+  await worker.finish(two, 10);
+  await worker.compare();
+  expect([verdict, await client.hkeys(worker.book), await other.take(two, 'Again')]).toEqual(['Run', [], 'Ended']);
+  expect(await client.hget(`${keys.traffic}:taken`, queue)).toBe('2');
+});
+
+test('a running task and its end are recorded without a further message or report', async () => {
+  await worker.take(one);
+  await expect.poll(() => client.hkeys(worker.book)).toEqual(['one.0']);
+  expect(await other.take(one, 'Again')).toBe('Held');
+  await worker.finish(one, 10);
+  await expect.poll(() => other.take(one, 'Again')).toBe('Ended');
+});
+
+const revoke = (...members: string[]) => client.zadd(keys.revoked, ...members.flatMap((each) => [Date.now(), each]));
+
+describe.each<[string, () => Promise<unknown>, string, string?]>([
+  ['a pause', () => broker.setRules(new Map([[queue, { isPaused: true }]])), 'Shut'],
+  ['a rest', () => broker.cordon(['busy'], 60_000), 'Shut'],
+  ['a cancel', () => client.zadd(keys.marked, 1, 'two'), 'Withdrawn'],
+  ['a revoke', () => revoke('two'), 'Withdrawn'],
+  ['one of many revokes', () => revoke(...Array.from({ length: 500 }, (_, at) => `id-${at}`), 'two'), 'Withdrawn'],
+  ['a revoke of a stamp', () => revoke('\n["campaign","spring"]'), 'Withdrawn', one],
+])('%s', (_what, store, verdict, text = two) => {
+  test('holds for the first message of a worker', async () => {
+    await store();
+    expect(await worker.take(text)).toBe(verdict);
+  });
+
+  test('holds for a busy worker from its next batch on', async () => {
+    await renewPermit();
+    await store();
+    await renewPermit();
+    expect(await worker.take(text)).toBe(verdict);
+  });
+});
+
+test.each([{ maxInFlight: 1 }, { everyMs: 600_000 }])('a task that began as %o came counts for it', async (rules) => {
+  await renewPermit();
+  await broker.setRules(new Map([[queue, rules]]));
+  await worker.take(one);
+  await worker.compare();
+  expect(await worker.take(two)).toBe('Shut');
+});
+
+test('a copy is checked although the worker has a permit', async () => {
+  await other.take(one);
+  await renewPermit();
+  expect(await worker.take(one, 'Again')).toBe('Copy');
+});
+
+test('a message on a dead channel does not begin once a batch has shown that a copy began', async () => {
+  await renewPermit();
+  await worker.take(two);
+  await worker.compare();
+  await other.take(one, 'Again');
+  await worker.take(message('three'), 'Overtaken');
+  await worker.compare();
+  expect(await worker.take(one, 'Overtaken')).toBe('Held');
+});
+
+test('a requeued message is not dropped for the end of an earlier, equal call', async () => {
+  await worker.take(one);
+  await worker.finish(one, 10);
+  await worker.take(one);
+  await worker.finish(one, 0);
+  expect(await other.take(one, 'Again')).toBe('Run');
+});
+
+test('a message that leaves RabbitMQ before its batch is in the book, whole', async () => {
+  await worker.take(one);
+  await worker.release(one);
+  expect(await client.hgetall(worker.book)).toEqual({ 'one.0!': expect.stringContaining('"task": "demo"') as string });
+});

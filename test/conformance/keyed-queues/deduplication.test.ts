@@ -1,0 +1,296 @@
+import { beforeEach, describe, expect, test } from 'vitest';
+import { mergedHeader, uniqueHeader } from '#core/celery/headers/merged-call.ts';
+import { replacedCallsHeader } from '#core/celery/headers/running-primary.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import type { Delivery } from '#io/brokers/broker.ts';
+import { endUniqueLua } from '#io/brokers/lua-scripts.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './keyed-queues-lab.ts';
+
+const redis = redisFixture();
+beforeEach(() => redis.client().flushall());
+
+/** A queue with one worker, which ends each task with its own id as the outcome. */
+async function lab(rules: Rules) {
+  const opened = await openLab(() => redis.client(), rules);
+  const worker = await opened.worker();
+  const finish = async (deliveries: readonly Delivery[]): Promise<void> => {
+    for (const each of deliveries) {
+      const [header, id] = [headerOf(each, uniqueHeader), idsOf([each])];
+      if (header !== '') await opened.lines.endPrimary({ header, id, outcome: () => id });
+    }
+    await worker.end(deliveries);
+  };
+  /** What each claim gets until the queue is empty. `b=a` is the call b with the outcome of a. */
+  const drain = async (): Promise<string[]> => {
+    const taken = await worker.claim(9);
+    if (taken.length === 0) return [];
+    await finish(taken);
+    const names = taken.map((each) => [idsOf([each]), headerOf(each, mergedHeader)].filter(Boolean).join('='));
+    return [names.join(' '), ...(await drain())];
+  };
+  return { ...opened, claim: () => worker.claim(9), release: worker.end, finish, drain };
+}
+
+const withHeaders = (id: string, headers: object): string => call(id, '[1]', '{}', headers);
+const inMs = (ms: number): string => new Date(Date.now() + ms).toISOString();
+const HOUR_MS = 3_600_000;
+
+describe('application headers', () => {
+  test.each([{}, { key: 'args[0]' }])('tenants run one at a time and share only their own outcome: %j', async (key) => {
+    const { send, drain, client } = await lab({ unique: [{ task: 'work', ...key }] });
+    await send(['n1', 's1', 'n2', 'w1', 's2'].map((id) => withHeaders(id, { _schema_name: id[0] })));
+    expect(await drain()).toEqual(['n1', 'n2=n1 s1', 's2=s1 w1']);
+    expect(await client.keys('arp:lines:*')).toEqual(['arp:lines:jobs$state']);
+  });
+
+  test.each([
+    [{ tenant: 'a' }, {}],
+    [{ stamps: { tenant: 'a' } }, { stamps: { tenant: 'b' } }],
+    [{ stamps: { group: 'a' } }, { stamps: { group: 'b' } }],
+    [{ headers: { tenant: 'a' } }, { headers: { tenant: 'b' } }],
+    [{ tenant: [] }, { tenant: {} }],
+    [{ 'task id': 1 }, { 'task id': 2 }],
+  ])('%j and %j keep calls separate', async (one, two) => {
+    const { send, drain } = await lab({ unique: [{ task: 'work' }] });
+    await send([withHeaders('one', one), withHeaders('two', two)]);
+    expect(await drain()).toEqual(['one', 'two']);
+  });
+
+  test('tenant ids beyond the precision of a double keep calls separate', async () => {
+    const { send, drain } = await lab({ unique: [{ task: 'work' }] });
+    await send(['2', '3'].map((id) => withHeaders(id, { org: 0 }).replace('"org":0', `"org":900719925474099${id}`)));
+    expect(await drain()).toEqual(['2', '3']);
+  });
+
+  test.each([
+    [[], { origin: 'x', traceparent: 'x', 'X-Request-ID': 'x', 'sentry-trace': 'x', arpeggio_step_id: 'x' }],
+    [[], { headers: { 'sentry-trace': 'x' }, stamps: {}, tenant: null }],
+    [['Sent-At', 'log_*'], { sent_at: 1, log_user: 'x' }],
+    [['*'], { tenant: 'x', stamps: { tenant: 'x' } }],
+  ])('with ignoreHeaders %j, %j does not count', async (ignoreHeaders, headers) => {
+    const { send, drain } = await lab({ unique: [{ task: 'work', ...(ignoreHeaders[0] ? { ignoreHeaders } : {}) }] });
+    await send([withHeaders('one', {}), withHeaders('two', headers)]);
+    expect(await drain()).toEqual(['one', 'two=one']);
+  });
+
+  test('a retry stays the survivor although a header has changed', async () => {
+    const { send, claim, release, drain } = await lab({ unique: [{ task: 'work' }] });
+    await send([withHeaders('one', { sent: 1 }), withHeaders('two', { sent: 1 }), withHeaders('other', { sent: 2 })]);
+    const first = await claim();
+    await send([withHeaders('one', { sent: 3, retries: 1 })]);
+    await release(first);
+    expect(await drain()).toEqual(['one', 'two=one other']);
+  });
+
+  test('a call with the id of a replaced survivor is a new call', async () => {
+    const { send, claim, release, client } = await lab({ unique: [{ task: 'work' }] });
+    await send([withHeaders('export', { tenant: 'north' })]);
+    const first = await claim();
+    await client.eval(endUniqueLua, 0, '', headerOf(first[0], uniqueHeader), 'export', 'Replaced');
+    await release(first);
+    await send(['south', 'north'].map((tenant) => withHeaders('export', { tenant })));
+    expect(await claim()).toEqual([]);
+  });
+
+  const ordered = { perKey: { key: 'task', maxInFlight: 1, strictOrder: true } };
+  test.each([{}, ordered])('a header that always differs is named until a call is merged, beside %j', async (rules) => {
+    const { send, tend } = await lab({ ...rules, unique: [{ task: 'work' }] });
+    await send([1, 2, 3, 4].map((sent) => withHeaders(`m${sent}`, { app: 'shop', sent })));
+    expect((await tend()).separatedByHeader).toEqual({ work: { header: 'sent', calls: 3 } });
+    await send([withHeaders('again', { app: 'shop', sent: 2 })]);
+    expect((await tend()).separatedByHeader).toBeUndefined();
+  });
+});
+
+describe('includeScheduled', () => {
+  const rule = { task: 'work', includeScheduled: true };
+
+  test('calls with a countdown run once, not before the first eta, and all end then', async () => {
+    const { send, tend, claim, finish } = await lab({ unique: [rule] });
+    const eta = inMs(500);
+    await send([withHeaders('one', { eta }), withHeaders('two', { eta: inMs(HOUR_MS) }), withHeaders('three', {})]);
+    expect(await tend()).toMatchObject({ parked: 3, merged: 2 });
+    let taken: readonly Delivery[] = [];
+    await expect.poll(async () => idsOf((taken = await claim()))).toBe('one');
+    expect(Date.now()).toBeGreaterThanOrEqual(Date.parse(eta));
+    await finish(taken);
+    const merged = await claim();
+    expect(merged.map((each) => [headerOf(each, mergedHeader), headerOf(each, 'eta')].join())).toEqual([
+      'one,',
+      'one,',
+    ]);
+  });
+
+  test('with Last, an older call with a longer countdown does not run after a newer one', async () => {
+    const { send, drain, client } = await lab({ unique: [{ ...rule, keep: 'Last' }] });
+    await send([withHeaders('older', { eta: inMs(HOUR_MS) }), withHeaders('newer', {})]);
+    expect(await drain()).toEqual(['newer', 'older=newer']);
+    expect(await client.keys('arp:eta:*')).toEqual([]);
+  });
+
+  test.each([
+    ['its own eta', {}, { eta: inMs(HOUR_MS) }, []],
+    ['no eta of the withdrawn call', { eta: inMs(HOUR_MS) }, {}, ['two']],
+  ])('the call that follows a withdrawn one waits for %s', async (_name, one, two, runs) => {
+    const { send, tend, lines, drain } = await lab({ unique: [rule] });
+    await send([withHeaders('one', one), withHeaders('two', two)]);
+    await tend();
+    await lines.withdraw('jobs', ['one']);
+    expect(await drain()).toEqual(runs);
+  });
+
+  test('a task that reschedules itself and is started again stays one loop', async () => {
+    const { send, claim, finish, tend, drain } = await lab({ unique: [rule] });
+    await send([withHeaders('start1', {})]);
+    const first = await claim();
+    await send([withHeaders('next', { parent_id: 'start1', eta: inMs(HOUR_MS) })]);
+    await tend();
+    await finish(first);
+    await send([withHeaders('start2', {}), withHeaders('start3', {})]);
+    expect([await drain(), await tend()]).toMatchObject([[], { parked: 3, merged: 2, startable: 0 }]);
+  });
+
+  test('a call that was revoked before it was sorted makes no equal call wait for its eta', async () => {
+    const { send, claim, client } = await lab({ unique: [rule] });
+    await client.zadd(new BrokerKeys('').revoked, Date.now(), 'revoked');
+    await send([withHeaders('revoked', { eta: inMs(HOUR_MS) }), withHeaders('next', {})]);
+    const taken = await claim();
+    expect(taken.map((each) => [idsOf([each]), each.isWithdrawn === true].join())).toEqual([
+      'revoked,true',
+      'next,false',
+    ]);
+  });
+
+  test('without it, a call with a countdown goes to the schedule', async () => {
+    const { send, tend, drain } = await lab({ unique: [{ task: 'work' }] });
+    await send([withHeaders('one', { eta: inMs(HOUR_MS) }), withHeaders('two', {})]);
+    expect([await drain(), await tend()]).toMatchObject([['two'], { parked: 0, merged: 0 }]);
+  });
+});
+
+const tag = (type: string, value: unknown): string => JSON.stringify({ __type__: type, __value__: value });
+
+describe.each([
+  [tag('uuid', { hex: '0f8fad5bd9cb469fa16570867728950e' }), '"0f8fad5b-d9cb-469f-a165-70867728950e"'],
+  [tag('date', '2026-03-01'), '"2026-03-01"'],
+  [tag('datetime', '2026-03-01T08:30:00.250000+01:00'), '"2026-03-01T08:30:00.250000+01:00"'],
+  [tag('time', '08:30:00'), '"08:30:00"'],
+  [tag('decimal', '-7.50'), '"-7.50"'],
+  [tag('decimal', '7'), '7'],
+  ['9007199254740993', '"9007199254740993"'],
+  ['7', '"7"'],
+])('%s and %s', (one, two) => {
+  const calls = (...values: string[]): string[] => values.map((value, at) => call(`m${at}`, `[${value}]`));
+
+  test('share a mutex, in their order', async () => {
+    const { send, drain } = await lab({ perKey: { key: 'args[0]', maxInFlight: 1 } });
+    await send(calls(one, two, two, one));
+    expect(await drain()).toEqual(['m0', 'm1', 'm2', 'm3']);
+  });
+
+  test('share a permit that is held, and a rate', async () => {
+    const { send, claim, finish, setRules } = await lab({ perKey: { key: 'args[0]', maxInFlight: 1 } });
+    const [first, second, third] = calls(two, one, two);
+    await send([first!]);
+    const held = await claim();
+    await send([second!]);
+    expect(idsOf(await claim())).toBe('');
+    await setRules({ perKey: { key: 'args[0]', maxInFlight: 1, rateLimit: '1/h' } });
+    await finish(held);
+    let next: readonly Delivery[] = [];
+    await expect.poll(async () => (next = await claim())).toHaveLength(1);
+    await finish(next);
+    await send([third!]);
+    expect([idsOf(next), idsOf(await claim())]).toEqual(['m1', '']);
+  });
+
+  test.each([{}, { perKey: { key: 'args[0]' } }])('are one key of unique, beside %j', async (perKey) => {
+    const { send, drain } = await lab({ ...perKey, unique: [{ task: 'work', key: 'args[0]' }] });
+    for (const values of [calls(one, two), calls(two, one)]) {
+      await send(values);
+      expect(await drain()).toEqual(['m0', 'm1=m0']);
+    }
+  });
+
+  test('are different arguments for a rule without key', async () => {
+    const { send, drain } = await lab({ unique: [{ task: 'work' }] });
+    await send(calls(one, two));
+    expect(await drain()).toEqual(['m0 m1']);
+  });
+});
+
+describe('alternative paths', () => {
+  const key = 'kwargs.tenant | args[0]';
+  const calls = [call('named', '[]', '{"tenant": "acme"}'), call('positional', '["acme"]'), call('neither')];
+
+  test('give one key of perKey, and a message with none is counted', async () => {
+    const { send, tend, drain } = await lab({ perKey: { key, maxInFlight: 1 } });
+    await send(calls);
+    expect(await tend()).toMatchObject({ keyed: 3, missingKey: 1 });
+    expect(await drain()).toEqual(['named neither', 'positional']);
+  });
+
+  test('give one key of unique', async () => {
+    const { send, tend, drain } = await lab({ unique: [{ task: 'work', key }] });
+    await send(calls);
+    expect(await tend()).toMatchObject({ keyed: 3, missingKey: 1 });
+    expect(await drain()).toEqual(['named neither', 'positional=named']);
+  });
+
+  test('leave a paused queue paused', async () => {
+    const { send, drain } = await lab({ paused: true, perKey: { key } });
+    await send(calls);
+    expect(await drain()).toEqual([]);
+  });
+});
+
+describe('strictOrder', () => {
+  const perKey = { key: 'kwargs.tenant', maxInFlight: 1 };
+
+  test.each([
+    [{ strictOrder: true }, ['a1', 'a2', 'a3']],
+    [{}, ['a2', 'a3', 'a1']],
+  ])('with %j, a retry of a1 gives %j', async (option, order) => {
+    const { send, claim, release, drain } = await lab({ perKey: { ...perKey, ...option } });
+    await send(['a1', 'a2', 'a3'].map((id) => ofTenant(id)));
+    const first = await claim();
+    await send([ofTenant('a1', { retries: 1 })]);
+    await release(first);
+    expect(await drain()).toEqual(order);
+  });
+
+  test('the steps of a suspended Workflow wait, and other tasks of their key pass them', async () => {
+    const { send, tend, lines, drain } = await lab({ perKey: { ...perKey, strictOrder: true } });
+    await send(['a1', 'a2', 'a3', 'a4'].map((id) => ofTenant(id)));
+    await tend();
+    await lines.setAside('jobs', ['a1', 'a2', 'a4'], HOUR_MS);
+    expect(await drain()).toEqual(['a3']);
+    await lines.setAside('jobs', ['a1', 'a2', 'a4'], 0);
+    expect(await drain()).toEqual(['a1', 'a2', 'a4']);
+  });
+
+  test('no task overtakes the retry of a replacement', async () => {
+    const { send, claim, release, drain, client } = await lab({ perKey: { ...perKey, strictOrder: true } });
+    await send([ofTenant('a1')]);
+    const first = await claim();
+    const header = headerOf(first[0], uniqueHeader);
+    await client.eval(endUniqueLua, 0, '', header, 'a1', 'Replaced');
+    const replacement = { [replacedCallsHeader]: JSON.stringify([[header, 'a1']]) };
+    await send([ofTenant('a1', replacement)]);
+    await release(first);
+    const second = await claim();
+    await send([ofTenant('a1', { ...replacement, retries: 1, eta: inMs(HOUR_MS) }), ofTenant('a2')]);
+    await release(second);
+    expect([idsOf(second), await drain()]).toEqual(['a1', []]);
+  });
+
+  test('a key waits for the countdown of a retry, and other keys do not', async () => {
+    const { send, claim, release, drain, tend } = await lab({ perKey: { ...perKey, strictOrder: true } });
+    await send(['a1', 'a2'].map((id) => ofTenant(id)));
+    const first = await claim();
+    await send([ofTenant('a1', { retries: 1, eta: inMs(HOUR_MS) }), ofTenant('b1')]);
+    await release(first);
+    expect([await drain(), await tend()]).toMatchObject([['b1'], { parked: 1, startable: 0 }]);
+  });
+});

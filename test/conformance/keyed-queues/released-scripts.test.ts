@@ -1,0 +1,124 @@
+import { readFileSync } from 'node:fs';
+import { runInNewContext } from 'node:vm';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { mergedHeader, uniqueHeader } from '#core/celery/headers/merged-call.ts';
+import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
+import * as current from '#io/brokers/lua-scripts.ts';
+import { unpackProgram } from '../../released/program-archive.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { call, type Rules } from './keyed-queues-lab.ts';
+import { ScriptedQueue, type Taken, type WorkerScripts } from '../scripted-queue.ts';
+
+// Workers carry their own Lua scripts. So during an upgrade two releases sort and hand out the messages of one queue.
+
+const redis = redisFixture();
+beforeEach(() => redis.client().flushall());
+
+function scriptsOf(commit: string): WorkerScripts {
+  const worker = unpackProgram(commit, 'worker');
+  const source = readFileSync(worker.main, 'utf8');
+  worker.remove();
+  const script = (name: string): string =>
+    runInNewContext(new RegExp(String.raw`\b${name}=(\x60(?:\\.|[^\\\x60])*\x60)`, 's').exec(source)![1]!) as string;
+  return { takeFromRedisLua: script('takeFromRedisLua'), endUniqueLua: script('endUniqueLua') };
+}
+
+const scripts = { released: scriptsOf('64288eb2'), current };
+type Release = keyof typeof scripts;
+
+const headersOf = ({ text }: Taken) => (JSON.parse(text) as { headers: Record<string, string | undefined> }).headers;
+
+async function lab(rules: Rules) {
+  const queue = new ScriptedQueue(redis.client());
+  await queue.setRules(trafficRulesOf(rules));
+  const held: (readonly [Taken, Release])[] = [];
+  return {
+    queue,
+    /** `b=a` is the call b with the outcome of a. */
+    take: async (release: Release): Promise<string> => {
+      queue.nowMs += 1_000;
+      const taken = await queue.take(`${release}.1`, 9, scripts[release]);
+      held.push(...taken.map((each) => [each, release] as const));
+      const names = taken.map(headersOf).map((each) => [each['id'], each[mergedHeader]].filter(Boolean).join('='));
+      return names.join(' ');
+    },
+    finishAll: async (): Promise<void> => {
+      for (const [taken, release] of held.splice(0)) {
+        const { id = '', [uniqueHeader]: header } = headersOf(taken);
+        if (header !== undefined) await queue.report({ header, id, outcome: id }, scripts[release]);
+        await queue.release(taken);
+      }
+    },
+  };
+}
+
+const uuid = '[{"__type__": "uuid", "__value__": {"hex": "0f8fad5bd9cb469fa16570867728950e"}}]';
+const uuidAsText = '["0f8fad5b-d9cb-469f-a165-70867728950e"]';
+const mutex = { perKey: { key: 'args[0]', maxInFlight: 1 } };
+
+describe.each([
+  ['released', 'current'],
+  ['current', 'released'],
+] as const)('when a %s worker has a task, a %s worker', (one, other) => {
+  test.each([uuid, uuidAsText, '[7]'])('keeps the mutex of %s', async (args) => {
+    const { queue, take, finishAll } = await lab(mutex);
+    await queue.send(call('first', args));
+    expect(await take(one)).toBe('first');
+    await queue.send(call('second', args));
+    expect(await take(other)).toBe('');
+    await finishAll();
+    expect(await take(other)).toBe('second');
+  });
+
+  test.each([uuid, '[7]', '["7"]'])('merges an equal call with the key %s', async (args) => {
+    const { queue, take, finishAll } = await lab({ unique: [{ task: 'work', key: 'args[0]' }] });
+    await queue.send(call('first', args));
+    expect(await take(one)).toBe('first');
+    await queue.send(call('second', args));
+    expect(await take(other)).toBe('');
+    await finishAll();
+    expect(await take(other)).toBe('second=first');
+  });
+
+  test('starts no equal call of the same tenant beside it', async () => {
+    const { queue, take } = await lab({ unique: [{ task: 'work' }] });
+    await queue.send(call('first', '[]', '{}', { tenant: 'north' }));
+    expect(await take(one)).toBe('first');
+    await queue.send(call('second', '[]', '{}', { tenant: 'north' }));
+    expect(await take(other)).toBe('');
+  });
+});
+
+test('a permit that a released worker holds for a UUID also counts for its text', async () => {
+  const { queue, take, finishAll } = await lab(mutex);
+  await queue.send(call('first', uuid));
+  expect(await take('released')).toBe('first');
+  await queue.send(call('second', uuidAsText));
+  expect(await take('current')).toBe('');
+  await finishAll();
+  expect(await take('released')).toBe('second');
+});
+
+test('released workers run the calls of three tenants that the operator has sorted, one at a time', async () => {
+  const { queue, take, finishAll } = await lab({ unique: [{ task: 'work' }] });
+  for (const tenant of ['north', 'south', 'west']) await queue.send(call(tenant, '[]', '{}', { tenant }));
+  for (const tenant of ['north', 'south', 'west', '']) {
+    await queue.tend();
+    expect(await take('released')).toBe(tenant);
+    await finishAll();
+  }
+  expect(await queue.keysLeft()).not.toContainEqual(expect.stringContaining('famil'));
+});
+
+test.each<Rules>([
+  { perKey: { ...mutex.perKey, key: 'kwargs.tenant | args[0]' } },
+  { perKey: { ...mutex.perKey, strictOrder: true } },
+  { unique: [{ task: 'work', includeScheduled: true }] },
+])('a released worker neither takes nor sorts under %j', async (rules) => {
+  const { queue, take } = await lab(rules);
+  await queue.send(call('first', '[7]'));
+  await queue.tend();
+  await queue.send(call('second', '[7]'));
+  expect([await take('released'), await redis.client().llen('jobs')]).toEqual(['', 1]);
+  expect(await take('current')).toBe('first');
+});

@@ -1,0 +1,102 @@
+import { chain, Client } from 'arpeggio/client';
+import type { Redis } from 'ioredis';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
+import { sendersOfMessage } from '#operator/sent-canvases/intake/read-canvas.ts';
+import { runWithOrigin, type TaskContext } from '#worker/tasks/context.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+
+const redis = redisFixture();
+let admin: Redis;
+let app: Client;
+
+beforeEach(async () => {
+  admin = redis.client();
+  await admin.flushall();
+  await admin.hset('arp:traffic', 'workflows', encodeTrafficRules({ takesCanvases: true }));
+  app = new Client({ broker: redis.url(), results: redis.url() });
+  await app.connect();
+  await admin.config('RESETSTAT');
+});
+afterEach(() => app.close());
+
+const numbers = (count: number): number[] => Array.from({ length: count }, (_, at) => at);
+const canvasOf = (value: unknown) => chain(app.task('a').s(value), app.task('b').s());
+const keyOf = (id: unknown): string => `celery-task-meta-${String(id)}`;
+const success = (value: unknown): string => `{"status": "SUCCESS", "result": ${JSON.stringify(value)}}`;
+
+async function callsOf(command: string): Promise<number> {
+  return Number(new RegExp(`cmdstat_${command}:calls=(\\d+)`).exec(await admin.info('commandstats'))?.[1] ?? 0);
+}
+
+async function idsIn(list: string): Promise<string[]> {
+  const texts = (await admin.lrange(list, 0, -1)).toReversed();
+  return texts.map((text) => (JSON.parse(text) as { headers: { id: string } }).headers.id);
+}
+
+test.each([
+  { what: 'small canvases', count: 1_200, value: 1, calls: 3 },
+  { what: 'large canvases', count: 4, value: 'x'.repeat(300_000), calls: 2 },
+])('$what of one moment share calls of a bounded size, and keep their order', async ({ count, value, calls }) => {
+  const results = await Promise.all(numbers(count).map(() => canvasOf(value).delay()));
+  expect(await idsIn('workflows')).toEqual(results.map(({ id }) => id));
+  expect((await callsOf('eval')) + (await callsOf('evalsha'))).toBe(calls);
+});
+
+test('a canvas is refused from the moment at which its queue takes none, and sent from the next at which it does', async () => {
+  await canvasOf(1).delay();
+  await admin.hset('arp:traffic', 'workflows', encodeTrafficRules({ maxInFlight: 1, weight: 2 }));
+  await expect(canvasOf(2).delay()).rejects.toThrow('no TaskQueue takes canvases');
+  await admin.del('arp:traffic');
+  await expect(canvasOf(3).delay()).rejects.toThrow('no TaskQueue takes canvases');
+  await admin.hset('arp:traffic', 'workflows', encodeTrafficRules({ takesCanvases: true, isPaused: true }));
+  await canvasOf(4).delay();
+  expect(await admin.llen('workflows')).toBe(2);
+});
+
+test('a refusal concerns no other call of the same moment', async () => {
+  await admin.del('arp:traffic');
+  await admin.set('taken', 'by a text');
+  const tasks = ['taken', 'free', 'workflows'].map((queue) => app.task('a', { queue }).delay());
+  const ends = await Promise.allSettled([canvasOf(1).delay(), ...tasks]);
+  expect(ends.map(({ status }) => status)).toEqual(['rejected', 'rejected', 'fulfilled', 'fulfilled']);
+  expect([await admin.llen('free'), await admin.llen('workflows')]).toEqual([1, 1]);
+});
+
+test('results that are there are read together, without a subscription', async () => {
+  await admin.mset(numbers(40).flatMap((at) => [keyOf(at), success(at)]));
+  expect(await Promise.all(numbers(40).map((at) => app.result(String(at)).get()))).toEqual(numbers(40));
+  expect([await callsOf('mget'), await callsOf('subscribe')]).toEqual([1, 0]);
+});
+
+test('waits of one moment share a subscription, which ends with them', async () => {
+  const channels = () => admin.pubsub('CHANNELS');
+  const waits = [...numbers(40), 0].map((at) => app.result(String(at)).get());
+  await expect.poll(channels).toHaveLength(40);
+  expect(await callsOf('subscribe')).toBeLessThan(3);
+  for (const at of numbers(40)) await admin.multi().set(keyOf(at), success(at)).publish(keyOf(at), '').exec();
+  expect(await Promise.all(waits)).toEqual([...numbers(40), 0]);
+  await expect.poll(channels).toEqual([]);
+});
+
+test('a look is not overtaken by a later forget, and calls are not lost to a later close', async () => {
+  await admin.mset(keyOf('a'), success(1), keyOf('b'), success(2));
+  const [a, b] = [app.result('a'), app.result('b')];
+  expect(await Promise.all([a.state, a.forget(), a.state])).toEqual(['SUCCESS', undefined, 'PENDING']);
+  expect(await Promise.all([b.state, app.close()])).toEqual(['SUCCESS', undefined]);
+  app = new Client({ broker: redis.url(), results: redis.url() });
+  const [{ id }] = await Promise.all([canvasOf(1).delay(), app.close()]);
+  expect(await idsIn('workflows')).toEqual([id]);
+});
+
+test('a canvas names the task that sends it, also among those of others that leave together', async () => {
+  const sendIn = (id: string) =>
+    runWithOrigin({ context: () => ({ request: { id } }) as TaskContext, takeError: () => undefined }, async () => {
+      await Promise.resolve();
+      return canvasOf(1).delay();
+    });
+  const results = await Promise.all([sendIn('one'), sendIn('two'), canvasOf(1).delay()]);
+  const texts = await admin.lrange('workflows', 0, -1);
+  const senders = results.map(({ id }) => sendersOfMessage(texts.find((text) => text.includes(id))!));
+  expect(senders).toEqual([['one'], ['two'], []]);
+});

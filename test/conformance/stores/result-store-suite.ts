@@ -1,0 +1,170 @@
+import { describe, expect, test } from 'vitest';
+import { withEndNumber } from '#core/celery/results/end-number.ts';
+import { statusOf } from '#core/celery/results/result-meta.ts';
+import { tailBytes, minBytesForTail, type ResultStore } from '#io/results/result-store.ts';
+
+const meta = (status: string, result: string): string => `{"status": "${status}", "result": ${result}, "task_id": "x"}`;
+
+/** Ids as the engine gives them: UUIDv8. */
+let last = 0;
+function newId(): string {
+  last += 1;
+  return `00000000-0000-8000-8000-${String(last).padStart(12, '0')}`;
+}
+
+/** Waits for a condition that a push will make true. */
+async function until(isTrue: () => boolean): Promise<void> {
+  const end = Date.now() + 60_000;
+  while (!isTrue()) {
+    if (Date.now() > end) throw new Error('what was waited for did not come within 60 s');
+    await new Promise((resolve) => setTimeout(resolve, 5));
+  }
+}
+
+/** What every result store promises. */
+export function resultStoreSuite(name: string, open: () => Promise<ResultStore>): void {
+  describe(name, () => {
+    test('gives back the text that was stored, numbers as written', async () => {
+      const store = await open();
+      const id = newId();
+      expect(await store.store([{ id, text: meta('SUCCESS', '1.0') }])).toEqual([true]);
+      expect(await store.read([newId(), id])).toEqual([undefined, meta('SUCCESS', '1.0')]);
+    });
+
+    test('a SUCCESS that is forgotten makes room for another result', async () => {
+      const store = await open();
+      const [id, other] = [newId(), newId()];
+      await store.store([id, other].map((each) => ({ id: each, text: meta('SUCCESS', '1') })));
+      await store.forget([id, newId()]);
+      expect(await store.read([id, other])).toEqual([undefined, meta('SUCCESS', '1')]);
+      expect(await store.store([{ id, text: meta('FAILURE', '2') }])).toEqual([true]);
+    });
+
+    test('can forget only the results that have ended', async () => {
+      const store = await open();
+      const texts = [...['SUCCESS', 'FAILURE', 'REVOKED', 'PROGRESS'].map((status) => meta(status, '1')), 'unreadable'];
+      const writes = texts.map((text) => ({ id: newId(), text }));
+      const ids = writes.map(({ id }) => id);
+      await store.store(writes);
+      await store.forget(ids, { onlyEnded: true });
+      expect((await store.read(ids)).filter((text) => text !== undefined)).toEqual([meta('PROGRESS', '1')]);
+    });
+
+    test.each(['FAILURE', 'RETRY', 'STARTED', 'REVOKED'])('a SUCCESS stands against a later %s', async (later) => {
+      const store = await open();
+      const id = newId();
+      await store.store([{ id, text: meta('SUCCESS', '1') }]);
+      expect(await store.store([{ id, text: meta(later, '2') }])).toEqual([false]);
+      expect(await store.read([id])).toEqual([meta('SUCCESS', '1')]);
+    });
+
+    test('a write that keeps an end replaces only what is none', async () => {
+      const store = await open();
+      const earlier = ['FAILURE', 'REVOKED', 'RETRY', 'FAILURE'].map((state) => ({
+        id: newId(),
+        text: meta(state, '1'),
+      }));
+      await store.store(earlier);
+      const text = meta('PROGRESS', '2');
+      const later = [...earlier, { id: newId() }].map(({ id }, at) => ({
+        id,
+        text,
+        keepsEndsFrom: at === 3 ? undefined : 0,
+      }));
+      expect(await store.store(later)).toEqual([false, false, true, true, true]);
+      expect(await store.read(later.map(({ id }) => id))).toEqual([
+        earlier[0]?.text,
+        earlier[1]?.text,
+        text,
+        text,
+        text,
+      ]);
+    });
+
+    test('a write replaces the ends that have a lower number than it keeps', async () => {
+      const store = await open();
+      const numbered = [9, 10, 11].map((number) => withEndNumber(meta('FAILURE', '1'), number));
+      const lookAlike = meta('FAILURE', '{"a": 1, "arpeggio_end": 10}');
+      const earlier = [meta('REVOKED', '1'), lookAlike, ...numbered].map((text) => ({ id: newId(), text }));
+      await store.store(earlier);
+      const later = earlier.map(({ id }) => ({ id, text: meta('PROGRESS', '2'), keepsEndsFrom: 10 }));
+      expect(await store.store(later)).toEqual([true, true, true, false, false]);
+    });
+
+    test.each(['FAILURE', 'RETRY', 'STARTED', 'PROGRESS'])('%s gives way to what comes', async (earlier) => {
+      const store = await open();
+      const id = newId();
+      await store.store([{ id, text: meta(earlier, '"SUCCESS"') }]);
+      expect(await store.store([{ id, text: meta('SUCCESS', '2') }])).toEqual([true]);
+      expect(await store.read([id])).toEqual([meta('SUCCESS', '2')]);
+    });
+
+    test('shows state and size without fetching the result', async () => {
+      const store = await open();
+      const id = newId();
+      const text = meta('FAILURE', JSON.stringify('ü'.repeat(10_000)));
+      await store.store([{ id, text }]);
+      const [nothing, glance] = await store.preview([newId(), id]);
+      expect(nothing).toBeUndefined();
+      expect(glance!.bytes).toBe(Buffer.byteLength(text));
+      expect(statusOf(glance!.head)).toBe('FAILURE');
+    });
+
+    test('shows the end of a large result, and of no other', async () => {
+      const store = await open();
+      const [small, large] = [newId(), newId()];
+      const text = meta('SUCCESS', JSON.stringify('x'.repeat(minBytesForTail)));
+      const writes = [
+        { id: small, text: meta('SUCCESS', '1') },
+        { id: large, text },
+      ];
+      await store.store(writes);
+      const glances = await store.preview([small, large]);
+      expect(glances.map((glance) => glance?.tail)).toEqual([undefined, text.slice(-tailBytes)]);
+    });
+
+    test('answers in order for more ids than fit into one call', async () => {
+      const store = await open();
+      const ids = Array.from({ length: 1_201 }, newId);
+      await store.store(ids.map((id, index) => ({ id, text: meta('SUCCESS', String(index)) })));
+      const texts = await store.read(ids);
+      expect(texts.map((text) => /"result": (\d+)/.exec(text ?? '')?.[1])).toEqual(
+        ids.map((_id, index) => String(index)),
+      );
+      expect((await store.preview(ids)).every((glance) => statusOf(glance?.head ?? '') === 'SUCCESS')).toBe(true);
+    });
+
+    test("lets the engine's ids be heard with what was stored, and no others", async () => {
+      const store = await open();
+      const heard: [string, string][] = [];
+      let ready = false;
+      const hearing = store.subscribe({ onResult: (...what) => heard.push(what), missed: () => (ready = true) });
+      await until(() => ready);
+      const [first, second] = [newId(), newId()];
+      await store.store([{ id: first, text: meta('SUCCESS', '1') }]);
+      await store.store([{ id: '5f0a3dff-0e5a-464e-a74f-0addf428834c', text: meta('SUCCESS', '0') }]);
+      await store.store([{ id: second, text: meta('FAILURE', '2') }]);
+      await until(() => heard.length === 2);
+      expect(heard).toEqual([
+        [first, meta('SUCCESS', '1')],
+        [second, meta('FAILURE', '2')],
+      ]);
+      hearing.close();
+    });
+
+    test('what stood against a SUCCESS is not announced', async () => {
+      const store = await open();
+      const [id, marker] = [newId(), newId()];
+      await store.store([{ id, text: meta('SUCCESS', '1') }]);
+      const heard: string[] = [];
+      let ready = false;
+      const hearing = store.subscribe({ onResult: (which) => heard.push(which), missed: () => (ready = true) });
+      await until(() => ready);
+      await store.store([{ id, text: meta('FAILURE', '2') }]);
+      await store.store([{ id: marker, text: meta('SUCCESS', '1') }]);
+      await until(() => heard.includes(marker));
+      expect(heard).toEqual([marker]);
+      hearing.close();
+    });
+  });
+}

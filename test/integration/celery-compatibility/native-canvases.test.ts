@@ -1,0 +1,62 @@
+import type { Redis } from 'ioredis';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { startCeleryWorker, type CeleryWorker } from '../../support/celery/celery.ts';
+import type { Canvas } from '../../support/celery-canvas/canvas.ts';
+import { differences } from '../../support/celery-canvas/difference.ts';
+import { untilBrokerIdle } from '../../support/celery-canvas/idle.ts';
+import { applyNatively, nativeOutcome } from '../../support/celery-canvas/native.ts';
+import { parseCanvas, formatCanvas } from '../../support/celery-canvas/notation.ts';
+import { randomCanvases } from '../../support/celery-canvas/random-canvas.ts';
+import { referenceOutcome } from '../../support/celery-canvas/reference.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
+
+/** Canvases that a Python client starts natively (`canvas()`), on our worker and on Celery's. */
+
+const app = new URL('../celery/recording.py', import.meta.url).pathname;
+const tasks = new URL('../worker/recording-tasks.ts', import.meta.url).pathname;
+const seed = Number(process.env['ARPEGGIO_CANVAS_SEED'] ?? 1);
+const count = Number(process.env['ARPEGGIO_CANVASES'] ?? 200);
+
+/** Workers are told apart by server, because both listen to the remote control of all databases. */
+const [ours, theirs] = [redisFixture(), redisFixture()];
+let worker: WorkerProcess;
+let celery: CeleryWorker;
+
+beforeAll(async () => {
+  const env = { ARPEGGIO_RESULTS_URL: ours.url() };
+  const settings = ['task.acks_late=true'];
+  [worker, celery] = await Promise.all([
+    startWorker({ url: ours.url(), tasks, concurrency: 4, env }),
+    startCeleryWorker({ app, redisUrl: theirs.url(), queues: ['celery'], settings, logLevel: 'WARNING' }),
+  ]);
+}, 200_000);
+
+afterAll(async () => {
+  await Promise.all([worker.stop('SIGKILL'), celery.stop(0)]);
+});
+
+/** How our worker departs from the user guide in ways in which Celery's does not. */
+async function shortcomings(run: string, canvas: Canvas, [own, other]: readonly Redis[]): Promise<readonly string[]> {
+  const guide = referenceOutcome(canvas);
+  const native = await nativeOutcome(other!, run, canvas);
+  if (native.refused !== undefined) return [];
+  const found = differences(await nativeOutcome(own!, run, canvas), guide);
+  const allowed = differences(native, guide);
+  // Where Celery never ends, nothing else can be compared with it.
+  const isComparable = (each: string): boolean => !allowed.has('NeverEnds') || each === 'OtherEnd';
+  const left = [...found].filter((each) => !allowed.has(each) && isComparable(each));
+  return left.length === 0 ? [] : [`${formatCanvas(canvas)}: ${left.join(', ')}`];
+}
+
+test(`${count} random canvases of a Celery client (seed ${seed}) end on our worker as on Celery's, or better`, async () => {
+  const written = ['chord([t0, chord([t1], group(t2, t3))], t4)', 'chain(t0, group(t1, t2), t3, group(t4, t5))'];
+  const canvases = [...randomCanvases(seed, count), ...written.map(parseCanvas)];
+  const runs = new Map(canvases.map((canvas, i) => [`native-${i}`, canvas]));
+  await Promise.all([ours, theirs].map((redis) => applyNatively({ app, redisUrl: redis.url() }, runs)));
+  const clients = [ours.client(), theirs.client()] as const;
+  await Promise.all([untilBrokerIdle(clients[0], 'TypeScript'), untilBrokerIdle(clients[1])]);
+  const found: string[] = [];
+  for (const [run, canvas] of runs) found.push(...(await shortcomings(run, canvas, clients)));
+  expect(found).toEqual([]);
+}, 600_000);

@@ -1,0 +1,81 @@
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
+import { republishPending } from '#io/brokers/rabbitmq/republish.ts';
+import { freePorts } from '../../../tools/cluster/free-port.ts';
+import { runPython } from '../../support/celery/celery.ts';
+import { startLaunched } from '../../support/launched-celery.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { openTcpSwitch } from '../../support/network/tcp-switch.ts';
+
+/** Celery gives up at its first attempt here, so an outage of a moment stands for one of any length. */
+
+const app = new URL('../celery/sending.py', import.meta.url).pathname;
+const redis = redisFixture();
+/** One for each release, since a pod that is ended leaves messages behind. */
+const rabbits = { '5.7.0': rabbitFixture(), '5.2.7': rabbitFixture() };
+
+const canvases = `
+from celery import chord
+from sending import again, first, wrap
+(first.s('chain') | wrap.s().set(task_id='chain', compression='gzip')).delay()
+chord([first.s('chord')], wrap.s().set(task_id='chord')).delay()
+first.apply_async(['link'], link=wrap.s().set(task_id='link'))
+again.apply_async(task_id='retry')
+(first.s('routed') | wrap.s().set(task_id='routed', exchange='topics', routing_key='routed.a', queue='routed')).delay()
+`;
+const results = { chain: [1], chord: [[1]], link: [1], retry: 'retried', routed: [1] };
+
+test.each([
+  { broker: 'Redis', release: '5.7.0', pool: 'threads', db: 1 },
+  { broker: 'Redis', release: '5.2.7', pool: 'prefork', db: 2 },
+  { broker: 'RabbitMQ', release: '5.7.0', pool: 'prefork', db: 3 },
+  { broker: 'RabbitMQ', release: '5.2.7', pool: 'threads', db: 4 },
+] as const)('what a pod of Celery $release sends outlasts a $broker that is away', async ({ broker, db, ...how }) => {
+  const [isRedis, rabbit] = [broker === 'Redis', rabbits[how.release]];
+  const url = new URL(isRedis ? redis.url(db) : rabbit.url);
+  const [port, gates] = [Number(url.port), mkdtempSync(join(tmpdir(), 'arpeggio-gates-'))];
+  const [wire, [nowhere = 0]] = await Promise.all([openTcpSwitch(port), freePorts(1)]);
+  url.port = String(wire.port);
+  const place = { app, ...how, redisUrl: redis.url(db), amqpUrl: isRedis ? undefined : rabbit.url };
+  const pod = await startLaunched({
+    ...{ ...place, podUid: 'pod', concurrency: 5, queues: ['celery', 'routed'] },
+    env: { CELERY_BROKER_URL: url.href, GATE: join(gates, 'open') },
+    settings: { leaveSeconds: 0.5, set: { task_publish_retry_policy: { max_retries: 0 } } },
+  });
+  const transport = openAmqp({ address: rabbit.address, name: 'test' });
+  onTestFinished(async () => {
+    await Promise.all([pod.stop(0), transport.close()]);
+    wire.close();
+    rmSync(gates, { recursive: true });
+  });
+  await runPython(place, canvases);
+  await expect.poll(() => readdirSync(gates).sort()).toEqual(Object.keys(results));
+
+  // `pod.output()` keeps only the end, and the worker's tracebacks are long.
+  let log = '';
+  pod.child.stderr?.on('data', (chunk) => (log += String(chunk)));
+  wire.pointAt(nowhere);
+  writeFileSync(join(gates, 'open'), '');
+  const [client, keys] = [redis.client({ db }), new BrokerKeys(inFlightKeyPrefix('', rabbit.address))];
+  if (isRedis) {
+    await expect.poll(() => log.match(/a task for \S+ waits until the broker/g)).toHaveLength(5);
+  } else {
+    // The message for an exchange stays with its worker. The other tasks end while RabbitMQ is away.
+    await expect.poll(() => client.llen(keys.toRepublish)).toBe(4);
+    await expect.poll(() => client.get('celery-task-meta-retry')).toContain('RETRY');
+    await expect.poll(() => log).toContain('a task for routed.a waits until');
+    expect(await republishPending({ transport, client, keys })).toBe(4);
+  }
+
+  wire.pointAt(port);
+  for (const [id, result] of Object.entries(results)) {
+    const stored = async (): Promise<unknown> => JSON.parse((await client.get(`celery-task-meta-${id}`)) ?? 'null');
+    await expect.poll(stored, { message: id }).toMatchObject({ status: 'SUCCESS', result });
+  }
+});

@@ -1,0 +1,140 @@
+import { once } from 'node:events';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import type { JsonText } from '#core/base/json-text.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
+import { withGreenPools } from '../../support/celery/celery.ts';
+import { startLaunched, type LaunchOptions } from '../../support/launched-celery.ts';
+import { openLossyLink } from '../../support/network/lossy-link.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+
+const app = new URL('../celery/pods.py', import.meta.url).pathname;
+const server = redisFixture();
+const within = { timeout: 60_000, interval: 20 };
+
+beforeEach(() => server.client().flushall());
+
+/** A task that ends at once. All have the same delivery tag, as some clients send them. */
+function nap(id: string, queue = 'celery'): string {
+  const argsText = JSON.stringify([id, 0]) as JsonText;
+  return encodeTaskMessage({ id, task: 'nap', argsText, kwargsText: '{}' as JsonText, queue, deliveryTag: 'same' });
+}
+
+/** A worker that reaches Redis over a link that can lose data. */
+async function lab(options: Partial<LaunchOptions> = {}) {
+  const client = server.client();
+  const url = new URL(server.url());
+  const link = await openLossyLink(Number(url.port));
+  url.port = String(link.port);
+  const env = { CELERY_BROKER_URL: url.href, ...options.env };
+  const pod = await startLaunched({ app, redisUrl: server.url(), podUid: 'pod-a', cluster: 'here', ...options, env });
+  onTestFinished(async () => {
+    await pod.stop(0);
+    link.close();
+  });
+  const begun = (): Promise<string[]> => client.lrange('begun', 0, -1);
+  /** Resolves when Redis has handed out the message, and the worker has not heard of it. */
+  const sendUnheard = async (id: string) => {
+    const held = link.hold('answer', async (data) => data.includes(id) && (await client.llen('celery')) === 0);
+    await client.lpush('celery', nap(id));
+    return held;
+  };
+  const untilSettled = () => expect.poll(() => client.keys('unacked:*'), within).toEqual([]);
+  return { client, link, pod, begun, sendUnheard, untilSettled };
+}
+
+test('a message that is on its way to a worker that is killed returns to its queue', async () => {
+  const { client, pod, sendUnheard } = await lab();
+  await sendUnheard('on-its-way');
+  process.kill(-pod.pid, 'SIGKILL');
+  await once(pod.child, 'exit');
+  const broker = operatorBrokerOnRedis({
+    client,
+    db: 0,
+    prefix: '',
+    openSubscriber: () => server.client(),
+    cluster: 'here',
+  });
+  expect(await broker.retire('pod-a', 'Died')).toBe(1);
+  expect(await client.lrange('celery', 0, -1)).toEqual([expect.stringContaining('on-its-way')]);
+});
+
+test.each<Partial<LaunchOptions>>([
+  { release: '5.7.0', pool: 'prefork' },
+  { release: '5.2.7', pool: 'solo' },
+  { requirements: withGreenPools, pool: 'gevent' },
+])('a message that is on its way when the connection breaks runs once, with the pool $pool', async (options) => {
+  const { begun, sendUnheard, untilSettled } = await lab(options);
+  (await sendUnheard('on-its-way')).cut();
+  await expect.poll(begun, within).toEqual(['on-its-way']);
+  await untilSettled();
+  expect(await begun()).toEqual(['on-its-way']);
+});
+
+test('a request that reaches Redis after the worker has given it up takes nothing', async () => {
+  const { client, link, begun, untilSettled } = await lab();
+  const request = await link.hold('request', (data) => data.includes('"atWork"'));
+  request.cut();
+  await client.lpush('celery', nap('first'));
+  await expect.poll(begun, within).toEqual(['first']);
+  await untilSettled();
+  const next = await link.hold('request', (data) => data.includes('"atWork"'));
+  await client.lpush('celery', nap('second'));
+  await request.arrive();
+  expect(await client.llen('celery')).toBe(1);
+  next.cut();
+  await expect.poll(begun, within).toEqual(['first', 'second']);
+});
+
+test.each([
+  { acks: 'Late', want: ['ended', 'ended', 'next'] },
+  { acks: 'Early', want: ['ended', 'next'] },
+])(
+  'a task whose end Redis has forgotten, as in a fail-over, frees its place on the next connection: $acks',
+  async ({ acks, want }) => {
+    const { client, begun, untilSettled } = await lab({ pool: 'threads', settings: { acks } });
+    await client.hset('arp:traffic', 'celery', '0 1 0');
+    await client.lpush('celery', nap('ended'));
+    await expect.poll(begun, within).toEqual(['ended']);
+    await untilSettled();
+    const [book = '', tag = ''] = (await client.zrange('arp:traffic:places:celery', '0', '0')).join().split('\n');
+    await client.hset(book, tag, `[${nap('ended')}, "", "celery"]`);
+    await client.lpush('celery', nap('next'));
+    await client.call('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
+    await expect.poll(begun, within).toEqual(want);
+    await untilSettled();
+  },
+);
+
+test.each([
+  { order: 'round_robin', want: 'a1 b1 a2 b2 a3 a4 a5 late' },
+  { order: 'priority', want: 'a1 a2 a3 a4 a5 b1 b2 late' },
+])('messages that are taken together keep priorities and the queue order $order', async ({ order, want }) => {
+  const OWN_SETTINGS = JSON.stringify({ broker_transport_options: { queue_order_strategy: order, ack_emulation: 0 } });
+  const own = { queues: ['a', 'b'], pool: 'threads', settings: { prefetch: 8 }, env: { OWN_SETTINGS } } as const;
+  const { client, begun, untilSettled } = await lab(own);
+  // Celery shuffles the queues. After one message of b, it is the turn of a.
+  await client.lpush('b', nap('b0', 'b'));
+  await expect.poll(begun, within).toEqual(['b0']);
+  const texts = (queue: string, count: number) =>
+    Array.from({ length: count }, (_, n) => nap(`${queue}${n + 1}`, queue));
+  const sending = client.multi().lpush('a\u0006\u00169', nap('late', 'a'));
+  await sending
+    .lpush('a', ...texts('a', 5))
+    .lpush('b', ...texts('b', 2))
+    .exec();
+  await expect.poll(begun, within).toHaveLength(9);
+  const reversed = 'b1 b2 a1 a2 a3 a4 a5 late';
+  expect(order === 'priority' ? [want, reversed] : [want]).toContain((await begun()).slice(1).join(' '));
+  await untilSettled();
+});
+
+test('an idle worker waits in Redis for each of its lists, up to sixteen, and finds messages in the others', async () => {
+  const queues = ['a', 'b', 'c', 'd', 'e'];
+  const { client, begun } = await lab({ queues, pool: 'threads' });
+  const waiting = async () => String(await client.client('LIST')).match(/ flags=b .* cmd=blmove /g)?.length;
+  await expect.poll(waiting, within).toBe(16);
+  await client.lpush('e\u0006\u00169', nap('last', 'e'));
+  await expect.poll(begun, within).toEqual(['last']);
+  await expect.poll(waiting, within).toBe(16);
+});

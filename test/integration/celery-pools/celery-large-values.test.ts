@@ -1,0 +1,194 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Redis } from 'ioredis';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { isResultCopy } from '#core/celery/results/result-copy.ts';
+import { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import type { BoundProcess } from '../../support/processes/bound-process.ts';
+import { makeCertificate } from '../../support/network/certificate.ts';
+import { startCeleryWorker, withGreenPools, type CeleryRelease } from '../../support/celery/celery.ts';
+import { CeleryWorkflows } from '../../support/celery/celery-workflows.ts';
+import { planWithIds } from '../../support/runs/client-ids.ts';
+import { startLaunched } from '../../support/launched-celery.ts';
+import { startObjectStore, type ObjectStore } from '../../support/servers/object-store.ts';
+import { NEWEST_PYTHON } from '../../support/python/interpreters.ts';
+import { startRedis, type RunningRedis } from '../../support/redis.ts';
+import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
+
+const MIB = 1024 ** 2;
+const app = join(REPOSITORY, 'test', 'integration', 'celery', 'large.py');
+const kinds: readonly (readonly [CeleryRelease, 'prefork' | 'gevent' | 'threads'])[] = [
+  ['5.7.0', 'prefork'],
+  ['5.7.0', 'gevent'],
+  ['5.2.7', 'prefork'],
+  ['5.2.7', 'threads'],
+];
+
+let redis: RunningRedis;
+/** It speaks TLS, with a certificate that only the connection knows. */
+let objects: ObjectStore;
+let caFile: string;
+let connection: Readonly<Record<string, string>>;
+
+beforeAll(async () => {
+  const certificate = makeCertificate();
+  [redis, objects] = await Promise.all([startRedis(), startObjectStore(certificate)]);
+  caFile = certificate.ca;
+  connection = { ...objects.keys, 'ca.crt': readFileSync(caFile, 'utf8') };
+}, 600_000);
+
+afterAll(async () => {
+  await Promise.all([redis.stop(), objects.stop()]);
+});
+
+describe.each(kinds)('the pool of an unmodified Celery %s with %s', (release, pool) => {
+  let url: string;
+  let pod: BoundProcess;
+  let worker: WorkerProcess;
+  let workflows: CeleryWorkflows;
+
+  beforeAll(async () => {
+    url = redis.url.replace(/\d+$/, String(kinds.findIndex(([one, other]) => one === release && other === pool)));
+    const env = {
+      ARPEGGIO_RESULTS_URL: url,
+      ARPEGGIO_CA_FILE: caFile,
+      ARPEGGIO_VALUES_URL: objects.keys.values,
+      ARPEGGIO_VALUES_ACCESS_KEY: objects.keys.valuesAccessKey,
+      ARPEGGIO_VALUES_SECRET_KEY: objects.keys.valuesSecretKey,
+    };
+    const tasks = join(REPOSITORY, 'test', 'integration', 'tasks');
+    [pod, worker] = await Promise.all([
+      startLaunched({
+        ...(pool === 'gevent' ? { requirements: withGreenPools } : { release }),
+        ...(release === '5.7.0' && { pythonVersion: NEWEST_PYTHON }),
+        pool,
+        app,
+        redisUrl: url,
+        podUid: 'pod-a',
+        connection,
+      }),
+      startWorker({ url, tasks, queues: 'typescript', podUid: 'pod-b', env }),
+    ]);
+    workflows = await CeleryWorkflows.open(url, 'celery', { valuesAbove: 64 * 1024 });
+  });
+
+  afterAll(async () => {
+    workflows.close();
+    pod.child.kill('SIGKILL');
+    await worker.stop('SIGKILL');
+  });
+
+  async function resultOf(spec: object): Promise<unknown> {
+    const { result, state } = await workflows.run(spec);
+    if (state !== 'Succeeded') throw new Error(`${result}: ${pod.output().slice(-3_000)}`);
+    return JSON.parse(result);
+  }
+
+  const make = (mebibytes: number): object => ({ task: 'make_text', args: [mebibytes], immutable: true });
+
+  test('gets large values in its arguments, alone, in lists and by name', async () => {
+    const spec = {
+      chain: [
+        { ...make(2), name: 'two' },
+        { group: [make(3), make(0)] },
+        { task: 'measure', args: [1], kwargs: { named: { $result: 'two' } } },
+      ],
+    };
+    expect(await resultOf(spec)).toEqual([[[3 * MIB, 0], 1], { named: 2 * MIB }]);
+  });
+
+  test('names its worker in the result of a cached task, as a TypeScript worker does', async () => {
+    const cached = { task: 'measure', immutable: true, cache: { ttl: '1h' } };
+    await resultOf({ group: [cached, { ...cached, args: [1], queue: 'typescript' }] });
+    const client = new Redis(url);
+    const { entries } = await new RedisCacheStore({ client, prefix: '', namespaceUid: 'test' }).page('0', 0);
+    client.disconnect();
+    const named = entries
+      .filter(({ origin }) => origin.task === 'measure')
+      .flatMap(({ origin }) => origin.images ?? []);
+    expect(new Set(named).size).toBe(2);
+  });
+
+  test('exchanges large values with tasks in TypeScript', async () => {
+    const typescript = { queue: 'typescript' };
+    expect(await resultOf({ chain: [make(2), { task: 'measure', ...typescript }] })).toEqual([2 * MIB]);
+    const spec = { chain: [{ ...make(2), ...typescript }, { task: 'same' }, { task: 'measure' }] };
+    expect(await resultOf(spec)).toEqual([[MIB], {}]);
+  });
+
+  test.each(['celery', 'typescript'])('stores the value itself under an id that a client gave: %s', async (queue) => {
+    const plan = planWithIds({ chain: [{ ...make(2), queue }, { task: 'measure' }] }, (name) => `${queue}-${name}`);
+    const { state } = await (await workflows.startPlan(plan)).ended;
+    expect(state).toBe('Succeeded');
+    await expect.poll(() => workflows.redis.strlen(`celery-task-meta-${queue}-make_text`)).toBeGreaterThan(2 * MIB);
+    expect(await workflows.redis.get(`celery-task-meta-${queue}-make_text`)).toSatisfy((text: string) =>
+      isResultCopy(text),
+    );
+  });
+
+  test('gets the values again in a retry, whose message has the references only', async () => {
+    expect(await resultOf({ chain: [make(2), { task: 'again' }] })).toEqual([2 * MIB, 1, true]);
+  });
+
+  test('gets a large value in an errback by name, and is told where the arguments of the failed task are', async () => {
+    const on_fail = { task: 'on_fail', kwargs: { text: { $result: 'made' } } };
+    const { state } = await workflows.run({
+      chain: [
+        { ...make(2), name: 'made' },
+        { task: 'fail', linkError: [on_fail] },
+      ],
+    });
+    expect(state).toBe('Failed');
+    const [args, length] = JSON.parse((await workflows.redis.lpop('test:failed')) ?? 'null') as [unknown[], number];
+    expect(length).toBe(2 * MIB);
+    expect(args).toEqual([{ 'arpeggio.dev/value': expect.stringMatching(/^s3:/) as string, bytes: 2 * MIB + 2 }]);
+  });
+
+  test('gets them in tasks whose application wraps the call', async () => {
+    expect(await resultOf({ chain: [make(2), { task: 'in_context' }] })).toEqual(['in context', 2 * MIB]);
+  });
+});
+
+const strays: readonly CeleryRelease[] = ['5.7.0', '5.2.7'];
+
+test.each(strays)('a task of Celery %s fails by name if its large value cannot be stored or read', async (release) => {
+  const url = redis.url.replace(/\d+$/, String(6 + strays.indexOf(release)));
+  const wrong = { ...connection, valuesSecretKey: 'another' };
+  const [pod, refused, workflows] = await Promise.all([
+    startLaunched({ release, app, redisUrl: url, podUid: 'pod-a', connection }),
+    startLaunched({ release, app, redisUrl: url, podUid: 'pod-b', queues: ['refused'], connection: wrong }),
+    CeleryWorkflows.open(url, 'celery', { valuesAbove: 64 * 1024 }),
+  ]);
+  const make = { task: 'make_text', args: [2] };
+  const [unstored, unread] = await Promise.all([
+    workflows.run({ ...make, queue: 'refused' }),
+    workflows.run({ chain: [make, { task: 'measure', queue: 'refused' }] }),
+  ]);
+  expect(JSON.parse(unstored.result)).toMatchObject({ exc_type: 'ValueNotStored' });
+  expect(JSON.parse(unread.result)).toMatchObject({ exc_type: 'ValueUnavailable' });
+  expect(unstored.result + unread.result).toMatch(/(SignatureDoesNotMatch.*){2}/s);
+  workflows.close();
+  for (const { child } of [pod, refused]) child.kill('SIGKILL');
+});
+
+test('a Celery worker without a pool fails such a task by name, and never runs it with a reference', async () => {
+  const url = redis.url.replace(/\d+$/, '5');
+  const [pod, plain, workflows] = await Promise.all([
+    startLaunched({ app, redisUrl: url, podUid: 'pod-a', connection }),
+    startCeleryWorker({ app, redisUrl: url, queues: ['plain'] }),
+    CeleryWorkflows.open(url, 'celery', { valuesAbove: 64 * 1024 }),
+  ]);
+  const spec = {
+    chain: [
+      { task: 'make_text', args: [2] },
+      { task: 'measure', queue: 'plain' },
+    ],
+  };
+  const { state, result } = await workflows.run(spec);
+  expect(state).toBe('Failed');
+  expect(JSON.parse(result)).toMatchObject({ exc_type: 'ValueUnavailable' });
+  workflows.close();
+  pod.child.kill('SIGKILL');
+  await plain.stop();
+});

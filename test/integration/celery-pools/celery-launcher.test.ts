@@ -1,0 +1,221 @@
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type { JsonText } from '#core/base/json-text.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { crashMessageOf } from '#core/why/pools/crash-message.ts';
+import { packLauncher } from '#operator/desired/runtimes/launcher.ts';
+import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
+import { celeryPython, runPython, withGreenPools, type CeleryRelease } from '../../support/celery/celery.ts';
+import { launchCelery, startLaunched, type LaunchOptions } from '../../support/launched-celery.ts';
+import { BASELINE_PYTHON, NEWEST_PYTHON, OLDEST_PYTHON } from '../../support/python/interpreters.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+
+const app = new URL('../celery/pods.py', import.meta.url).pathname;
+const django = new URL('../celery/django_pods.py', import.meta.url).pathname;
+const redis = redisFixture();
+
+type Pool = NonNullable<LaunchOptions['pool']>;
+
+/** The shortest time between the ends of two of ten tasks, in a worker with one slot. */
+const tenTasks = `
+import time
+app.conf.update(broker_read_url=None, broker_write_url=None)
+app.send_task('add', [1, 2]).get(timeout=60)
+ends = []
+for each in [app.send_task('add', [1, n]) for n in range(10)]:
+    each.get(timeout=60)
+    ends.append(time.time())
+print(min(later - earlier for earlier, later in zip(ends, ends[1:])))
+app.send_task('nap', ['a nap', .6]).get(timeout=60)`;
+
+test.each<[CeleryRelease, string, Pool]>([
+  ['5.7.0', NEWEST_PYTHON, 'prefork'],
+  ['5.7.0', NEWEST_PYTHON, 'solo'],
+  ['5.7.0', NEWEST_PYTHON, 'gevent'],
+  ['5.7.0', NEWEST_PYTHON, 'eventlet'],
+  ['5.6.3', BASELINE_PYTHON, 'threads'],
+  ['5.4.0', BASELINE_PYTHON, 'threads'],
+  ['5.2.7', OLDEST_PYTHON, 'prefork'],
+])(
+  'Celery %s on Python %s with the pool %s runs task after task without a pause',
+  async (release, pythonVersion, pool) => {
+    const isGreen = pool === 'gevent' || pool === 'eventlet';
+    const options = {
+      app,
+      pythonVersion,
+      redisUrl: redis.url(),
+      ...(isGreen ? { requirements: withGreenPools } : { release }),
+    };
+    const pod = await startLaunched({ ...options, pool, podUid: `pod-${release}-${pool}` });
+    try {
+      // The text of the launcher would be there, and with Celery's own options the password.
+      const shown = readFileSync(`/proc/${pod.pid}/cmdline`, 'utf8').replaceAll('\0', ' ').trim();
+      expect(shown).toMatch(/^\S+python -m celery -A pods worker --pool \w+ --concurrency 1 -l INFO$/);
+      // Each pause would be a second or more. A busy machine may delay some tasks, not all.
+      expect(Number(await runPython(options, tenTasks)), pod.output()).toBeLessThan(0.9);
+      // The number of pods depends on how long tasks take.
+      const client = redis.client();
+      const reported = async (): Promise<{ ended: number; workedMs: number }> =>
+        JSON.parse((await client.get(`arp:w:pod-${release}-${pool}.1`)) ?? '{}') as never;
+      await expect.poll(async () => (await reported()).ended).toBe(12);
+      const { workedMs } = await reported();
+      expect(workedMs).toBeGreaterThanOrEqual(600);
+      expect(workedMs).toBeLessThan(60_000);
+    } finally {
+      await pod.stop(0);
+    }
+  },
+);
+
+const uuids = ['MIG-a', 'MIG-b', 'MIG-c', 'MIG-d'];
+
+test.each([
+  { why: 'numbers', devices: ['nvidia.com/gpu', 2, 1], env: {}, variable: 'CUDA', want: ['0', '1'] },
+  { why: 'numbers of AMD', devices: ['amd.com/gpu', 4, 2], env: {}, variable: 'ROCR', want: ['0,1', '2,3'] },
+  {
+    why: 'UUIDs, where NVIDIA tells them',
+    devices: ['nvidia.com/mig-1g.5gb', 4, 2],
+    env: { NVIDIA_VISIBLE_DEVICES: uuids.join(',') },
+    variable: 'CUDA',
+    want: ['MIG-a,MIG-b', 'MIG-c,MIG-d'],
+  },
+])('each process of a worker sees devices of its own, by their $why', async ({ devices, env, variable, want }) => {
+  const redisUrl = redis.url(2);
+  // Each task gets a new process, which takes over the devices of the one before.
+  const own = { settings: { devices }, env, concurrency: 2, args: ['--max-tasks-per-child', '1'] };
+  const pod = await startLaunched({ app, redisUrl, podUid: `devices-${variable}-${want[0] ?? ''}`, ...own });
+  try {
+    const source = `
+app.conf.update(broker_read_url=None, broker_write_url=None)
+runs = [each.get(timeout=60) for each in [app.send_task('devices', ['${variable}_VISIBLE_DEVICES']) for _ in range(6)]]
+print(*sorted({run[0] for run in runs}))
+print(any(one is not other and one[0] == other[0] and one[1] < other[2] and other[1] < one[2] for one in runs for other in runs))`;
+    // Never do two tasks at a time have the same devices.
+    expect(await runPython({ app, redisUrl }, source), pod.output()).toBe(`${want.join(' ')}\nFalse`);
+  } finally {
+    await pod.stop(0);
+  }
+});
+
+test("settings win over those of a Django project, with Celery's prefix or without", async () => {
+  const options = { app: django, redisUrl: redis.url(1), requirements: withGreenPools };
+  const pod = await startLaunched({ ...options, podUid: 'django' });
+  try {
+    const source = "print(*app.send_task('settings').get(timeout=60))";
+    expect(await runPython(options, source), pod.output()).toBe('True True 315360000 priority');
+  } finally {
+    await pod.stop(0);
+  }
+});
+
+test.each([
+  [
+    'DevicesUnknown: accelerator.perTask needs the UUIDs of 2 devices nvidia.com/mig-1g.5gb, and nvidia-smi -L lists 0',
+    { settings: { devices: ['nvidia.com/mig-1g.5gb', 2, 1] } },
+  ],
+  [
+    "AppNotImportable: the Celery app nowhere cannot be imported: ModuleNotFoundError: No module named 'nowhere'; write spec.celery.app as after celery -A in the folder /tmp",
+    { app: '/tmp/nowhere.py' },
+  ],
+  [
+    "has no attribute 'nothing'; write spec.celery.app as after celery -A in the folder ",
+    { app: `${app.slice(0, -3)}:nothing` },
+  ],
+  ['json:loads gives a function, which is no Celery app; write spec.celery.app', { app: '/tmp/json:loads' }],
+  ['PoolMissing: spec.celery.pool is gevent, and the image cannot load it', { pool: 'gevent' as const }],
+])('what keeps a worker from starting is its last line: %s', async (sentence, wrong) => {
+  const pod = await launchCelery({ app, redisUrl: redis.url(), podUid: 'wrong', ...wrong });
+  await once(pod.child, 'close');
+  expect([pod.child.exitCode, pod.output().trim().split('\n').at(-1)]).toEqual([78, expect.stringContaining(sentence)]);
+});
+
+test('Celery 5.2 ends with a failure after an unrecoverable error, so that its pool can show the error', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-old-redis-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'sitecustomize.py'), 'import redis; redis.VERSION = (3, 0, 0)');
+  const options = { app, redisUrl: redis.url(3), podUid: 'old-redis', env: { PYTHONPATH: folder } };
+  const pod = await launchCelery({ ...options, release: '5.2.7', pool: 'solo' });
+  await once(pod.child, 'close');
+  expect([pod.child.exitCode, crashMessageOf(pod.output())]).toEqual([1, expect.stringContaining('requires redis-py')]);
+});
+
+test('a traceback names file and line of the launcher, and shows the line', async () => {
+  const pod = await launchCelery({ app: '/tmp/nowhere.py', redisUrl: redis.url(), podUid: 'traceback' });
+  await once(pod.child, 'close');
+  const [, line = '', text] =
+    /File "arpeggio_launcher\/user_app\/app_import.py", line (\d+), in \w+\n(.*)/.exec(pod.output()) ?? [];
+  const source = readFileSync(
+    new URL('../../../python/arpeggio_launcher/user_app/app_import.py', import.meta.url),
+    'utf8',
+  );
+  expect(text?.trim(), pod.output()).toContain('find_app(');
+  expect(source.split('\n')[Number(line) - 1]?.trim()).toBe(text?.trim());
+});
+
+test.each([
+  [
+    'has no kombu.transport.redis.Channel._brpop_start, which the launcher needs',
+    'from kombu.transport.redis import Channel; del Channel._brpop_start',
+  ],
+  [
+    "lacks a name that the launcher imports (cannot import name 'MultiChannelPoller' from 'kombu.transport.redis'",
+    'import kombu.transport.redis as module; del module.MultiChannelPoller',
+  ],
+])('a release of Celery that is built otherwise is refused by name: %s', async (trouble, change) => {
+  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-other-celery-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'sitecustomize.py'), change);
+  const options = { app, redisUrl: redis.url(3), podUid: 'other', env: { PYTHONPATH: folder } };
+  const pod = await launchCelery({ ...options, release: '5.7.0' });
+  await once(pod.child, 'close');
+  expect(pod.output()).toContain(`CeleryUnsupported: Celery 5.7.0 with kombu 5.7.0 and redis 8.1.0 ${trouble}`);
+  expect(pod.output()).toMatch(/: install a Celery from 5.2 to 5.7, or upgrade Arpeggio\n$/);
+  expect(pod.child.exitCode).toBe(78);
+});
+
+test('a launcher that is larger than an argument may be still reaches Python', async () => {
+  const noise = createHash('shake256', { outputLength: 300_000 }).digest('hex');
+  const main = `import sys\nnoise = '${noise}'\ndef main(): print(len(noise), *sys.argv[1:])`;
+  const { words } = packLauncher({ ...pythonSources(), 'arpeggio_launcher/__main__.py': main });
+  expect(words.length).toBeGreaterThan(4);
+  const printed = execFileSync(await celeryPython({}), ['-c', ...words, '-A', 'shop'], { encoding: 'utf8' });
+  expect(printed).toBe('600000 -A shop\n');
+});
+
+test('a worker waits for a broker that is away, and says so', async () => {
+  const pod = await launchCelery({ app, redisUrl: 'redis://:secret@127.0.0.1:1/0', podUid: 'early' });
+  try {
+    await expect.poll(() => pod.output()).toContain('the broker does not answer, the worker waits for it: ');
+    expect([pod.child.exitCode, pod.output()]).toEqual([null, expect.not.stringContaining('secret')]);
+  } finally {
+    await pod.stop(0);
+  }
+});
+
+/** As the chart's Redis has them for each namespace. */
+const rights = '~ml:* resetchannels &ml:* &ml:celery-task-meta-* &ml:/0.celery.pidbox &ml:/0.celeryev/worker.* +@all';
+
+test.each<CeleryRelease>(['5.2.7', '5.7.0'])(
+  'a worker of %s keeps to the keys of its namespace, where its account has no others',
+  async (release) => {
+    const client = redis.client();
+    const words = ['on', '>pw', ...rights.split(' '), '-@admin', '-@dangerous', '+info'];
+    await client.call('ACL', 'SETUSER', 'ml', ...words);
+    const redisUrl = redis.url().replace('//', '//ml:pw@');
+    const connection = { keyPrefix: 'ml:', resultKeyPrefix: 'ml:' };
+    const pod = await startLaunched({ app, release, redisUrl, connection, podUid: `ml-${release}` });
+    try {
+      const draft = { id: release, task: 'add', argsText: '[1,2]' as JsonText, kwargsText: '{}' as JsonText };
+      await client.lpush('ml:celery', encodeTaskMessage({ ...draft, queue: 'celery', deliveryTag: release }));
+      const key = `ml:celery-task-meta-${release}`;
+      await expect.poll(() => client.get(key), { message: pod.output() }).toContain('"result": 3');
+    } finally {
+      await pod.stop(0);
+    }
+  },
+);

@@ -1,0 +1,76 @@
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { celeryPython, runPython, type CeleryRelease } from '../../support/celery/celery.ts';
+import { startCeleryPod } from '../../support/celery/celery-pod.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+
+/** What the operator writes into the Deployment of a Celery pool, run by real Celery workers. */
+
+const workdir = join(REPOSITORY, 'test', 'integration', 'celery', 'shop');
+const redis = redisFixture();
+
+describe('a container of a Celery pool', () => {
+  test.each<CeleryRelease>(['5.2.7', '5.7.0'])(
+    'runs the tasks of an app that names other servers: %s',
+    async (release) => {
+      const pod = await startCeleryPod({
+        ...{ python: await celeryPython({ release }), workdir, redisUrl: redis.url() },
+        celery: { app: 'shop', maxTasksPerChild: 5, maxMemoryPerChild: '1Gi', args: ['--loglevel=INFO', '-O', 'fair'] },
+      });
+      const client = { release, app: join(workdir, 'shop.py'), redisUrl: redis.url() };
+      try {
+        const source = "print(app.send_task('shop.add', [1, 2]).get(timeout=60))";
+        expect(await runPython(client, source), pod.process.output()).toBe('3');
+      } finally {
+        await pod.stop();
+      }
+    },
+  );
+
+  test.each<{ release: CeleryRelease; settings: object; env?: Record<string, string>; concerns: object }>([
+    {
+      release: '5.2.7',
+      settings: {
+        ...{ task_ignore_result: true, result_serializer: 'pickle', accept_content: ['pickle'] },
+        task_routes: [[['shop.*', 'money']], { 'feed.*': { queue: 'feeds' } }],
+      },
+      concerns: {
+        QueueMissing: ['feeds', 'money'],
+        ResultsIgnored: ['shop.add', 'shop.pay'],
+        ResultsNotJson: ['pickle'],
+        JsonRefused: ['pickle'],
+        SettingsReplaced: ['broker_url', 'result_backend'],
+      },
+    },
+    {
+      release: '5.7.0',
+      settings: {
+        ...{ task_ignore_result: true, result_backend: 'rpc://', broker_url: 'sqs://key:secret@' },
+        task_routes: { 'shop.pay': { queue: 'money' }, 'feed.*': 'feeds' },
+        broker_transport_options: { global_keyprefix: 'own:' },
+      },
+      env: { SHOP_OVERRULES: 'yes' },
+      concerns: {
+        ...{ ClientsLookElsewhere: ['rpc'], ClientsSendElsewhere: ['sqs://'], SettingOverruled: ['task_acks_late'] },
+        ...{ PrefixDiffers: ['own: (keyPrefix)'], QueueMissing: ['celery', 'feeds', 'money'] },
+        SettingsReplaced: ['broker_transport_options.global_keyprefix', 'broker_url', 'result_backend'],
+      },
+    },
+  ])('tells which settings of its app would lose or hide work: $release', async (row) => {
+    const { release, settings, env, concerns } = row;
+    const pod = await startCeleryPod({
+      ...{ python: await celeryPython({ release }), workdir, redisUrl: redis.url(1), celery: { app: 'shop' } },
+      env: { SHOP_SETTINGS: JSON.stringify(settings).replaceAll('true', 'True'), ...env },
+    });
+    const client = redis.client({ db: 1 });
+    try {
+      const lease = (): Promise<string | null> => client.get(`arp:w:${pod.uid}.1`);
+      await expect.poll(lease, { timeout: 60_000 }).not.toBeNull();
+      const told = JSON.parse((await lease()) ?? '') as { concerns: object };
+      expect(told.concerns, pod.process.output()).toEqual({ AcknowledgedEarly: ['shop.pay'], ...concerns });
+    } finally {
+      await pod.stop();
+    }
+  });
+});

@@ -1,0 +1,145 @@
+import { load } from 'js-yaml';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
+import { buildDeployment } from '#operator/desired/deployment.ts';
+import { kubectlOf, type Kubectl } from '../../support/kubernetes/kubectl.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+
+/** The fields of a Celery pool and of a pod's volumes, as a real API server understands them. */
+
+let cluster: BorrowedCluster;
+let kubectl: Kubectl;
+
+beforeAll(async () => {
+  cluster = await borrowCluster();
+  kubectl = kubectlOf(cluster);
+});
+afterAll(() => cluster.stop());
+
+const poolOf = (name: string, spec: object): object => ({
+  apiVersion: 'arpeggio.dev/v1alpha1',
+  kind: 'WorkerPool',
+  metadata: { name },
+  spec: { queues: ['cpu'], ...spec },
+});
+const celery = { runtime: 'Celery', image: 'registry.example/shop:1', celery: { app: 'shop' } };
+
+test('a Celery pool needs only an app and an image', async () => {
+  await kubectl(['create', '-f', '-'], poolOf('least', celery));
+  const spec = await kubectl(['get', 'wp', 'least', '-o', 'jsonpath={.spec.celery}']);
+  expect(JSON.parse(spec)).toEqual({ app: 'shop', pool: 'prefork' });
+});
+
+const whole = `
+    runtime: Celery
+    image: registry.example/shop:1
+    concurrency: 4
+    prefetch: 2
+    acks: Late
+    celery:
+      app: shop.celery:app
+      pool: prefork
+      command: [/app/.venv/bin/python]
+      maxTasksPerChild: 100
+      maxMemoryPerChild: 500Mi
+      args: [--loglevel=DEBUG, -O, fair, -E]
+    envFrom:
+      - secretRef: { name: shop }
+      - { prefix: SHOP_, configMapRef: { name: shop, optional: true } }
+    sharedMemory: 2Gi
+    ports: [{ name: metrics, containerPort: 9091 }, { name: statsd, containerPort: 9091, protocol: UDP }]
+    livenessProbe: { exec: { command: [python, check_heartbeat.py] }, periodSeconds: 30, successThreshold: 1 }
+    volumes:
+      - { name: models, mountPath: /models, readOnly: true, persistentVolumeClaim: { claimName: models } }
+      - { name: settings, mountPath: /etc/shop, configMap: { name: shop, items: [{ key: a, path: b }] } }
+      - { name: keys, mountPath: /etc/keys, secret: { secretName: keys, optional: true } }
+      - { name: scratch, mountPath: /tmp, emptyDir: { sizeLimit: 20Gi } }
+      - { name: weights, mountPath: /weights, image: { reference: registry.example/weights:1 } }
+`;
+
+test('everything at once is taken as it is written', async () => {
+  const written = load(whole) as object;
+  await kubectl(['create', '-f', '-'], poolOf('whole', written));
+  const spec = await kubectl(['get', 'wp', 'whole', '-o', 'jsonpath={.spec}']);
+  expect(JSON.parse(spec)).toMatchObject(written);
+});
+
+test.each([
+  { runtime: 'Celery', own: celery },
+  { runtime: 'TypeScript', own: { image: 'registry.example/tasks:1' } },
+])('pods with volumes of every kind may run where "restricted" is enforced: $runtime', async ({ own, runtime }) => {
+  const namespace = `restricted-${runtime.toLowerCase()}`;
+  const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
+  await kubectl(['create', '-f', '-'], { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels } });
+  const { volumes, envFrom, sharedMemory, ports, livenessProbe } = load(whole) as WorkerPoolSpec;
+  const written = poolOf('strict', { ...own, volumes, envFrom, sharedMemory, ports, livenessProbe, replicas: 1 });
+  await kubectl(['create', '-n', namespace, '-f', '-'], written);
+  const pool = JSON.parse(await kubectl(['get', '-n', namespace, 'wp', 'strict', '-o', 'json'])) as WorkerPool;
+  const inputs = { replicas: 1, queueNames: ['cpu'], connection: 'arpeggio', defaultImage: '' };
+  const deployment = { apiVersion: 'apps/v1', kind: 'Deployment', ...buildDeployment(pool, inputs) };
+  await kubectl(['create', '-n', namespace, '-f', '-'], deployment);
+  // Some releases of `kubectl wait --for=create` fail at once if a label selects nothing yet.
+  const pods = ['get', 'pods', '-n', namespace, '-l', 'arpeggio.dev/pool=strict', '-o', 'name'];
+  await expect.poll(() => kubectl(pods), { interval: 250 }).toContain('pod/');
+});
+
+describe('refused, with the way out', () => {
+  const volume = { name: 'a', mountPath: '/a', emptyDir: {} };
+  const port = { name: 'a', containerPort: 1 };
+  test.each([
+    { why: 'no app', spec: { runtime: 'Celery', image: 'a' }, says: 'needs celery.app' },
+    { why: 'no image', spec: { ...celery, image: undefined }, says: 'runtime: Celery needs image' },
+    { why: 'an app for TypeScript', spec: { celery: { app: 'a' } }, says: 'celery needs runtime: Celery' },
+    { why: 'acks for TypeScript', spec: { acks: 'Early' }, says: 'prefetch and acks need runtime: Celery' },
+    { why: 'ownProcess for Celery', spec: { ...celery, ownProcess: true }, says: 'ownProcess is for TypeScript' },
+    { why: 'a file as app', app: { app: 'tasks.py' }, says: 'is no Celery app; write it as after celery -A' },
+    { why: 'an option as app', app: { app: '-b' }, says: 'is no Celery app' },
+    { why: 'its own queues', app: { args: ['-Q', 'a'] }, says: 'leave out --queues, --exclude-queues, -Q, -X' },
+    { why: 'its own processes', app: { args: ['-c4'] }, says: 'set spec.concurrency' },
+    { why: 'beat in each pod', app: { args: ['-E', '--beat'] }, says: 'set celery.beat' },
+    { why: 'a purge by each pod', app: { args: ['--purge'] }, says: 'every new pod would delete' },
+    { why: 'a size without a unit', app: { maxMemoryPerChild: '12000' }, says: 'its 12000 is 12000Ki here' },
+    { why: 'processes of threads', app: { pool: 'threads', maxTasksPerChild: 1 }, says: 'need pool: prefork' },
+    { why: 'solo in two', app: { pool: 'solo' }, spec: { concurrency: 2 }, says: 'set concurrency: 1' },
+    { why: 'limits of threads', spec: { ...celery, maxTasksPerChild: 9 }, says: 'write celery.maxTasksPerChild' },
+    { why: 'GPUs for threads', spec: { accelerator: { count: 2, perTask: 1 } }, says: 'needs runtime: Celery with' },
+    { why: 'idle GPUs', app: {}, spec: { accelerator: { count: 2, perTask: 1 } }, says: 'every device has one task' },
+    {
+      why: 'devices that nobody divides',
+      app: {},
+      spec: { accelerator: { resource: 'habana.ai/gaudi', perTask: 1 } },
+      says: 'works with devices of nvidia.com and amd.com',
+    },
+    {
+      why: 'a broker of its own',
+      spec: { ...celery, env: [{ name: 'CELERY_BROKER_URL', value: 'redis://a' }] },
+      says: 'the operator sets them from the connection of the queues',
+    },
+    { why: 'REMAP_SIGTERM', spec: { ...celery, env: [{ name: 'REMAP_SIGTERM' }] }, says: 'tasks would be lost' },
+    { why: 'a volume of two kinds', spec: { volumes: [{ ...volume, configMap: { name: 'a' } }] }, says: 'exactly one' },
+    { why: 'a volume of no kind', spec: { volumes: [{ name: 'a', mountPath: '/a' }] }, says: 'exactly one' },
+    { why: 'a folder of the node', spec: { volumes: [{ ...volume, hostPath: {} }] }, says: 'unknown field' },
+    { why: 'one folder twice', spec: { volumes: [volume, { ...volume, name: 'b' }] }, says: 'the same mountPath' },
+    { why: 'no whole path', spec: { volumes: [{ ...volume, mountPath: 'models' }] }, says: 'write its whole path' },
+    { why: 'a path upwards', spec: { volumes: [{ ...volume, mountPath: '/a/../b' }] }, says: 'write its whole path' },
+    { why: "the operator's folder", spec: { volumes: [{ ...volume, mountPath: '/etc/arpeggio' }] }, says: 'choose' },
+    { why: "the operator's name", spec: { volumes: [{ ...volume, name: 'tmp' }] }, says: 'choose another' },
+    { why: 'root', spec: { runAsUser: 0 }, says: 'end the Dockerfile with "RUN chgrp -R 0 FOLDER' },
+    { why: "the worker's port", spec: { ports: [{ ...port, containerPort: 8080 }] }, says: 'has the port 8080' },
+    { why: "the name of the worker's port", spec: { ports: [{ ...port, name: 'health' }] }, says: 'the name health' },
+    { why: 'one port twice', spec: { ports: [port, { ...port, name: 'b' }] }, says: 'the same containerPort' },
+    { why: 'a number as name', spec: { ports: [{ ...port, name: '80' }] }, says: 'is no name of a port' },
+    { why: 'a port of the node', spec: { ports: [{ ...port, hostPort: 1 }] }, says: 'unknown field' },
+    { why: 'a probe of no kind', spec: { livenessProbe: { periodSeconds: 1 } }, says: 'exactly one of exec' },
+    { why: 'a probe of no port', spec: { livenessProbe: { tcpSocket: { port: 0 } } }, says: 'write 1 to 65535' },
+    {
+      why: 'a probe of a port that only TypeScript workers have',
+      spec: { ...celery, ports: [port], livenessProbe: { httpGet: { port: 'health' } } },
+      says: 'livenessProbe.httpGet.port is no name in ports',
+    },
+    { why: 'variables from nowhere', spec: { envFrom: [{ prefix: 'A' }] }, says: 'configMapRef and secretRef' },
+  ])('$why', async ({ spec, app, says }) => {
+    const own = app === undefined ? {} : { ...celery, celery: { ...celery.celery, ...app } };
+    expect(await kubectl.refused(['create', '-f', '-'], poolOf('bad', { ...own, ...spec }))).toContain(says);
+  });
+});

@@ -1,0 +1,89 @@
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type { JsonText } from '#core/base/json-text.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { runPython, testedReleases } from '../../support/celery/celery.ts';
+import { startLaunched } from '../../support/launched-celery.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+
+/** The round trips that a Celery pool saves for each task change nothing else. */
+
+const storing = new URL('../celery/storing.py', import.meta.url).pathname;
+const pods = new URL('../celery/pods.py', import.meta.url).pathname;
+const server = redisFixture();
+const within = { timeout: 60_000, interval: 20 };
+
+type Outcomes = Readonly<Record<string, { readonly effects: unknown; readonly trips: number }>>;
+
+const savedTrips: Readonly<Record<string, number>> = {
+  'a value': 1,
+  'for ever': 1,
+  pickled: 1,
+  'under a given id': 1,
+  'under a given id after SUCCESS': 1,
+  // Celery encodes the value only after it has looked.
+  'no JSON': 1,
+  'when scripts are refused': -1,
+};
+
+test.each(testedReleases)('a value is stored and announced as Celery %s does it', async (release) => {
+  const redisUrl = server.url(1 + testedReleases.indexOf(release));
+  await server.client().acl('SETUSER', 'plain', 'on', '>plain', '~*', '&*', '+@all', '-@scripting');
+  const options = { app: storing, release, redisUrl, env: { PYTHONPATH: join(REPOSITORY, 'python') } };
+  const source = `import storing; storing.compare('${redisUrl.replace('//', '//plain:plain@')}')`;
+  const [celery, ours] = JSON.parse(await runPython(options, source)) as [Outcomes, Outcomes];
+  expect(celery['a value']).toMatchObject({ trips: 2, effects: { heard: [{ status: 'SUCCESS', result: 'é' }] } });
+  for (const [name, { effects, trips }] of Object.entries(celery))
+    expect.soft(ours[name], name).toEqual({ effects, trips: trips - (savedTrips[name] ?? 0) });
+});
+
+function message(id: string, task = 'nap', args: readonly unknown[] = [id, 0]): string {
+  const argsText = JSON.stringify(args) as JsonText;
+  return encodeTaskMessage({ id, task, argsText, kwargsText: '{}' as JsonText, queue: 'celery', deliveryTag: id });
+}
+
+test('an acknowledgement follows the result, within the next request or else alone, and an early one never waits', async () => {
+  const client = server.client();
+  // Before anybody talks: ioredis breaks if the first watched command arrives together with the answer to MONITOR.
+  await client.ping();
+  const monitor = await client.monitor();
+  onTestFinished(() => monitor.disconnect());
+  const pod = await startLaunched({ app: pods, redisUrl: server.url(), podUid: 'pod' });
+  onTestFinished(async () => {
+    await pod.stop(0);
+  });
+  const seen: string[][] = [];
+  monitor.on('monitor', (_time: string, words: string[]) => seen.push(words));
+  let sent = 0;
+  /** Resolves to what Redis was told about each of these tasks. */
+  const run = async (count: number, make: (id: string) => string = message): Promise<readonly string[]> => {
+    const ids = Array.from({ length: count }, () => `task-${(sent += 1)}`);
+    await client.lpush('celery', ...ids.map((id) => make(id)));
+    await expect.poll(() => client.exists(ids.map((id) => `celery-task-meta-${id}`)), within).toBe(count);
+    await expect.poll(() => client.keys('unacked:*'), within).toEqual([]);
+    await client.echo(`end-${sent}`);
+    await expect.poll(() => seen, within).toContainEqual(['echo', `end-${sent}`]);
+    return ids.map((id) => storyOf(id, seen));
+  };
+
+  const busy = await run(20);
+  expect(busy).toContain('result within');
+  // A report of the worker may take an acknowledgement along.
+  expect(busy.filter((story) => !/^result( within| alone)?$/.test(story))).toEqual([]);
+  // The worker also asks once a second by itself, so one try may meet such a request.
+  await expect.poll(() => run(1), within).toEqual(['result alone']);
+  await client.set('open', '1');
+  expect((await run(5, (id) => message(id, 'wait early', [id]))).join()).not.toContain('within');
+});
+
+function storyOf(id: string, commands: readonly (readonly string[])[]): string {
+  const tag = commands.find(([name, , , entry]) => name === 'HSET' && entry?.includes(`"${id}"`))?.[2] ?? 'no tag';
+  const events = commands.flatMap(([name, ...words]) => {
+    if (name === 'EVAL' && words[2] === `celery-task-meta-${id}`) return ['result'];
+    if (name === 'EVALSHA' && words.at(-1)?.includes(`"ended": ["${tag}"]`)) return ['within'];
+    return name === 'EVALSHA' && words.at(-1) === tag ? ['alone'] : [];
+  });
+  // A script that Redis does not know yet is called twice.
+  return [...new Set(events)].join(' ');
+}

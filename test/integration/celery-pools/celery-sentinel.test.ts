@@ -1,0 +1,39 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { runPython, type CeleryRelease } from '../../support/celery/celery.ts';
+import { launchCelery } from '../../support/launched-celery.ts';
+import { masterName, startSentinelRedis, type SentinelRedis } from '../../support/redis/sentinel.ts';
+
+const app = new URL('../celery/watched.py', import.meta.url).pathname;
+const sentinelPassword = 'of-sentinels';
+let watched: SentinelRedis;
+beforeAll(async () => {
+  watched = await startSentinelRedis({ sentinelPassword });
+});
+afterAll(() => watched.stop());
+
+async function hangAfterDeath(): Promise<void> {
+  await watched.restartKilled();
+  await watched.untilReplicated();
+  await watched.hangMaster();
+}
+
+test.each<[CeleryRelease, string, () => Promise<void>]>([
+  ['5.2.7', 'dies', () => watched.untilReplicated().then(() => watched.killMaster())],
+  // Without limits, Celery waits for its answer for ever.
+  ['5.7.0', 'hangs', hangAfterDeath],
+])('a Celery pool and a Celery client of %s follow a fail-over when the master %s', async (release, _how, end) => {
+  const env = { SENTINEL_PASSWORD: sentinelPassword };
+  const options = { app, redisUrl: watched.url(), release, env };
+  const connection = { masterName, sentinelPassword };
+  const pod = await launchCelery({ ...options, podUid: release, connection });
+  try {
+    const call = (source: string): Promise<string> => runPython(options, `from watched import call_add\n${source}`);
+    expect(await call('print(call_add())'), pod.output()).toMatch(/^3$/m);
+    await end();
+    // The answer to remote control also shows that the worker listens where the operator speaks.
+    const answer = await call('print(call_add(), app.control.inspect(timeout=5).ping())');
+    expect(answer, pod.output()).toMatch(new RegExp(`^3 {'celery@${release}': {'ok': 'pong'}}$`, 'm'));
+  } finally {
+    await pod.stop(0);
+  }
+});

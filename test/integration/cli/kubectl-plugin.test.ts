@@ -1,0 +1,201 @@
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Redis } from 'ioredis';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { RunningDataApi } from '#data-api/data-api.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { tryCommand } from '../../../tools/cluster/command.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { startTestDataApi } from '../../support/data-api.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { buildPlugin, pluginOf, type Plugin } from '../../support/kubernetes/kubectl-plugin.ts';
+import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
+
+/** The real plugin file, called by the real kubectl, with a real API server, operator, data API and worker. */
+
+let lab: WorkflowLab;
+let operator: RunningOperator;
+let dataApi: RunningDataApi;
+let plugin: Plugin;
+/** The same in the namespace of the lab. */
+let arpeggio: Plugin;
+const files = mkdtempSync(join(tmpdir(), 'arpeggio-files-'));
+
+beforeAll(async () => {
+  lab = await openWorkflowLab('ml');
+  operator = await startTestOperator(lab.chart);
+  dataApi = await startTestDataApi(lab.cluster, '127.7.1.8');
+  plugin = pluginOf(lab.cluster, await buildPlugin());
+  arpeggio = (...args) => plugin(...args, '-n', 'ml');
+});
+afterAll(async () => {
+  await dataApi.stop();
+  await operator.stop();
+  await lab.stop();
+});
+
+const gate = (name: string, more: object = {}) => ({ task: 'gate', args: [name], immutable: true, ...more });
+const fickle = (name: string) => ({ task: 'fickle', args: [name], immutable: true, name: 'shaky' });
+
+function fileOf(name: string, spec: object): string {
+  const path = join(files, `${name}.json`);
+  writeFileSync(
+    path,
+    JSON.stringify({ apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata: { name }, spec }),
+  );
+  return path;
+}
+
+test('a run that fails: who, why, the traceback, and once more', async () => {
+  lab.open('broken-1');
+  const file = fileOf('broken', { chain: [gate('broken-1'), fickle('broken-2'), gate('broken-1')] });
+  const submitted = await arpeggio('submit', file, '--wait');
+  expect([submitted.code, submitted.stdout]).toEqual([1, 'broken is submitted\n']);
+  const { stdout: tree } = await arpeggio('get', 'broken');
+  expect(tree).toMatch(/fickle \(shaky\) +Failed .*RangeError: broken-2 is not open/);
+  expect(tree).toContain('Try: kubectl arpeggio logs broken -n ml --failed');
+  expect((await arpeggio('logs', 'broken', '--failed')).stdout).toContain('gate-tasks.ts');
+  expect((await arpeggio('result', 'broken', 'chain[0]')).stdout).toBe('"broken-1"\n');
+  lab.open('broken-2');
+  expect(await arpeggio('retry', 'broken', '--watch')).toMatchObject({ code: 0 });
+  expect((await arpeggio('result', 'broken')).stdout).toBe('"broken-1"\n');
+});
+
+test('items whose failure was allowed: which, why, and once more with the steps after them', async () => {
+  lab.open('item-0');
+  const first = { map: { task: 'fickle', over: ['item-0', 'item-0', 'item-1'], chunk: 2, maxFailures: 1 } };
+  const second = { map: { each: { task: 'fickle', onFailure: 'Continue' } } };
+  expect(await arpeggio('submit', fileOf('items', { chain: [first, second] }), '--wait')).toMatchObject({ code: 0 });
+  const failed = { item: 2, state: 'Continued', errorType: 'RangeError' };
+  expect(JSON.parse((await arpeggio('failures', 'items', '-o', 'json')).stdout)).toMatchObject([
+    { ...failed, path: 'spec.chain[0].map', value: '"item-1"', errorMessage: 'item-1 is not open' },
+    { ...failed, path: 'spec.chain[1].map', value: 'null' },
+  ]);
+  expect((await arpeggio('failures', 'items')).stdout).toMatch(/fickle +2 +"item-1" +Continued +RangeError: item-1 is/);
+  expect((await arpeggio('retry', 'items')).stderr).toContain('--items runs those within maps again');
+  lab.open('item-1');
+  expect(await arpeggio('retry', 'items', '--items', '--wait')).toMatchObject({ code: 0 });
+  const status = await lab.untilStatus('items', ({ round, state }) => round === 1 && state === 'Succeeded');
+  expect([status.result, status.failed, status.lost]).toEqual([['item-0', 'item-0', 'item-1'], 0, undefined]);
+  expect((await arpeggio('failures', 'items')).stderr).toBe('nothing has failed in items\n');
+});
+
+test('call prints the result of one task, or where to read why it failed', async () => {
+  lab.open('called-1');
+  expect(await arpeggio('call', 'gate', '--args', '["called-1"]', '--wait')).toMatchObject({
+    code: 0,
+    stdout: '"called-1"\n',
+  });
+  const { code, stdout, stderr } = await arpeggio('call', 'fickle', '-a', '["called-2"]');
+  expect([code, stdout]).toEqual([1, '']);
+  expect(stderr).toMatch(/called-2 is not open.*\nTry: kubectl arpeggio logs call-\w+ -n ml --failed --context=\S+\n$/);
+});
+
+test('a failed run goes on at home, from the step that failed', async () => {
+  lab.open('pulled-1');
+  const spec = { chain: [gate('pulled-1'), fickle('pulled-2'), { task: 'gate', args: ['pulled-3'] }] };
+  await arpeggio('submit', fileOf('pulled', spec), '--wait');
+  const path = join(files, 'pulled.run.json');
+  expect((await arpeggio('pull', 'pulled', '-f', path)).stderr).toContain('has the spec of pulled, and 1 result');
+  const module = join(files, 'tasks.mjs');
+  writeFileSync(
+    module,
+    `export const fickle = () => 'mended';
+     export const gate = (...args) => { if (args.at(-1) === 'pulled-1') throw new Error('done there'); return args; };`,
+  );
+  const run = [join(REPOSITORY, 'cli/arpeggio.mjs'), 'run', '--from', path, '--tasks', module];
+  expect(await tryCommand(process.execPath, run)).toMatchObject({ code: 0, stdout: '["mended","pulled-3"]\n' });
+});
+
+test('a run that waits: for whom, and the command that helps', async () => {
+  expect(await arpeggio('submit', fileOf('waiting', gate('waiting', { queue: 'nobody' })))).toMatchObject({ code: 0 });
+  await lab.untilStatus('waiting', ({ stuckPool }) => stuckPool !== undefined);
+  const { stdout } = await arpeggio('why', 'waiting');
+  expect(stdout).toContain('WorkerPool nobody has no pods, because its spec.replicas is 0');
+  expect(stdout).toContain('Try: kubectl scale workerpools.arpeggio.dev nobody -n ml --replicas=1');
+  const { stdout: list } = await arpeggio('get');
+  expect(list).toMatch(/waiting +Running .*WorkerPool nobody has no pods/);
+  expect(await arpeggio('cancel', 'waiting', '--watch')).toMatchObject({ code: 3 });
+});
+
+test('suspends, resumes and runs again', async () => {
+  await arpeggio('submit', fileOf('steered', { chain: [gate('steered-1'), gate('steered-2')] }));
+  await lab.untilCalled('steered-1');
+  expect((await arpeggio('suspend', 'steered')).stdout).toContain('steered is suspended');
+  await lab.untilState('steered', 'Suspended');
+  expect((await arpeggio('why', 'steered')).stdout).toContain('Try: kubectl arpeggio resume steered -n ml');
+  lab.open('steered-1');
+  lab.open('steered-2');
+  await arpeggio('resume', 'steered');
+  expect(await arpeggio('watch', 'steered')).toMatchObject({ code: 0 });
+  expect(await arpeggio('resubmit', 'steered', '--name', 'steered-again', '--wait')).toMatchObject({ code: 0 });
+});
+
+test('a run that is submitted again takes from the cache, until that is passed over or cleared', async () => {
+  lab.open('cached-1');
+  const cache = { ttl: '1h', version: '3' };
+  const spec = { chain: [gate('cached-1', { cache }), { ...fickle('cached-2'), cache }] };
+  expect(await arpeggio('submit', fileOf('cached', spec), '--wait')).toMatchObject({ code: 1 });
+  lab.open('cached-2');
+  expect(await arpeggio('resubmit', 'cached', '--name', 'mended', '--wait')).toMatchObject({ code: 0 });
+  expect(lab.calls('cached-1')).toHaveLength(1);
+  expect((await arpeggio('get', 'mended')).stdout).toMatch(/gate.* Succeeded .*cached from cached/);
+  expect((await arpeggio('result', 'mended', 'chain[0]')).stdout).toBe('"cached-1"\n');
+
+  await arpeggio('resubmit', 'cached', '--name', 'afresh', '--no-cache', '--wait');
+  expect(lab.calls('cached-1')).toHaveLength(2);
+  expect((await arpeggio('cache', 'clear', '--task', 'gate')).stdout).toBe('1 cached result cleared\n');
+  expect((await arpeggio('cache', 'list')).stdout).toMatch(/^TASK .*\nfickle +3 +afresh [^\n]*\n$/);
+  await arpeggio('resubmit', 'afresh', '--name', 'cleared', '--wait');
+  const { steps } = await lab.untilState('cleared', 'Succeeded');
+  expect(steps?.map(({ cachedFrom }) => cachedFrom)).toEqual([undefined, 'afresh']);
+});
+
+describe('refuses with the way out', () => {
+  test.each([
+    { args: ['get', 'nowhere'], says: 'there is no Workflow nowhere in namespace ml' },
+    { args: ['get', '-o', 'xml'], says: '-o is xml; give json, yaml, name or wide' },
+    { args: ['submit', 'no-such-file.yaml'], says: 'there is no file no-such-file.yaml' },
+    { args: ['get', '--context', 'moon'], says: 'the kubeconfig has no context moon' },
+    { args: ['frobnicate'], says: "unknown command 'frobnicate'" },
+  ])('$args', async ({ args, says }) => {
+    const { code, stderr } = await arpeggio(...args);
+    expect(stderr).toContain(says);
+    // kubectl passes the exit code of its plugin on.
+    expect(code).toBe(2);
+  });
+});
+
+test('queues, pools and dead letters', async () => {
+  const { stdout: queues } = await arpeggio('queues', 'default');
+  expect(queues).toMatch(/^QUEUE +WAITING +RUNNING .* WHY\ndefault /);
+  expect((await arpeggio('pools')).stdout).toContain('WorkerPool nobody has no pods, because its spec.replicas is 0');
+  expect((await arpeggio('top')).stdout).toContain('QUEUES');
+  const redis = new Redis(lab.redis.url);
+  const letter = {
+    reason: 'Poison',
+    message: '3 workers died',
+    at: '2026-12-23T08:00:00.000Z',
+    text: '{"headers":{"id":"a"}}',
+  };
+  await redis.lpush('arp:dead:default', JSON.stringify(letter));
+  await redis.quit();
+  expect((await arpeggio('dead', 'list', 'default')).stdout).toContain('Poison: 3 workers died');
+  expect(await arpeggio('dead', 'drop')).toMatchObject({ code: 2 });
+  expect((await arpeggio('dead', 'drop', '--queue', 'default')).stdout).toMatch(/^default-[0-9a-f]+ is dropped\n$/);
+  expect((await arpeggio('dead', 'list')).stderr).toContain('there are no dead letters');
+});
+
+test('the doctor sees that no pod of an operator is there', async () => {
+  const { code, stdout } = await arpeggio('doctor');
+  expect(stdout).toMatch(/Good +data API/);
+  expect(stdout).toMatch(/Bad +operator: there is no pod of the operator/);
+  expect(code).toBe(1);
+});
+
+test('completes commands and the names of objects', async () => {
+  expect((await plugin('__complete', 'wh')).stdout).toMatch(/^why\t.*\n:4\n$/);
+  const { stdout } = await plugin('__complete', '-n', 'ml', 'queues', '');
+  expect(stdout).toBe('default\nnobody\n:4\n');
+});

@@ -1,0 +1,93 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Redis } from 'ioredis';
+import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { RedisKeyQueues } from '#io/brokers/keyed-queues/redis-key-queues.ts';
+import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
+import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
+import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
+import { republishPending } from '#io/brokers/rabbitmq/republish.ts';
+import type { RunningDataApi } from '#data-api/data-api.ts';
+import { amqpMessage } from '../../support/rabbitmq/amqp-messages.ts';
+import { startTestDataApi } from '../../support/data-api.ts';
+import { kubectlOf } from '../../support/kubernetes/kubectl.ts';
+import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
+let cluster: BorrowedCluster;
+let dataApi: RunningDataApi;
+let transport: AmqpTransport;
+let client: Redis;
+let keys: BrokerKeys;
+
+beforeAll(async () => {
+  cluster = await borrowCluster();
+  dataApi = await startTestDataApi(cluster, '127.7.1.2');
+  const shop = await openTestNamespace(cluster.api, 'shop', redis.url(), { broker: rabbit.url });
+  await shop.create('TaskQueue', 'mail', {});
+  transport = openAmqp({ address: rabbit.address, name: 'test' });
+  await transport.prepare({ queue: 'mail' });
+  client = redis.client();
+  keys = new BrokerKeys(`arp:amqp:${rabbit.address.vhost}:`);
+});
+afterAll(async () => {
+  await transport.close();
+  await dataApi.stop();
+  await cluster.stop();
+});
+
+const inShop = (...args: string[]): Promise<string> => kubectlOf(cluster)(['-n', 'shop', ...args]);
+const countOf = async (): Promise<unknown> => (await transport.waiting(['mail'])).get('mail');
+
+test('with RabbitMQ, waiting tasks are counted and dropped, and kubectl says why they are not shown', async () => {
+  await transport.publish(['a', 'b'].map((id) => amqpMessage('mail', id)));
+  expect(await inShop('get', 'backlog', 'mail')).toMatch(/mail +2 +0/);
+  const said = await kubectlOf(cluster).refused(['-n', 'shop', 'get', 'queuedtasks', '--warnings-as-errors']);
+  expect(said).toContain('RabbitMQ shows nobody the messages that wait; kubectl get backlogs counts them');
+  await inShop('delete', 'backlog', 'mail');
+  expect(await countOf()).toBe(0);
+});
+
+test('with RabbitMQ, a dead letter is sent again by the operator', async () => {
+  const { text } = amqpMessage('mail', 'c');
+  const letter = { reason: 'Poison', message: '3 workers died', at: '2026-12-23T08:00:00.000Z', text };
+  await client.lpush(keys.deadLetters('mail'), JSON.stringify(letter));
+  await inShop('label', 'deadletters', '--all', 'send=again');
+  expect(await client.exists(keys.deadLetters('mail'))).toBe(0);
+  // As each operator does in time.
+  expect(await republishPending({ transport, client, keys })).toBe(1);
+  expect(await countOf()).toBe(1);
+});
+
+test('with RabbitMQ, a search or a drop says that it cannot see the queue, and takes no message', async () => {
+  await transport.purge('mail');
+  await transport.publish([amqpMessage('mail', 'd')]);
+  for (const verb of ['get', 'delete']) {
+    const said = await kubectlOf(cluster).refused(['-n', 'shop', verb, 'queuedtasks', '--field-selector', 'taskId=d']);
+    expect(said).toMatch(/it is not known whether such a task waits: TaskQueue mail cannot be searched: RabbitMQ/);
+  }
+  expect(await countOf()).toBe(1);
+});
+
+test('with RabbitMQ, parked tasks are listed and dropped, and the bound is named for the others', async () => {
+  const place = { client, prefix: `arp:amqp:${rabbit.address.vhost}:` };
+  const rules = trafficRulesOf({ perKey: { key: 'task' }, maxParked: '1Ki' });
+  await new RedisBroker(place).setRules(new Map([['mail', rules]]));
+  await client.lpush(`${place.prefix}mail`, ...'efghijklmn'.split('').map((id) => amqpMessage('mail', id).text));
+  await new RedisKeyQueues({ ...place, lists: new QueueLists(place) }).maintain('mail', 0);
+  const counts = 'jsonpath={.waiting} {.parked} {.beyondMaxParked}';
+  expect(await inShop('get', 'backlog', 'mail', '-o', counts)).toBe('11 10 1');
+  const said = await kubectlOf(cluster).refused(['-n', 'shop', 'get', 'queuedtasks', '--field-selector', 'taskId=d']);
+  expect(said).toContain('1 of its tasks stay in RabbitMQ because its maxParked is reached');
+  await inShop('delete', 'queuedtasks', '--field-selector', 'taskId=f');
+  await transport.purge('mail');
+  const ids = await inShop('get', 'queuedtasks', '--warnings-as-errors', '-o', 'jsonpath={.items[*].taskId}');
+  expect(ids).toBe('e g h i j k l m n');
+  await client.rpush(keys.unparked('mail'), amqpMessage('mail', 'o').text);
+  expect(await inShop('get', 'backlog', 'mail', '-o', counts)).toMatch(/^10 10 ?$/);
+  await inShop('delete', 'backlog', 'mail');
+  expect(await inShop('get', 'backlog', 'mail', '-o', counts)).toMatch(/^0 0 ?$/);
+});

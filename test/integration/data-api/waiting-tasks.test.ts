@@ -1,0 +1,275 @@
+import type { Redis } from 'ioredis';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import type { JsonText } from '#core/base/json-text.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
+import { RedisKeyQueues } from '#io/brokers/keyed-queues/redis-key-queues.ts';
+import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
+import { contentsOnRedis } from '#io/brokers/redis/waiting/redis-contents.ts';
+import { otherQueuesOnRedis } from '#io/brokers/redis/waiting/other-queues.ts';
+import type { RunningDataApi } from '#data-api/data-api.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { until } from '../../../tools/cluster/kube-api.ts';
+import { runPython, startCeleryWorker } from '../../support/celery/celery.ts';
+import { startTestDataApi } from '../../support/data-api.ts';
+import { kubectlOf } from '../../support/kubernetes/kubectl.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { buildPlugin, pluginOf, type Plugin } from '../../support/kubernetes/kubectl-plugin.ts';
+import { redisClient } from '../../support/runs/run-stores.ts';
+import { chain, runMessage, sig } from '../../support/runs/sent-canvas.ts';
+import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
+
+const app = new URL('../celery/waiting.py', import.meta.url).pathname;
+const within = { timeout: 90_000, interval: 250 };
+let lab: WorkflowLab;
+let operator: RunningOperator;
+let dataApi: RunningDataApi;
+let client: Redis;
+let plugin: Plugin;
+
+beforeAll(async () => {
+  lab = await openWorkflowLab('waiting');
+  client = redisClient(lab.redis.url);
+  const pluginFolder = await buildPlugin();
+  plugin = (...args) => pluginOf(lab.cluster, pluginFolder)(...args, '-n', 'waiting');
+  for (const queue of ['native', 'left']) await lab.space.create('TaskQueue', queue, {});
+  // What a data API leaves that is killed in the middle of a drop.
+  await client.lpush('left', textOf('orphan', 'left'));
+  await contentsOnRedis({ client, prefix: '' }, 'left')
+    .waiting.search({ matches: () => true, drops: true })
+    .next(1);
+  await client.zadd('arp:drops', 1, ...(await client.zrange('arp:drops', '0', '0')));
+  [operator, dataApi] = await Promise.all([
+    startTestOperator(lab.chart),
+    startTestDataApi(lab.cluster, '127.7.1.85', { sharedConnections: [['waiting', 'partner', 'never-made']] }),
+  ]);
+});
+afterAll(async () => {
+  client.disconnect();
+  await Promise.all([dataApi.stop(), operator.stop()]);
+  await lab.stop();
+});
+
+function textOf(id: string, task: string, args = '[]'): string {
+  const [argsText, kwargsText] = [args as JsonText, '{}' as JsonText];
+  return encodeTaskMessage({ id, task, argsText, kwargsText, queue: 'default', deliveryTag: id });
+}
+
+const many = (count: number, task: string, args?: string): string[] =>
+  Array.from({ length: count }, (_, at) => textOf(`${task}-${at}`, task, args));
+const kubectl = (...args: string[]): Promise<string> => kubectlOf(lab.cluster)(['-n', 'waiting', ...args]);
+const listed = async (...args: string[]): Promise<readonly QueuedTask[]> =>
+  (JSON.parse(await kubectl('get', 'queuedtasks', ...args, '-o', 'json')) as { items: QueuedTask[] }).items;
+const said = async (...args: string[]): Promise<string> => {
+  const { stdout, stderr } = await plugin(...args);
+  return stdout + stderr;
+};
+const stateOf = async (id: string): Promise<unknown> =>
+  (JSON.parse((await client.get(`celery-task-meta-${id}`)) ?? '{}') as { status?: string }).status;
+
+describe('behind thousands of tasks', () => {
+  beforeAll(async () => {
+    await client.lpush('nobody', ...many(2_000, 'nap'), ...many(700, 'echo'), textOf('urgent', 'nap'));
+    const depth = () => kubectl('get', 'tq', 'nobody', '-o', 'jsonpath={.status.waiting}');
+    await until('the operator has counted', within.timeout, async () => (await depth()) === '2701');
+  });
+
+  test('a task is found by its id or name, with its place and what is ahead of it', async () => {
+    const ahead = 'place 2,701 of TaskQueue nobody, behind 2,000 nap, 700 echo';
+    const [table, echoes, shown, searched, why, whyQueue] = await Promise.all([
+      kubectl('get', 'queuedtasks', '--field-selector', 'taskId=urgent'),
+      listed('-l', 'task=echo'),
+      said('tasks', 'show', 'urgent'),
+      said('tasks', '--search', 'URG'),
+      said('why', 'urgent'),
+      said('why', 'queue/nobody'),
+    ]);
+    expect(table).toMatch(/ 2701 +nap +unknown +2,000 nap, 700 echo\n/);
+    expect(echoes.map(({ position }) => position)).toEqual(Array.from({ length: 700 }, (_, at) => 2_001 + at));
+    expect(shown).toMatch(/State: +Waiting\n.*Place: +2,701\nAhead: +2,000 nap, 700 echo\nBegins: +not known/s);
+    expect(searched).toMatch(/^Waiting:\nID .*\nurgent +nobody +2701 /);
+    expect(why).toContain(`nap urgent waits at ${ahead}; when it begins is not known; 2701 tasks wait: `);
+    expect(whyQueue).toContain('they are 2,001 nap, 700 echo');
+  });
+
+  test('a Workflow says where its step waits, and ends when the step is dropped', async () => {
+    await lab.space.create('Workflow', 'last', { chain: [{ task: 'bill', queue: 'nobody' }, { task: 'add' }] });
+    await lab.untilStatus('last', ({ steps }) => steps?.some(({ state }) => state === 'Queued') === true);
+    expect(await said('why', 'last')).toContain('bill waits at place 2,702 of TaskQueue nobody, behind 2,001 nap');
+    await kubectl('delete', 'queuedtasks', '-l', 'task=bill');
+    await lab.untilState('last', 'Cancelled');
+  });
+
+  test('tasks are dropped by name or id, and only those', async () => {
+    const [dry, unchosen] = await Promise.all([
+      said('tasks', 'drop', '--task', 'nap', '--dry-run'),
+      said('tasks', 'drop'),
+    ]);
+    expect([dry, unchosen]).toEqual([
+      expect.stringContaining('2,001 nap: would be'),
+      expect.stringContaining('give the ids'),
+    ]);
+    expect(await said('tasks', 'drop', '--task', 'echo')).toContain('700 echo: dropped, and ended as REVOKED');
+    const byId = await plugin('tasks', 'drop', 'urgent', 'nap-7', 'absent');
+    expect(byId).toMatchObject({ code: 1, stderr: expect.stringContaining('absent was not dropped') as string });
+    expect(await Promise.all(['echo-699', 'urgent', 'nap-7', 'nap-8'].map(stateOf))).toEqual([
+      ...['REVOKED', 'REVOKED', 'REVOKED', undefined],
+    ]);
+    expect(await client.llen('nobody')).toBe(1_999);
+    expect(await said('tasks', 'show', 'urgent')).toMatch(/State: +REVOKED/);
+  });
+});
+
+describe('a queue without a TaskQueue', () => {
+  const declare = (queue: string, prefix = '', exchange = queue) =>
+    client.sadd(`${prefix}_kombu.binding.${exchange}`, [exchange, '', queue].join('\x06\x16'));
+  beforeAll(async () => {
+    await Promise.all(
+      ['natvie', 'nobody', 'replies', 'shared', 'a.reply.celery.pidbox', 'empty'].map((name) => declare(name)),
+    );
+    await Promise.all([declare('theirs', 'ml:'), declare('routed', '', 'topics')]);
+    await kubectl('create', 'namespace', 'partner');
+    const theirs = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'TaskQueue', metadata: { name: 'shared' }, spec: {} };
+    await lab.cluster.api.expect('POST', '/apis/arpeggio.dev/v1alpha1/namespaces/partner/taskqueues', theirs);
+    await client.lpush('natvie', ...many(3, 'astray'));
+    await client.lpush('routed\x06\x163', textOf('astray-routed', 'astray'));
+    await client.lpush('replies', '{"body":"","headers":{},"properties":{"correlation_id":"astray-9"}}');
+    for (const list of ['ml:theirs', 'shared', 'a.reply.celery.pidbox'])
+      await client.lpush(list, textOf('hidden', 'astray'));
+  });
+
+  test('is searched and named, and nothing is dropped from it', async () => {
+    const note =
+      '3 tasks wait in queue natvie of connection arpeggio, which has no TaskQueue (did the sender mean native?)';
+    const [paged, ofQueue, why, doctor, dry] = await Promise.all([
+      listed('-l', 'task=astray', '--chunk-size=2'),
+      listed('--field-selector', 'queue=natvie'),
+      said('why', 'astray-1'),
+      said('doctor'),
+      said('tasks', 'drop', '--task', 'astray', '--dry-run'),
+    ]);
+    expect(paged.map(({ taskId }) => taskId)).toEqual(['astray-0', 'astray-1', 'astray-2', 'astray-routed']);
+    expect(ofQueue).toHaveLength(3);
+    expect(why).toContain(`astray astray-1 waits at place 2 of queue natvie; ${note}`);
+    expect(doctor).toContain(note);
+    expect(doctor.match(/Note +queue \S+:/g)).toEqual(['Note     queue natvie:', 'Note     queue routed:']);
+    expect(dry).toContain('no such task waits in a TaskQueue');
+    await said('tasks', 'drop', '--task', 'astray');
+    expect(await client.llen('natvie')).toBe(3);
+  });
+
+  test('may be missed among too many keys or without the right to SCAN, which is said', async () => {
+    const keys = Array.from({ length: 5_000 }, (_, at) => `filler-${at}`);
+    await client.mset(...keys.flatMap((key) => [key, '']));
+    await client.call('ACL', 'SETUSER', 'blind', 'on', '>blind', '~*', '+@all', '-scan');
+    const blind = client.duplicate({ username: 'blind', password: 'blind' });
+    onTestFinished(() => blind.disconnect());
+    expect((await otherQueuesOnRedis({ client, prefix: '' }, new Set(), 1)).unseen).toBe('Redis has too many keys');
+    expect((await otherQueuesOnRedis({ client: blind, prefix: '' }, new Set())).unseen).toContain('NOPERM');
+  });
+});
+
+describe('in a queue with perKey and unique', () => {
+  const rules = { perKey: { key: 'args[0]', rateLimit: '1/h' }, unique: [{ task: 'index', debounce: '1h' }] };
+  const asViewer = '--as=system:serviceaccount:waiting:view';
+  const secret = String.raw`"secret\u001b[2J"`;
+  beforeAll(async () => {
+    await lab.space.create('TaskQueue', 'tenants', rules);
+    await kubectl('create', 'rolebinding', 'view', '--clusterrole=view', '--serviceaccount=waiting:view');
+    await client.lpush('tenants', ...many(600, 'report', `[${secret}]`), ...many(3, 'index', '["quiet"]'));
+    await client.lpush('tenants', textOf('pickled', 'report').replace('application/json', 'application/x-pickle'));
+    // The operator sorts only the queues of pools.
+    const lines = new RedisKeyQueues({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
+    await until('all is sorted', within.timeout, async () => (await lines.maintain('tenants', 0)).parked === 604);
+    const depth = () => kubectl('get', 'tq', 'tenants', asViewer, '-o', 'jsonpath={.status.waiting}').catch(String);
+    await until('a viewer sees the count', within.timeout, async () => (await depth()) === '604');
+  });
+
+  test('tasks are found with what they wait for, and only those who may see arguments get a key', async () => {
+    const [paged, why, merged, keys, doctor, table, ...ofViewer] = await Promise.all([
+      listed('-l', 'queue=tenants,task=report', '--chunk-size=250'),
+      said('why', 'task/report-599'),
+      said('tasks', 'show', 'index-2'),
+      said('keys'),
+      said('doctor'),
+      kubectl('get', 'keybacklogs'),
+      said('keys', asViewer),
+      said('why', 'queue/tenants', asViewer),
+      said('keys', 'tenants', '-o', 'json', asViewer),
+    ]);
+    expect(new Set(paged.map(({ taskId }) => taskId)).size).toBe(601);
+    expect(why).toContain(`waits in TaskQueue tenants for its turn, behind 599 of key ${secret}`);
+    expect(merged).toContain('for the outcome of task index-0, into which it is merged, with key "quiet"');
+    expect(keys).toContain('queue tenants: 604 waiting, 604 parked, 2 keys at args[0], 2 merged so far');
+    expect(keys.replaceAll(/ +/g, ' ')).toContain(`600 0 0 ${secret}\n3 0 2 "quiet"\n1 0 0 (unreadable)\n`);
+    expect(doctor).toMatch(/Note +queue\/tenants: TaskQueue tenants cannot read the key of 1 .* in a header/);
+    expect(table.split('\n')[1]?.replaceAll(/ +/g, ' ')).toBe(
+      `tenants 604 2 2 ${secret} 600, "quiet" 3, (unreadable) 1`,
+    );
+    expect(ofViewer[0]).toMatch(/600 +0 +0 +\(hidden\)/);
+    expect(ofViewer[1]).toContain('of 2 keys, the busiest has 600 waiting and 0 running');
+    expect(ofViewer[2]).toContain('"waiting": 600');
+    expect(ofViewer.join()).not.toMatch(/secret|quiet/);
+  });
+
+  test('a dropped survivor leaves its place to a merged call, and unschedule returns all that is parked', async () => {
+    await kubectl('delete', 'queuedtasks', '--field-selector', 'taskId=index-0');
+    expect(await stateOf('index-0')).toBe('REVOKED');
+    expect((await listed('-l', 'task=index')).map(({ parked }) => parked?.reason)).toEqual(['Debounce', 'Merged']);
+    const { code, stdout } = await plugin('unschedule', 'tenants');
+    expect([code, await client.llen('tenants')]).toEqual([0, 603]);
+    const [, patch = ''] = / -p '(.*)'/.exec(stdout) ?? [];
+    expect(JSON.parse(patch)).toEqual({ spec: rules });
+    await kubectl('delete', 'backlog', 'tenants');
+  });
+});
+
+test('a search that has not seen everything does not answer that there is none', async () => {
+  await lab.space.create('TaskQueue', 'away', { connection: 'nowhere' });
+  onTestFinished(async () => {
+    await kubectl('delete', 'tq', 'away');
+  });
+  const answers = await Promise.all([
+    kubectlOf(lab.cluster).refused(['-n', 'waiting', 'get', 'queuedtasks', '--field-selector', 'taskId=absent']),
+    said('tasks', 'show', 'absent'),
+    said('tasks', '--search', 'absent'),
+  ]);
+  for (const answer of answers)
+    expect(answer).toContain('it is not known whether such a task waits: TaskQueue away: there is no Secret nowhere');
+  expect(await said('tasks', 'show', 'nap-8')).toMatch(/Place: +8\n/);
+});
+
+test('no client of Celery waits for a dropped task, nor for its chain or its chord', async () => {
+  const options = { app, redisUrl: lab.redis.url };
+  await runPython(options, 'from waiting import send; send()');
+  expect(await said('tasks', 'drop', '--task', 'doomed', '--queue', 'native')).toContain('6 doomed: dropped');
+  const worker = await startCeleryWorker({ ...options, queues: ['native'], pool: 'solo' });
+  onTestFinished(() => worker.stop(0));
+  expect(JSON.parse(await runPython(options, 'from waiting import ends; ends()'))).toEqual({
+    plain: 'REVOKED TaskRevokedError',
+    later: 'REVOKED TaskRevokedError',
+    'end of chain': 'REVOKED TaskRevokedError',
+    'body after a worker': 'FAILURE ChordError',
+    'body after the drop': 'FAILURE ChordError',
+    'body behind a chain': 'FAILURE ChordError',
+    errback: 'body after the drop ChordError',
+  });
+});
+
+test('a canvas that is dropped before it begins ends the ids of its tasks', async () => {
+  await lab.space.create('TaskQueue', 'workflows', { canvases: {}, paused: true });
+  await expect.poll(() => kubectl('get', 'tq', 'workflows'), within).toContain('Paused');
+  const steps = [sig('add', [], { options: { task_id: 'given' } })];
+  await client.lpush('workflows', runMessage({ ...chain(steps), subtask_type: 'chain' }));
+  await kubectl(
+    'delete',
+    '--raw',
+    `/apis/data.arpeggio.dev/v1alpha1/namespaces/waiting/queuedtasks?fieldSelector=taskId=sent`,
+  );
+  expect([await stateOf('sent'), await stateOf('given')]).toEqual(['REVOKED', 'REVOKED']);
+});
+
+test('the operator ends the tasks of a drop that was cut short', async () => {
+  await expect.poll(() => stateOf('orphan'), within).toBe('REVOKED');
+  await expect.poll(() => client.keys('arp:drops*'), within).toEqual([]);
+});

@@ -1,0 +1,199 @@
+import { randomUUID } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import type { JsonText } from '#core/base/json-text.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { logLimits, type StoredLog } from '#core/logs/stored-log.ts';
+import { TaskLogStore } from '#io/logs/log-store.ts';
+import { withGreenPools } from '../../support/celery/celery.ts';
+import { startLaunched, type LaunchOptions } from '../../support/launched-celery.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { startWorker } from '../../support/worker-process.ts';
+
+/** Real workers of each kind. Each has a queue, a pod and a namespace of the same name. */
+
+const redis = redisFixture();
+const rabbit = rabbitFixture();
+const until = (check: () => unknown): Promise<unknown> => vi.waitFor(check, { timeout: 90_000, interval: 100 });
+const gates = mkdtempSync(join(tmpdir(), 'arpeggio-gates-'));
+let client: ReturnType<typeof redis.client>;
+
+interface Kind {
+  readonly name: string;
+  /** Absent for TypeScript. */
+  readonly celery?: Partial<LaunchOptions>;
+  readonly task?: string;
+  readonly isOnRabbit?: boolean;
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+interface Started {
+  readonly output: () => string;
+  readonly hasEnded: () => boolean;
+  readonly stop: () => Promise<unknown>;
+  readonly kill: () => Promise<unknown>;
+}
+
+const started: Started[] = [];
+
+beforeAll(() => {
+  client = redis.client();
+});
+afterAll(async () => {
+  await Promise.all(started.map(({ kill }) => kill()));
+  rmSync(gates, { recursive: true });
+});
+
+async function start({ name, celery, isOnRabbit = false, env: more }: Kind, url = redis.url()): Promise<Started> {
+  const env = { ARPEGGIO_POD_NAMESPACE: name, ARPEGGIO_POD_NAME: name, GATES: gates, ...more };
+  const amqpUrl = isOnRabbit ? rabbit.url : undefined;
+  if (isOnRabbit) await rabbit.manage('PUT', `/queues/VHOST/${name}`, { durable: true });
+  const app = join(import.meta.dirname, '../celery/logging_tasks.py');
+  const tasks = join(import.meta.dirname, '../worker/logging-tasks.ts');
+  const own = { ...env, ARPEGGIO_RESULTS_URL: url };
+  const pod = await (celery
+    ? startLaunched({ app, redisUrl: url, amqpUrl, podUid: name, queues: [name], concurrency: 2, env, ...celery })
+    : startWorker({ url: amqpUrl ?? url, tasks, queues: name, podUid: name, env: own }));
+  const worker: Started = {
+    output: () => pod.output(),
+    hasEnded: () => pod.child.signalCode !== null,
+    stop: () => ('pid' in pod ? pod.stop(60_000) : pod.stop('SIGTERM')),
+    kill: () => ('pid' in pod ? pod.stop(0) : pod.stop('SIGKILL')),
+  };
+  started.push(worker);
+  return worker;
+}
+
+/** The task gets its id as the name that it writes. */
+async function send({ name: queue, task = 'talk', isOnRabbit = false }: Kind, end: string): Promise<string> {
+  const id = randomUUID();
+  const texts = { argsText: JSON.stringify([id, end]) as JsonText, kwargsText: '{}' as JsonText };
+  const text = encodeTaskMessage({ id, task, queue, deliveryTag: id, ...texts });
+  if (!isOnRabbit) await client.lpush(queue, text);
+  else
+    await rabbit.manage('POST', '/exchanges/VHOST/amq.default/publish', {
+      ...{ routing_key: queue, payload: JSON.stringify([[id, end], {}, {}]), payload_encoding: 'string' },
+      properties: { content_type: 'application/json', content_encoding: 'utf-8', headers: { id, task, lang: 'py' } },
+    });
+  return id;
+}
+
+async function logsOf({ name }: Kind, id: string): Promise<readonly StoredLog[]> {
+  return (await new TaskLogStore(client, '', name).read([[id, id]], 10)).toReversed();
+}
+
+async function untilKept(kind: Kind, id: string, ...states: readonly string[]): Promise<readonly StoredLog[]> {
+  await until(async () => expect((await logsOf(kind, id)).map(({ state }) => state)).toEqual(states));
+  return logsOf(kind, id);
+}
+
+async function untilResult(id: string, status: string): Promise<void> {
+  const state = new RegExp(`"status": ?"${status}"`);
+  await until(async () => expect(await client.get(`celery-task-meta-${id}`)).toMatch(state));
+}
+
+async function open(id: string): Promise<void> {
+  writeFileSync(join(gates, id), '');
+  await client.set(`open:${id}`, 1);
+}
+
+const allLines = (id: string): RegExp => new RegExp(`logged ${id}[^]*printed ${id}\n[^]*complained ${id}\n`);
+
+/** The pod goes right after a failure that wrote more than is kept. */
+async function floodAndStop(kind: Kind, worker: Started): Promise<void> {
+  const id = await send(kind, 'flood');
+  await untilResult(id, 'FAILURE');
+  await worker.stop();
+  const [log] = await logsOf(kind, id);
+  expect(log).toMatchObject({ isCut: true, text: expect.stringContaining('é 399\n') as string });
+  expect(log?.text).not.toMatch(/logged |\uFFFD/);
+  expect(Buffer.byteLength(log?.text ?? '')).toBeLessThanOrEqual(logLimits.attemptBytes);
+}
+
+const kinds: readonly Kind[] = [
+  { name: 'thread', env: { ARPEGGIO_LOG_LEVEL: 'INFO' } },
+  { name: 'inline', task: 'talk_inline', isOnRabbit: true },
+  { name: 'prefork', celery: { release: '5.2.7' } },
+  { name: 'spawned', celery: { args: ['--pool-start-method=spawn'], concurrency: 1 } },
+  { name: 'threads', celery: { pool: 'threads', release: '5.4.0' }, env: { PLAIN_PRINT: '1' } },
+  { name: 'gevent', celery: { pool: 'gevent', requirements: withGreenPools }, isOnRabbit: true },
+  { name: 'eventlet', celery: { pool: 'eventlet', requirements: withGreenPools } },
+  { name: 'solo', celery: { pool: 'solo', concurrency: 1 } },
+];
+
+describe.concurrent('a worker', () => {
+  test.each(kinds)('keeps what each attempt wrote that did not succeed, and only that: $name', async (kind) => {
+    const worker = await start(kind);
+    const waiting = await send(kind, 'wait');
+    await untilKept(kind, waiting, 'Unfinished');
+    await until(async () => expect((await logsOf(kind, waiting))[0]?.text).toMatch(allLines(waiting)));
+    await until(() => expect(worker.output()).toContain(`printed ${waiting}`));
+    // Where there are two slots, these run beside the one that waits.
+    const [good, bad, again] = [await send(kind, 'return'), await send(kind, 'fail'), await send(kind, 'retry')];
+    if (kind.celery?.concurrency !== 1) await untilResult(again, 'FAILURE');
+    await open(waiting);
+    await untilResult(waiting, 'SUCCESS');
+    for (const log of await untilKept(kind, again, 'Retried', 'Failed')) expect(log.text).toMatch(allLines(again));
+    const [failed] = (await untilKept(kind, bad, 'Failed')) as [StoredLog];
+    expect(failed).toMatchObject({ task: kind.task ?? 'talk', pod: kind.name, retries: 0, isCut: false });
+    expect(failed.text).toMatch(allLines(bad));
+    expect(failed.text).toMatch(kind.celery ? /warned [^]*ValueError: no good/ : /rows=12[^]*RangeError/);
+    expect(failed.text).not.toMatch(new RegExp(`a secret|too fine|${good}|${waiting}|${again}`));
+    await untilKept(kind, waiting);
+
+    await floodAndStop(kind, worker);
+    expect(await logsOf(kind, good)).toEqual([]);
+  });
+
+  const keepsAll = { ARPEGGIO_KEEP_LOGS: 'All' };
+  test.each<Kind>([
+    { name: 'killed-typescript', env: keepsAll },
+    { name: 'killed-celery', env: keepsAll, celery: { pool: 'threads' } },
+  ])('keeps the last lines of a process that was killed, and on request those of a success: $name', async (kind) => {
+    const first = await start(kind);
+    const good = await send(kind, 'linger');
+    await untilKept(kind, good, 'Succeeded');
+    const id = await send(kind, 'die');
+    await until(() => expect(first.hasEnded()).toBe(true));
+    await start(kind);
+    await until(async () => expect((await logsOf(kind, id))[0]?.state).toBe('Lost'));
+    expect((await logsOf(kind, id))[0]?.text).toMatch(allLines(id));
+    await untilKept(kind, good, 'Succeeded');
+  });
+
+  test.each<Kind & { readonly end: string }>([
+    { name: 'lost-thread', end: 'exit' },
+    { name: 'lost-child', end: 'die', celery: {} },
+  ])(
+    'keeps the log of a thread or child that died, and gives results while Redis refuses logs: $name',
+    async (kind) => {
+      // All keys but those of logs. The name of Celery's queue for replies is random, and may begin with an `a`.
+      const rights = ['on', '>pw', '&*', '+@all', '~[^a]*', '~a[^r]*', '~arp:[^l]*', '~arp:l[^o]*'];
+      await client.call('ACL', 'SETUSER', kind.name, ...rights);
+      const worker = await start(kind, redis.url().replace('//', `//${kind.name}:pw@`));
+      const bad = await send(kind, 'fail');
+      await untilResult(bad, 'FAILURE');
+      await until(() => expect(worker.output()).toContain('logs of tasks could not be kept'));
+      await untilResult(await send(kind, 'return'), 'SUCCESS');
+      await client.call('ACL', 'SETUSER', kind.name, '~*');
+      const id = await send(kind, kind.end);
+      await until(async () => expect((await logsOf(kind, id))[0]?.state).toBe('Lost'));
+      expect((await logsOf(kind, id))[0]?.text).toMatch(allLines(id));
+      await untilKept(kind, bad, 'Failed');
+    },
+  );
+
+  const keepsNone = { ARPEGGIO_KEEP_LOGS: 'None' };
+  test.each<Kind>([
+    { name: 'off-typescript', env: keepsNone },
+    { name: 'off-celery', env: keepsNone, celery: { pool: 'solo', concurrency: 1 } },
+  ])('keeps nothing if its pool says so: $name', async (kind) => {
+    const worker = await start(kind);
+    await untilResult(await send(kind, 'fail'), 'FAILURE');
+    await worker.stop();
+    expect(await client.keys(`arp:logs:${kind.name}:*`)).toEqual([]);
+  });
+});

@@ -1,0 +1,77 @@
+/** What the command line and the dashboard ask of a new installation, whose Redis account is the chart's. */
+
+import type { Redis } from 'ioredis';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { JsonText } from '#core/base/json-text.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
+import type { RunningDataApi } from '#data-api/data-api.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { addChartAccounts, renderChartSecrets } from '../../support/kubernetes/chart-accounts.ts';
+import { startTestDataApi } from '../../support/data-api.ts';
+import { kubectlOf } from '../../support/kubernetes/kubectl.ts';
+import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { buildPlugin, pluginOf, type Plugin } from '../../support/kubernetes/kubectl-plugin.ts';
+import { startRedis, type RunningRedis } from '../../support/redis.ts';
+import { redisClient } from '../../support/runs/run-stores.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+
+let cluster: BorrowedCluster;
+let redis: RunningRedis;
+let client: Redis;
+let operator: RunningOperator;
+let dataApi: RunningDataApi;
+let plugin: Plugin;
+
+beforeAll(async () => {
+  [cluster, redis] = await Promise.all([borrowCluster(), startRedis()]);
+  const { demo: url = '' } = await addChartAccounts(cluster.helm, redis, ['demo']);
+  client = redisClient(url);
+  const space = await openTestNamespace(cluster.api, 'demo', url, { keyPrefix: 'demo:', resultKeyPrefix: 'demo:' });
+  const ofChart = (await renderChartSecrets(cluster.helm, ['demo'])).find(
+    ({ type }) => type === 'arpeggio.dev/connection',
+  );
+  const patch = JSON.stringify({ metadata: { annotations: ofChart?.metadata.annotations } });
+  await kubectlOf(cluster)(['patch', 'secret', 'arpeggio', '-n', 'demo', '--patch', patch]);
+  await space.create('TaskQueue', 'mail', {});
+  await space.create('WorkerPool', 'app', { queues: ['mail'], image: 'app:1', replicas: 0 });
+  [operator, dataApi] = await Promise.all([startTestOperator(cluster.chart), startTestDataApi(cluster, '127.7.1.149')]);
+  const run = pluginOf(cluster, await buildPlugin());
+  plugin = (...args) => run(...args, '-n', 'demo');
+});
+afterAll(async () => {
+  client.disconnect();
+  await Promise.all([dataApi.stop(), operator.stop()]);
+  await Promise.all([cluster.stop(), redis.stop()]);
+});
+
+test('the record of tasks begins before the first task, and no list or search warns', async () => {
+  await expect.poll(async () => (await new AttemptEventReader(client, 'demo:').peek()).progress).toBeDefined();
+  const [doctor, summary, search] = await Promise.all([
+    plugin('doctor'),
+    plugin('tasks', 'summary', '--since', '24h'),
+    plugin('tasks', '--search', 'anything'),
+  ]);
+  expect(doctor.stdout).toMatch(/Good +data API/);
+  expect(doctor.stdout).not.toContain('Note');
+  expect(doctor.stderr + summary.stderr + search.stderr).not.toMatch(/warning/i);
+});
+
+test("tasks in Celery's default queue are found without SCAN", async () => {
+  const call = { id: 'astray', task: 'add', argsText: '[]' as JsonText, kwargsText: '{}' as JsonText };
+  await client.sadd('demo:_kombu.binding.celery', ['celery', '', 'celery'].join('\x06\x16'));
+  await client.lpush('demo:celery', encodeTaskMessage({ ...call, queue: 'celery', deliveryTag: 'astray' }));
+  expect((await plugin('doctor')).stdout).toContain('in queue celery of connection arpeggio, which has no TaskQueue');
+});
+
+test("any other connection without SCAN warns, until the warning's command is run", async () => {
+  const patiently = { timeout: 60_000, interval: 1_000 };
+  const search = async (): Promise<string> => (await plugin('tasks', '--search', 'astray')).stderr;
+  await kubectlOf(cluster)(['annotate', 'secret', 'arpeggio', '-n', 'demo', 'arpeggio.dev/ignore-scan-denied-']);
+  await expect.poll(search, patiently).toMatch(/were not seen: .*NOPERM.*Grant the account \+scan/);
+  const command = 'annotate secret arpeggio -n demo arpeggio.dev/ignore-scan-denied=true';
+  expect((await plugin('doctor')).stderr).toContain(`turn this warning off: kubectl ${command}`);
+  await kubectlOf(cluster)(command.split(' '));
+  await expect.poll(search, patiently).not.toContain('were not seen');
+});

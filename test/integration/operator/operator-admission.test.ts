@@ -1,0 +1,93 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { apiVersion } from '#core/resources/api-group.ts';
+import { collectionPath, resources } from '#io/kube/resource.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { objectPath, readObject } from '../../support/kubernetes/conditions.ts';
+import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
+
+/** An operator with the least memory, which a few wide maps fill. The tests build on each other. */
+
+let lab: WorkflowLab;
+let operator: RunningOperator;
+
+const start = () => startTestOperator(lab.chart, { environment: { ARPEGGIO_MEMORY_BYTES: String(128 * 2 ** 20) } });
+const wide = { map: { task: 'echo', range: 100_000, maxParallel: 1 }, defaultQueue: 'nobody' };
+
+async function create(name: string, spec: object, state: string) {
+  await lab.space.create('Workflow', name, spec);
+  return lab.untilState(name, state);
+}
+
+beforeAll(async () => {
+  lab = await openWorkflowLab('full');
+  operator = await start();
+  for (let index = 0; index < 13; index += 1) await create(`wide-${index}`, wide, 'Running');
+});
+afterAll(async () => {
+  await operator.stop();
+  await lab.stop();
+});
+
+test('a further Workflow waits, and says the way out', async () => {
+  const { conditions, home } = await create('early', { task: 'echo', args: [1] }, 'OperatorFull');
+  expect(conditions?.[0]?.status).toBe('Unknown');
+  expect(conditions?.[0]?.message).toContain('resources.limits.memory');
+  expect(home).toBeUndefined();
+});
+
+test('a Workflow that is cancelled while it waits runs its handlers, and no step', async () => {
+  const echo = { task: 'echo' };
+  await create('cancelled', { ...echo, linkError: [echo], finally: [echo] }, 'OperatorFull');
+  await lab.patch('cancelled', { cancel: true });
+  const { done, handlers } = await lab.untilState('cancelled', 'Cancelled');
+  expect([done, handlers?.map(({ state }) => state)]).toEqual([0, ['Succeeded', 'Succeeded']]);
+});
+
+test('a Workflow that waits is warned if Flux would make it for ever', async () => {
+  await lab.cluster.api.expect('POST', collectionPath(resources.workflows, 'full'), {
+    ...{ apiVersion, kind: 'Workflow', spec: { task: 'echo', ttlAfterFinished: '1h' } },
+    metadata: { name: 'for-ever', labels: { 'kustomize.toolkit.fluxcd.io/name': 'apps' } },
+  });
+  await expect.poll(() => lab.eventsOf('for-ever'), { timeout: 60_000 }).toEqual(['Warning RunsAgainAfterTtl']);
+});
+
+test('another namespace still begins its runs', async () => {
+  const quiet = await openTestNamespace(lab.cluster.api, 'quiet', lab.redis.url.replace(/(\/\d+)?$/, '/1'));
+  await quiet.create('TaskQueue', 'default', {});
+  await quiet.create('Workflow', 'small', { task: 'echo' });
+  await expect
+    .poll(() => readObject(lab.cluster.api, 'Workflow', 'quiet', 'small'), { timeout: 60_000 })
+    .toMatchObject({ status: { state: 'Running' } });
+});
+
+test('the next leader counts the runs that have begun, and writes nothing to those that wait', async () => {
+  const early = () => readObject(lab.cluster.api, 'Workflow', 'full', 'early');
+  const before = await early();
+  await operator.stop();
+  operator = await start();
+  await lab.patch('wide-9', { suspend: true });
+  await lab.untilState('wide-9', 'Suspended');
+  await create('later', { task: 'echo', args: [2] }, 'OperatorFull');
+  expect(await early()).toEqual(before);
+});
+
+test('those that wait begin when a run has ended', async () => {
+  await lab.patch('cancelled', { cancel: false, retryFailed: 1 });
+  await expect.poll(() => lab.eventsOf('cancelled'), { timeout: 60_000 }).toContain('Warning OperatorFull');
+  await lab.patch('wide-0', { cancel: true });
+  for (const name of ['early', 'later', 'cancelled']) expect((await lab.untilState(name, 'Succeeded')).done).toBe(1);
+});
+
+test('a Workflow that has lost its queue leaves the room of a deleted run to the next', async () => {
+  await create('wide-again', wide, 'Running');
+  await lab.space.create('TaskQueue', 'gone', {});
+  const group = Array.from({ length: 5_000 }, () => ({ task: 'echo' }));
+  await create('homeless', { group, defaultQueue: 'gone' }, 'OperatorFull');
+  await create('behind', { task: 'echo' }, 'OperatorFull');
+  await lab.cluster.api.expect('DELETE', objectPath('TaskQueue', 'full', 'gone'));
+  await lab.untilState('homeless', 'NoQueue');
+  await lab.delete('wide-1');
+  expect((await lab.untilState('behind', 'Succeeded')).done).toBe(1);
+});

@@ -1,0 +1,126 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
+import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
+import type { BoundProcess } from '../../support/processes/bound-process.ts';
+import { runPython, type CeleryRelease } from '../../support/celery/celery.ts';
+import { startLaunched, type LaunchOptions } from '../../support/launched-celery.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+
+const app = new URL('../celery/pods.py', import.meta.url).pathname;
+const server = redisFixture();
+const rabbit = rabbitFixture();
+const pods: BoundProcess[] = [];
+let count = 0;
+const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 90_000, interval: 20 });
+
+beforeEach(() => server.client().flushall());
+afterEach(async () => {
+  await Promise.all(pods.splice(0).map((pod) => pod.stop(0)));
+});
+
+async function labOn(
+  place: 'Redis' | 'RabbitMQ',
+  release: CeleryRelease,
+  pool: LaunchOptions['pool'],
+  rules: TrafficRules,
+) {
+  const queue = `ruled${(count += 1)}`;
+  const free = `${queue}-free`;
+  const client = server.client();
+  const redisUrl = server.url();
+  const prefix = place === 'Redis' ? '' : `arp:amqp:${rabbit.address.vhost}:`;
+  const broker = new RedisBroker({ client, prefix });
+  const setRules = (next?: TrafficRules): Promise<void> => broker.setRules(new Map([[queue, next]]));
+  const urls = place === 'Redis' ? { redisUrl } : { redisUrl, amqpUrl: rabbit.url };
+  await setRules(rules);
+  const start = async (podUid: string): Promise<void> => {
+    const options = { app, ...urls, podUid, release, ...(pool === undefined ? {} : { pool }) };
+    pods.push(await startLaunched({ ...options, concurrency: 2, queues: [queue, free] }));
+  };
+  const send = async (task: string, ids: readonly string[], to = queue): Promise<void> => {
+    const lines = ids.map((id) => `app.send_task('${task}', ['${id}'], task_id='${id}', queue='${to}')`);
+    await runPython(
+      { app, redisUrl },
+      [`app.conf.broker_write_url = '${rabbit.url}'`, ...lines].slice(place === 'Redis' ? 1 : 0).join('\n'),
+    );
+  };
+  const begun = (): Promise<string[]> => client.lrange('begun', 0, -1);
+  const taken = (): Promise<Record<string, string>> => client.hgetall(`${prefix}arp:traffic:taken`);
+  return { client, queue, free, setRules, start, send, begun, taken };
+}
+
+const kinds: readonly (readonly ['Redis' | 'RabbitMQ', CeleryRelease, LaunchOptions['pool']])[] = [
+  ['Redis', '5.7.0', 'prefork'],
+  ['Redis', '5.2.7', 'threads'],
+  ['RabbitMQ', '5.7.0', 'prefork'],
+  ['RabbitMQ', '5.2.7', 'threads'],
+];
+
+describe.each(kinds)('rules of queues on %s, kept by Celery %s with the pool %s', (place, release, pool) => {
+  const lab = (rules: TrafficRules) => labOn(place, release, pool, rules);
+
+  test('no more than allowed run together, and a paused queue rests while another is served', async () => {
+    const { client, queue, free, setRules, start, send, begun, taken } = await lab({ maxInFlight: 1 });
+    await Promise.all([start('pod-a'), start('pod-b')]);
+    await send('wait', ['one', 'two', 'three']);
+    await send('wait', ['free'], free);
+    await until(async () => expect(await begun()).toHaveLength(2));
+    const [first = ''] = (await begun()).filter((each) => each !== 'free');
+    await client.set(`open:${first}`, '1');
+    await until(async () => expect(await begun()).toHaveLength(3));
+    await setRules({ isPaused: true });
+    // Workers read the rules every two seconds.
+    await client.del(...(await client.keys('*unacked_index:*')));
+    await until(async () => expect(await client.keys('*unacked_index:*')).toHaveLength(2));
+    await client.set('open', '1');
+    await send('wait', ['more'], free);
+    await until(async () => expect(await begun()).toContain('more'));
+    expect(await begun()).toHaveLength(4);
+    await setRules();
+    await until(async () => expect(await begun()).toHaveLength(5));
+    // An operator tells from this how fast the queues are.
+    await until(async () => expect(await taken()).toEqual({ [queue]: '3', [free]: '2' }));
+  });
+
+  test('tasks begin no faster than the rate', async () => {
+    const everyMs = 500;
+    const { setRules, start, send, begun } = await lab({ isPaused: true });
+    await Promise.all([start('pod-a'), start('pod-b')]);
+    await send('wait', ['a', 'b', 'c', 'd']);
+    const sinceMs = performance.now();
+    await setRules({ everyMs });
+    let aheadMs = 0;
+    await until(async () => {
+      const seen = (await begun()).length;
+      aheadMs = Math.max(aheadMs, (seen - 1) * everyMs - (performance.now() - sinceMs));
+      expect(seen).toBe(4);
+    });
+    // Workers and servers count whole milliseconds.
+    expect(aheadMs).toBeLessThan(5);
+  });
+});
+
+test('a copy of an ended task, which RabbitMQ sends after a lost connection, occupies no place', async () => {
+  const { client, start, send, begun } = await labOn('RabbitMQ', '5.7.0', 'threads', { maxInFlight: 1 });
+  await start('pod-a');
+  await send('wait', ['one', 'two']);
+  await until(async () => expect(await begun()).toEqual(['one']));
+  await start('pod-b');
+  await rabbit.closeConnections();
+  await client.set('open', '1');
+  await until(async () => expect(await begun()).toEqual(['one', 'two']));
+});
+
+test('a Celery worker begins more tasks of the queue with the higher weight, and not only those', async () => {
+  const { client, free, start, send, begun } = await labOn('Redis', '5.7.0', 'threads', { weight: 9 });
+  await client.set('open', '1');
+  const ids = (word: string): string[] => Array.from({ length: 60 }, (_, at) => `${word}${at}`);
+  await send('wait', ids('heavy'));
+  await send('wait', ids('light'), free);
+  await start('pod-a');
+  await until(async () => expect((await begun()).length).toBeGreaterThanOrEqual(120));
+  const first = (await begun()).slice(0, 60);
+  expect(first.filter((id) => id.startsWith('heavy')).length).toBeGreaterThan(40);
+  expect((await begun()).slice(0, 70).some((id) => id.startsWith('light'))).toBe(true);
+});

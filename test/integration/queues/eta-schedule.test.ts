@@ -1,0 +1,200 @@
+import { afterAll, beforeAll, describe, expect, onTestFailed, onTestFinished, test } from 'vitest';
+import type { TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
+import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
+import type { RunningDataApi } from '#data-api/data-api.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { runPython, withGreenPools, type CeleryRelease } from '../../support/celery/celery.ts';
+import { readObject } from '../../support/kubernetes/conditions.ts';
+import { startTestDataApi } from '../../support/data-api.ts';
+import { kubectlOf } from '../../support/kubernetes/kubectl.ts';
+import { startLaunched, type LaunchOptions } from '../../support/launched-celery.ts';
+import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
+import { operatorNamespace } from '../../support/kubernetes/chart.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { buildPlugin, pluginOf } from '../../support/kubernetes/kubectl-plugin.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+
+/** Messages with an eta, from a Celery client to the pod of a Celery pool. */
+
+const app = new URL('../celery/pods.py', import.meta.url).pathname;
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
+const within = { timeout: 90_000 };
+
+interface Kind {
+  readonly broker: 'redis' | 'rabbit';
+  readonly release: CeleryRelease;
+  readonly pool: NonNullable<LaunchOptions['pool']>;
+}
+
+/** A client and a pod on this queue, with a database of their own. */
+function lab({ broker, release, pool }: Kind, queue: string, db: number) {
+  const redisUrl = redis.url().replace(/(\/\d*)?$/, `/${db}`);
+  const url = broker === 'redis' ? redisUrl : rabbit.url;
+  const client = redis.client();
+  void client.select(db);
+  const options = { app, redisUrl, ...(pool === 'gevent' ? { requirements: withGreenPools } : { release }) };
+  const python = (...lines: string[]): Promise<string> =>
+    runPython(options, [`app.conf.broker_write_url = app.conf.broker_read_url = '${url}'`, ...lines].join('\n'));
+  const start = async () => {
+    const amqp = broker === 'redis' ? {} : { amqpUrl: url };
+    const pod = await startLaunched({ ...options, ...amqp, pool, podUid: queue, queues: [queue] });
+    onTestFinished(() => pod.stop(0));
+    onTestFailed(() => console.error(pod.output()));
+    return pod;
+  };
+  const call = (id: string, more: string): string =>
+    `app.send_task('nap', ['${id}', 0], task_id='${id}', queue='${queue}', ${more})`;
+  const resultOf = async (id: string): Promise<{ status?: string; date_done?: string }> =>
+    JSON.parse((await client.get(`celery-task-meta-${id}`)) ?? '{}') as object;
+  return { redisUrl, url, client, python, start, call, resultOf };
+}
+
+const kinds: readonly Kind[] = [
+  { broker: 'redis', release: '5.2.7', pool: 'threads' },
+  { broker: 'redis', release: '5.7.0', pool: 'prefork' },
+  { broker: 'rabbit', release: '5.7.0', pool: 'gevent' },
+  { broker: 'rabbit', release: '5.4.0', pool: 'prefork' },
+];
+
+test.each(kinds)(
+  'without an operator, $release with $pool on $broker schedules, lists, revokes and runs',
+  async (kind) => {
+    const at = kinds.indexOf(kind) + 1;
+    const { client, python, start, call, resultOf } = lab(kind, `alone${at}`, at);
+    await start();
+    const said = await python(
+      'import json, time',
+      call('tomorrow', 'countdown=86400'),
+      'due = time.time() + 2',
+      call('soon', "countdown=2, compression='gzip', priority=3"),
+      `ask = app.control.inspect(['celery@alone${at}'], timeout=2)`,
+      "listed = lambda: [each['request']['args'] for own in (ask.scheduled() or {}).values() for each in own]",
+      "while ['tomorrow', 0] not in listed(): time.sleep(0.05)",
+      "while not (held := ask.query_task('tomorrow')): pass",
+      'assert list(held.values()) == [{}], held',
+      'print(due)',
+    );
+    await expect.poll(() => resultOf('soon'), within).toMatchObject({ status: 'SUCCESS' });
+    const doneAt = (await resultOf('soon')).date_done?.replace(/(\+00:00)?$/, 'Z') ?? '';
+    expect(Date.parse(doneAt)).toBeGreaterThanOrEqual(Math.floor(Number(said) * 1_000));
+    await expect.poll(() => client.keys('*unacked:*'), within).toEqual([]);
+    expect(await client.keys('*arp:eta:due:*')).toHaveLength(1);
+    await python("app.control.revoke('tomorrow')");
+    await expect.poll(() => client.keys('*arp:eta:entries:*'), within).toEqual([]);
+    await expect.poll(() => resultOf('tomorrow'), within).toMatchObject({ status: 'REVOKED' });
+    expect(await client.lrange('begun', 0, -1)).toEqual(['soon']);
+  },
+);
+
+test('tasks that are due together meet the rate limit of their queue', async () => {
+  const { client, python, start, call } = lab({ broker: 'redis', release: '5.7.0', pool: 'threads' }, 'rare', 7);
+  await new RedisBroker({ client, prefix: '' }).setRules(new Map([['rare', { everyMs: 3_600_000 }]]));
+  await start();
+  await python(...['a', 'b', 'c'].map((id) => call(id, 'countdown=2')));
+  await expect.poll(() => Promise.all([client.llen('begun'), client.llen('rare')]), within).toEqual([1, 2]);
+});
+
+describe('with an operator', () => {
+  let cluster: BorrowedCluster;
+  let operator: RunningOperator;
+  let dataApi: RunningDataApi;
+  let pluginFolder: string;
+  beforeAll(async () => {
+    cluster = await borrowCluster();
+    dataApi = await startTestDataApi(cluster, '127.7.1.47');
+    [operator, pluginFolder] = await Promise.all([startTestOperator(cluster.chart), buildPlugin()]);
+  });
+  afterAll(async () => {
+    await Promise.all([operator.stop(), dataApi.stop()]);
+    await cluster.stop();
+  });
+
+  test.each(['redis', 'rabbit'] as const)('and no pod, on %s, no message is stranded', async (broker) => {
+    const name = `eta-${broker}`;
+    const kind = { broker, release: '5.7.0', pool: 'threads' } as const;
+    const { redisUrl, url, client, python, start, call, resultOf } = lab(kind, name, broker === 'redis' ? 8 : 9);
+    const space = await openTestNamespace(cluster.api, name, redisUrl, { broker: url });
+    const kubectl = (...args: string[]): Promise<string> => kubectlOf(cluster)(['-n', name, ...args]);
+    const change = (spec: object) => kubectl('patch', 'tq', name, '--type=merge', '-p', JSON.stringify({ spec }));
+    const numbers = async (): Promise<unknown> => {
+      const status = (await readObject(cluster.api, 'TaskQueue', name, name)).status as TaskQueueStatus | undefined;
+      return [status?.waiting, status?.scheduled];
+    };
+    const sort = async (count: number): Promise<void> => {
+      const pod = await start();
+      await expect.poll(numbers, within).toEqual([0, count]);
+      await pod.stop(60_000);
+    };
+    await space.create('TaskQueue', name, {});
+    await expect.poll(numbers, within).toEqual([0, 0]);
+    await python(...['due', 'revoked', 'stays'].map((id, at) => call(id, `countdown=${86_400 * (at + 1)}`)));
+    await sort(3);
+    expect(await kubectl('get', 'queuedtasks', '-o', 'jsonpath={.items[*].taskId}')).toBe('due revoked stays');
+
+    await python("app.control.revoke('revoked')");
+    await expect.poll(numbers, within).toEqual([1, 2]);
+    // The day passes for the first message.
+    const [due = ''] = await client.keys('*arp:eta:due:*');
+    await client.zadd(due, Date.now(), ...(await client.zrange(due, '0', '0')));
+    await client.zadd(due.replace(/due:.*/, 'queues'), Date.now(), name);
+    await expect.poll(numbers, within).toEqual([2, 1]);
+
+    const returned = await pluginOf(cluster, pluginFolder)('unschedule', '-n', name);
+    expect(returned).toMatchObject({ code: 0, stdout: expect.stringContaining('has no scheduled messages') as string });
+    await expect.poll(numbers, within).toEqual([3, 0]);
+
+    await change({ etaWaitsIn: null });
+    await expect.poll(() => client.keys('*arp:eta:off'), within).toEqual([]);
+    await sort(2);
+    expect(await resultOf('revoked')).toMatchObject({ status: 'REVOKED' });
+    await kubectl('delete', 'tq', name);
+    await expect.poll(() => client.keys('*arp:eta:entries:*'), within).toEqual([]);
+    await space.create('TaskQueue', name, {});
+    await expect.poll(numbers, within).toEqual([2, 0]);
+
+    // The last TaskQueue of the connection goes while no operator runs.
+    await expect.poll(() => client.keys('*arp:eta:off'), within).toEqual([]);
+    await sort(2);
+    const remembered = (): Promise<string> =>
+      kubectlOf(cluster)(['get', 'configmaps', '-n', operatorNamespace, '-o', `jsonpath={..${name}_arpeggio}`]);
+    await expect.poll(remembered, within).toBe(name);
+    await operator.stop();
+    await kubectl('delete', 'tq', name);
+    expect(await client.keys('*arp:eta:entries:*')).toHaveLength(1);
+    operator = await startTestOperator(cluster.chart);
+    await expect.poll(() => client.keys('*arp:eta:entries:*'), within).toEqual([]);
+    await expect.poll(remembered, within).toBe('');
+    await space.create('TaskQueue', name, {});
+    await expect.poll(numbers, within).toEqual([2, 0]);
+  });
+
+  test.each(['redis', 'rabbit'] as const)('on %s, a pool starts one pod to sort, and more for work', async (broker) => {
+    const name = `sort-${broker}`;
+    const { redisUrl, url, python } = lab(
+      { broker, release: '5.7.0', pool: 'threads' },
+      name,
+      broker === 'redis' ? 10 : 11,
+    );
+    const space = await openTestNamespace(cluster.api, name, redisUrl, { broker: url });
+    const send = (count: number, more: string): Promise<string> =>
+      python(`for _ in range(${count}): app.send_task('nap', ['a', 0], queue='${name}', ${more})`);
+    const statusOf = async (kind: 'TaskQueue' | 'WorkerPool') =>
+      (await readObject(cluster.api, kind, name, name)).status;
+    await space.create('TaskQueue', name, {});
+    await expect.poll(() => statusOf('TaskQueue'), within).toMatchObject({ waiting: 0 });
+    await send(20, 'countdown=86400');
+    await expect.poll(() => statusOf('TaskQueue'), within).toMatchObject({ waiting: 20 });
+    // No node has such a disk, so the messages stay unsorted.
+    const pool = { queues: [name], concurrency: 2, autoscaling: { maxReplicas: 3 }, nodeSelector: { disk: 'none' } };
+    await space.create('WorkerPool', name, pool);
+    await expect.poll(() => statusOf('WorkerPool'), within).toMatchObject({ lastDecision: { replicas: 1 } });
+    expect((await statusOf('WorkerPool'))?.['earlierDecisions'] ?? []).not.toContainEqual(
+      expect.objectContaining({ replicas: 3 }),
+    );
+    await send(6, '');
+    await expect.poll(() => statusOf('WorkerPool'), within).toMatchObject({ lastDecision: { replicas: 3 } });
+    await expect.poll(() => statusOf('TaskQueue'), within).toMatchObject({ waiting: 26 });
+  });
+});

@@ -1,0 +1,104 @@
+import { Redis } from 'ioredis';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { objectPath, readObject } from '../../support/kubernetes/conditions.ts';
+import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
+import { fakeWorkerLeases } from '../../support/kubernetes/fake-worker-leases.ts';
+import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
+
+/** The numbers that `kubectl get tq` shows. */
+
+const rabbit = rabbitFixture();
+const within = { timeout: 90_000 };
+let lab: WorkflowLab;
+let operator: RunningOperator;
+let redis: Redis;
+
+beforeAll(async () => {
+  lab = await openWorkflowLab('numbers');
+  operator = await startTestOperator(lab.chart);
+  redis = new Redis(lab.redis.url);
+});
+afterAll(async () => {
+  redis.disconnect();
+  await operator.stop();
+  await lab.stop();
+});
+
+const shown = async (name: string, namespace = 'numbers'): Promise<TaskQueueStatus> =>
+  ((await readObject(lab.cluster.api, 'TaskQueue', namespace, name)).status ?? {}) as TaskQueueStatus;
+const some = expect.stringMatching(/^[1-9]/) as string;
+const gates = (gate: string, count: number): object => ({
+  group: Array.from({ length: count }, () => ({ task: 'gate', args: [gate] })),
+});
+
+test('tasks that wait for their time are scheduled, and workers that are online count', async () => {
+  await lab.space.create('Workflow', 'later', {
+    group: [
+      { task: 'gate', args: ['open'], countdown: '1h' },
+      { task: 'gate', args: ['open'], countdown: '2h' },
+      { task: 'gate', args: ['open'], countdown: '1h', queue: 'nobody' },
+    ],
+  });
+  await expect.poll(() => shown('default'), within).toMatchObject({ scheduled: 2, workers: 0 });
+  await expect.poll(() => shown('nobody'), within).toMatchObject({ scheduled: 1 });
+  await lab.space.create('WorkerPool', 'two', { queues: ['nobody'], image: 'two', replicas: 2 });
+  const stop = fakeWorkerLeases({ api: lab.cluster.api, namespace: 'numbers', except: 'none' }, redis, ['']);
+  await expect.poll(() => shown('nobody'), within).toMatchObject({ workers: 2 });
+  await stop();
+  const path = objectPath('WorkerPool', 'numbers', 'two');
+  await lab.cluster.api.expect('DELETE', path);
+  await lab.delete('later');
+});
+
+test('what comes and goes is counted, and how long the oldest task waits, also while workflows hold it back', async () => {
+  const beganMs = Date.now();
+  await lab.space.create('Workflow', 'many', gates('slow', 100));
+  await lab.untilCalled('slow', 4);
+  await expect.poll(() => shown('default'), within).toMatchObject({ inFlight: 4, rateIn: some, rateOut: some });
+  const { held = 0, oldestSince = '' } = await shown('default');
+  const shownMs = Date.now();
+  expect(held).toBeGreaterThan(0);
+  expect(Date.parse(oldestSince)).toBeGreaterThanOrEqual(beganMs - 1_000);
+  expect(Date.parse(oldestSince)).toBeLessThan(shownMs);
+  lab.open('slow');
+  await lab.untilState('many', 'Succeeded');
+  await expect.poll(async () => (await shown('default')).oldestSince, within).toBeUndefined();
+});
+
+test('with a worker that nobody counts, rates and the oldest wait are unknown', async () => {
+  const own = 'nobody';
+  await redis.lpush(own, 'a', 'b');
+  await expect.poll(() => shown(own), within).toMatchObject({ waiting: 2, rateOut: '0/m' });
+  await redis.hset('unacked', 'some-uuid', JSON.stringify([{ body: '' }, '', own]));
+  await redis.lpush(own, 'c');
+  await expect.poll(() => shown(own), within).toMatchObject({ waiting: 3 });
+  await expect.poll(() => shown(own), within).not.toHaveProperty('rateOut');
+  expect(await shown(own)).not.toHaveProperty('oldestSince');
+  await redis.del('unacked', own);
+});
+
+test('they are the same on RabbitMQ', async () => {
+  const results = lab.redis.url.replace(/\d+$/, '3');
+  const space = await openTestNamespace(lab.cluster.api, 'hare', results, { broker: rabbit.url });
+  await space.create('TaskQueue', 'default', {});
+  await expect.poll(() => shown('default', 'hare'), within).toMatchObject({ rateOut: '0/m' });
+  await space.create('Workflow', 'many', gates('hare', 100));
+  // Tasks wait first: an idle worker outside of pools is one that nobody counts, and makes the rates unknown.
+  await expect.poll(async () => (await shown('default', 'hare')).waiting, within).toBeGreaterThan(0);
+  const worker = await lab.startWorker({
+    url: rabbit.url,
+    podUid: 'hare-1',
+    env: { ARPEGGIO_RESULTS_URL: results },
+  });
+  await lab.untilCalled('hare', 4);
+  await expect
+    .poll(() => shown('default', 'hare'), within)
+    .toMatchObject({ rateIn: some, rateOut: some, oldestSince: expect.any(String) as string, scheduled: 0 });
+  lab.open('hare');
+  await expect.poll(async () => (await space.workflowStatus('many')).state, within).toBe('Succeeded');
+  await worker.stop('SIGKILL');
+});

@@ -1,0 +1,112 @@
+import { Redis } from 'ioredis';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { RunningOperator } from '#operator/operator.ts';
+import { until } from '../../../tools/cluster/kube-api.ts';
+import { objectPath, readObject, untilCondition } from '../../support/kubernetes/conditions.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
+
+let lab: WorkflowLab;
+let operator: RunningOperator;
+let redis: Redis;
+
+beforeAll(async () => {
+  lab = await openWorkflowLab('rules');
+  operator = await startTestOperator(lab.chart);
+  redis = new Redis(lab.redis.url);
+});
+afterAll(async () => {
+  redis.disconnect();
+  await operator.stop();
+  await lab.stop();
+});
+
+const setRules = async (spec: object): Promise<void> => {
+  const path = objectPath('TaskQueue', 'rules', 'default');
+  const { status } = await lab.cluster.api.call('PATCH', path, { spec }, 'application/merge-patch+json');
+  expect(status).toBe(200);
+};
+const queue = { kind: 'TaskQueue', namespace: 'rules', name: 'default' } as const;
+const waits = (gate: string): object => ({ task: 'gate', args: [gate] });
+const replicasOf = async (pool: string): Promise<number | undefined> => {
+  const { status, body } = await lab.cluster.api.call('GET', `/apis/apps/v1/namespaces/rules/deployments/${pool}`);
+  return status === 200 ? (body as { spec: { replicas: number } }).spec.replicas : undefined;
+};
+
+test('a paused queue finishes what runs, takes nothing more and asks for no pods', async () => {
+  await lab.space.create('Workflow', 'first', waits('paused'));
+  await lab.untilCalled('paused');
+  await setRules({ paused: true });
+  await untilCondition(lab.cluster.api, { ...queue, reason: 'Paused' });
+  await lab.space.create('WorkerPool', 'idle', {
+    queues: ['default'],
+    image: 'none',
+    autoscaling: { maxReplicas: 3, scaleDownDelay: '1s' },
+  });
+  await lab.space.create('Workflow', 'second', waits('later'));
+  lab.open('paused');
+  await lab.untilState('first', 'Succeeded');
+  await until('the second waits', 60_000, async () => {
+    return (await readObject(lab.cluster.api, 'TaskQueue', 'rules', 'default')).status?.['waiting'] === 1;
+  });
+  await until('no pod is wanted', 60_000, async () => (await replicasOf('idle')) === 0);
+  expect(lab.calls('later')).toEqual([]);
+  lab.open('later');
+  await setRules({ paused: null });
+  await lab.untilState('second', 'Succeeded');
+  await untilCondition(lab.cluster.api, { ...queue, reason: 'Ready' });
+});
+
+test('maxInFlight holds for all workers together, and when Redis has forgotten it, it is set again', async () => {
+  await setRules({ maxInFlight: 2 });
+  const stored = async (): Promise<unknown> => (await redis.hgetall('arp:traffic'))['default'];
+  await until('the workers know', 60_000, async () => (await stored()) === '0 2 0');
+  await redis.del('arp:traffic');
+  await until('they know again', 60_000, async () => (await stored()) === '0 2 0');
+  const other = await lab.startWorker({ podUid: 'pod-2' });
+  await lab.space.create('Workflow', 'wide', { group: Array.from({ length: 5 }, () => waits('narrow')) });
+  await lab.untilCalled('narrow', 2);
+  await until('both are seen at work', 60_000, async () => {
+    return (await readObject(lab.cluster.api, 'TaskQueue', 'rules', 'default')).status?.['inFlight'] === 2;
+  });
+  expect(lab.calls('narrow')).toHaveLength(2);
+  lab.open('narrow');
+  await lab.untilState('wide', 'Succeeded');
+  await other.stop('SIGTERM');
+});
+
+test('the preferred pool gets the work first, and when it is paused, the next one', async () => {
+  await lab.space.create('TaskQueue', 'train', {});
+  const autoscaling = { maxReplicas: 2, scaleDownDelay: '1s' };
+  await lab.space.create('WorkerPool', 'cpu', { queues: ['train'], image: 'none', autoscaling });
+  await lab.space.create('WorkerPool', 'spot', { queues: ['train'], image: 'none', autoscaling, preference: 5 });
+  await until(
+    'both are there',
+    60_000,
+    async () => (await replicasOf('cpu')) === 0 && (await replicasOf('spot')) === 0,
+  );
+  await redis.lpush('train', '{}', '{}');
+  await until('the preferred pool has it all', 60_000, async () => (await replicasOf('spot')) === 2);
+  expect(await replicasOf('cpu')).toBe(0);
+  const path = objectPath('WorkerPool', 'rules', 'spot');
+  await lab.cluster.api.call('PATCH', path, { spec: { paused: true } }, 'application/merge-patch+json');
+  await untilCondition(lab.cluster.api, { kind: 'WorkerPool', namespace: 'rules', name: 'spot', reason: 'Paused' });
+  await until('the next one has it', 60_000, async () => {
+    return (await replicasOf('cpu')) === 2 && (await replicasOf('spot')) === 0;
+  });
+  await redis.del('train');
+});
+
+test('the limits of a TaskQueue go with it, also if it was the last one of its connection', async () => {
+  const { api } = lab.cluster;
+  const secret = {
+    type: 'arpeggio.dev/connection',
+    stringData: { broker: lab.redis.url, results: lab.redis.url, keyPrefix: 'lone:' },
+  };
+  const path = '/api/v1/namespaces/rules/secrets';
+  await api.expect('POST', path, { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'lone' }, ...secret });
+  await lab.space.create('TaskQueue', 'lone', { connection: 'lone', paused: true });
+  await until('workers know', 60_000, async () => (await redis.hget('lone:arp:traffic', 'lone')) === '1 0 0');
+  await api.expect('DELETE', objectPath('TaskQueue', 'rules', 'lone'));
+  await until('workers may take again', 60_000, async () => (await redis.hget('lone:arp:traffic', 'lone')) === null);
+});

@@ -1,0 +1,87 @@
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { afterAll, describe, expect, test } from 'vitest';
+import { readQueueSettings } from '#io/brokers/rabbitmq/declarations/management-api.ts';
+import type { QueueSettings } from '#io/brokers/rabbitmq/declarations/queue-settings.ts';
+import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
+import { freePorts } from '../../../tools/cluster/free-port.ts';
+import { rabbitFixture, rabbitReleases } from '../../support/rabbitmq/rabbitmq.ts';
+
+/** What the operator reads from the management API of an old and a new server. */
+
+describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
+  const rabbit = rabbitFixture(release);
+  const addressOf = (url: string): { tls: false; host: string; port: number; path: '' } => {
+    const { hostname, port } = new URL(url);
+    return { tls: false, host: hostname, port: Number(port), path: '' };
+  };
+  const read = (...queues: string[]): Promise<ReadonlyMap<string, QueueSettings>> =>
+    readQueueSettings({ address: addressOf(rabbit.managementUrl), broker: rabbit.address }, queues);
+  const closing: (() => Promise<void>)[] = [];
+  afterAll(async () => {
+    for (const close of closing) await close();
+  });
+
+  test('tells the arguments and the policy of the wanted queues, and what workers hold', async () => {
+    await rabbit.manage('PUT', '/queues/VHOST/by-policy', { durable: true });
+    await rabbit.manage('PUT', '/queues/VHOST/other', { durable: true });
+    await rabbit.manage('PUT', '/queues/VHOST/by-argument', { durable: true, arguments: { 'x-max-length': 3 } });
+    await rabbit.manage('PUT', '/policies/VHOST/lim', { pattern: 'by-policy', definition: { 'max-length': 4 } });
+    await expect
+      .poll(async () => (await read('by-policy')).get('by-policy'))
+      .toMatchObject({ policy: 'lim', policySettings: { 'max-length': 4 } });
+    const facts = await read('by-argument', 'missing');
+    expect([...facts.keys()]).toEqual(['by-argument']);
+    expect(facts.get('by-argument')).toMatchObject({ arguments: { 'x-max-length': 3 }, unacknowledged: 0 });
+
+    const transport = openAmqp({ address: rabbit.address, name: 'test' });
+    closing.push(() => transport.close());
+    const text = JSON.stringify({
+      body: btoa('[[],{},{}]'),
+      headers: { id: 'a', task: 't' },
+      'content-type': 'application/json',
+      'content-encoding': 'utf-8',
+      properties: { correlation_id: 'a', delivery_tag: 'a', body_encoding: 'base64', delivery_info: {} },
+    });
+    expect(await transport.publish([{ queue: 'by-policy', priority: 0, text }])).toEqual(['Taken']);
+    const feed = transport.feed(['by-policy']);
+    closing.unshift(() => feed.close());
+    await expect.poll(() => feed.take(1)).toHaveLength(1);
+    await expect.poll(async () => (await read('by-policy')).get('by-policy')?.unacknowledged).toBe(1);
+  });
+
+  test('says what is wrong, without a password', async () => {
+    const address = { ...addressOf(rabbit.managementUrl), username: 'ann', password: 's3cret' };
+    const refused = readQueueSettings({ address, broker: rabbit.address }, []);
+    await expect(refused).rejects.toThrow('refuses the account: give it the tag management');
+    const [port = 0] = await freePorts(1);
+    const away = readQueueSettings({ address: { ...address, port }, broker: rabbit.address }, []);
+    await expect(away).rejects.toThrow(`the management API at 127.0.0.1:${port} refuses connections`);
+    const guarded = { ...address, isGuarded: true } as const;
+    await expect(readQueueSettings({ address: guarded, broker: rabbit.address }, [])).rejects.toThrow(
+      'connections.allowedHosts',
+    );
+  });
+});
+
+test('an old server is asked once about a policy, however many queues have it', async () => {
+  const asked: string[] = [];
+  const policy = 'lim';
+  const server = createServer(({ url = '' }, response) => {
+    asked.push(url);
+    const isOne = url.endsWith('/a');
+    const rows = ['a', 'b', 'c'].map((name) => ({ name, policy, operator_policy: null }));
+    response.end(JSON.stringify(isOne ? { ...rows[0], effective_policy_definition: { 'max-length': 4 } } : rows));
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const { port } = server.address() as AddressInfo;
+  const place = { tls: false, host: '127.0.0.1', port } as const;
+  const facts = await readQueueSettings({ address: { ...place, path: '' }, broker: { ...place, vhost: 'v' } }, [
+    'a',
+    'b',
+    'c',
+  ]);
+  server.close();
+  expect([...facts.values()].map(({ policySettings }) => policySettings['max-length'])).toEqual([4, 4, 4]);
+  expect(asked).toHaveLength(2);
+});

@@ -1,0 +1,61 @@
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import type { BoundProcess } from '../../support/processes/bound-process.ts';
+import { runPython } from '../../support/celery/celery.ts';
+import { startLaunched } from '../../support/launched-celery.ts';
+import { startRabbit, type RunningRabbit } from '../../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+
+const app = new URL('../celery/pods.py', import.meta.url).pathname;
+const redis = redisFixture();
+let rabbit: RunningRabbit;
+let pod: BoundProcess | undefined;
+
+beforeAll(async () => {
+  rabbit = await startRabbit();
+});
+afterEach(() => pod?.stop(0));
+afterAll(() => rabbit.stop());
+
+const begun = (): Promise<readonly string[]> => redis.client().lrange('begun', 0, -1);
+
+/** Starts a pod, and sends what these lines of Python send. */
+async function startPod(...sending: readonly string[]): Promise<(...lines: readonly string[]) => Promise<unknown>> {
+  const amqpUrl = `amqp://guest:guest@127.0.0.1:${rabbit.port}//`;
+  const redisUrl = redis.url();
+  // A message that RabbitMQ has confirmed is on its disk.
+  const confirmed = `app.conf.update(broker_write_url='${amqpUrl}', broker_transport_options={'confirm_publish': True})`;
+  const send = (...lines: readonly string[]): Promise<unknown> =>
+    runPython({ app, redisUrl }, ['from pods import wait', confirmed, ...lines].join('\n'));
+  await redis.client().flushall();
+  // No operator runs here that would send what the worker leaves in Redis.
+  const settings = { doneSeconds: 1, leaveSeconds: 600 };
+  pod = await startLaunched({ app, redisUrl, amqpUrl, podUid: 'pod-a', settings });
+  await send(...sending);
+  return send;
+}
+
+test('a task that ended just before RabbitMQ was killed does not run again', async () => {
+  const send = await startPod('wait.delay("one")', 'wait.delay("two")');
+  await redis.client().set('open:one', '1');
+  await expect.poll(begun, { interval: 5 }).toEqual(['one', 'two']);
+  // It has not written yet that the first message was acknowledged, so it sends it again.
+  await rabbit.kill();
+  await rabbit.restart();
+  await redis.client().set('open', '1');
+  await send('wait.delay("three")');
+  await expect.poll(begun, { timeout: 60_000 }).toContain('three');
+  expect(await begun()).toEqual(['one', 'two', 'three']);
+});
+
+test('the next task of a chain is sent again if RabbitMQ is killed before it has taken it', async () => {
+  await startPod('(wait.si("one") | wait.si("two")).delay()');
+  await expect.poll(begun).toEqual(['one']);
+  // A server without memory no longer reads what it is sent.
+  await rabbit.ctl('set_vm_memory_high_watermark', 'absolute', '1MB');
+  await expect.poll(() => rabbit.ctl('eval', 'rabbit_alarm:get_alarms().')).toContain('memory');
+  await redis.client().set('open', '1');
+  await expect.poll(() => rabbit.ctl('list_connections', 'state')).toContain('blocked');
+  await rabbit.kill();
+  await rabbit.restart();
+  await expect.poll(begun, { timeout: 60_000 }).toEqual(['one', 'two']);
+});

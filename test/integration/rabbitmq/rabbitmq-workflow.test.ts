@@ -1,0 +1,87 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
+
+const example = join(REPOSITORY, 'examples', 'sum-of-squares');
+const redis = redisFixture();
+const rabbit = rabbitFixture();
+const workers: WorkerProcess[] = [];
+let cluster: BorrowedCluster;
+let operator: RunningOperator;
+
+beforeAll(async () => {
+  cluster = await borrowCluster();
+  operator = await startTestOperator(cluster.chart);
+});
+
+afterAll(async () => {
+  await Promise.all(workers.map((worker) => worker.stop('SIGTERM')));
+  await operator.stop();
+  await cluster.stop();
+});
+
+/** The example's Workflow, as a user applies it. */
+function exampleSpec(): object {
+  const documents = parseAllDocuments(readFileSync(join(example, 'workflow.yaml'), 'utf8'));
+  const objects = documents.map((each) => each.toJS() as { kind: string; spec: object });
+  return objects.find(({ kind }) => kind === 'Workflow')?.spec ?? {};
+}
+
+test.each(['Redis', 'RabbitMQ'])('an example runs on %s, with another Secret and no other change', async (broker) => {
+  const results = redis.url(broker === 'Redis' ? 1 : 2);
+  const url = broker === 'Redis' ? results : rabbit.url;
+  const space = await openTestNamespace(cluster.api, `on-${broker.toLowerCase()}`, results, { broker: url });
+  await space.create('TaskQueue', 'default', {});
+  await space.create('WorkerPool', 'default', { queues: ['default'], image: 'none', replicas: 0 });
+  await space.create('Workflow', 'example', exampleSpec());
+  if (broker === 'RabbitMQ') await untilTasksWait();
+  const env = { ARPEGGIO_RESULTS_URL: results };
+  workers.push(await startWorker({ url, tasks: join(example, 'tasks.ts'), queues: 'default', podUid: broker, env }));
+  const ended = { state: 'Succeeded', result: 385 };
+  await expect.poll(() => space.workflowStatus('example')).toMatchObject(ended);
+});
+
+test('without a worker, a task on RabbitMQ waits no longer than its waitLimit, and can be cancelled', async () => {
+  const space = await openTestNamespace(cluster.api, 'nobody', redis.url(3), { broker: rabbit.url });
+  await space.create('TaskQueue', 'nobody', {});
+  await space.create('Workflow', 'limited', { task: 'add', queue: 'nobody', waitLimit: '1s' });
+  await space.create('Workflow', 'cancelled', { task: 'add', queue: 'nobody' });
+  const failed = { state: 'Failed', failures: [{ type: 'WaitLimitExceeded' }] };
+  await expect.poll(() => space.workflowStatus('limited')).toMatchObject(failed);
+  const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${space.name}/workflows/cancelled`;
+  await cluster.api.call('PATCH', path, { spec: { cancel: true } }, 'application/merge-patch+json');
+  await expect.poll(() => space.workflowStatus('cancelled')).toMatchObject({ state: 'Cancelled' });
+});
+
+test('a map on RabbitMQ sends batches, and one that is doomed stops sending', async () => {
+  const results = redis.url(4);
+  const space = await openTestNamespace(cluster.api, 'bounded', results, { broker: rabbit.url });
+  await space.create('TaskQueue', 'bounded', {});
+  const tasks = join(REPOSITORY, 'examples', 'dynamic-map', 'tasks.ts');
+  const env = { ARPEGGIO_RESULTS_URL: results };
+  workers.push(await startWorker({ url: rabbit.url, tasks, queues: 'bounded', podUid: 'bounded', env }));
+  const map = { task: 'square_roots', queue: 'bounded', batch: 2, maxFailures: 1 };
+  const within = await space.run('within', { map: { ...map, over: [1, 4, -9] } });
+  expect(within).toMatchObject({ state: 'Succeeded', result: [1, 2, null] });
+  const beyond = await space.run('beyond', { map: { ...map, range: { start: -100_000, stop: 0 } } });
+  expect([beyond.state, beyond.failures?.[0]?.type, beyond.total]).toEqual(['Failed', 'TooManyFailures', 50_000]);
+  expect(beyond.done).toBeLessThan(5_000);
+});
+
+/** Without a worker the tasks wait where the broker has them. */
+async function untilTasksWait(): Promise<void> {
+  const transport = openAmqp({ address: rabbit.address, name: 'test' });
+  const waiting = async (): Promise<number> => (await transport.waiting(['default'])).get('default') ?? 0;
+  await expect.poll(waiting).toBeGreaterThan(0);
+  await transport.close();
+}

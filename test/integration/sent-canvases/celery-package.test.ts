@@ -1,0 +1,325 @@
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { RunningOperator } from '#operator/operator.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { until } from '../../../tools/cluster/kube-api.ts';
+import type { BoundProcess } from '../../support/processes/bound-process.ts';
+import { runPython, type CeleryOptions } from '../../support/celery/celery.ts';
+import { startLaunched } from '../../support/launched-celery.ts';
+import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { NEWEST_PYTHON, OLDEST_PYTHON } from '../../support/python/interpreters.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+import { allowDirectSending } from '../../support/celery/worker-driven-pool.ts';
+
+const app = fileURLToPath(new URL('../celery/installed.py', import.meta.url));
+const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
+
+const redis = redisFixture();
+const rabbits = { 'the engine': rabbitFixture(), workers: rabbitFixture() };
+let cluster: BorrowedCluster;
+let operator: RunningOperator;
+
+beforeAll(async () => {
+  cluster = await borrowCluster();
+  operator = await startTestOperator(cluster.chart);
+});
+afterAll(async () => {
+  await operator.stop();
+  await cluster.stop();
+});
+
+describe.each([
+  { driver: 'the engine', broker: 'Redis', db: 0, release: '5.7.0', pythonVersion: NEWEST_PYTHON },
+  { driver: 'the engine', broker: 'RabbitMQ', db: 1, release: '5.2.7', pythonVersion: OLDEST_PYTHON },
+  { driver: 'workers', broker: 'Redis', db: 2, release: '5.2.7', pythonVersion: OLDEST_PYTHON },
+  { driver: 'workers', broker: 'RabbitMQ', db: 3, release: '5.7.0', pythonVersion: NEWEST_PYTHON },
+] as const)('arpeggio_celery, driven by $driver, on $broker with Celery $release on Python $pythonVersion', (row) => {
+  const { broker, db, release, pythonVersion } = row;
+  const isWorkerDriven = row.driver === 'workers';
+  const testOfEngine = test.skipIf(isWorkerDriven);
+  let worker: BoundProcess;
+  const servers = (): CeleryOptions => ({
+    ...{ app, release, pythonVersion, redisUrl: redis.url(db) },
+    amqpUrl: broker === 'Redis' ? undefined : rabbits[row.driver].url,
+  });
+
+  beforeAll(async () => {
+    const { redisUrl, amqpUrl = redisUrl } = servers();
+    const space = await openTestNamespace(cluster.api, `package-${db}`, redisUrl, { broker: amqpUrl });
+    await space.create('TaskQueue', 'default', { queueName: 'celery' });
+    await space.create('TaskQueue', 'large', { queueName: 'big' });
+    await space.create('TaskQueue', 'unserved', {});
+    await space.create('TaskQueue', 'workflows', { canvases: isWorkerDriven ? { workflowAfter: '1h' } : {} });
+    const settings = { canvasQueue: 'workflows' };
+    worker = await startLaunched({ ...servers(), podUid: 'pod', queues: ['celery', 'big'], concurrency: 2, settings });
+    const client = redis.client({ db });
+    await until('the queue for canvases is marked', 90_000, async () => (await client.keys('*arp:traffic')).length > 0);
+    if (isWorkerDriven) await allowDirectSending(space, ['default', 'large', 'unserved'], client);
+  });
+  afterAll(() => worker.stop());
+
+  /** Runs Python as a client that may not fall back to Celery, and reads the JSON that it prints. */
+  async function python(source: string): Promise<unknown> {
+    const start = 'from installed import *\narpeggio_celery.install(app, fallback=False)';
+    return JSON.parse(await runPython({ ...servers(), env }, `${start}\n${source}`)) as unknown;
+  }
+
+  // It comes first, because a new operator would also store the results of runs that other tests have left unfinished.
+  test.runIf(isWorkerDriven)(
+    'canvases finish while no operator runs, and its audit leaves the results of Celery',
+    async () => {
+      const client = redis.client({ db });
+      const results = async (): Promise<readonly string[]> => client.keys('celery-task-meta-*');
+      await operator.stop();
+      const before = new Set(await results());
+      let shown: unknown;
+      try {
+        shown = await python(`
+kept = (echo.s(1) | echo.s() | echo.s())()
+joined = chord([echo.s(1), echo.s(2)], echo.s())()
+unkept = chain(echo.s(3).set(ignore_result=True), echo.s().set(ignore_result=True))()
+ids = [kept.id, kept.parent.id, kept.parent.parent.id, joined.id, *(each.id for each in joined.parent.results)]
+show([[each.get(timeout=100) for each in (kept, joined, unkept)], ids])`);
+      } finally {
+        operator = await startTestOperator(cluster.chart);
+      }
+      const [values, ids] = shown as [unknown, string[]];
+      expect(values).toEqual([1, [1, 2], 3]);
+      const added = async (): Promise<readonly string[]> =>
+        (await results()).filter((key) => !before.has(key)).toSorted();
+      await expect.poll(added, { timeout: 90_000 }).toEqual(ids.map((id) => `celery-task-meta-${id}`).toSorted());
+    },
+  );
+
+  test("the caller gets Celery's results, with Celery's shapes", async () => {
+    const shown = await python(`
+tree = (invert.s(2) | group(invert.s(), echo.s()) | echo.s())()
+shapes = [each() for each in (
+    group(echo.s(1), group(echo.s(2), echo.s(3)), chain()),
+    chord([group(echo.s(1), echo.s(2)), echo.s(3) | group(echo.s(), echo.s())], echo.s()),
+    chain([echo.s(1), group([]), echo.s()], app=app),
+    chord([], echo.s()),
+    invert.chunks([(1,), (2,), (4,)], 2),
+    spread.s(2) | echo.s(),
+)]
+values = [tree.get(timeout=100), tree.parent.completed_count(), tree.parent.parent.get(timeout=100)]
+show([values, *(each.get(timeout=100) for each in shapes)])`);
+    expect(shown).toEqual([[[2, 0.5], 2, 0.5], [1, 2, 3], [1, 2, [3, 3]], 1, [], [[1, 0.5], [0.25]], [0, 1]]);
+  });
+
+  test('the router, a base class and a receiver have their effect on each task', async () => {
+    const shown = await python(`
+@signals.before_task_publish.connect
+def name_tenant(headers, **_):
+    headers['tenant'] = 'acme'
+show((context.s() | context.s(size=1))().get(timeout=100))`);
+    // As in Celery, a worker calls its own receivers when it sends a step.
+    expect(shown).toEqual([['ann', 'acme', 'celery'], 'ann', isWorkerDriven ? null : 'acme', 'big']);
+  });
+
+  test('a later step keeps the progress that an earlier one wrote under its id', async () => {
+    const shown = await python(`
+show((progress.si('job') | own_state.si().set(task_id='job'))().get(timeout=100))`);
+    expect(shown).toBe('PROGRESS');
+  });
+
+  test('every id comes to an end, and errbacks run as in Celery', async () => {
+    const shown = await python(`
+failed = chain([chord([invert.s(0), invert.s(1)], echo.s().on_error(told.s('failed')) | group(echo.s(), echo.s()))], app=app)()
+ignored = (skip.s() | echo.s()).on_error(told.s('ignored'))()
+revoked = (held.s('revoked') | echo.s())()
+notes.blpop('revoked:began', 100)
+# Without the worker's reply, the next step could overtake the revoke.
+assert app.control.revoke(revoked.id, reply=True, limit=1, timeout=100)
+notes.set('revoked:open', 1)
+states = [ended(failed), ended(ignored)[1], ended(revoked)[1]]
+show([*states, notes.blpop('failed', 100)[1].decode() == failed.parent.id, notes.llen('ignored')])`);
+    expect(shown).toEqual([['FAILURE', 'SUCCESS', 'FAILURE', 'FAILURE', 'FAILURE'], 'FAILURE', 'REVOKED', true, 0]);
+  });
+
+  test('a revoke without terminate leaves a step that has just begun running, and its chain goes on', async () => {
+    const shown = await python(`
+waiting = (echo.s(1).set(queue='unserved') | echo.s())()
+begun = (held.s('just begun') | echo.si('went on'))()
+step_id, _ = json.loads(notes.blpop('just begun:began', 100)[1])
+app.control.revoke([begun.parent.id, waiting.parent.id])
+states = [ended(waiting)[1]]
+# A worker ends a step whose own id is marked.
+is_marked = any(notes.zscore(key, step_id) for key in notes.keys('*arp:marked'))
+notes.set('just begun:open', 1)
+show([*states, is_marked, app.AsyncResult(begun.id).get(timeout=100)])`);
+    expect(shown).toEqual(['REVOKED', false, 'went on']);
+  });
+
+  test('a task finds the ids of the later steps in its request, the last one first', async () => {
+    const shown = await python(`
+last = (later_ids.s() | echo.s() | echo.s())()
+joined = (later_ids.s() | chord([echo.s(), echo.s()], echo.s()))()
+# In Celery's own chain, a chord is one step with the id of its header.
+of_chord = [joined.parent.id] if ${isWorkerDriven ? 'True' : 'False'} else [joined.id, joined.parent.id]
+show([last.get(timeout=100) == [last.id, last.parent.id], joined.get(timeout=100)[0] == of_chord])`);
+    expect(shown).toEqual([true, true]);
+  });
+
+  test('a task gets what kwargsrepr hides and that text, also as a callback', async () => {
+    const shown = await python(`
+hiding = lambda **options: log_in.s(password='sesame').set(kwargsrepr='{***}', **options)
+result = (echo.s(1) | hiding()).apply_async(link=hiding(task_id='hiding-callback'))
+show([result.get(timeout=100), app.AsyncResult('hiding-callback').get(timeout=100)])`);
+    expect(shown).toEqual([
+      ['sesame', '{***}'],
+      ['sesame', '{***}'],
+    ]);
+  });
+
+  test('steps have the children that they have in Celery', async () => {
+    const [ours, native] = (await python(`
+from uuid import uuid4
+def families(**options):
+    found = []
+    for rest in (
+        lambda first: first | echo.s() | echo.s(),
+        lambda first: first | group(echo.s() for _ in range(22)),
+        lambda first: first | group(echo.s(), echo.s()) | echo.s(),
+        lambda first: first.set(link=[echo.s()]) | echo.s(),
+        lambda first: first.set(link=[echo.s(), invert.s()]),
+        lambda first: first | stop.s() | echo.s(),
+        lambda first: first | chord([], echo.s()) | echo.s(),
+        lambda first: first | chord([], group(echo.s(), echo.s())),
+        lambda first: first.set(link=[chord([], echo.s())]),
+        lambda first: first | invert.si(0) | echo.s(),
+    ):
+        first = str(uuid4())
+        rest(echo.s(1).set(task_id=first)).apply_async(**options)
+        found.append(first)
+    return [family_of(app.AsyncResult(first), {}) for first in found]
+show([families(), families(arpeggio=False)])`)) as unknown[][];
+    expect(ours).toEqual(native);
+    expect(ours).not.toContainEqual([]);
+  });
+
+  test('equal callbacks and errbacks in a list run each, as in Celery', async () => {
+    const [ours, native] = (await python(`
+def calls(**options):
+    twice = lambda key: [note.si(f'{key} {options}'), note.si(f'{key} {options}')]
+    echo.s(1).apply_async(link=twice('task'), **options)
+    (echo.s(1) | echo.s()).apply_async(link=twice('chain'), **options)
+    invert.s(0).apply_async(link_error=twice('errback'), **options)
+    return [bool(notes.blpop(f'{key} {options}', 60)) for key in ('task', 'chain', 'errback') for _ in range(2)]
+show([calls(), calls(arpeggio=False)])`)) as boolean[][];
+    expect([ours, native]).toEqual([Array(6).fill(true), Array(6).fill(true)]);
+  });
+
+  testOfEngine('get() reads the steps of a chain together, unless the app has its own way to read', async () => {
+    const shown = await python(`
+def ended_chain(first):
+    result = (first | echo.s() | echo.s())()
+    ended(app.AsyncResult(result.id))
+    return result
+good, bad, other = ended_chain(echo.s(1)), ended_chain(invert.s(0)), ended_chain(echo.s(2))
+commands, execute = [], app.backend.client.execute_command
+app.backend.client.execute_command = lambda *args, **more: commands.append(args[0]) or execute(*args, **more)
+found = [good.get(), good.parent.parent.result, list(commands)]
+app.backend.forget(bad.id)
+try:
+    bad.get(timeout=60)
+except ZeroDivisionError:
+    found.append('the error of the first step')
+app.backend.get = lambda key: json.dumps({'status': 'SUCCESS', 'result': 'own', 'task_id': other.id})
+show([*found, other.get(timeout=60)])`);
+    expect(shown).toEqual([1, 1, ['MGET'], 'the error of the first step', 'own']);
+  });
+
+  test.runIf(broker === 'Redis' && !isWorkerDriven)(
+    'one client of Redis sends all canvases, until kombu replaces its pool',
+    async () => {
+      const shown = await python(`
+with app.producer_or_acquire() as producer:
+    def client():
+        (echo.s(1) | echo.s()).apply_async(producer=producer)
+        with producer.channel.conn_or_acquire() as found:
+            return found
+    first, second = client(), client()
+    producer.channel._disconnect_pools()
+    show([first is second, client().connection_pool is producer.channel.pool])`);
+      expect(shown).toEqual([true, true]);
+    },
+  );
+
+  testOfEngine('what the operator stores expires as the app says, also never', async () => {
+    const shown = await python(`
+lives = lambda result: ended(result) and notes.ttl(app.backend.get_key_for_task(result.id))
+found = []
+for seconds in (600, 0):
+    app.conf.result_expires = app.backend.expires = app.backend.failure_expires = seconds
+    skipped, refused = (invert.s(0) | echo.s())(), (echo.s(1) | echo.s()).apply_async(arpeggio={'dead_line': 5})
+    run = app.AsyncResult(arpeggio_celery.workflow_name(skipped)[len('canvas-'):])
+    found.append([lives(each) for each in (skipped, refused, run)])
+show([[400 < each <= 600 for each in found[0]], [each if each < 0 else 'a day' for each in found[1]]])`);
+    expect(shown).toEqual([
+      [true, true, true],
+      [-1, -1, 'a day'],
+    ]);
+  });
+
+  test.runIf(isWorkerDriven)('the id of a canvas that was sent without the package gets its outcome', async () => {
+    const shown = await python(`
+good, bad = (app.send_task('arpeggio.run', [invert.s(n) | echo.s()], queue='workflows') for n in (2, 0))
+show([good.get(timeout=100), [each.get(timeout=100) for each in good.children], repr(bad.get(timeout=100, propagate=False))])`);
+    expect(shown).toEqual([0.5, [0.5, 0.5], expect.stringContaining('ZeroDivisionError')]);
+  });
+
+  test('a result of some megabytes passes between steps', async () => {
+    expect(await python('show((text.s(3_000_000) | length.s())().get(timeout=100))')).toBe(3_000_000);
+  });
+
+  test('a task that expires is REVOKED', async () => {
+    const shown = await python(`
+from datetime import datetime, timezone
+result = (echo.s(1).set(expires=datetime(2020, 1, 1, tzinfo=timezone.utc)) | echo.s())()
+show(ended(result.parent))`);
+    expect(shown).toEqual(['REVOKED']);
+  });
+
+  testOfEngine('a canvas that is refused ends all its ids with the reason', async () => {
+    const shown = await python(`
+result = (echo.s(1) | echo.s()).apply_async(arpeggio={'dead_line': 5})
+show([ended(result), str(result.result)])`);
+    expect(shown).toEqual([['FAILURE', 'FAILURE'], expect.stringContaining('has no argument dead_line')]);
+  });
+
+  test('a canvas that a task starts goes through Arpeggio, as a child of that task', async () => {
+    const [root, name, first, ...families] = (await python(`
+root = start.delay()
+name, first, second = root.get(timeout=100)
+show([root.id, name, first, *(app.AsyncResult(id).get(timeout=100) for id in (first, second))])`)) as unknown[];
+    expect(name).toMatch(/^canvas-/);
+    expect(families).toEqual([
+      [root, root],
+      [root, first],
+    ]);
+  });
+
+  testOfEngine(
+    'a canvas runs natively if it opts out, or if no TaskQueue reads its queue, which is said once',
+    async () => {
+      const shown = await python(`
+import logging.handlers
+log = logging.handlers.BufferingHandler(10)
+logging.getLogger('arpeggio_celery').addHandler(log)
+canvas = lambda: echo.s(1) | group(echo.s(), echo.s()) | echo.s()
+results = [canvas().set(arpeggio=False)()]
+arpeggio_celery.install(app, queue='nobody')
+results += [canvas()(), canvas()()]
+show([[[each.get(timeout=100), arpeggio_celery.workflow_name(each)] for each in results], [each.getMessage() for each in log.buffer]])`);
+      expect(shown).toEqual([
+        Array.from({ length: 3 }, () => [[1, 1], null]),
+        [expect.stringContaining('no TaskQueue takes canvases from the queue nobody')],
+      ]);
+    },
+  );
+});

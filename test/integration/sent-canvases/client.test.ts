@@ -1,0 +1,255 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { chain, Client, group, map, ResultUnavailable, TimeoutError, type ClientOptions } from 'arpeggio/client';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import type { RunningDataApi } from '#data-api/data-api.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { startCeleryWorker } from '../../support/celery/celery.ts';
+import { snippets, writeClientPage } from '../../support/client-page.ts';
+import { startTestDataApi } from '../../support/data-api.ts';
+import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+import { startWorker } from '../../support/worker-process.ts';
+import type * as own from '../client/tasks.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'arpeggio-client-'));
+const ownTasks = join(REPOSITORY, 'test/integration/client/tasks.ts');
+const example = join(REPOSITORY, 'examples/upload-server');
+const [redis, rabbit] = [redisFixture(), rabbitFixture()];
+const ends: (() => Promise<unknown>)[] = [];
+let cluster: BorrowedCluster;
+let operator: RunningOperator;
+let dataApi: RunningDataApi;
+
+const onRedis = () => ({ broker: redis.url(0), results: redis.url(0) });
+const onRabbit = () => ({ broker: rabbit.url, results: redis.url(1) });
+const byApi = (kubeconfig = cluster.kubeconfigPath) => ({ kubernetes: { kubeconfig, namespace: 'client-redis' } });
+const ways: Readonly<Record<string, () => ClientOptions>> = { Redis: onRedis, RabbitMQ: onRabbit, Kubernetes: byApi };
+
+function clientOf(options: ClientOptions): Client {
+  const client = new Client(options);
+  ends.push(() => client.close());
+  return client;
+}
+
+function workerOn({ broker, results }: ReturnType<typeof onRedis>, queues: string, tasks: string) {
+  return startWorker({
+    url: broker,
+    tasks,
+    queues,
+    concurrency: 4,
+    podUid: queues,
+    env: { ARPEGGIO_RESULTS_URL: results },
+  });
+}
+
+async function openSite(name: string, servers: ReturnType<typeof onRedis>): Promise<void> {
+  const { broker, results } = servers;
+  const space = await openTestNamespace(cluster.api, name, results, { broker });
+  const queues = { default: {}, late: {}, pictures: { queueName: 'images' }, workflows: { canvases: {} } };
+  for (const [queue, spec] of Object.entries(queues)) await space.create('TaskQueue', queue, spec);
+  const parameters = ['x', 'y'].map((each) => ({ name: each, type: 'integer' }));
+  const args = [{ $parameter: 'x' }, { $parameter: 'y' }];
+  await space.create('WorkflowTemplate', 'sum', { parameters, task: 'add', args });
+  const [app, amqpUrl] = [join(folder, 'Redis/images.py'), broker === results ? undefined : broker];
+  const [worker, celery] = await Promise.all([
+    workerOn(servers, 'default', [join(folder, 'tasks/tasks.ts'), ownTasks, example].join(':')),
+    startCeleryWorker({ app, redisUrl: results, amqpUrl, queues: ['images'], concurrency: 1 }),
+  ]);
+  ends.push(() => Promise.all([worker.stop('SIGKILL'), celery.stop()]));
+  // A client can send only to queues that the operator has prepared.
+  const probe = clientOf(servers).task('echo');
+  await vi.waitFor(() => probe.delay(0), { timeout: 90_000 });
+  await vi.waitFor(() => probe.applyAsync([0], { queue: 'late' }), { timeout: 90_000 });
+}
+
+beforeAll(async () => {
+  cluster = await borrowCluster();
+  for (const [way, options] of Object.entries(ways))
+    writeClientPage(join(folder, way), options(), (module) => import.meta.resolve(module));
+  // A worker gives its tasks its own `arpeggio`.
+  writeClientPage(join(folder, 'tasks'), {});
+  operator = await startTestOperator(cluster.chart);
+  [dataApi] = await Promise.all([
+    startTestDataApi(cluster, '127.7.1.70'),
+    openSite('client-redis', onRedis()),
+    openSite('client-rabbit', onRabbit()),
+  ]);
+});
+afterAll(async () => {
+  for (const end of ends.toReversed()) await end();
+  await Promise.all([dataApi.stop(), operator.stop()]);
+  await cluster.stop();
+  rmSync(folder, { recursive: true });
+});
+
+describe.each(Object.entries(ways))('by %s', (way, options) => {
+  let app: Client;
+  beforeAll(async () => {
+    ({ app } = (await import(join(folder, way, 'app.ts'))) as { app: Client });
+    ends.push(() => app.close());
+    await app.connect();
+  });
+  const echo = () => app.task<typeof own.echo>('echo');
+
+  test('dependsOn and a map within a map run on both runtimes', async () => {
+    const resize = app.task('images.resize', { queue: 'images' });
+    const folders = app
+      .task<(names: string[][]) => string[][]>('echo')
+      .s([['a', 'b'], [], ['c']])
+      .named('folders');
+    const small = map(map(resize.s(1)))
+      .named('small')
+      .dependsOn(folders);
+    const result = await group(app.task('echo').s().dependsOn(small), small, folders).delay();
+    const [a, b, c] = ['a', 'b', 'c'].map((name) => ({ path: `${name}.png`, width: 1 }));
+    expect((await result.get({ timeout: 120 }))[0]).toEqual([[a, b], [], [c]]);
+  });
+
+  const runnable = snippets.filter(
+    ({ code }) => code.includes('// →') && (way !== 'Kubernetes' || !code.includes('need the broker')),
+  );
+  test.concurrent.each(runnable)('the manual, $heading: each line gives what it says', async ({ file, code }) => {
+    const { seen } = (await import(join(folder, way, file))) as { seen: [unknown, unknown][] };
+    expect(seen).toHaveLength(code.split('// →').length - 1);
+    expect(seen.map(([given]) => given)).toEqual(seen.map(([, said]) => said));
+  });
+
+  test.concurrent('values arrive and come back as they were', async () => {
+    const value = { z: null, a: [Number.NaN, new Date(5), new Uint8Array([255])], $result: 'x', text: '"\n€' };
+    for (const canvas of [echo().s(value).set({ queue: 'default' }), chain(echo().s(value), echo().s())]) {
+      const back = await (await canvas.delay()).get();
+      expect([back, Object.keys(back as object)]).toEqual([value, Object.keys(value)]);
+    }
+  });
+
+  test.concurrent('a task gets its headers and its queue, alone and in a canvas', async () => {
+    const call = app.task<typeof own.header>('header').s('tenant');
+    call.set({ headers: { tenant: 7 }, queue: 'default' });
+    expect(await (await call.delay()).get()).toEqual([7, 'default']);
+    expect(await (await group(call).delay()).get()).toEqual([[7, 'default']]);
+  });
+
+  test.concurrent('a canvas shows its progress to another client, outlasts a timeout, and can be revoked', async ({
+    expect,
+  }) => {
+    const { id } = await chain(echo().s(1), app.task('upload').si(10_000), echo().s()).delay();
+    const result = clientOf(options()).result(id);
+    await expect.poll(() => result.progress()).toEqual({ state: 'PROGRESS', info: { done: 1, total: 3 } });
+    await expect(result.get({ timeout: 0.05 })).rejects.toThrow(TimeoutError);
+    const heard = Promise.withResolvers<unknown>();
+    const waiting = result.get({ onProgress: heard.resolve }).catch((error: unknown) => error);
+    expect(await heard.promise).toEqual({ state: 'PROGRESS', info: { done: 1, total: 3 } });
+    await result.revoke();
+    expect(await waiting).toMatchObject({ name: 'TaskFailed', type: 'TaskRevokedError' });
+  });
+
+  test.concurrent('an errback is told of the failure', async ({ expect }) => {
+    const file = join(folder, way, 'told');
+    await app.task('divide').s(1, 0).linkError(app.task<typeof own.told>('told').s(file)).delay();
+    await expect.poll(() => readFileSync(file, 'utf8')).toBe('divide(1,0) raised RangeError: division by zero');
+  });
+
+  test.concurrent('a template refuses a wrong value', async () => {
+    const result = await app.submit('sum', { x: 1, y: 'two' });
+    await expect(result.get()).rejects.toThrow(/y.*integer/);
+  });
+
+  test.concurrent('a chain fails with the error of its step, and a run with its deadline', async () => {
+    const failing = await chain(app.task('divide').s(1, 0), echo().s()).delay();
+    await expect(failing.get()).rejects.toMatchObject({ type: 'RangeError', message: 'RangeError: division by zero' });
+    const late = await group(echo().s(1)).applyAsync([], { queue: 'default', countdown: 3_600, deadline: 1 });
+    await expect(late.get()).rejects.toMatchObject({ type: 'DeadlineExceeded' });
+  });
+});
+
+describe.each([
+  ['Redis', onRedis],
+  ['RabbitMQ', onRabbit],
+] as const)('on %s', (_broker, servers) => {
+  test('tasks wait for a pool at zero, and a revoked or expired one does not run', async () => {
+    const echo = clientOf(servers()).task('echo', { queue: 'late' });
+    const [kept, revoked] = [await echo.delay(1), await echo.delay(2)];
+    const expired = await echo.applyAsync([3], { expires: new Date(0) });
+    await revoked.revoke();
+    expect(await kept.state).toBe('PENDING');
+    const worker = await workerOn(servers(), 'late', ownTasks);
+    onTestFinished(() => worker.stop('SIGKILL').then(() => undefined));
+    expect(await kept.get()).toBe(1);
+    for (const each of [revoked, expired]) await expect(each.get()).rejects.toMatchObject({ type: 'TaskRevokedError' });
+  });
+
+  test('a canvas that no operator would take is not sent', async () => {
+    const echo = clientOf({ ...servers(), canvasQueue: 'flows' }).task('echo');
+    await expect(group(echo.s(1)).delay()).rejects.toThrow('no TaskQueue takes canvases from the queue flows');
+    expect(await (await echo.applyAsync([1], { queue: 'default' })).get()).toBe(1);
+  });
+});
+
+test('a wait goes on when its connections break, and ends when its client is closed', async () => {
+  const app = clientOf(onRedis());
+  const [ending, endless] = [app.result('given-later').get(), app.result('never').get().catch(String)];
+  const admin = redis.client();
+  const ownIds = async () => [...String(await admin.client('LIST')).matchAll(/^id=(\d+) .*name=arpeggio-client /gm)];
+  await expect.poll(() => admin.pubsub('NUMSUB', 'celery-task-meta-never')).toEqual(['celery-task-meta-never', 1]);
+  for (const [, id = ''] of await ownIds()) await admin.client('KILL', 'ID', id);
+  await admin.set('celery-task-meta-given-later', '{"status": "SUCCESS", "result": 5}');
+  expect(await ending).toBe(5);
+  await app.close();
+  expect(await endless).toBe('Error: the client is closed');
+});
+
+test('a wrong password is named at once, and is not repeated', async () => {
+  const url = redis.url(0).replace('redis://', 'redis://nobody:hunter2@');
+  const app = clientOf({ broker: url, results: url });
+  for (const call of [() => app.connect(), () => app.result('a').get(), () => app.task('a', { queue: 'b' }).delay()])
+    expect(await call().catch(String)).toMatch(/^(?!.*hunter2).*the Redis at .*password/);
+});
+
+test('an account that may not read results gets small ones from status, and the way out for others', async () => {
+  const [namespace, metadata] = ['/namespaces/client-redis', { name: 'web' }];
+  const rbac = `/apis/rbac.authorization.k8s.io/v1${namespace}`;
+  const rules = [{ apiGroups: ['arpeggio.dev'], resources: ['workflows'], verbs: ['create', 'get'] }];
+  await cluster.api.expect('POST', `/api/v1${namespace}/serviceaccounts`, { metadata });
+  await cluster.api.expect('POST', `${rbac}/roles`, { metadata, rules });
+  const subjects = [{ kind: 'ServiceAccount', ...metadata }];
+  await cluster.api.expect('POST', `${rbac}/rolebindings`, {
+    metadata,
+    subjects,
+    roleRef: { kind: 'Role', ...metadata },
+  });
+  const app = clientOf(byApi(await cluster.asServiceAccount('client-redis', 'web')));
+  await expect.poll(() => app.connect()).toBeUndefined();
+  const results = await Promise.all([0, 'small', 'x'.repeat(20_000)].map((value) => app.task('echo').delay(value)));
+  const [zero, small, large] = await Promise.all(results.map((each) => each.get().catch((error: unknown) => error)));
+  expect([zero, small]).toEqual([0, 'small']);
+  expect(String(large)).toContain('allow it to get taskresults');
+  await expect(app.result('no-such-run').get()).rejects.toThrow(ResultUnavailable);
+});
+
+test('the example server answers an upload with its id, and later with the result', async () => {
+  const { broker, results } = onRedis();
+  const env = { BROKER_URL: broker, RESULTS_URL: results, PORT: '0' };
+  const server = spawn(process.execPath, [join(example, 'server.ts')], { env, stdio: ['ignore', 'pipe', 'inherit'] });
+  onTestFinished(() => void server.kill('SIGKILL'));
+  const [line] = (await once(createInterface(server.stdout), 'line')) as [string];
+  const uploads = `${line.replace('listening on ', '')}/uploads`;
+  const progressOf = async (body: string) => {
+    const { id } = (await (await fetch(uploads, { method: 'POST', body })).json()) as { id: string };
+    return async (): Promise<unknown> => (await fetch(`${uploads}/${id}`)).json();
+  };
+  const [text, empty] = [await progressOf('a b a\nc a b\n'.repeat(1_000)), await progressOf(' ')];
+  const info = Object.entries({ a: 3_000, b: 2_000, c: 1_000 });
+  await expect.poll(text).toEqual({ state: 'SUCCESS', info });
+  await expect.poll(empty).toEqual({ state: 'FAILURE', error: 'RangeError: the file is empty' });
+  server.kill('SIGTERM');
+  expect(await once(server, 'exit')).toEqual([0, null]);
+});

@@ -1,0 +1,277 @@
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
+import type { TaskFailure } from '#core/attempts/show/show-failure.ts';
+import type { TaskSummary } from '#core/attempts/show/show-summary.ts';
+import type { TaskWorker } from '#core/attempts/show/show-worker.ts';
+import type { JsonText } from '#core/base/json-text.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { labelsOfPool } from '#core/resources/worker-pool/worker-labels.ts';
+import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
+import type { RunningDataApi } from '#data-api/data-api.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { seedAttempts, slowerTask } from '../../tools/bench/seed-attempts.ts';
+import type { BoundProcess } from '../support/processes/bound-process.ts';
+import { readObject } from '../support/kubernetes/conditions.ts';
+import { startTestDataApi } from '../support/data-api.ts';
+import { kubectlOf } from '../support/kubernetes/kubectl.ts';
+import { startLaunched } from '../support/launched-celery.ts';
+import { openTestNamespace } from '../support/kubernetes/namespace.ts';
+import { startTestOperator } from '../support/operator.ts';
+import { buildPlugin, pluginOf, type Plugin } from '../support/kubernetes/kubectl-plugin.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
+import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
+
+/** Namespace `shop` has a Celery worker and `lab` a TypeScript worker, both on one database. `past` has made-up tasks. */
+
+const redis = redisFixture();
+const patiently = { timeout: 60_000, interval: 250 };
+let cluster: BorrowedCluster;
+let operator: RunningOperator;
+let dataApi: RunningDataApi;
+let celery: BoundProcess;
+let typescript: WorkerProcess;
+let plugin: Plugin;
+
+const startOperator = (): Promise<RunningOperator> =>
+  startTestOperator(cluster.chart, {
+    environment: { ARPEGGIO_SHARED_CONNECTIONS: 'shop,lab', ARPEGGIO_METRICS_PORT: '0' },
+  });
+
+beforeAll(async () => {
+  cluster = await borrowCluster();
+  const url = redis.url(0);
+  for (const [name, db, queueName] of [
+    ['shop', 0, 'celery'],
+    ['lab', 0, 'lab'],
+    ['past', 1, 'celery'],
+  ] as const)
+    await (await openTestNamespace(cluster.api, name, redis.url(db))).create('TaskQueue', 'work', { queueName });
+  // kwok only simulates the pod. The worker process beside it has its name.
+  const labels = { ...labelsOfPool('cpu'), 'pod-template-hash': '5d8f' };
+  await cluster.api.expect('POST', '/api/v1/namespaces/lab/serviceaccounts', { metadata: { name: 'viewer' } });
+  await cluster.api.expect('POST', '/api/v1/namespaces/lab/pods', {
+    metadata: { name: 'lab-1', labels },
+    spec: { serviceAccountName: 'viewer', containers: [{ name: 'worker', image: 'lab:1' }] },
+  });
+  await kubectlOf(cluster)([
+    '-n',
+    'lab',
+    'create',
+    'rolebinding',
+    'viewer',
+    '--clusterrole=view',
+    '--serviceaccount=lab:viewer',
+  ]);
+  const app = new URL('celery/attempts.py', import.meta.url).pathname;
+  const env = { ARPEGGIO_RESULTS_URL: url, ARPEGGIO_POD_NAME: 'lab-1', ARPEGGIO_POD_NAMESPACE: 'lab' };
+  [operator, dataApi, celery, typescript, plugin] = await Promise.all([
+    startOperator(),
+    startTestDataApi(cluster, '127.7.1.64', { sharedConnections: [['shop', 'lab']] }),
+    startLaunched({ app, redisUrl: url, podUid: 'shop-1', env: { ARPEGGIO_POD_NAMESPACE: 'shop' } }),
+    startWorker({ url, tasks: new URL('tasks', import.meta.url).pathname, queues: 'lab', env }),
+    buildPlugin().then((folder) => pluginOf(cluster, folder)),
+  ]);
+});
+afterAll(async () => {
+  await Promise.all([dataApi.stop(), operator.stop(), celery.stop(0), typescript.stop('SIGKILL')]);
+  await cluster.stop();
+});
+
+/** Sends a task as a Celery client does that wants no result. */
+async function send(queue: string, task: string, args: readonly unknown[] = []): Promise<string> {
+  const id = randomUUID();
+  const texts = { argsText: JSON.stringify(args) as JsonText, kwargsText: '{}' as JsonText };
+  await redis
+    .client()
+    .lpush(queue, encodeTaskMessage({ id, task, queue, deliveryTag: id, ignoreResult: true, ...texts }));
+  return id;
+}
+
+const pathOf = (namespace: string, rest: string): string =>
+  `/apis/data.arpeggio.dev/v1alpha1/namespaces/${namespace}/${rest}`;
+
+async function list<Item>(namespace: string, plural: string, selector = ''): Promise<Item[]> {
+  const path = pathOf(namespace, `${plural}?fieldSelector=${encodeURIComponent(selector)}`);
+  return ((await cluster.api.expect('GET', path)) as { items: Item[] }).items;
+}
+
+const attempts = (namespace: string, selector = ''): Promise<TaskAttempt[]> =>
+  list(namespace, 'taskattempts', selector);
+
+test('failures of tasks that store no result are grouped and have their tracebacks, each in its own namespace', async () => {
+  const ids: string[] = [];
+  for (let at = 0; at < 9; at += 1) ids.push(await send('celery', 'fail', ['a secret']));
+  const other = await send('lab', 'fail');
+  await expect
+    .poll(() => list<TaskFailure>('shop', 'taskfailures', 'since=10m'), patiently)
+    .toMatchObject([
+      { task: 'fail', errorType: 'ValueError', error: "ValueError('no good')", count: 9, recentCount: 9 },
+    ]);
+  expect((await attempts('shop', 'state=Failed,queue=work,pod=shop-1')).map(({ taskId }) => taskId).sort()).toEqual(
+    ids.toSorted(),
+  );
+  expect(await redis.client().exists(ids.map((id) => `celery-task-meta-${id}`))).toBe(0);
+  await expect.poll(() => list('shop', 'tasklogs'), patiently).toHaveLength(9);
+  const { stdout, stderr } = await plugin('tasks', 'show', ids[0] ?? '', '-n', 'shop');
+  expect(stdout).toMatch(/State: +Failed\n[^]*\nTraceback:\n[^]*attempts\.py", line \d+, in fail/);
+  expect(stdout).not.toContain('a secret');
+  expect(stderr).toBe('');
+  expect(stdout).toMatch(
+    /\nThe log of the attempt that began at \S+ in shop-1 and failed:\n\[fail\] .*raised unexpected/,
+  );
+  const why = await plugin('why', `task/${ids[0] ?? ''}`, '-n', 'shop');
+  expect(why.stdout).toMatch(/failed in pod shop-1 at \S+: ValueError\('no good'\)\nTry: kubectl arpeggio tasks show /);
+  expect((await plugin('doctor', '-n', 'shop')).stdout).toContain('failed within the last hour: fail with ValueError');
+  await expect
+    .poll(() => attempts('lab'), patiently)
+    .toMatchObject([{ taskId: other, pool: 'cpu', revision: '5d8f', image: 'lab:1' }]);
+  expect(await cluster.api.expect('GET', pathOf('lab', `taskattempts/${other}`))).toHaveProperty(
+    'traceback',
+    expect.stringContaining('at fail'),
+  );
+  expect((await cluster.api.call('GET', pathOf('shop', `taskattempts/${other}`))).status).toBe(404);
+});
+
+test('view shows figures and workers, but no errors and no other namespace', async () => {
+  const viewer = kubectlOf(cluster, await cluster.asServiceAccount('lab', 'viewer'));
+  expect(await viewer(['-n', 'lab', 'get', 'tasksummaries,taskworkers'])).toMatch(
+    /\/fail +0 +1 [^]*\/lab-1 +cpu +1 +1 +0/,
+  );
+  for (const plural of ['taskattempts', 'taskfailures'])
+    expect(await viewer.refused(['-n', 'lab', 'get', plural])).toContain(`cannot list resource "${plural}"`);
+  expect(await viewer.refused(['-n', 'shop', 'get', 'tasksummaries'])).toContain('cannot list');
+});
+
+test('a task is shown while it runs, and the one behind it with how long it waited', async () => {
+  const first = await send('celery', 'wait', ['first']);
+  await expect
+    .poll(() => list<TaskWorker>('shop', 'taskworkers'), patiently)
+    .toMatchObject([{ running: [{ taskId: first }] }]);
+  const sentAtMs = Date.now();
+  const second = await send('celery', 'length', ['abc']);
+  const oldest = async (): Promise<unknown> => (await readObject(cluster.api, 'TaskQueue', 'shop', 'work')).status;
+  await expect.poll(oldest, patiently).toMatchObject({ waiting: 1 });
+  expect((await plugin('tasks', '--state', 'running', '-n', 'shop')).stdout).toMatch(
+    new RegExp(`\n${first} +wait +Running .* work +shop-1\n$`),
+  );
+  const [running] = await attempts('shop');
+  // The estimate of a wait may be two seconds too short.
+  await expect
+    .poll(async () => (await attempts('shop'))[0]?.runSeconds, patiently)
+    .toBeGreaterThan((running?.runSeconds ?? 0) + 3);
+  await redis.client().set('open:first', 1);
+  await expect
+    .poll(() => attempts('shop', `taskId=${second}`), patiently)
+    .toMatchObject([{ state: 'Succeeded', waitEstimated: true }]);
+  const [{ waitSeconds = 0, startTime = '' } = {}] = await attempts('shop', `taskId=${second}`);
+  expect(waitSeconds).toBeGreaterThan(0.5);
+  expect(waitSeconds * 1_000).toBeLessThanOrEqual(Date.parse(startTime) - sentAtMs);
+  expect(await attempts('shop', `taskId=${first}`)).toMatchObject([
+    { state: 'Succeeded', metadata: running?.metadata },
+  ]);
+});
+
+test('a retry with a countdown is a retried attempt and a scheduled task', async () => {
+  const taskId = await send('celery', 'retry');
+  await expect
+    .poll(() => attempts('shop', `taskId=${taskId},state in (Scheduled,Retried)`), patiently)
+    .toMatchObject([
+      { state: 'Scheduled', retries: 1, queue: 'work' },
+      { state: 'Retried', retries: 0, error: "KeyError('later')" },
+    ]);
+});
+
+test('a task that the Celery worker does not know is a failed attempt', async () => {
+  const taskId = await send('celery', 'misspelt');
+  await expect
+    .poll(() => attempts('shop', `taskId=${taskId}`), patiently)
+    .toMatchObject([{ task: 'misspelt', state: 'Failed', queue: 'work', error: "NotRegistered('misspelt')" }]);
+});
+
+test('a list of scheduled tasks names the queue whose tasks it cannot see', async () => {
+  await cluster.api.expect('POST', '/apis/arpeggio.dev/v1alpha1/namespaces/shop/taskqueues', {
+    ...{ apiVersion: 'arpeggio.dev/v1alpha1', kind: 'TaskQueue' },
+    ...{ metadata: { name: 'early' }, spec: { etaWaitsIn: 'Worker' } },
+  });
+  const { stdout, stderr } = await plugin('tasks', '--state', 'scheduled', '-n', 'shop');
+  expect(stdout).toMatch(/ retry +Scheduled /);
+  expect(stderr).toContain('TaskQueue early has etaWaitsIn: Worker, so its scheduled tasks are not known');
+});
+
+test('Prometheus gets each attempt by the name of its task', async () => {
+  const text = await (await fetch(`http://127.0.0.1:${operator.metricsPort ?? 0}/metrics`)).text();
+  expect(text).toContain('arpeggio_task_attempts_total{namespace="shop",task="fail",outcome="failed"} 9\n');
+  expect(text).toContain('arpeggio_task_attempts_total{namespace="lab",task="fail",outcome="failed"} 1\n');
+  expect(text).toContain('arpeggio_task_attempt_run_seconds_count{namespace="shop",task="wait"} 1\n');
+  expect(text).toContain('arpeggio_task_record_gaps_total{namespace="shop"} 0\n');
+});
+
+test('the next leader counts what ended without one, and a task whose pod went is lost', async () => {
+  const taskId = await send('lab', 'slow', [600_000]);
+  await expect.poll(() => attempts('lab', 'state=Running'), patiently).toMatchObject([{ taskId }]);
+  await operator.stop();
+  await send('celery', 'fail', ['again']);
+  await typescript.stop('SIGKILL');
+  await cluster.api.expect('DELETE', '/api/v1/namespaces/lab/pods/lab-1?gracePeriodSeconds=0');
+  operator = await startOperator();
+  await expect
+    .poll(() => list<TaskSummary>('shop', 'tasksummaries', 'task=fail'), patiently)
+    .toMatchObject([{ failed: 10 }]);
+  await expect
+    .poll(() => attempts('lab', `taskId=${taskId}`), patiently)
+    .toMatchObject([{ state: 'Lost', image: 'lab:1' }]);
+  expect(await list('lab', 'taskworkers')).toEqual([]);
+});
+
+test('the task that a release slowed down comes first, and pages of a list miss no attempt', async () => {
+  await operator.stop();
+  const { metadata } = (await cluster.api.expect('GET', '/api/v1/namespaces/past')) as { metadata: { uid: string } };
+  await seedAttempts({
+    client: redis.client({ db: 1 }),
+    prefix: '',
+    namespace: 'past',
+    namespaceUid: metadata.uid,
+    count: 1_400,
+  });
+  const { stdout, stderr } = await plugin('tasks', 'summary', '--since', '50h', '-n', 'past');
+  expect(stdout.split('\n')[1]).toMatch(new RegExp(`^${slowerTask} +1 +200 .* \\+[12]\\d\\d% `));
+  expect(stderr).toBe('');
+  const names = await kubectlOf(cluster)(['-n', 'past', 'get', 'taskattempts', '--chunk-size=300', '-o', 'name']);
+  expect([names.trim().split('\n').length, new Set(names.trim().split('\n')).size]).toEqual([1_403, 1_403]);
+  expect((await plugin('tasks', 'failures', '--search', 'was DECLINED', '-n', 'past')).stdout).toMatch(
+    /^TASK .*\nshop\.charge_card +4 +4 .* CardDeclined\('order … was declined'\)\n$/,
+  );
+  operator = await startOperator();
+});
+
+test('a list warns if the record began more than two minutes after the oldest TaskQueue', async () => {
+  await operator.stop();
+  const space = await openTestNamespace(cluster.api, 'late', redis.url(2));
+  await space.create('TaskQueue', 'old', {});
+  const created = ['get', 'taskqueue', 'old', '-n', 'late', '-o', 'jsonpath={.metadata.creationTimestamp}'];
+  const createdAtMs = Date.parse(await kubectlOf(cluster)(created));
+  // Kubernetes sets the time of creation, in whole seconds. So the record is dated ahead instead.
+  await expect.poll(() => Date.now(), patiently).toBeGreaterThan(createdAtMs + 1_000);
+  await space.create('TaskQueue', 'new', {});
+  const turns = new AttemptEventReader(redis.client({ db: 2 }), '');
+  const warningsIfBegunAfter = async (ms: number): Promise<string> => {
+    await turns.finish(await turns.take(), { sinceMs: createdAtMs + ms, readUntilMs: Date.now(), gaps: [] }, []);
+    return (await plugin('tasks', 'summary', '--since', '50h', '-n', 'late')).stderr;
+  };
+  expect(await warningsIfBegunAfter(120_001)).toContain('nothing is known of tasks before');
+  expect(await warningsIfBegunAfter(120_000)).not.toContain('nothing is known of tasks before');
+  operator = await startOperator();
+});
+
+test.each([
+  [['tasks', '--state', 'done'], '--state is done; give one or more of scheduled, running'],
+  [['tasks', '--since', 'noon'], 'since=10m'],
+  [['tasks', 'workers', '--since', '1h'], 'tasks workers has no --since; it has --pool'],
+  [['tasks', 'show', 'nobody'], 'no task nobody is recorded in namespace shop'],
+])('kubectl arpeggio %j says what is wrong', async (words, message) => {
+  const { code, stderr } = await plugin(...words, '-n', 'shop');
+  expect(stderr).toContain(message);
+  expect(code).not.toBe(0);
+});

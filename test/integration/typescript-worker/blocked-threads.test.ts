@@ -1,0 +1,91 @@
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { WorkerHarness } from '../../support/processes/worker-harness.ts';
+
+/** What a task leaves in its thread must cost no other task anything. */
+
+const folder = mkdtempSync(join(tmpdir(), 'spoiled-'));
+const notes = join(folder, 'notes');
+const patiently = { timeout: 60_000 };
+let harness: WorkerHarness;
+
+beforeAll(async () => {
+  execFileSync('mkfifo', [`${notes}.pipe`]);
+  harness = await WorkerHarness.open(new URL('../worker/leftover-tasks.ts', import.meta.url).pathname);
+});
+beforeEach(async () => {
+  writeFileSync(notes, '');
+  await harness.queues.flushdb();
+});
+afterEach(() => harness.stopWorkers());
+afterAll(async () => {
+  await harness.close();
+  rmSync(folder, { recursive: true });
+});
+
+const work = (concurrency = 1) => harness.addWorker({ concurrency, env: { NOTES: notes } });
+const run = async (...call: Parameters<WorkerHarness['send']>) => harness.meta(await harness.send(...call));
+const noted = (word: string): number => readFileSync(notes, 'utf8').split(word).length - 1;
+const untilNoted = (word: string, times = 1) => expect.poll(() => noted(word), patiently).toBe(times);
+const free = (): void => appendFileSync(notes, 'free\n');
+
+describe('code that a task left running', () => {
+  test('does not hold up the next task, and may finish', async () => {
+    const worker = await work();
+    const first = await run('leave', []);
+    await untilNoted('blocks');
+    const next = await run('innocent', []);
+    expect(next.status).toBe('SUCCESS');
+    expect(next.result).not.toBe(first.result);
+    expect(worker.output()).toMatch(/"lastTask":"leave".*left running blocks its thread/);
+
+    free();
+    await untilNoted('flushed');
+    expect(noted('innocent')).toBe(1);
+  });
+
+  test('gets no more than four threads; further tasks wait for one of them', async () => {
+    const worker = await work();
+    const threads: unknown[] = [];
+    for (let n = 1; n <= 4; n += 1) {
+      threads.push((await run('leave', [])).result);
+      await untilNoted('blocks', n);
+    }
+    const id = await harness.send('innocent', []);
+    await expect.poll(() => worker.output().split('blocks its thread').length - 1, patiently).toBe(4);
+    free();
+    expect(threads).toContain((await harness.meta(id)).result);
+  });
+});
+
+test('a further thread that fails to load the modules once loses no task', async () => {
+  const worker = await work(2);
+  await harness.send('hold', []);
+  await untilNoted('holds');
+  writeFileSync(`${notes}.unloadable`, '');
+  expect(await run('innocent', [])).toMatchObject({ status: 'SUCCESS' });
+  expect(worker.output()).toContain('could not load the task modules; trying again');
+});
+
+describe('a call into native code that outlasts its time limit', () => {
+  const timedOut = { status: 'FAILURE', result: { exc_type: 'TimeLimitExceeded' } };
+  const query = () => run('query', [], { timelimit: [5, null] });
+
+  test('is named in the log, and does not keep the worker from ending', async () => {
+    const worker = await work();
+    expect(await query()).toMatchObject(timedOut);
+    await expect.poll(worker.output, patiently).toMatch(/"task":"query".*a thread cannot be ended/);
+    expect(await run('innocent', [])).toMatchObject({ status: 'SUCCESS' });
+    expect(await worker.stop('SIGTERM')).toBe(0);
+  });
+
+  test('makes the worker drain when there are four', async () => {
+    const worker = await work(16);
+    expect(await Promise.all([query(), query(), query(), query()])).toMatchObject(Array(4).fill(timedOut));
+    await expect.poll(() => worker.child.exitCode, patiently).toBe(1);
+    expect(worker.output()).toMatch(/"signal":"ThreadsDoNotEnd".*the worker drains/);
+  });
+});

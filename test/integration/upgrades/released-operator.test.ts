@@ -1,0 +1,133 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { parsePartitions } from '#core/partitions/partitions-codec.ts';
+import { ownedBy } from '#core/partitions/partitions.ts';
+import type { LeaseObject } from '#io/kube/lease-object.ts';
+import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
+import { RunKeys } from '#io/runs/run-keys.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { leasePath } from '../../released/format-3-lab.ts';
+import { unpackProgram, type UnpackedProgram } from '../../released/program-archive.ts';
+import { releasesSince } from '../../released/releases.ts';
+import { startBoundProcess, type BoundProcess } from '../../support/processes/bound-process.ts';
+import { call, chain as chainOf, canvasClientIn, type CanvasTestClient } from '../../support/runs/canvas-client.ts';
+import { openTestNamespace, type TestNamespace } from '../../support/kubernetes/namespace.ts';
+import { outOfClusterEnvironment, startTestOperator } from '../../support/operator.ts';
+import { redisClient } from '../../support/runs/run-stores.ts';
+import type { WorkerProcess } from '../../support/worker-process.ts';
+import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
+
+/** During a rolling upgrade, a released operator and this one hold the Lease together. One chain in each namespace goes through it. */
+
+const patiently = { timeout: 90_000, interval: 250 };
+const names = ['a', 'b'];
+
+describe.each(releasesSince(3))('the operator of $version', ({ commit }) => {
+  let program: UnpackedProgram;
+  let lab: WorkflowLab;
+  let spaces: readonly TestNamespace[];
+  let worker: WorkerProcess;
+  let released: BoundProcess;
+  let today: RunningOperator | undefined;
+  let site: CanvasTestClient;
+  let sentId: string;
+
+  beforeAll(async () => {
+    program = unpackProgram(commit, 'operator');
+    lab = await openWorkflowLab('a');
+    const url = lab.redis.url.replace(/\/0$/, '/1');
+    const other = await openTestNamespace(lab.cluster.api, 'b', url);
+    await other.create('TaskQueue', 'default', {});
+    await other.create('WorkerPool', 'default', { queues: ['default'], image: 'none', replicas: 0 });
+    spaces = [lab.space, other];
+    worker = await lab.startWorker({ url, env: { ARPEGGIO_RESULTS_URL: url } });
+    await lab.space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h' } });
+    site = await canvasClientIn(lab, 'a', redisClient(lab.redis.url));
+    startReleased();
+  });
+
+  function startReleased(): void {
+    const env = {
+      ...outOfClusterEnvironment(lab.chart),
+      KUBECONFIG: lab.chart.kubeconfigPath,
+      ARPEGGIO_POD_NAME: 'released',
+    };
+    released = startBoundProcess([process.execPath, program.main], { cwd: program.folder, env });
+  }
+
+  afterAll(async () => {
+    site.client.disconnect();
+    await Promise.all([released.stop(0), today?.stop(), worker.stop('SIGKILL')]);
+    await lab.stop();
+    program.remove();
+  });
+
+  /** How many namespaces each pod has. Empty while any moves. */
+  async function shareSizes(): Promise<Record<string, number>> {
+    const { metadata } = (await lab.cluster.api.expect('GET', leasePath)) as LeaseObject;
+    const shares = parsePartitions(metadata.annotations?.[partitionsAnnotation] ?? '');
+    const operators = shares.moves.size > 0 ? [] : shares.operators;
+    return Object.fromEntries(operators.map((each) => [each.split('_')[0]!, ownedBy(shares, each).length]));
+  }
+
+  async function untilStep(step: number): Promise<void> {
+    for (const name of names) await lab.untilCalled(`${name}${step}`);
+  }
+
+  test('gives this one a namespace, and the runs of both go on', async () => {
+    for (const space of spaces) {
+      const chain = [1, 2, 3].map((step) => ({ task: 'gate', args: [`${space.name}${step}`] }));
+      await space.create('Workflow', 'chain', { chain });
+    }
+    sentId = await site.send(chainOf(call('gate', 'sent'), call('gate', 'sent')));
+    await Promise.all([untilStep(1), lab.untilCalled('sent')]);
+    expect(await shareSizes()).toEqual({ released: 2 });
+    today = await startTestOperator(lab.chart, { environment: { ARPEGGIO_POD_NAME: 'today' } });
+    await expect.poll(shareSizes, patiently).toEqual({ released: 1, today: 1 });
+    for (const name of names) lab.open(`${name}1`);
+    await untilStep(2);
+    expect(await shareSizes()).toEqual({ released: 1, today: 1 });
+  });
+
+  test('leaves the rest to this one when it stops, and no task runs twice', async () => {
+    await released.stop(90_000);
+    expect(released.child.exitCode).toBe(0);
+    expect(released.output()).not.toContain('"level":"error"');
+    await expect.poll(shareSizes, patiently).toEqual({ today: 2 });
+    const gates = names.flatMap((name) => [1, 2, 3].map((step) => `${name}${step}`));
+    for (const gate of gates) lab.open(gate);
+    for (const space of spaces)
+      await expect.poll(() => space.workflowStatus('chain'), patiently).toMatchObject({ state: 'Succeeded' });
+    expect(gates.map((gate) => lab.calls(gate).length)).toEqual(gates.map(() => 1));
+  });
+
+  test('leaves a run without an object to this one', async () => {
+    await expect.poll(() => site.kindOf(sentId)).toBe('usual');
+    lab.open('sent');
+    await site.untilEnd(sentId, 'SUCCESS');
+    expect(lab.calls('sent')).toHaveLength(2);
+  });
+
+  test('lets workers finish their runs after a rollback, which the next upgrade then finds', async () => {
+    await site.letWorkersDrive('default', 'nobody');
+    const ends = await site.send(chainOf(call('gate', 'meanwhile'), call('gate', 'afterwards')));
+    const queued = await site.send(call('gate', 'sent', { queue: 'nobody' }));
+    await lab.untilCalled('meanwhile');
+    await expect.poll(() => site.client.llen('nobody')).toBe(1);
+    await today?.stop();
+    // Its sweep shows that the released one has searched for forgotten runs.
+    const registry = new RunKeys('').registry(0);
+    await site.client.hset(registry, '000000000001', '00000000-0001-4000-8000-000000000000');
+    startReleased();
+    await expect.poll(() => site.client.hexists(registry, '000000000001'), patiently).toBe(0);
+    for (const gate of ['meanwhile', 'afterwards']) lab.open(gate);
+    for (const id of [ends, await site.send(call('gate', 'sent'))]) await site.untilEnd(id, 'SUCCESS');
+    await released.stop(90_000);
+    expect(released.output()).not.toContain('"level":"error"');
+    expect(await site.client.llen('nobody')).toBe(1);
+
+    today = await startTestOperator(lab.chart, { environment: { ARPEGGIO_POD_NAME: 'today' } });
+    await site.client.rpoplpush('nobody', 'default');
+    for (const id of [ends, queued]) await expect.poll(() => site.hasEndedSmall(id)).toBe(true);
+    expect([lab.calls('meanwhile').length, lab.calls('afterwards').length]).toEqual([1, 1]);
+  });
+});

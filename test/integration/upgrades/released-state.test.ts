@@ -1,0 +1,127 @@
+import { Redis } from 'ioredis';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { connectionsOf, createConnection, namespace } from '../../released/connections.ts';
+import { loadState } from '../../released/load-state.ts';
+import { readRecording, type ReleasedState } from '../../released/recording.ts';
+import { releasesSince } from '../../released/releases.ts';
+import { untilCondition } from '../../support/kubernetes/conditions.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { startRedis, type RunningRedis } from '../../support/redis.ts';
+import type { WorkerProcess } from '../../support/worker-process.ts';
+import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
+
+/** What a released operator left in Redis and in the cluster, in the middle of everything, this one brings to its end. */
+
+/** What tasks wait for that were under way, or are yet to come. */
+const gates = [
+  ...['in-hand', 'map-2', 'map-3', 'each-2', 'chord-2', 'retrying', 'again', 'finalizing', 'second-2', 'bounded'],
+  ...['lost', 'failed'],
+];
+
+describe.each(releasesSince(1))('the state of $version', ({ commit }) => {
+  let lab: WorkflowLab;
+  let apart: RunningRedis;
+  let operator: RunningOperator;
+  let state: ReleasedState;
+  const workers: WorkerProcess[] = [];
+
+  beforeAll(async () => {
+    state = readRecording(commit);
+    [lab, apart] = await Promise.all([openWorkflowLab(namespace), startRedis()]);
+    const urls = connectionsOf(lab.redis.url, apart.url);
+    for (const [name, stringData] of Object.entries(urls)) {
+      await createConnection(lab.cluster.api, name, stringData);
+      const { broker = '', results = '', keyPrefix = '', resultKeyPrefix = '' } = stringData;
+      const env = {
+        ARPEGGIO_RESULTS_URL: results,
+        ARPEGGIO_KEY_PREFIX: keyPrefix,
+        ARPEGGIO_RESULT_KEY_PREFIX: resultKeyPrefix,
+      };
+      const worker = await lab.startWorker({ url: broker, queues: name, podUid: `pod-of-${name}`, env });
+      workers.push(worker);
+    }
+    for (const gate of gates) lab.open(gate);
+    await loadState(state, { redisUrl: lab.redis.url, cluster: lab.cluster });
+    const redis = new Redis(lab.redis.url);
+    const lost = `arp:r:${await lab.uidOf('lost')}:`;
+    expect(await redis.del(`${lost}h`, `${lost}s`, `${lost}o`)).toBe(3);
+    redis.disconnect();
+    operator = await startTestOperator(lab.chart);
+  });
+  afterAll(async () => {
+    await operator.stop();
+    await Promise.all(workers.map((worker) => worker.stop('SIGKILL')));
+    await Promise.all([lab.stop(), apart.stop()]);
+  });
+
+  const callsOf = (...names: string[]): readonly number[] => names.map((name) => lab.calls(name).length);
+
+  describe('a run that stood', () => {
+    test.each<{ name: string; asks?: object; ends: Partial<WorkflowStatus> }>([
+      { name: 'waiting', ends: { result: [1] } },
+      { name: 'in-hand', ends: { result: ['in-hand'] } },
+      { name: 'in-map', ends: { result: [['map-1', 'map-2', 'map-3']] } },
+      { name: 'in-map-of-chains', ends: { result: [[['each-1'], ['each-2']]] } },
+      { name: 'in-chord', ends: { result: [['chord-1', 'chord-2']] } },
+      { name: 'held-back', ends: { result: [1, 2, 3] } },
+      { name: 'retrying', ends: { result: ['retrying'] } },
+      { name: 'retried-by-worker', ends: { result: ['again'] } },
+      { name: 'counting-down', ends: { result: 2 } },
+      { name: 'suspended', asks: { suspend: false }, ends: { result: ['suspended'] } },
+      { name: 'finalizing', ends: { result: 3 } },
+      { name: 'in-second-round', ends: { result: 'second-2', round: 1 } },
+      { name: 'bounded', ends: { result: ['bounded'] } },
+      { name: 'in-outbox', ends: { result: 1 } },
+      { name: 'with-prefix', ends: { result: 1 } },
+    ])('$name ends as it would have', async ({ name, asks, ends }) => {
+      if (asks !== undefined) await lab.patch(name, asks);
+      const status = await lab.untilStatus(name, ({ finishedAt }) => finishedAt !== undefined, 120_000);
+      expect(status).toMatchObject({ state: 'Succeeded', failed: 0, ...ends });
+      expect(status).not.toHaveProperty('lost');
+    });
+
+    test('cancelling ends cancelled, and cleans up', async () => {
+      const status = await lab.untilState('cancelling', 'Cancelled', 120_000);
+      expect(status.handlers).toMatchObject([{ kind: 'Finally', state: 'Succeeded' }]);
+    });
+
+    test('failed goes on from what failed when it is asked to', async () => {
+      await lab.patch('failed', { retryFailed: 1 });
+      expect(await lab.untilState('failed', 'Succeeded')).toMatchObject({ round: 1, result: ['failed'] });
+    });
+
+    test('in a Redis that lost it goes on from what its status remembers', async () => {
+      const status = await lab.untilState('lost', 'Succeeded', 120_000);
+      expect(status).toMatchObject({ result: ['lost'], lost: { times: 1 } });
+    });
+
+    test('ended is left as it is, until its time is over', async () => {
+      const stored = state.objects.find(({ metadata }) => metadata.name === 'succeeded');
+      expect(await lab.space.workflowStatus('succeeded')).toEqual(stored?.status);
+      await lab.patch('succeeded', { ttlAfterFinished: '1s' });
+      await expect.poll(() => lab.isThere('succeeded')).toBe(false);
+    });
+  });
+
+  test('what had ended did not run again', () => {
+    expect(callsOf('map-1', 'each-1', 'chord-1', 'suspended', 'second-1')).toEqual([0, 0, 0, 0, 0]);
+    // Of what Redis has lost a message may still be there, and is run.
+    const once = gates.filter((gate) => gate !== 'lost');
+    expect(callsOf(...once)).toEqual(once.map(() => 1));
+  });
+
+  test('queues and pools go on, with the Deployments that they had', async () => {
+    for (const name of ['default', 'nobody', 'apart', 'prefixed']) {
+      await untilCondition(lab.cluster.api, { kind: 'TaskQueue', namespace, name, reason: 'Ready' });
+      const pool = await untilCondition(lab.cluster.api, {
+        kind: 'WorkerPool',
+        namespace,
+        name,
+        reason: 'ScaledToZero',
+      });
+      expect(pool.status).toBe('True');
+    }
+  });
+});

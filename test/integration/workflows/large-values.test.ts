@@ -1,0 +1,220 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Redis } from 'ioredis';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { parseValueAddress } from '#core/connection/value-address.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { cacheKeys } from '#io/cache/redis/cache-scripts.ts';
+import { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
+import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { until } from '../../../tools/cluster/kube-api.ts';
+import type { InstalledChart } from '../../support/kubernetes/chart.ts';
+import { objectPath, readObject, untilCondition } from '../../support/kubernetes/conditions.ts';
+import { expireResults } from '../../support/runs/expire-results.ts';
+import { openTestNamespace, type TestNamespace } from '../../support/kubernetes/namespace.ts';
+import { startObjectStore, type ObjectStore } from '../../support/servers/object-store.ts';
+import { startTestOperator } from '../../support/operator.ts';
+import { startRedis, type RunningRedis } from '../../support/redis.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
+
+const MIB = 1024 ** 2;
+
+let cluster: BorrowedCluster;
+let redis: RunningRedis;
+let objects: ObjectStore;
+let chart: InstalledChart;
+let operator: RunningOperator;
+let worker: WorkerProcess;
+let space: TestNamespace;
+
+beforeAll(async () => {
+  [cluster, redis, objects] = await Promise.all([borrowCluster(), startRedis(), startObjectStore()]);
+  chart = cluster.chart;
+  operator = await startTestOperator(chart);
+  space = await openTestNamespace(cluster.api, 'values', redis.url, objects.keys);
+  await space.create('TaskQueue', 'default', { largeValues: { above: '64Ki' } });
+  await space.create('TaskQueue', 'small', {});
+  // The pool's pods are simulated. The worker beside them does the work.
+  await space.create('WorkerPool', 'workers', { queues: ['default', 'small'], image: 'none', replicas: 0 });
+  worker = await newWorker();
+}, 600_000);
+
+function newWorker(): Promise<WorkerProcess> {
+  return startWorker({
+    url: redis.url,
+    tasks: join(REPOSITORY, 'test', 'integration', 'tasks'),
+    queues: 'default,small',
+    env: {
+      ARPEGGIO_RESULTS_URL: redis.url,
+      ARPEGGIO_VALUES_URL: objects.keys.values,
+      ARPEGGIO_VALUES_ACCESS_KEY: objects.keys.valuesAccessKey,
+      ARPEGGIO_VALUES_SECRET_KEY: objects.keys.valuesSecretKey,
+    },
+  });
+}
+
+afterAll(async () => {
+  await worker.stop('SIGTERM');
+  await operator.stop();
+  await Promise.all([cluster.stop(), redis.stop(), objects.stop()]);
+});
+
+/** The text to which the final result refers. */
+function stored(status: WorkflowStatus): Promise<Buffer | undefined> {
+  return objectOf(status).get();
+}
+
+/** Deletes a Workflow whose results have expired. */
+async function drop(name: string): Promise<void> {
+  const client = new Redis(redis.url);
+  await expireResults(client, (await space.workflowStatus(name)).run);
+  client.disconnect();
+  await cluster.api.expect('DELETE', objectPath('Workflow', 'values', name));
+}
+
+async function clearCache(): Promise<void> {
+  const namespace = (await cluster.api.expect('GET', '/api/v1/namespaces/values')) as { metadata: { uid: string } };
+  const client = new Redis(redis.url);
+  const where = { client, prefix: '', namespaceUid: namespace.metadata.uid };
+  await new RedisCacheStore(where).drop(await client.hkeys(cacheKeys('', where.namespaceUid).entries));
+  client.disconnect();
+}
+
+function objectOf({ result }: WorkflowStatus) {
+  const { 'arpeggio.dev/value': url } = result as { 'arpeggio.dev/value': string };
+  const address = parseValueAddress(objects.keys, undefined);
+  if (!address.ok || address.value === undefined || 'claim' in address.value) throw new Error('no address');
+  const store = new S3ValueStore({ address: address.value });
+  const [run = '', digest = ''] = url.slice(store.url.length + 1).split('/');
+  return { get: () => store.get({ run, digest }), remove: () => store.removeRun(run) };
+}
+
+test('results that are too large for Redis come to the next tasks, alone and in lists', async () => {
+  const make = (mebibytes: number): object => ({ task: 'make_text', args: [mebibytes], immutable: true });
+  const status = await space.run('passes', {
+    chain: [make(4), { task: 'measure' }, { group: [make(2), make(0), make(3)] }, { task: 'measure', args: ['last'] }],
+  });
+  expect(status.failures).toEqual([]);
+  expect(status.result).toEqual([[MIB, 0, 1.5 * MIB], 4]);
+});
+
+test('status and the result store show where a large final result is', async () => {
+  const status = await space.run('shows', { task: 'make_text', args: [2] });
+  expect((await stored(status))?.length).toBe(2 * MIB + 2);
+});
+
+test('large values go when their Workflow and their results are gone, also if no operator ran then', async () => {
+  const readable = await space.run('readable', { task: 'make_text', args: [2] });
+  await cluster.api.expect('DELETE', objectPath('Workflow', 'values', 'readable'));
+  const one = await space.run('one', { task: 'make_text', args: [2] });
+  const other = await space.run('other', { task: 'make_text', args: [2] });
+  await drop('one');
+  await until('the values of one are gone', 60_000, async () => (await stored(one)) === undefined);
+  expect(await stored(other)).toBeDefined();
+  await operator.stop();
+  await drop('other');
+  operator = await startTestOperator(chart);
+  await until('the values of other are gone', 60_000, async () => (await stored(other)) === undefined);
+  expect(await stored(readable)).toBeDefined();
+});
+
+test('a cached value outlives its Workflow, and goes when neither its entry nor a Workflow needs it', async () => {
+  const spec = { task: 'make_text', args: [3], cache: { ttl: '1h' } };
+  /** The value of a plain Workflow shows that the operator has looked since. */
+  const untilSwept = async (name: string): Promise<void> => {
+    const plain = await space.run(name, { task: 'make_text', args: [1] });
+    await drop(name);
+    await until(`the values of ${name} are gone`, 60_000, async () => (await stored(plain)) === undefined);
+  };
+  const made = await space.run('makes', spec);
+  await drop('makes');
+  await untilSwept('first');
+  const used = await space.run('uses', spec);
+  expect(used).toMatchObject({ result: made.result, cached: 1, steps: [{ cached: 1, cachedFrom: 'makes' }] });
+
+  const replaced = await space.run('replaces', { ...spec, noCache: true });
+  await untilSwept('second');
+  expect(await stored(made)).toBeDefined();
+  await drop('uses');
+  await until('the value of the old entry is gone', 60_000, async () => (await stored(made)) === undefined);
+
+  await objectOf(replaced).remove();
+  const again = await space.run('again', spec);
+  expect(again.cached).toBeUndefined();
+  expect(await stored(again)).toBeDefined();
+});
+
+test('of cached batches in the store, only changed items are computed, and the batches go with their last user', async () => {
+  const [count, batch, length] = [200, 10, 5_400];
+  const specOf = (items: readonly number[]): object => ({
+    defaultQueue: 'small',
+    chain: [
+      { map: { task: 'make_vectors', over: items, args: [length], batch, cache: { ttl: '1h' } } },
+      { task: 'check_vectors', args: [items, Date.now()] },
+    ],
+  });
+  const monday = Array.from({ length: count }, (_, at) => at);
+  expect(await space.run('monday', specOf(monday), 400_000)).toMatchObject({ result: [count, count] });
+  const { uid } = (await readObject(cluster.api, 'Workflow', 'values', 'monday')).metadata;
+  const batches = (): readonly string[] => objects.namesIn('').filter((folder) => folder.startsWith(`cache-${uid}`));
+  expect(batches().length).toBeGreaterThan(0);
+  await drop('monday');
+
+  const pool = objectPath('WorkerPool', 'values', 'workers');
+  await cluster.api.call('PATCH', pool, { spec: { image: 'next' } }, 'application/merge-patch+json');
+  await operator.stop();
+  operator = await startTestOperator(chart);
+  const tuesday = monday.map((item) => (item % 100 === 95 ? -item : item));
+  const status = await space.run('tuesday', specOf(tuesday), 400_000);
+  expect(status).toMatchObject({ result: [count, count / 100], cachedByOtherImage: status.cached });
+  expect(status.steps?.[0]).toMatchObject({ cachedItems: count * 0.99, cachedFrom: 'monday', otherImage: 'none' });
+
+  await clearCache();
+  await drop('tuesday');
+  await until('the batches of monday are gone', 60_000, () => Promise.resolve(batches().length === 0));
+}, 900_000);
+
+test('a queue whose store refuses the account says so, until the account is right', async () => {
+  const url = redis.url.replace(/\d+$/, '7');
+  const wrong = { broker: url, results: url, ...objects.keys, valuesSecretKey: 'another' };
+  const secrets = '/api/v1/namespaces/values/secrets';
+  const metadata = { name: 'wrong' };
+  await cluster.api.expect('POST', secrets, { metadata, type: 'arpeggio.dev/connection', stringData: wrong });
+  await space.create('TaskQueue', 'unkept', { connection: 'wrong', largeValues: { above: '64Ki' } });
+  const queue = { kind: 'TaskQueue', namespace: 'values', name: 'unkept', withinMs: 120_000 } as const;
+  const { message } = await untilCondition(cluster.api, { ...queue, reason: 'ValueStoreUnavailable' });
+  expect(message).toMatch(/SignatureDoesNotMatch: see to the key valuesSecretKey/);
+  const stored = (await cluster.api.expect('GET', `${secrets}/wrong`)) as { data: object };
+  const valuesSecretKey = Buffer.from(objects.keys.valuesSecretKey).toString('base64');
+  await cluster.api.expect('PUT', `${secrets}/wrong`, { ...stored, data: { ...stored.data, valuesSecretKey } });
+  await untilCondition(cluster.api, { ...queue, reason: 'Ready' });
+});
+
+test('a queue without largeValues keeps the limits of Redis', async () => {
+  const status = await space.run('refuses', { task: 'make_text', args: [2], queue: 'small' });
+  expect(status.failures).toMatchObject([{ type: 'ResultTooLarge' }]);
+});
+
+test('a long list outlives its workers and its operator, and its parts go with the Workflow', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-deaths-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const each = { queue: 'small', args: [folder] };
+  const chain = [{ map: { task: 'pad_all', range: 250, batch: 10, ...each } }, { task: 'count_in_order', ...each }];
+  const ended = space.run('joins', { chain }, 400_000);
+  for (const place of ['in the map', 'after it']) {
+    await until(`the worker dies ${place}`, 180_000, () => Promise.resolve(worker.child.signalCode !== null));
+    await operator.stop();
+    [worker, operator] = await Promise.all([newWorker(), startTestOperator(chart)]);
+  }
+  expect(await ended).toMatchObject({ result: 250, failures: [] });
+  const path = objectPath('Workflow', 'values', 'joins');
+  const { uid } = ((await cluster.api.expect('GET', path)) as { metadata: { uid: string } }).metadata;
+  // 17 batches are more than a message carries.
+  expect(objects.namesIn(uid)).toHaveLength(8);
+  await drop('joins');
+  await until('the parts are gone', 60_000, () => Promise.resolve(objects.namesIn(uid).length === 0));
+}, 600_000);

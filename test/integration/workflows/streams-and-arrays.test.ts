@@ -1,0 +1,209 @@
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import type { BoundProcess } from '../../support/processes/bound-process.ts';
+import { withGreenPools } from '../../support/celery/celery.ts';
+import { CeleryWorkflows } from '../../support/celery/celery-workflows.ts';
+import { startLaunched } from '../../support/launched-celery.ts';
+import { startLocalCelery, type LocalCelery } from '../../support/celery/local-celery.ts';
+import { startObjectStore, type ObjectStore } from '../../support/servers/object-store.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
+import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
+
+const redis = redisFixture();
+const app = join(REPOSITORY, 'test', 'integration', 'celery', 'arrays.py');
+
+let objects: ObjectStore;
+let pods: readonly BoundProcess[];
+let worker: WorkerProcess;
+let apart: WorkerProcess;
+let local: LocalCelery;
+let [inPools, onLaptop]: CeleryWorkflows[] = [];
+
+/** `numpy` is Celery 5.7 with NumPy, `old` is Celery 5.2 without, `storeless` has no value store, and `process` has `ownProcess`. */
+beforeAll(async () => {
+  objects = await startObjectStore();
+  const { keys } = objects;
+  const [redisUrl, requirements] = [redis.url(), withGreenPools];
+  const env = {
+    ARPEGGIO_RESULTS_URL: redisUrl,
+    ARPEGGIO_VALUES_URL: keys.values,
+    ARPEGGIO_VALUES_ACCESS_KEY: keys.valuesAccessKey,
+    ARPEGGIO_VALUES_SECRET_KEY: keys.valuesSecretKey,
+  };
+  const pool = (name: string) => ({ app, redisUrl, podUid: name, queues: [name], connection: keys });
+  const tasks = join(REPOSITORY, 'test', 'integration', 'array-tasks');
+  [worker, apart, local, ...pods] = await Promise.all([
+    startWorker({ url: redisUrl, tasks, queues: 'typescript', podUid: 'typescript', env }),
+    startWorker({
+      url: redisUrl,
+      tasks,
+      queues: 'process',
+      podUid: 'process',
+      env: { ...env, ARPEGGIO_OWN_PROCESS: 'true' },
+    }),
+    startLocalCelery({ app, requirements, redisUrl, concurrency: 1 }),
+    startLaunched({ ...pool('numpy'), requirements }),
+    startLaunched({ ...pool('old'), release: '5.2.7', pool: 'threads' }),
+    startLaunched({ ...pool('storeless'), pool: 'solo', connection: {} }),
+  ]);
+  const payloadLimits = { resultBytes: 3_000, listBytes: 4_000, byReference: 'ForTasks' } as const;
+  inPools = await CeleryWorkflows.open(redisUrl, 'numpy', { payloadLimits });
+  onLaptop = CeleryWorkflows.overLocal(redisUrl, local);
+}, 600_000);
+
+afterAll(async () => {
+  for (const workflows of [inPools, onLaptop]) workflows?.close();
+  for (const { child } of pods) child.kill('SIGKILL');
+  await Promise.all([worker.stop('SIGKILL'), apart.stop('SIGKILL'), local.stop()]);
+  await objects.stop();
+});
+
+type Place = 'numpy' | 'old' | 'typescript' | 'process' | 'storeless' | 'laptop';
+
+const task = (name: string, place: Place, fields: object = {}): object => ({
+  task: name,
+  ...(place === 'laptop' ? {} : { queue: place }),
+  ...fields,
+});
+
+/** The result of a chain, or its exception. */
+async function endOf(place: Place, ...chain: readonly object[]): Promise<unknown> {
+  const ended = await (place === 'laptop' ? onLaptop : inPools)?.run({ chain });
+  return JSON.parse(ended?.result ?? '');
+}
+
+const numbers = (count: number): string[] => Array.from({ length: count }, (_, at) => String(at));
+const rows = ['float32 [0,0.5]', 'float32 [1,1.5]', 'float32 [2,2.5]'];
+const binary = { binary: true };
+const stream = { stream: true };
+
+describe.each(['numpy', 'old', 'typescript', 'process'] as const)(
+  'a list that no message can carry, in the pool %s',
+  (place) => {
+    test.each([
+      { of: 'single results', map: task('pad', place) },
+      { of: 'chunks', map: task('pad', place, { chunk: 3 }) },
+      { of: 'batches', map: task('pad_all', place, { batch: 3 }) },
+    ])('of $of arrives whole and in order, as a list and item by item', async ({ map }) => {
+      const readers = { group: [task('show', place), task('show', place, stream)] };
+      const got = await endOf(place, { map: { ...map, range: 20 } }, readers);
+      expect(got).toEqual([[numbers(20)], [{ iterator: numbers(20) }]]);
+    });
+  },
+);
+
+describe.each(['numpy', 'old', 'typescript', 'laptop'] as const)('in %s', (place) => {
+  test('stream makes iterators of short lists from other steps, and of nothing else', async () => {
+    const first = task('show', place, { name: 'first', args: [1, [2]] });
+    const own = { args: [[3], { $result: 'first' }, [{ $result: 'first' }]], kwargs: { named: { $result: 'first' } } };
+    const iterator = { iterator: [1, [2]] };
+    const got = await endOf(place, first, task('show', place, { ...stream, ...own }));
+    expect(got).toEqual([iterator, [3], iterator, [[1, [2]]], { named: iterator }]);
+    expect(await endOf(place, task('pad', place, { args: [1] }), task('show', place, stream))).toEqual(['1']);
+  });
+
+  test('the bytes of a chunk travel in binary, and a further map gets one item each', async () => {
+    const maps = [task('raw', place, { ...binary, range: 3, chunk: 2 }), task('show', place, { chunk: 2 })];
+    expect(await endOf(place, ...maps.map((map) => ({ map })))).toEqual([['bytes 00'], ['bytes 01'], ['bytes 02']]);
+  });
+
+  test('a binary batch with too few rows fails', async () => {
+    const got = await endOf(place, { map: task('too_few', place, { ...binary, range: 3, batch: 3 }) });
+    expect(JSON.stringify(got)).toContain('it got 3 items and returned a list of 2');
+  });
+});
+
+test.each([
+  { from: 'numpy', to: 'numpy', want: rows },
+  { from: 'numpy', to: 'typescript', want: rows },
+  { from: 'typescript', to: 'numpy', want: rows },
+  { from: 'typescript', to: 'typescript', want: rows },
+  { from: 'process', to: 'process', want: rows },
+  { from: 'laptop', to: 'laptop', want: rows },
+  { from: 'numpy', to: 'old', want: [0, 1, 2].map((at) => [at, at + 0.5]) },
+] as const)('the items of batches that return arrays in $from are their rows in $to', async ({ from, to, want }) => {
+  const map = task('embed', from, { ...binary, range: 3, batch: 2 });
+  const got = await endOf(from, { map }, { group: [task('show', to), task('show', to, stream)] });
+  expect(got).toEqual([[want], [{ iterator: want }]]);
+});
+
+test('megabytes of bytes leave a task process and reach another unchanged', async () => {
+  const map = task('megabyte', 'process', { ...binary, over: [1, 2, 3] });
+  expect(await endOf('process', { map }, task('byte_sums', 'process', stream))).toEqual([1e6, 2e6, 3e6]);
+});
+
+test.each(['numpy', 'laptop'] as const)('every kind of array comes back as what it was in %s', async (place) => {
+  expect(await endOf(place, task('all_kinds', place, binary), task('differences', place))).toEqual([]);
+});
+
+const matrix = [
+  [1, 2],
+  [3, 4],
+];
+
+test.each([
+  { to: 'typescript', want: { matrix: ['float32 [1,2]', 'float32 [3,4]'], ids: 'uint16 [7]' } },
+  { to: 'old', want: { matrix, ids: [7] } },
+] as const)("NumPy's arrays have another form in $to", async ({ to, want }) => {
+  const got = await endOf(to, task('make', 'numpy', { ...binary, args: ['shared'] }), task('show', to));
+  expect(got).toEqual([{ ...want, mask: [true, false], raw: 'bytes 00ff', score: 0.5 }]);
+});
+
+test('a result without arrays travels as JSON in spite of binary', async () => {
+  expect(await endOf('numpy', task('make', 'numpy', { ...binary, args: ['number'] }))).toEqual([0.5, 2]);
+});
+
+test.each([
+  { kind: 'objects', from: 'numpy', to: 'numpy', says: /EncodeError.*without pickle; return its tolist/ },
+  { kind: 'masked', from: 'numpy', to: 'numpy', says: /EncodeError.*MaskedArray would lose/ },
+  { kind: 'dates', from: 'numpy', to: 'typescript', says: /ValueUnavailable.*M8.*JavaScript does not have/ },
+  { kind: 'dates', from: 'numpy', to: 'old', says: /ValueUnavailable.*M8.*add numpy to the image/ },
+  { kind: 'shared', from: 'storeless', to: 'numpy', says: /ValueNotStored.*add the key values/ },
+] as const)('an array of the kind $kind from $from to $to fails by name', async ({ kind, from, to, says }) => {
+  const got = await endOf(from, task('make', from, { ...binary, args: [kind] }), task('show', to));
+  expect(JSON.stringify(got)).toMatch(says);
+});
+
+describe.each(['numpy', 'old', 'laptop'] as const)('a Celery task in %s', (place) => {
+  test('that retries with headers of its own gets its items again from the first', async () => {
+    const map = task('raw', place, { ...binary, range: 2 });
+    const got = await endOf(place, { map }, task('show_again', place, stream));
+    expect(got).toEqual([{ iterator: ['bytes 00', 'bytes 01'] }]);
+  });
+
+  const all = { iterator: numbers(12) };
+  test.each([
+    { how: 'retry', want: [all] },
+    { how: 'retry by name', want: [all] },
+    { how: 'replace', want: [all] },
+    { how: 'replace by a chain', want: [[all], all] },
+    { how: 'replace by a chord', want: [[[0, all]], all] },
+  ])('passes its whole stream on in a $how', async ({ how, want }) => {
+    const map = task('pad', place, { range: 12 });
+    expect(await endOf(place, { map }, task('pass_on', place, { ...stream, args: [how] }))).toEqual(want);
+  });
+
+  test('that returns its stream returns the whole list', async () => {
+    const returning = task('pass_on', place, { ...stream, args: ['return'] });
+    const got = await endOf(place, { map: task('pad', place, { range: 5 }) }, returning, task('show', place));
+    expect(got).toEqual([numbers(5)]);
+  });
+
+  test('that replaces itself passes binary on', async () => {
+    const got = await endOf(place, task('handed_over', place, { ...binary, args: [1] }));
+    expect(got).toHaveProperty(['arpeggio.dev/value']);
+  });
+});
+
+test.each(['replace', 'replace by a chain'])('a stream reaches TypeScript in a %s', async (how) => {
+  const passing = task('pass_on', 'numpy', { ...stream, args: [how, 'typescript'] });
+  const got = await endOf('numpy', { map: task('pad', 'numpy', { range: 12 }) }, passing);
+  expect((got as unknown[]).at(-1)).toEqual({ iterator: numbers(12) });
+});
+
+test('a TypeScript task that retries gets its items again from the first', async () => {
+  const map = task('pad', 'typescript', { range: 12 });
+  const got = await endOf('typescript', { map }, task('show_again', 'typescript', stream));
+  expect(got).toEqual([{ iterator: numbers(12) }]);
+});

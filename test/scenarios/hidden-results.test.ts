@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
+import type { JsonText } from '#core/base/json-text.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { statusOf } from '#core/workflow/status/status.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import { reportOf } from '#operator/engine/driver/run-report.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
+import { RunWorld, type Taken } from './run-world.ts';
+
+const secret = 'card 4111-1111';
+
+async function store(world: RunWorld, { id }: Taken, status: string, result: object): Promise<void> {
+  const resultText = JSON.stringify(result) as JsonText;
+  await world.results.store([{ id, text: encodeResultMeta({ id, status, resultText, dateDone: null }) }]);
+  await settle();
+}
+
+function shown(driver: RunDriver, showResult: boolean): WorkflowStatus {
+  return statusOf(reportOf(driver), { generation: 1, nowMs: 0, timeText: String, showResult });
+}
+
+test('where results are not shown, neither are the words of errors nor what tasks report; what went wrong is', async () => {
+  const world = new RunWorld();
+  const again = { task: 'again', retry: { backoff: '5m', jitter: false } };
+  const spec = { group: [again, { task: 'reports' }, { task: 'fails', linkError: [{ task: 'told' }] }] };
+  const driver = await world.begin(await world.engine(), spec);
+  const error = { exc_type: 'ValueError', exc_message: [secret], exc_module: 'builtins' };
+  await store(world, world.take(), 'FAILURE', error);
+  await store(world, world.take(), 'PROGRESS', { current: 4111, total: 5000, note: secret });
+  await store(world, world.take(), 'FAILURE', error);
+  await store(world, world.take(), 'FAILURE', error);
+  const open = JSON.stringify(shown(driver, true));
+  expect(open.split(secret).length - 1).toBe(3);
+  expect(open).toContain('4111/5000');
+  const discreet = shown(driver, false);
+  expect(JSON.stringify(discreet)).not.toMatch(/4111/);
+  expect(discreet.failures).toMatchObject([{ task: 'fails', type: 'ValueError' }]);
+  expect(discreet.steps?.[0]).toMatchObject({ state: 'Scheduled', lastError: 'ValueError' });
+  expect(discreet.handlers).toMatchObject([{ task: 'told', type: 'ValueError', message: 'ValueError' }]);
+});
+
+test('what the engine itself says of a failure is told in any case, for it holds no value', async () => {
+  const world = new RunWorld();
+  const driver = await world.begin(await world.engine(), { chain: [{ task: 'a' }, { map: { task: 'b' } }] });
+  await world.succeed(world.take(), secret);
+  const { failures, conditions } = shown(driver, false);
+  expect(failures?.[0]).toMatchObject({ type: 'NotAList', message: expect.stringContaining('is no list') as string });
+  expect(conditions?.[0]?.message).toContain('let the step before return a list');
+});
+
+test('a retry.when that cannot be judged says so without the words that it was asked about', async () => {
+  const world = new RunWorld();
+  const driver = await world.begin(await world.engine(), { task: 'a', retry: { when: 'int(error.message) > 500' } });
+  await store(world, world.take(), 'FAILURE', { exc_type: 'E', exc_message: [secret], exc_module: 'm' });
+  expect(shown(driver, true).failures?.[0]?.message).toContain(secret);
+  const discreet = shown(driver, false);
+  expect(discreet.failures?.[0]?.message).toContain('spec: retry.when: ');
+  expect(JSON.stringify(discreet)).not.toContain(secret);
+});
+
+test("a task's error steers no terminal that shows the status", async () => {
+  const world = new RunWorld();
+  const driver = await world.begin(await world.engine(), { task: 'a\x1bc' });
+  const message = 'no\x1b]8;;http://evil\x07link\x1b]8;;\x07\rSucceeded\u202e';
+  await store(world, world.take(), 'FAILURE', { exc_type: 'E\x1b[2J', exc_message: [message], exc_module: 'm' });
+  const { failures, conditions } = shown(driver, true);
+  expect(failures?.[0]).toMatchObject({ type: 'E', message: 'nolink\nSucceeded\\u202e' });
+
+  expect(conditions?.[0]?.message).not.toMatch(/[\x00-\x08\x0b-\x1f\u202e]/);
+});

@@ -1,0 +1,39 @@
+// Creates and caches the Python virtual environments of tests and tools, one for each interpreter and list of packages.
+import { createHash } from 'node:crypto';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { withRetries } from '../../../tools/cluster/retry.ts';
+import { cacheFolder } from '../../../tools/cluster/folders.ts';
+import { withLock } from '../../../tools/cluster/lock.ts';
+import { interpreterOf, runInterpreter } from './interpreters.ts';
+
+/**
+ * Returns the `python` of a virtual environment with these packages. The first call creates it in the cache folder,
+ * under a lock. Pin each package, or the versions will depend on the day on which the environment was created. The
+ * Python version defaults to `ARPEGGIO_TEST_PYTHON`, or else the machine's.
+ */
+export async function pythonWith(
+  requirements: readonly string[],
+  pythonVersion = process.env['ARPEGGIO_TEST_PYTHON'],
+): Promise<string> {
+  const { program, version } = await interpreterOf(pythonVersion);
+  const key = createHash('sha256')
+    .update([`${program} ${version}`, ...requirements].join('\n'))
+    .digest('hex')
+    .slice(0, 12);
+  const folder = join(cacheFolder(), `venv-${key}`);
+  const python = join(folder, 'bin', 'python');
+  const completeMarker = join(folder, 'whole');
+  if (existsSync(completeMarker)) return python;
+  await withLock(`${folder}.lock`, async () => {
+    if (existsSync(completeMarker)) return;
+    // Remove what an interrupted build left behind.
+    rmSync(folder, { recursive: true, force: true });
+    console.error(`making a Python environment with ${requirements.join(', ')}`);
+    runInterpreter(program, ['-m', 'venv', folder]);
+    const install = ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', ...requirements];
+    await withRetries('pip install', () => Promise.resolve().then(() => runInterpreter(python, install)));
+    writeFileSync(completeMarker, `${requirements.join('\n')}\n`);
+  });
+  return python;
+}

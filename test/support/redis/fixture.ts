@@ -1,0 +1,38 @@
+// A Vitest fixture that gives a test file its own Redis server.
+import type { Redis } from 'ioredis';
+import { afterAll, beforeAll } from 'vitest';
+import { startRedis, type RedisOptions, type RunningRedis } from '../redis.ts';
+import { redisClient } from '../runs/run-stores.ts';
+
+/**
+ * A Redis for the tests of one file. It runs from before the first test until after the last, and closes the clients
+ * that it opened.
+ */
+export interface RedisFixture {
+  /** The URL of one of its databases, by default 0. Call it within a test or a hook. */
+  url(db?: number): string;
+  /** Opens a client of one of its databases, by default 0, as an account (`name:password`) or as the default user. */
+  client(options?: { readonly db?: number; readonly account?: string }): Redis;
+}
+
+/** Registers hooks that start and stop the server. Call it outside of tests, where hooks can be registered. */
+export function redisFixture(options: () => RedisOptions = () => ({})): RedisFixture {
+  let redis: RunningRedis;
+  const clients: Redis[] = [];
+  beforeAll(async () => {
+    redis = await startRedis(options());
+  });
+  afterAll(async () => {
+    for (const each of clients) each.disconnect();
+    await redis.stop();
+  });
+  return {
+    url: (db = 0) => redis.url.replace(/\d+$/, String(db)),
+    client: ({ db, account } = {}) => {
+      const url = account === undefined ? redis.url : redis.url.replace('//', `//${account}@`);
+      const opened = redisClient(url, db);
+      clients.push(opened);
+      return opened;
+    },
+  };
+}

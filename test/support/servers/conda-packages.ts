@@ -1,0 +1,36 @@
+// Installs pinned versions of the servers and tools that tests need from conda-forge, once for each machine.
+import { spawnSync } from 'node:child_process';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { withRetries } from '../../../tools/cluster/retry.ts';
+import { cacheFolder } from '../../../tools/cluster/folders.ts';
+import { withLock } from '../../../tools/cluster/lock.ts';
+
+const INSTALL_TIMEOUT_MS = 10 * 60_000;
+
+/**
+ * Installs packages such as `redis-server=6.2.6` with `micromamba`, unless they are installed already. Returns their
+ * folder, which has the programs in `bin`. `name` is the folder's name in the cache, or an absolute path.
+ */
+export async function condaPackages(name: string, packages: readonly string[]): Promise<string> {
+  const folder = resolve(cacheFolder(), name);
+  const completeMarker = join(folder, 'whole');
+  await withLock(`${folder}.lock`, async () => {
+    if (existsSync(completeMarker)) return;
+    // Remove what an interrupted installation left behind.
+    rmSync(folder, { recursive: true, force: true });
+    console.error(`installing ${packages.join(' and ')}`);
+    await withRetries('micromamba', () => Promise.resolve().then(() => install(folder, packages)));
+    writeFileSync(completeMarker, `${packages.join('\n')}\n`);
+  });
+  return folder;
+}
+
+function install(folder: string, packages: readonly string[]): void {
+  const args = ['create', '--yes', '--quiet', '--prefix', folder, '--override-channels', '--channel', 'conda-forge'];
+  const options = { encoding: 'utf8', timeout: INSTALL_TIMEOUT_MS } as const;
+  const { status, stderr, error } = spawnSync('micromamba', [...args, ...packages], options);
+  if (status === 0) return;
+  const reason = error?.message ?? `it ended with ${String(status)}: ${stderr.slice(-800)}`;
+  throw new Error(`micromamba cannot install ${packages.join(' and ')} (${reason})`);
+}

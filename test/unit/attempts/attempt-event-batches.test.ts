@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { eventLimits, eventTimes } from '#core/attempts/attempt-event.ts';
+import { AttemptEventBatcher, type ReportedAttempt } from '../../../worker-image/runtime/reporting/attempt-event-batcher.ts';
+
+const writer = { worker: 'w', namespace: 'ml', podUid: 'u', startedAtMs: 0 };
+const noted = (id: string, error = 'E()'): ReportedAttempt => ({
+  event: { attempt: 'Raised', id, task: 't', queue: 'q', worker: 'w', retries: 0, beganAtMs: 0, error },
+  traceback: 'at t',
+});
+
+test('an idle worker writes nothing, and a busy one only its roll call', () => {
+  const [batches, running] = [new AttemptEventBatcher(writer), new Map([[1, noted('a')]])];
+  expect(batches.make([], running, 1)).toEqual([]);
+  expect(batches.make([], new Map(), eventTimes.snapshotIntervalMs)).toEqual([]);
+  expect(batches.make([], running, eventTimes.snapshotIntervalMs)).toMatchObject([
+    { serial: 1, running: [{ id: 'a' }] },
+  ]);
+});
+
+test('a loss is told once, also by a worker that has become idle', () => {
+  const batches = new AttemptEventBatcher(writer);
+  batches.recordLoss(5);
+  expect(batches.make([], new Map(), eventTimes.snapshotIntervalMs)).toMatchObject([{ lostSinceMs: 5, running: [] }]);
+  expect(batches.make([noted('a')], new Map(), eventTimes.snapshotIntervalMs)[0]).not.toHaveProperty('lostSinceMs');
+});
+
+test('a storm of one error leaves room for the traceback of another', () => {
+  const storm = Array.from({ length: 100 }, (_, at) => noted(String(at)));
+  const [{ tracebacks = {} } = {}] = new AttemptEventBatcher(writer).make(
+    [...storm, noted('rare', 'F()')],
+    new Map(),
+    1,
+  );
+  expect(Object.keys(tracebacks)).toHaveLength(eventLimits.tracebacksOfKind + 1);
+  expect(tracebacks).toHaveProperty('rare');
+});

@@ -1,0 +1,162 @@
+import { expect, test } from 'vitest';
+import { showLogs } from '#cli/kubectl/logs/logs.ts';
+import { showResult } from '#cli/kubectl/runs/result.ts';
+import { encodeTaskId } from '#core/base/task-id.ts';
+import type { KubeRequest } from '#io/kube/client.ts';
+import { KubeError } from '#io/kube/kube-error.ts';
+import { listOf, performed } from './fake-call.ts';
+
+const idOf = (step: number): string =>
+  encodeTaskId({ run48: '0123456789ab', round: 0, step, member: 0, attempt: 0, kind: 'Message' });
+type Task = Readonly<Record<string, unknown>>;
+
+/** A written-out group of `square`, with a task in each of these states. */
+const groupOf = (...states: readonly string[]): Task[] =>
+  states.map((state, step) => ({
+    ...{ step, path: `spec.group[${step}]`, task: 'square', state },
+    ...(state === 'Failed' ? { errorType: 'ValueError' } : {}),
+    ...(['Held', 'Skipped', 'PassedOver'].includes(state) ? {} : { taskId: idOf(step) }),
+  }));
+const thousand = (state: string): Task[] => groupOf(...Array.from({ length: 1_000 }, () => state));
+const logOf = (count: number): string[] =>
+  Array.from({ length: count }, (_, step) => `2026-12-24T08:00:00Z {"msg":"line ${step}","taskId":"${idOf(step)}"}`);
+
+function pageOf(tasks: readonly Task[], query: KubeRequest['query'] = {}): object {
+  const wanted = String(query['fieldSelector'])
+    .split(',')
+    .map((pair) => pair.split('='));
+  const found = tasks.filter((task) =>
+    wanted.every(([key = '', value]) => ['workflow', 'order'].includes(key) || task[key] === value),
+  );
+  const from = Number(query['continue'] ?? 0);
+  const next = from + Number(query['limit']);
+  return { items: found.slice(from, next), metadata: next < found.length ? { continue: String(next) } : {} };
+}
+
+function storedOf(task: Task | undefined): object | undefined {
+  return {
+    Succeeded: { state: 'SUCCESS', result: String(task?.['step']) },
+    Running: { state: 'PROGRESS', result: '{"done":3}' },
+    Lost: { state: 'STARTED', result: '{"pid":7}' },
+    Retrying: { state: 'RETRY', error: 'OSError' },
+    Failed: { state: 'FAILURE', error: 'ValueError', traceback: 'at square' },
+  }[String(task?.['state'])];
+}
+
+function clusterOf(tasks: readonly Task[], status: object = {}) {
+  const metadata = { name: 'wide', namespace: 'ml', uid: '01234567-89ab-4000-8000-000000000000' };
+  return ({ path, query }: KubeRequest): object | undefined => {
+    if (path.endsWith('/workflows/wide')) return { metadata, spec: {}, status };
+    if (path.endsWith('/workflowtasks')) return pageOf(tasks, query);
+    if (path.endsWith('/pods')) return listOf([{ metadata: { name: 'cpu-1' } }]);
+    const id = path.split('/').at(-1);
+    return storedOf(tasks.find(({ taskId }) => taskId === id));
+  };
+}
+
+const words = ['wide', 'square'];
+const failed = { failed: true };
+
+test.each([
+  [['Running'], 'spec.group[0] has no result yet: it is Running'],
+  [['Queued'], 'has no result yet: it is Queued'],
+  [['Retrying'], 'has no result yet: it is Retrying'],
+  [['Lost'], 'has no result: it is Lost'],
+  [['PassedOver'], 'has no result: it is PassedOver'],
+  [['Succeeded', 'Held'], 'spec.group[1] has no result yet: it is Held'],
+  [['Succeeded', 'Skipped'], 'spec.group[1] has no result: it is Skipped'],
+  [['Succeeded', 'Failed'], 'failed: ValueError'],
+])('no result is printed of %j', async (states, says) => {
+  const { code, out, err } = await performed(showResult, { words, answer: clusterOf(groupOf(...states)) });
+  expect([code, out]).toEqual([2, '']);
+  expect(err).toContain(says);
+});
+
+test('progress that a second delivery has stored over the result is no result', async () => {
+  const [listed, stored] = [clusterOf(groupOf('Succeeded')), clusterOf(groupOf('Running'))];
+  const answer = (request: KubeRequest) => (request.path.includes('/taskresults/') ? stored : listed)(request);
+  expect((await performed(showResult, { words, answer })).err).toContain('has it as PROGRESS');
+});
+
+test('a member that was passed over leaves null, as it does in the run', async () => {
+  const answer = clusterOf(groupOf('Succeeded', 'PassedOver', 'Succeeded'));
+  expect(JSON.parse((await performed(showResult, { words, answer })).out)).toEqual([0, null, 2]);
+});
+
+test('result and logs cover all of a written-out group of 1,000', async () => {
+  const answer = clusterOf(thousand('Succeeded'));
+  expect(JSON.parse((await performed(showResult, { words, answer })).out)).toHaveLength(1_000);
+  for (const each of [words, ['wide']]) {
+    const { out } = await performed(showLogs, { words: each, answer, log: logOf(1_000) });
+    expect(out.match(/group\[\d+\]\] line/g)).toHaveLength(1_000);
+  }
+});
+
+test('logs --failed covers 1,000 failures', async () => {
+  const answer = clusterOf(thousand('Failed'));
+  const { out, err } = await performed(showLogs, { words: ['wide'], options: failed, answer, log: logOf(1_000) });
+  expect(out.match(/line \d/g)).toHaveLength(1_000);
+  expect(err).toContain('997 more failed');
+});
+
+test('logs of a run lists a wide map only as far as its failed members', async () => {
+  const states = Array.from({ length: 5_000 }, (_, member) => (member < 600 ? 'Failed' : 'Succeeded'));
+  const known = clusterOf(groupOf(...states).map((task, member) => ({ ...task, step: 0, path: 'spec.map', member })));
+  let pages = 0;
+  const answer = (request: KubeRequest) => {
+    if (request.path.endsWith('/workflowtasks')) pages += 1;
+    return known(request);
+  };
+  const { out, err } = await performed(showLogs, { words: ['wide'], answer, log: logOf(1) });
+  expect(pages).toBe(2);
+  expect(out).toContain('map] line 0');
+  expect(err).toContain('597 more failed');
+});
+
+const mapRow = { id: 7, path: 'spec.chain[1]', name: 'all', task: 'square' };
+
+test('the name of a map stands for its members', async () => {
+  const members = groupOf('Succeeded').map((task) => ({ ...task, path: 'spec.chain[1].map', member: 0 }));
+  const answer = clusterOf(members, { steps: [{ ...mapRow, state: 'Succeeded' }] });
+  const call = { words: ['wide', 'all'], answer, log: logOf(1) };
+  expect((await performed(showLogs, call)).out).toContain('line 0');
+  expect(JSON.parse((await performed(showResult, call)).out)).toEqual([0]);
+});
+
+test('a map that has not begun is not left out of a result', async () => {
+  const answer = clusterOf(groupOf('Succeeded'), { steps: [{ ...mapRow, state: 'Waiting' }] });
+  expect((await performed(showResult, { words, answer })).err).toContain('spec.chain[1] has no result yet');
+});
+
+test('logs says when it knows only the failures of the status', async () => {
+  const known = clusterOf([], { failed: 30, failures: groupOf('Failed') });
+  const answer = (request: KubeRequest) => {
+    if (request.path.includes('data.arpeggio.dev')) throw new KubeError('Forbidden', 'no');
+    return known(request);
+  };
+  const { out, err } = await performed(showLogs, { words: ['wide'], options: failed, answer, log: logOf(1) });
+  expect(out).toContain('line 0');
+  expect(err).toContain('some tasks may be missing');
+});
+
+test('logs --failed of a step that succeeded says so', async () => {
+  const said = await performed(showLogs, { words, options: failed, answer: clusterOf(groupOf('Succeeded')) });
+  expect(said).toEqual({ code: 0, out: '', err: 'no task of square has failed\n' });
+});
+
+test('logs -f --failed shows a task that fails later, from its first line', async () => {
+  const ended = { state: 'Failed', failed: 1, conditions: [{ type: 'Succeeded', status: 'False' }] };
+  const [before, after] = [clusterOf(groupOf('Running', 'Running')), clusterOf(groupOf('Failed', 'Succeeded'), ended)];
+  let looks = 0;
+  const answer = (request: KubeRequest) => {
+    if (request.path.endsWith('/workflows/wide')) looks += 1;
+    return (looks < 2 ? before : after)(request);
+  };
+  const said = await performed(showLogs, {
+    words: ['wide'],
+    options: { ...failed, follow: true },
+    answer,
+    log: logOf(2),
+  });
+  expect(said).toMatchObject({ code: 1, out: '[cpu-1 group[0]] line 0\nTraceback of square:\nat square\n' });
+});

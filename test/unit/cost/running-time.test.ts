@@ -1,0 +1,389 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-event.ts';
+import { trackWorker, type TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
+import { judgeLiveness } from '#core/attempts/aggregate/unresponsive-worker.ts';
+import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
+import { encodeTaskId } from '#core/base/task-id.ts';
+import { chargeIdleTime, type ObservedPod } from '#core/cost/charge-idle.ts';
+import { chargeWork, type PodWork } from '#core/cost/charge-work.ts';
+import { Charges, costParts } from '#core/cost/charges.ts';
+import { openAccount, type PodHold, type PodAccount, type PodSize } from '#core/cost/pod-account.ts';
+import { packRunCost, runCostFromStatus, showRunCost, unpackRunCost, withCharges } from '#core/cost/run-cost.ts';
+import { showPoolCost, type PoolCost } from '#core/cost/show-pool-cost.ts';
+import type { DeviceTime } from '#core/resources/worker-pool/device-time.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { DeviceMeter } from '#operator/controllers/worker-pool/device-meter.ts';
+
+/** Times are seconds since the pod got its node. */
+const at = (seconds: number): number => Date.parse('2026-01-01T00:00:00Z') + Math.round(seconds * 1_000);
+const [runA, runB] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb'];
+const cluster = { podNamed: () => undefined, taskQueueOf: (name: string) => name, estimateWaitMs: () => undefined };
+const oneGpu = { pool: 'gpu', slots: 1, gpus: 1, gpusPerTask: 1 };
+let members = 0;
+
+/** Without `run` it is a plain task, and without `until` it has only begun. */
+function attempt(run: string, from: number, until?: number, more: Partial<AttemptEvent> = {}): AttemptEvent {
+  members += 1;
+  const id = run === '' ? `t${members}` : idOf(run, 1, members);
+  const end = until === undefined ? {} : ({ attempt: 'Returned', endedAtMs: at(until) } as const);
+  const where = { task: 'train', queue: 'q', worker: 'w@pod', retries: 0 };
+  return { attempt: 'Begun', id, ...where, beganAtMs: at(from), ...end, ...more };
+}
+
+const idOf = (run48: string, step: number, member = 0): string =>
+  encodeTaskId({ run48, round: 0, step, member, attempt: 0, kind: 'Message' });
+
+const ended = (note: AttemptEvent, until: number): AttemptEvent => ({
+  ...note,
+  attempt: 'Returned',
+  endedAtMs: at(until),
+});
+
+/** One pod with its worker and an operator. Account and worker pass through JSON, as they do between two turns. */
+class Lab {
+  readonly charges = new Charges();
+  holds: readonly PodHold[] = [];
+  runsBegan = 0;
+  isLive = true;
+  #account: PodAccount;
+  #worker: TrackedWorker | undefined;
+  #serial = 0;
+  readonly #size: PodSize;
+
+  constructor(size: PodSize = oneGpu) {
+    this.#size = size;
+    this.#account = openAccount(size, at(0));
+  }
+
+  batch(second: number, notes: readonly AttemptEvent[], more: Partial<AttemptEventBatch> = {}): AttemptEventBatch {
+    this.#serial += 1;
+    const writer = { worker: 'w@pod', namespace: 'ml', podUid: 'u', startedAtMs: at(0) };
+    return { ...writer, atMs: at(second), serial: this.#serial, notes, ...more };
+  }
+
+  fold(second: number, batches: readonly AttemptEventBatch[]): this {
+    const before = this.#worker;
+    const { worker, ended } = trackWorker(before, batches as [AttemptEventBatch], { cluster, nowMs: at(second) });
+    this.#worker = JSON.parse(JSON.stringify(worker)) as TrackedWorker;
+    return this.#book(second, { before, batches, running: worker.running, ended });
+  }
+
+  hear(second: number, ...notes: readonly AttemptEvent[]): this {
+    return this.fold(second, [this.batch(second, notes)]);
+  }
+
+  giveUp(second: number): this {
+    const before = this.#worker;
+    const verdict =
+      before && judgeLiveness(before, { hasPod: true, isBusy: false, listeningSinceMs: 0, nowMs: at(second) });
+    this.#worker = verdict?.worker;
+    return this.#book(second, { before, batches: [], running: [], ended: verdict?.ended ?? [] });
+  }
+
+  /** `pod` is null for one that has gone unseen. */
+  look(second: number, pod: Partial<ObservedPod> | null = {}): this {
+    const usual = { ...this.#size, sinceMs: at(0), endedAtMs: undefined, mayBeBusy: false, hasWorked: false };
+    const next = chargeIdleTime(new Map([['pod', this.#account]]), {
+      ...{ charges: this.charges, nowMs: at(second), overflowedAtMs: 0 },
+      ...{ podNamed: () => (pod === null ? undefined : { ...usual, ...pod }) },
+      ...{ holdsOf: () => this.holds, isLive: () => this.isLive },
+    });
+    this.#account = JSON.parse(JSON.stringify(next.get('pod') ?? this.#account)) as PodAccount;
+    return this;
+  }
+
+  end(second: number, pod: Partial<ObservedPod> = {}): this {
+    return this.look(second + 1, { ...pod, endedAtMs: at(second) });
+  }
+
+  get pool() {
+    return showPoolCost({ namespace: 'ml', pool: 'gpu', sinceMs: 0 }, this.charges.ofPool('gpu'));
+  }
+
+  /** The parts that are not 0. */
+  get gpus(): object {
+    const seconds = this.pool.gpuSeconds;
+    return Object.fromEntries(costParts.flatMap((part) => (seconds?.[part] ? [[part, seconds[part]]] : [])));
+  }
+
+  costOf(run: string) {
+    return showRunCost(withCharges(undefined, this.charges.runs.get(run) ?? new Map()));
+  }
+
+  #book(second: number, work: PodWork): this {
+    const books = { charges: this.charges, nowMs: at(second), startOfRun: () => at(this.runsBegan) };
+    this.#account = JSON.parse(JSON.stringify(chargeWork(this.#account, work, books))) as PodAccount;
+    return this;
+  }
+}
+
+describe('running time', () => {
+  test('of GPUs is shared equally by the tasks that run together, and each has one slot', () => {
+    const lab = new Lab({ pool: 'gpu', slots: 4, gpus: 2, gpusPerTask: 2 });
+    lab.hear(30, attempt(runA, 0, 20), attempt(runB, 10, 30)).end(30);
+    expect(lab.costOf(runA)).toMatchObject({ gpuSeconds: { running: 20 + 10 }, slotSeconds: { running: 20 } });
+    expect(lab.gpus).toEqual({ runs: 60 });
+    expect(lab.pool.slotSeconds).toMatchObject({ runs: 40, unclaimed: 80, total: 120 });
+  });
+
+  test('is that of its own GPUs with perTask, and the others are idle for nobody', () => {
+    const lab = new Lab({ pool: 'gpu', slots: 4, gpus: 8, gpusPerTask: 2 });
+    expect(lab.hear(10, attempt(runA, 0, 10), attempt('', 0, 5)).gpus).toEqual({
+      runs: 20,
+      plainTasks: 10,
+      unclaimed: 50,
+    });
+  });
+
+  test('counts every attempt, and goes to the step also under an id that a client gave', () => {
+    const [retried, given] = [{ attempt: 'Retrying' } as const, { stepId: idOf(runA, 700_001) }];
+    const { steps } = new Lab()
+      .hear(9, attempt(runA, 0, 2, retried), attempt(runA, 2, 5), attempt('', 5, 9, given))
+      .costOf(runA);
+    expect(steps?.map(({ step, slotSeconds }) => [step, slotSeconds.running])).toEqual([
+      [1, 5],
+      [700_001, 4],
+    ]);
+  });
+
+  test('of a lost attempt counts until its last sign of life, and the rest is unknown', () => {
+    const lost = attempt(runA, 0);
+    const lab = new Lab().hear(0, lost);
+    lab.fold(10, [lab.batch(10, [], { running: [lost] })]);
+    expect(lab.giveUp(45).end(60).gpus).toEqual({ runs: 10, unknown: 35, unclaimed: 15 });
+  });
+
+  test('of an attempt that was given up and then ends counts once', () => {
+    const slow = attempt(runA, 0);
+    expect(new Lab().hear(10, slow).giveUp(45).hear(50, ended(slow, 50)).end(50).gpus).toEqual({ runs: 50 });
+  });
+
+  test('is not lost when one write of a worker is read in two turns', () => {
+    const notes = Array.from({ length: 600 }, (_, each) => attempt(runA, each / 100, (each + 1) / 100));
+    const lab = new Lab();
+    lab
+      .fold(6, [lab.batch(6, notes.slice(0, eventLimits.inBatch))])
+      .fold(6, [lab.batch(6, notes.slice(eventLimits.inBatch))]);
+    expect(lab.costOf(runA).slotSeconds.running).toBeCloseTo(6, 1);
+  });
+
+  test('stays right if a batch comes again when the idle time after it is booked', () => {
+    const lab = Object.assign(new Lab(), { isLive: false });
+    const batch = lab.batch(10, [attempt(runA, 0, 10)]);
+    lab
+      .fold(10, [batch])
+      .look(40)
+      .fold(41, [batch])
+      .hear(42, attempt(runA, 41, 42));
+    expect(lab.fold(43, [batch]).end(43).gpus).toEqual({ runs: 11, runsIdle: 16, unclaimed: 16 });
+  });
+
+  test.each([3_600, -3_600])('is right if the clock of the worker is wrong by %i s', (wrong) => {
+    const [lab, note] = [new Lab(), attempt(runA, 60 + wrong)];
+    lab.fold(60, [lab.batch(60 + wrong, [note])]).fold(70, [lab.batch(70 + wrong, [ended(note, 70 + wrong)])]);
+    expect(lab.end(80).gpus).toEqual({ runsIdle: 60, runs: 10, unclaimed: 10 });
+  });
+});
+
+describe('idle time', () => {
+  test('belongs to a run while its pod starts and between two of its tasks, and to nobody afterwards', () => {
+    const lab = new Lab()
+      .look(30)
+      .hear(70, attempt(runA, 60, 70))
+      .look(95)
+      .hear(110, attempt(runA, 100, 110));
+    expect(lab.end(400).gpus).toEqual({ runsIdle: 60 + 30, runs: 20, unclaimed: 290 });
+    expect(lab.costOf(runA).gpuSeconds).toEqual({ running: 20, idle: 90 });
+  });
+
+  test('belongs to nobody before the run began, before a plain task, and between the tasks of two runs', () => {
+    const lab = Object.assign(new Lab(), { runsBegan: 50 });
+    lab.hear(100, attempt(runA, 60, 70), attempt(runB, 75, 80), attempt('', 90, 100));
+    expect(lab.gpus).toEqual({ unclaimed: 50 + 5 + 10, runsIdle: 10, runs: 15, plainTasks: 10 });
+  });
+
+  test('belongs to a run for half an hour at most', () => {
+    const lab = new Lab().hear(7_300, attempt(runA, 0, 10), attempt(runA, 7_210, 7_220));
+    expect(lab.gpus).toEqual({ runs: 20, runsIdle: 1_800, unclaimed: 5_400 });
+  });
+
+  test('is booked while the pod lives, once its run has ended and no task may have begun unheard', () => {
+    const lab = Object.assign(new Lab().hear(10, attempt(runA, 0, 10)), { isLive: false });
+    expect(lab.look(100, { mayBeBusy: true }).gpus).toEqual({ runs: 10 });
+    expect(lab.look(100).gpus).toEqual({ runs: 10, unclaimed: 75 });
+  });
+
+  test('of a pod that is held for a run belongs to it, also if its step never comes', () => {
+    const lab = Object.assign(new Lab(), { holds: [{ run: runB, step: 3, task: 'train', sinceMs: at(-1) }] });
+    lab.look(1).look(60).holds = [];
+    expect(lab.look(90.5).end(100).gpus).toEqual({ runsIdle: 90, unclaimed: 10 });
+    expect(lab.costOf(runB).steps).toMatchObject([{ step: 3, task: 'train', gpuSeconds: { running: 0, idle: 90 } }]);
+  });
+});
+
+describe('time is unknown', () => {
+  test('for a worker that runs tasks and notes none', () => {
+    const mute = { hasWorked: true, mayBeBusy: true };
+    expect(new Lab().look(2_000, mute).end(2_100, mute).gpus).toEqual({ unknown: 2_100 });
+  });
+
+  test('where a batch is missing', () => {
+    const lab = new Lab().hear(10, attempt(runA, 0, 10));
+    lab.batch(20, [attempt(runA, 10, 20)]);
+    expect(lab.hear(30, attempt(runA, 25, 30)).end(35).gpus).toEqual({ runs: 15, unknown: 15, unclaimed: 5 });
+  });
+
+  test('for a task whose end was in a missing batch, also while its neighbour goes on', () => {
+    const [lab, lost, long] = [
+      new Lab({ pool: 'gpu', slots: 2, gpus: 2, gpusPerTask: 1 }),
+      attempt(runA, 0),
+      attempt(runB, 0),
+    ];
+    lab.hear(1, lost, long).batch(2, [ended(lost, 2)]);
+    lab.hear(3, attempt('', 3, 3)).hear(9, attempt('', 9, 9));
+    lab.fold(10, [lab.batch(10, [], { running: [long] })]).hear(20, ended(long, 20));
+    expect(lab.costOf(runA).slotSeconds.running).toBe(1);
+    expect(lab.gpus).toEqual({ runs: 1 + 12, unknown: 9 + 8, unclaimed: 10 });
+  });
+
+  test('only until a roll call shows that a task has run all the time', () => {
+    const [lab, long] = [new Lab(), attempt(runA, 0)];
+    lab.hear(1, long).batch(10, [], { running: [long] });
+    for (const second of [20, 30]) lab.fold(second, [lab.batch(second, [], { running: [long] })]);
+    expect(lab.gpus).toEqual({ runs: 30 });
+  });
+
+  test('after the last note of a pod that went with a running task', () => {
+    expect(new Lab().hear(10, attempt(runA, 0)).end(14).giveUp(50).gpus).toEqual({ runs: 10, unknown: 4 });
+  });
+});
+
+test('a pod that went while no operator ran counts as far as one saw it', () => {
+  expect(
+    new Lab()
+      .hear(10, attempt(runA, 0, 10))
+      .look(60)
+      .look(900, null).gpus,
+  ).toEqual({ runs: 10, unclaimed: 50 });
+});
+
+test('a pod that went while no operator ran counts as far as its notes, however long they have waited', () => {
+  const lab = new Lab().look(5);
+  expect(lab.fold(900, [lab.batch(20, [attempt('', 0, 10)])]).look(900, null).gpus).toEqual({
+    plainTasks: 10,
+    unclaimed: 10,
+  });
+});
+
+test('the total of a run has the steps that are not kept, and the steps with GPUs are kept', () => {
+  const charges = new Charges();
+  for (let step = 0; step < 300; step += 1) charges.ofStep(runA, step, 'load').slotMs = 1_000;
+  Object.assign(charges.ofStep(runA, 300, 'train'), { slotMs: 1, gpuMs: 1 });
+  const steps = charges.runs.get(runA) ?? new Map();
+  const shown = showRunCost(withCharges(unpackRunCost(packRunCost(withCharges(undefined, steps))), steps));
+  expect(shown).toMatchObject({ slotSeconds: { running: 600.002 }, steps: { length: 50 } });
+  expect(shown.steps?.at(-1)).toMatchObject({ task: 'train', gpuSeconds: { running: 0.002 } });
+  expect(showRunCost(runCostFromStatus(shown))).toEqual(shown);
+});
+
+const tasksOfSlot = fc.array(
+  fc.record({ run: fc.constantFrom('', runA, runB), pause: fc.nat(20), seconds: fc.nat(30) }),
+  { maxLength: 6 },
+);
+
+const worlds = fc.record({
+  slots: fc.array(tasksOfSlot, { minLength: 1, maxLength: 4 }),
+  accelerator: fc.constantFrom<{ count: number; perTask?: number }>(
+    { count: 1 },
+    { count: 3 },
+    { count: 8, perTask: 2 },
+  ),
+  /** What happens in each second, in a circle. */
+  fates: fc.array(fc.constantFrom('Read', 'Read', 'Wait', 'Repeat', 'Look', 'Hold'), { minLength: 1, maxLength: 20 }),
+  lostBatches: fc.option(fc.array(fc.nat(30), { maxLength: 4 }), { nil: undefined, freq: 2 }),
+});
+
+type World = typeof worlds extends fc.Arbitrary<infer Value> ? Value : never;
+
+function tasksIn({ slots }: World) {
+  return slots.flatMap((own) => {
+    let until = 0;
+    return own.map(({ run, pause, seconds }) => {
+      const from = until + pause;
+      until = from + seconds;
+      return { run, from, until, note: attempt(run, from) };
+    });
+  });
+}
+
+type Tasks = ReturnType<typeof tasksIn>;
+
+const runningAt = (tasks: Tasks, second: number): Tasks =>
+  tasks.filter(({ from, until }) => from <= second && second < until);
+
+/** What the worker writes in this second. */
+function batchesAt(lab: Lab, tasks: Tasks, second: number): readonly AttemptEventBatch[] {
+  const notes = tasks.flatMap(({ from, until, note }) => {
+    if (until === second) return [ended(note, until)];
+    return from === second ? [note] : [];
+  });
+  const running = runningAt(tasks, second).map(({ note }) => note);
+  if (second % 10 === 0 && running.length > 0) return [lab.batch(second, notes, { running })];
+  return notes.length > 0 ? [lab.batch(second, notes)] : [];
+}
+
+function play(lab: Lab, tasks: Tasks, seconds: readonly number[], { fates, lostBatches = [] }: World): void {
+  let [unread, read] = [[] as AttemptEventBatch[], [] as AttemptEventBatch[]];
+  for (const second of seconds) {
+    unread.push(...batchesAt(lab, tasks, second).filter(({ serial }) => !lostBatches.includes(serial)));
+    const fate = second === seconds.at(-1) ? 'Read' : fates[second % fates.length];
+    if (fate === 'Wait') continue;
+    if (unread.length > 0) {
+      lab.fold(second, fate === 'Repeat' ? [...read.slice(-1), ...unread] : unread);
+      [read, unread] = [unread, []];
+    }
+    lab.holds = fate === 'Hold' ? [{ run: runB, step: 2, task: 'next', sinceMs: at(second) }] : [];
+    if (fate !== 'Read') lab.look(second);
+  }
+}
+
+/** What the pool's status shows when it looks at the pod each second. */
+function deviceTimeOf({ accelerator }: World, tasks: Tasks, seconds: readonly number[]): DeviceTime {
+  const [meter, pool] = [new DeviceMeter(), { spec: { accelerator } } as WorkerPool];
+  const pods = [{ metadata: { name: 'pod', uid: 'u' }, spec: { nodeName: 'node' } }];
+  for (const second of seconds)
+    meter.sample(
+      pool,
+      { pods, leases: [{ podUid: 'u', slots: 1, busy: runningAt(tasks, second).length }] },
+      at(second),
+    );
+  return meter.sample(pool, { pods: [] }, at(seconds.length)) as DeviceTime;
+}
+
+test("the parts add up to the pool's deviceTime, however the notes are read, repeated or lost", () => {
+  const holds = (world: World): void => {
+    const [tasks, { count, perTask }] = [tasksIn(world), world.accelerator];
+    const seconds = [...Array(Math.max(0, ...tasks.map(({ until }) => until)) + 5).keys()];
+    const lab = new Lab({ pool: 'gpu', slots: world.slots.length, gpus: count, gpusPerTask: perTask ?? count });
+    play(lab, tasks, seconds, world);
+    const { busySeconds, idleSeconds } = deviceTimeOf(world, tasks, seconds);
+    const { gpuSeconds: gpus, slotSeconds } = lab.end(seconds.length).pool as Required<PoolCost>;
+    expect(gpus.total).toBeCloseTo(busySeconds + idleSeconds, 2);
+    expect(slotSeconds.total).toBeCloseTo(world.slots.length * seconds.length, 2);
+    const ofRun = (run: string) => lab.costOf(run).gpuSeconds ?? { running: 0, idle: 0 };
+    expect(ofRun(runA).running + ofRun(runB).running).toBeCloseTo(gpus.runs, 2);
+    expect(ofRun(runA).idle + ofRun(runB).idle).toBeCloseTo(gpus.runsIdle, 2);
+    if (world.lostBatches !== undefined) return;
+    const shares = seconds.flatMap((second) =>
+      runningAt(tasks, second).map(({ run }, _at, all) => ({ run, share: perTask ?? count / all.length })),
+    );
+    const owedBy = (owner: string): number =>
+      shares.reduce((sum, { run, share }) => sum + (run === owner ? share : 0), 0);
+    expect(gpus.unknown).toBe(0);
+    expect(gpus.runs + gpus.plainTasks).toBeCloseTo(busySeconds, 2);
+    expect(ofRun(runA).running).toBeCloseTo(owedBy(runA), 2);
+    expect(gpus.plainTasks).toBeCloseTo(owedBy(''), 2);
+  };
+  fc.assert(fc.property(worlds, holds), { numRuns: 300 });
+});

@@ -1,0 +1,66 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { withNeededRole } from '#core/resources/needed-role.ts';
+import { createBulkRunner } from '../../../dashboard/page/actions/bulk-actions.ts';
+import { Problem } from '../../../dashboard/page/connection/problem.ts';
+import { viewRoleExplanation } from '../../../dashboard/page/text/result-labels.ts';
+import { taskDurationsOf } from '../../../dashboard/page/workflow/tasks/task-durations.ts';
+
+const at = (seconds: number): string => new Date(seconds * 1_000).toISOString();
+
+test.each([
+  [
+    'ended after a long wait',
+    { state: 'Failed', startedAt: at(720), finishedAt: at(722), runSeconds: 1.5 },
+    [720, 1.5, 722],
+  ],
+  ['running', { state: 'Running', startedAt: at(900) }, [900, 100, 1_000]],
+  ['queued', { state: 'Queued' }, [1_000, undefined, 1_000]],
+  ['waiting for its retry', { state: 'Retrying', startedAt: at(5) }, [1_000, undefined, 1_000]],
+  ['without a recorded start', { state: 'Succeeded', finishedAt: at(722) }, [undefined, undefined, 722]],
+  [
+    'by a worker whose clock is behind',
+    { state: 'Succeeded', startedAt: at(-5), finishedAt: at(2), runSeconds: 1 },
+    [0, 1, 2],
+  ],
+])('waiting and running are apart for a task: %s', (_what, task, seconds) => {
+  const spans = taskDurationsOf({ dueAt: at(0), ...task }, 1_000_000);
+  expect([spans?.waitedMs, spans?.ranMs, spans?.totalElapsedMs].map((ms) => ms && ms / 1_000)).toEqual(seconds);
+});
+
+const cannot = (what: string, group: string, where = 'in the namespace "ml"'): string =>
+  `it is forbidden: User "ann" cannot ${what} in API group "${group}" ${where}`;
+
+test.each([
+  [cannot('patch resource "taskqueues"', 'arpeggio.dev'), '; ask for the role admin in the namespace ml'],
+  [cannot('patch resource "workerpools/scale"', 'arpeggio.dev'), '; ask for the role edit in the namespace ml'],
+  [cannot('list resource "deadletters"', 'data.arpeggio.dev'), '; ask for the role edit in the namespace ml'],
+  [cannot('get resource "pods/log"', ''), '; ask for the role view in the namespace ml'],
+  [
+    cannot('list resource "workflows"', 'arpeggio.dev', 'at the cluster scope'),
+    '; ask for the role view in the whole cluster, or name one namespace',
+  ],
+  [
+    'resource "backlogs" in API group "data.arpeggio.dev" in the namespace "ml" is forbidden: User "ann" cannot delete it',
+    '; ask for the role edit in the namespace ml',
+  ],
+  [cannot('list resource "nodes"', '', 'at the cluster scope'), ''],
+  ['workflows.arpeggio.dev "a" is forbidden: exceeded quota: runs', ''],
+])('a refusal names the role that is needed: %s', (refusal, advice) => {
+  expect(withNeededRole(refusal)).toBe(refusal + advice);
+});
+
+test('an action on many rows goes on after a refusal, and then repeats only what was refused', async () => {
+  const ran: string[] = [];
+  const run = (name: string): Promise<void> =>
+    ran.push(name) === 2 ? Promise.reject(new Problem('Denied', 'you may not')) : Promise.resolve();
+  const runAll = createBulkRunner(['a', 'b', 'c'].map((name) => ({ name, run: () => run(name) })));
+  await expect(runAll()).rejects.toThrow('2 of 3 are done.\nb: you may not');
+  await runAll();
+  expect(ran).toEqual(['a', 'b', 'c', 'b']);
+});
+
+test('docs/watch/access.md says what view sees in the words of the page', () => {
+  const text = readFileSync(new URL('../../../docs/watch/access.md', import.meta.url), 'utf8');
+  expect(text.replaceAll('`', '').replaceAll('\n', ' ')).toContain(viewRoleExplanation);
+});

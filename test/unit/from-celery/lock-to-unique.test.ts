@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { suggestUniqueForLock, type TaskLock } from '#core/from-celery/app/lock-to-unique.ts';
+
+const kinds = { '/': 'POSITIONAL_ONLY', ':': 'KEYWORD_ONLY', '*': 'VAR_POSITIONAL' } as Record<string, string>;
+
+/** Before a name, `/` means only by place, `:` only by name, and `*` the rest. `=` after it is a default. */
+function ofLock(signature: string, keys: TaskLock['keys'], more: Partial<TaskLock> = {}) {
+  const parameters = (signature.match(/\S+/g) ?? []).map((word) => ({
+    name: word.replaceAll(/\W/g, ''),
+    kind: kinds[word[0] ?? ''] ?? 'POSITIONAL_OR_KEYWORD',
+    hasDefault: word.endsWith('='),
+  }));
+  const usual = { library: 'celery-once', hasOwnKey: false, endsBeforeRun: false, isReadable: true } as const;
+  return suggestUniqueForLock('t', { ...usual, keys, parameters, ...more });
+}
+
+test.each<[string, TaskLock['keys'], Partial<TaskLock>, object]>([
+  ['', null, {}, {}],
+  ['', null, { isReadable: false }, { key: 'task' }],
+  ['a b', null, { library: 'celery-singleton' }, {}],
+  ['a', null, { library: 'celery-singleton' }, {}],
+  ['a', ['a'], { library: 'celery-singleton' }, { key: 'kwargs.a | args[0]' }],
+  ['a', null, {}, { key: 'kwargs.a | args[0]' }],
+  ['/a :b', null, {}, {}],
+  ['a b', [], {}, { key: 'task' }],
+  ['/a b', ['a'], {}, { key: 'args[0]' }],
+  ['*rest :b=', ['b'], {}, { key: 'kwargs.b' }],
+  ['a b', ['b'], {}, { key: 'kwargs.b | args[1]' }],
+  ['a b=', ['b'], {}, { key: 'kwargs.b | args[1]' }],
+])('a lock of (%s) on %j with %j has a rule that fits every call', (signature, keys, more, entry) => {
+  expect(ofLock(signature, keys, more)).toEqual({
+    entry: { task: 't', includeScheduled: true, ...entry },
+    remarks: [],
+  });
+});
+
+test.each<[string, TaskLock['keys'], Partial<TaskLock>, object, string]>([
+  ['a b', null, {}, {}, 'by name and the other by position'],
+  ['a=', null, {}, {}, 'by name and the other by position'],
+  ['a b', ['b', 'a'], { library: 'celery-singleton' }, {}, 'by name and the other by position'],
+  ['', null, { endsBeforeRun: true }, { keep: 'Last' }, 'the lock keeps the first and keep: Last the newest'],
+])('a lock of (%s) on %j with %j has a rule whose difference is named', (...row) => {
+  const [signature, keys, more, entry, difference] = row;
+  const remarks = [expect.stringContaining(difference)];
+  expect(ofLock(signature, keys, more)).toEqual({ entry: { task: 't', includeScheduled: true, ...entry }, remarks });
+});
+
+test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
+  ['a b c', ['a', 'c'], {}, 'one argument or all of them'],
+  ['a *rest', ['rest'], {}, 'one argument or all of them'],
+  ['a', ['a', 'z'], {}, 'not among its parameters'],
+  ['a', null, { hasOwnKey: true }, 'code of its own'],
+  ['a', null, { isReadable: false }, 'only arguments in JSON'],
+])(
+  'a lock of (%s) on %j with %j gets no rule, which would merge the wrong calls or none',
+  (signature, keys, more, why) => {
+    const { entry, remarks } = ofLock(signature, keys, more);
+    expect(entry).toBeUndefined();
+    expect(remarks).toEqual([expect.stringContaining(why)]);
+  },
+);
+
+test('a blocking lock gets no rule, since its repeated calls run too', () => {
+  expect(ofLock('a', null, { isBlocking: true })).toEqual({ remarks: [expect.stringContaining('t needs its lock')] });
+});

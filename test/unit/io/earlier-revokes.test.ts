@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import type { ControlReply } from '#core/celery/control/control-message.ts';
+import { queryEarlierRevokes } from '#io/brokers/earlier-revokes.ts';
+
+const quick: ControlReply = { nodename: 'celery@quick', ticket: 't', answer: ['common'] };
+const busy: ControlReply = { nodename: 'celery@busy', ticket: 't', answer: ['common', 'unwanted'] };
+
+/** Two workers hear each question. The busy one answers from the nth on. */
+function asking(nth: number, signal = new AbortController().signal) {
+  const told: (readonly string[])[] = [];
+  const ask = () => Promise.resolve({ heard: 2, replies: [told.length + 1 < nth ? [quick] : [quick, busy]] });
+  return { told, done: queryEarlierRevokes({ inspect: ask }, (ids) => told.push(ids), signal) };
+}
+
+test('a worker that is too busy to say what was revoked is asked again, and holds up no other answer', async () => {
+  const { told, done } = asking(3);
+  await done;
+  expect(told).toEqual([['common'], [], ['unwanted']]);
+});
+
+test('a worker that never answers is given up, and that is said', async () => {
+  const { told, done } = asking(Infinity);
+  await expect(done).rejects.toThrow('the workers were asked 15 times what was revoked');
+  expect(told).toHaveLength(15);
+});
+
+test('nobody is asked again once the broker is closed', async () => {
+  const { told, done } = asking(Infinity, AbortSignal.abort());
+  await done;
+  expect(told).toEqual([]);
+});

@@ -1,0 +1,193 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { KubeObject } from '#io/kube/object.ts';
+import { processTimers } from '#io/process-timers.ts';
+import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
+import { createTaskQueueController } from '#operator/controllers/task-queue/task-queue.ts';
+import { createWorkerPoolController } from '#operator/controllers/worker-pool/worker-pool-setup.ts';
+import { UsedRoutes } from '#operator/controllers/workflow/used-routes.ts';
+import { createWorkflowController } from '#operator/controllers/workflow/workflow-setup.ts';
+import { DeletedNamespaces } from '#operator/observed/deleted-namespaces.ts';
+import { workflowGroups } from '#operator/observed/object-groups.ts';
+import { hasWorker } from '#operator/observed/workers/serving-workers.ts';
+import { fakeReflectorsOf, CountingReflector } from '../../../support/fixtures/fake-reflectors.ts';
+import { emptyCanvasRunRegistry } from '../../../support/fixtures/empty-canvas-runs.ts';
+
+const objectOf = (name: string, spec: object, generation: number): unknown => {
+  const versions = { generation, resourceVersion: String(generation), creationTimestamp: '2026-01-01T00:00:00Z' };
+  return { metadata: { namespace: 'loud', name, uid: name, ...versions }, spec };
+};
+const queue = (name: string, spec: object = {}, generation = 1) =>
+  objectOf(name, { connection: 'arpeggio', ...spec }, generation) as TaskQueue;
+const pool = (name: string, queues: readonly string[], generation = 1) =>
+  objectOf(name, { runtime: 'TypeScript', queues }, generation) as WorkerPool;
+const names = (count: number) => Array.from({ length: count }, (_, at) => `flood-${at}`);
+
+/** The three controllers over copies that count. No connection is open, and no pass runs unless the test runs it. */
+async function aCluster(waiting = 0) {
+  const workflows = names(waiting).map((name) => objectOf(name, { task: 'nap' }, 1) as Workflow);
+  const reflectors = {
+    ...fakeReflectorsOf([queue('default')]),
+    workflows: new CountingReflector(workflowGroups, workflows),
+    workflowTemplates: new CountingReflector(() => []),
+    cronWorkflows: new CountingReflector(() => []),
+    ...{ pods: new CountingReflector(() => []), deployments: new CountingReflector(() => []) },
+  };
+  const silent = { subscribe: () => () => undefined, get: () => undefined, in: () => [], isStalled: () => false };
+  const onConnection: ((ref: object) => void)[] = [];
+  const subscribe = (listener: (ref: object) => void) => onConnection.push(listener);
+  const deps = {
+    ...{ reflectors, depths: silent, stalled: silent, stuckPools: silent, nowMs: () => 0, config: {} },
+    ...{ silent, deletedNamespaces: new DeletedNamespaces(), brokerFacts: silent, valueStoreProblems: silent },
+    ...{
+      timers: processTimers,
+      probedPools: silent,
+      canvasQueueLimits: silent,
+      objectless: emptyCanvasRunRegistry(reflectors.workflows),
+    },
+    redisMemoryVerdicts: silent,
+    runCosts: { statusCostOf: () => undefined },
+    connections: { subscribe, get: () => ({ state: 'Opening' }), listReady: () => [] },
+    engines: { engines: () => [], onOpen: () => undefined, reroute: () => 0, keepOnly: () => undefined },
+    client: { call: () => Promise.resolve('{"metadata":{}}') },
+  } as unknown as ControllerDeps;
+  for (const copy of [reflectors.taskQueues, reflectors.workflows]) Object.assign(copy, { adopt: () => undefined });
+  const wired = (make: typeof createWorkflowController) => {
+    const [setup, woken] = [make(deps), [] as string[]];
+    setup.wire({ enqueue: (key) => woken.push(key.slice('loud/'.length)), close: () => Promise.resolve() });
+    return { woken, pass: (name: string) => setup.controller.reconcile(`loud/${name}`, new AbortController().signal) };
+  };
+  const [runs, queues] = [wired(createWorkflowController), wired(createTaskQueueController)];
+  await runs.pass('flood-0');
+  const changeSecret = (namespace: string, name: string): void => {
+    for (const listener of onConnection) listener({ namespace, name });
+  };
+  return { ...reflectors, runs, queues, pools: wired(createWorkerPoolController), changeSecret };
+}
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+test('TaskQueues that are made, changed and deleted wake only themselves, and a pass reads no others', async () => {
+  const { taskQueues, workerPools, workflows, runs, queues, pools } = await aCluster(300);
+  workerPools.put(pool('other', ['elsewhere']));
+  pools.woken.length = 0;
+  for (const name of names(400)) taskQueues.put(queue(name, { routes: [`${name}.*`] }));
+  for (const name of names(400)) taskQueues.put(queue(name, { routes: [name], maxInFlight: 1 }, 2));
+  for (const name of names(400)) await queues.pass(name);
+  for (const name of names(400)) taskQueues.remove(queue(name));
+  vi.advanceTimersByTime(10_000);
+  expect([runs.woken, pools.woken, workflows.handedOut]).toEqual([[], [], 0]);
+  expect(queues.woken.length).toBeLessThan(400 * 10);
+  expect(taskQueues.handedOut).toBeLessThan(400 * 20);
+});
+
+test('WorkerPools that are made, changed and deleted wake only themselves and their queues', async () => {
+  const { taskQueues, workerPools, runs, queues, pools } = await aCluster(300);
+  for (const name of names(400)) taskQueues.put(queue(name, { weight: 2 }));
+  queues.woken.length = 0;
+  for (const generation of [1, 2]) for (const name of names(400)) workerPools.put(pool(name, [name], generation));
+  for (const name of names(400)) workerPools.remove(pool(name, []));
+  expect(runs.woken).toEqual([]);
+  expect(new Set(queues.woken)).toEqual(new Set(names(400)));
+  expect(Math.max(queues.woken.length, pools.woken.length, workerPools.handedOut)).toBeLessThan(400 * 10);
+});
+
+test('many changes that concern many Workflows wake them at once, and once more after the last', async () => {
+  const { taskQueues, runs } = await aCluster(300);
+  for (let generation = 2; generation < 400; generation += 1) taskQueues.put(queue('default', {}, generation));
+  expect(runs.woken).toHaveLength(300);
+  vi.advanceTimersByTime(10_000);
+  expect(runs.woken).toHaveLength(600);
+});
+
+test('many pools of one queue do not wake each other for every change', async () => {
+  const { workerPools, pools } = await aCluster();
+  for (const name of names(400)) workerPools.put(pool(name, ['default']));
+  vi.advanceTimersByTime(10_000);
+  expect(pools.woken.length).toBeLessThan(400 * 10);
+  expect(pools.woken.slice(-400)).toEqual(names(400));
+});
+
+test('a Secret wakes the queues and pools of its connection, and reads no Workflow of another namespace', async () => {
+  const { taskQueues, workerPools, workflows, queues, pools, changeSecret } = await aCluster(300);
+  for (const name of names(100)) taskQueues.put(queue(name, { connection: name }));
+  for (const name of names(100)) workerPools.put(pool(name, [name]));
+  [queues.woken.length, pools.woken.length] = [0, 0];
+  changeSecret('quiet', 'arpeggio');
+  expect(workflows.handedOut).toBe(0);
+  for (const name of names(100)) changeSecret('loud', name);
+  expect([queues.woken, pools.woken, workflows.handedOut]).toEqual([names(100), names(100), 300]);
+});
+
+test('a Secret wakes the runs that are stored on its connection, and no others', async () => {
+  const { workflows, runs, changeSecret } = await aCluster();
+  for (const name of names(100)) {
+    const status = { home: { connection: name === 'flood-7' ? 'other' : 'arpeggio' } };
+    workflows.put({ ...(objectOf(name, { task: 'nap' }, 1) as Workflow), status } as Workflow);
+  }
+  runs.woken.length = 0;
+  for (const name of [...names(100), 'other']) changeSecret('loud', name);
+  expect([runs.woken, workflows.handedOut]).toEqual([['flood-7'], 1]);
+});
+
+test('a change wakes the queues whose route or wire name it touches, and the pools that share its work', async () => {
+  const { taskQueues, workerPools, queues, pools } = await aCluster();
+  for (const each of [queue('glob', { routes: ['a.*'] }), queue('twin', { queueName: 'new' })]) taskQueues.put(each);
+  for (const each of [pool('near', ['twin', 'glob']), pool('far', ['glob']), pool('no', ['default'])])
+    workerPools.put(each);
+  for (const change of ['put', 'remove'] as const) {
+    [queues.woken.length, pools.woken.length] = [0, 0];
+    taskQueues[change](queue('new', { routes: ['a.*x'] }));
+    expect([new Set(queues.woken), new Set(pools.woken)]).toEqual([
+      new Set(['new', 'glob', 'twin']),
+      new Set(['near', 'far']),
+    ]);
+  }
+});
+
+test.each([
+  ['has the name that a run asks for', queue('named'), true],
+  ['routes its task', queue('q', { routes: ['nap'] }), true],
+  ['routes its task by a glob', queue('q', { routes: ['n*'] }), true],
+  ['shares the wire name of its queue', queue('q', { queueName: 'default' }), true],
+  ['routes other tasks', queue('q', { routes: ['other', 'o*'] }), false],
+])('whether runs are concerned by a TaskQueue that %s', (_what, changed, concerns) => {
+  const routes = new UsedRoutes('loud', fakeReflectorsOf([queue('default')]) as never);
+  for (const asked of [{ task: 'nap' }, { task: 'x', queue: 'named' }]) routes.find(asked);
+  expect(routes.onQueueChange([changed])).toBe(concerns);
+});
+
+test('a change that concerned no run counts at once for the first run that needs it', () => {
+  const copies = fakeReflectorsOf([queue('default'), queue('routed', { routes: ['nap'] })]);
+  const routes = new UsedRoutes('loud', copies as never);
+  routes.find({ task: 'nap', queue: 'default' });
+  copies.workerPools.put(pool('p', ['routed']));
+  expect(routes.onPoolChange([pool('p', ['routed'])])).toBe(false);
+  expect(routes.find({ task: 'nap' })).toMatchObject({ queue: { name: 'routed' }, carriesErrbacks: false });
+  copies.taskQueues.put(queue('late', { routes: ['new'] }));
+  expect(routes.onQueueChange([queue('late', { routes: ['new'] })])).toBe(false);
+  expect(routes.find({ task: 'new' })).toMatchObject({ queue: { name: 'late' } });
+});
+
+test('the workers of a queue are found without a look at the pools of other queues', () => {
+  const all = names(500);
+  const copies = fakeReflectorsOf(
+    all.map((name) => queue(name)),
+    all.map((name) => pool(name, [name])),
+  );
+  const pods = new CountingReflector(
+    ({ metadata }) => [`loud/${metadata.name}`],
+    all.map((name) => objectOf(name, {}, 1) as KubeObject),
+  );
+  const isServed = (name: string) =>
+    hasWorker({ ...copies, pods } as never, { namespace: 'loud', name: 'arpeggio' }, name, [{ podUid: 'flood-7' }]);
+  expect([isServed('flood-7'), isServed('flood-8')]).toEqual([true, false]);
+  expect(copies.workerPools.handedOut).toBe(2);
+});

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import type { SearchStep } from '#io/brokers/waiting-search.ts';
+import type { KubeClient } from '#io/kube/client.ts';
+import { KubeError, type KubeErrorCode } from '#io/kube/kube-error.ts';
+import type { ContentsOptions } from '#data-api/contents/dead-letters.ts';
+import { QueuedTasks } from '#data-api/waiting/queued-tasks.ts';
+
+/** Drops from a queue with one task while the pools cannot be listed. `done` hears what happens to the broker. */
+function dropWhile(code: KubeErrorCode, done: string[]): Promise<unknown> {
+  const client = { call: () => Promise.reject(new KubeError(code, 'no pools')) } as unknown as KubeClient;
+  const entry = { mark: 'a'.repeat(12), bytes: 2, head: '{}', tail: undefined };
+  const forget = (): Promise<void> => Promise.resolve(void done.push('forgotten'));
+  const step: SearchStep = {
+    ...{ found: [{ entry, position: 1, isScheduled: false, ahead: [] }], scanned: 1, stayed: 0 },
+    drop: { queue: 'mail', texts: () => Promise.resolve([]), forget },
+  };
+  const next = (): Promise<SearchStep> => Promise.resolve(step).finally(() => done.push('taken out'));
+  const queue = { contents: { waiting: { search: () => ({ next, place: {} }) } } };
+  const taskQueue = { metadata: { namespace: 'shop', name: 'mail' }, spec: {} };
+  const door = {
+    mayShow: () => Promise.resolve(true),
+    list: () => Promise.resolve([taskQueue]),
+    visit: (_all: unknown, _warnings: unknown, work: (...both: unknown[]) => unknown) => work(queue, taskQueue),
+  };
+  const options = { door, workflows: { withWorkflowNames: (items: unknown) => items } } as unknown as ContentsOptions;
+  const selection = { namespace: 'shop', labels: [], fields: [], limit: 1, after: undefined };
+  return new QueuedTasks(client, options).removeSelected(selection);
+}
+
+test('a data API with the role of an older release drops a task, and leaves its end to the operator', async () => {
+  const done: string[] = [];
+  expect(await dropWhile('Forbidden', done)).toMatchObject({ items: [{ kind: 'QueuedTask' }] });
+  expect(done).toEqual(['taken out']);
+});
+
+test('nothing leaves a queue while the API server does not answer', async () => {
+  const done: string[] = [];
+  await expect(dropWhile('Unreachable', done)).rejects.toThrow('no pools');
+  expect(done).toEqual([]);
+});

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { RunSnapshots, type RunSnapshot } from '#data-api/contents/run-snapshots.ts';
+
+/** Only its size matters. */
+function aRun(workflow: string, steps: number): RunSnapshot {
+  const view = { plan: { steps: { length: steps } }, state: { slots: { length: steps * 8 } } };
+  return { namespace: 'ml', workflow, readAtMs: Date.now(), view } as unknown as RunSnapshot;
+}
+
+test('hundreds of Workflows that are looked at do not use up the memory of the data API', () => {
+  const snapshots = new RunSnapshots();
+  const names = Array.from({ length: 300 }, (_, n) => `w${n}`);
+  for (const name of names) snapshots.add(aRun(name, 1_000));
+  const known = names.filter((name) => snapshots.get('ml', name) !== undefined);
+  expect(known.at(-1)).toBe('w299');
+  expect(known.length).toBeGreaterThan(50);
+  expect(known.length).toBeLessThan(150);
+});
+
+test('the run that was looked at last is remembered whatever its size', () => {
+  const snapshots = new RunSnapshots();
+  for (const name of ['a', 'b']) snapshots.add(aRun(name, 1_000_000));
+  expect([snapshots.get('ml', 'a'), snapshots.get('ml', 'b')?.workflow]).toEqual([undefined, 'b']);
+});

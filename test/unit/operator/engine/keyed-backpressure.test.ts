@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { maxParkedMessages, type KeyedQueueLoad } from '#core/workflow/decide/backpressure.ts';
+import { defaultPriority, Backpressure } from '#operator/engine/backpressure/backpressure.ts';
+import { ManualClock } from '../../../support/fixtures/manual-clock.ts';
+
+/** Ten slots, so the usual window has 46 messages. */
+function openWindow(lines: Partial<KeyedQueueLoad>) {
+  const window = new Backpressure({ clock: new ManualClock(), capacityOf: () => 10, onCapacity: () => undefined });
+  window.setKeyedQueues(new Map([['q', { isRoundRobin: true, isFull: false, unsorted: 0, keyless: 0, ...lines }]]));
+  const take = (run: string, count: number): number => {
+    window.request(run, new Map([['q', new Map([[defaultPriority, count]])]]));
+    return window.grant(run, 'q', defaultPriority, Infinity);
+  };
+  /** How many tasks the run has sent after many readings, each of which found so many that can begin. */
+  const fill = (run: string, count: number, startable = 0): number => {
+    let sent = 0;
+    for (let reading = 0; reading < 1_000; reading += 1) {
+      sent += take(run, count - sent);
+      window.recordWaiting('q', startable);
+    }
+    window.request(run, new Map());
+    return sent;
+  };
+  return { window, take, fill };
+}
+
+test('a map of a million tasks that wait for their key parks a bounded number, and other runs still get in', () => {
+  const { fill } = openWindow({});
+  expect(fill('loud', 1_000_000)).toBe(maxParkedMessages + 10);
+  expect(fill('quiet', 3)).toBe(3);
+  // Two portions of the 36 messages that may wait.
+  expect(fill('also loud', 1_000_000)).toBe(72);
+});
+
+test('keys get their turns also if all tasks can begin, and a first portion shows how large they are', () => {
+  const { take, fill } = openWindow({});
+  expect([take('a', 5_046), take('a', 5_000)]).toEqual([46, 0]);
+  expect(fill('a', 5_000, 5_000)).toBe(5_000);
+});
+
+test('a wide run without keys has the usual window, and other runs get in beside thousands that can begin', () => {
+  expect(openWindow({ keyless: 46 }).fill('a', 5_000, 5_000)).toBe(46);
+  const { window, fill } = openWindow({});
+  fill('loud', 5_000, 5_000);
+  window.setKeyedQueues(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, keyless: 46 }]]));
+  expect(fill('quiet', 3, 5_000)).toBe(3);
+});
+
+test('with unique alone, only tasks that cannot begin widen the window', () => {
+  expect(openWindow({ isRoundRobin: false }).fill('a', 5_000, 5_000)).toBe(46);
+  expect(openWindow({ isRoundRobin: false }).fill('a', 5_000, 0)).toBe(5_000);
+});
+
+test('when the parked messages are too large, a run has the usual window', () => {
+  expect(openWindow({ isFull: true }).fill('a', 5_000)).toBe(46);
+});
+
+test('no message goes ahead until the rules are gone', () => {
+  const { window, take } = openWindow({ isRoundRobin: false });
+  take('large', 100_000);
+  window.recordRemoved('large', 'q', 2);
+  window.request('large', new Map());
+  expect([take('small', 1), window.grantAhead('small', 'q', 1)]).toEqual([1, 0]);
+  window.setKeyedQueues(new Map());
+  expect([take('other', 1), window.grantAhead('other', 'q', 1)]).toEqual([1, 1]);
+});

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { NarrowRunActivity, PassPacer } from '#operator/engine/driver/pass-pacer.ts';
+import { fullPass, shortPass } from '#operator/engine/run/pass.ts';
+import { ManualClock, settle } from '../../../support/fixtures/manual-clock.ts';
+
+test.each([
+  [100, 0],
+  [4_999, 0],
+  [20_000, 4],
+  [100_000, 20],
+  [250_000, 20],
+])('a run of %i slots rests for %i ms between turns', async (slots, cordonMs) => {
+  const clock = new ManualClock();
+  const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
+  const turnsMs: number[] = [];
+  const beganMs = clock.nowMs();
+  pace.begin(() => turnsMs.push(clock.nowMs() - beganMs));
+  await settle(2);
+  expect(pace.endPass(slots)).toBe(cordonMs > 0);
+  pace.begin(() => turnsMs.push(clock.nowMs() - beganMs));
+  await settle(2);
+  await clock.advance(30);
+  expect(turnsMs).toEqual([0, cordonMs]);
+});
+
+test('a narrow run that always has more to do pauses once a second, so that its status is written', async () => {
+  const clock = new ManualClock();
+  const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
+  pace.begin(() => undefined);
+  await settle(2);
+  await clock.advance(999);
+  expect(pace.endPass(1_500)).toBe(false);
+  await clock.advance(1);
+  expect(pace.endPass(1_500)).toBe(true);
+  pace.begin(() => undefined);
+  await settle(2);
+  expect(pace.endPass(1_500)).toBe(false);
+});
+
+test('a wide run takes short turns with short pauses while a narrow run is active, and only then', async () => {
+  const shared = { clock: new ManualClock(), narrowRunActivity: new NarrowRunActivity() };
+  const { clock } = shared;
+  const [wide, narrow] = [new PassPacer(shared), new PassPacer(shared)];
+  wide.endPass(100_000);
+  expect(wide.size).toBe(fullPass);
+  narrow.endPass(10);
+  expect([wide.size, narrow.size]).toEqual([shortPass, fullPass]);
+  wide.endPass(100_000);
+  const beganMs = clock.nowMs();
+  let restedMs = 0;
+  wide.begin(() => (restedMs = clock.nowMs() - beganMs));
+  await clock.advance(249);
+  expect([restedMs, wide.size]).toEqual([10, shortPass]);
+  await clock.advance(1);
+  expect(wide.size).toBe(fullPass);
+});

@@ -1,0 +1,23 @@
+import { expect, test, vi } from 'vitest';
+import { copyTo } from '#operator/maintenance/retention/copy-past-runs.ts';
+import { jobHarnessOf } from '../../../support/fixtures/job-harness.ts';
+
+const done = (): Promise<void> => Promise.resolve();
+
+/** Copies for ten minutes. Returns how often old runs were to be dropped. */
+async function dropsWith(dropBefore: () => Promise<number>): Promise<number> {
+  const postgres = { prepare: done, add: done, close: done, dropBefore: vi.fn(dropBefore) };
+  const bench = jobHarnessOf({ copy: (deps) => copyTo(postgres, deps) }, { config: { history: { maxAgeMs: 1_000 } } });
+  for (const ms of [0, 600_000]) await bench.clock.advance(ms);
+  bench.end();
+  return postgres.dropBefore.mock.calls.length;
+}
+
+test('a PostgreSQL that is too slow to drop old runs is not asked again at once', async () => {
+  expect(await dropsWith(() => Promise.reject(new Error('Query read timeout')))).toBe(1);
+});
+
+test('old runs are dropped in parts until none is left', async () => {
+  const parts = [1_000, 1_000, 3];
+  expect(await dropsWith(() => Promise.resolve(parts.shift() ?? 0))).toBe(3);
+});

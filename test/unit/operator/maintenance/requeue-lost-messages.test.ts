@@ -1,0 +1,135 @@
+import { Redis } from 'ioredis';
+import { expect, test } from 'vitest';
+import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
+import type { Change } from '#io/kube/object-store.ts';
+import { requeueLostMessages } from '#operator/maintenance/workers/requeue-lost-messages.ts';
+import type { Pod } from '#operator/observed/observed-objects.ts';
+import { settle } from '../../../support/fixtures/manual-clock.ts';
+import { jobHarnessOf, refusal } from '../../../support/fixtures/job-harness.ts';
+
+const ref = { namespace: 'ml', name: 'arpeggio' };
+const metadata = (uid: string) => ({ name: uid, namespace: 'ml', uid });
+const heldBy = (podUid: string, incarnation = 1) => ({ podUid, incarnation, queue: 'q', count: 1 });
+
+/** The job on an open connection. `world.pods` is what the cluster shows of any UID. */
+function watch() {
+  const world = { hasLease: false, pods: [] as object[], queues: [] as object[], retired: [] as unknown[][] };
+  const broker = {
+    hasLease: () => Promise.resolve(world.hasLease),
+    retire: (...told: unknown[]) => Promise.resolve(world.retired.push(told)),
+  };
+  let hear: (change: Change<Pod>) => void = () => undefined;
+  const pods = { subscribe: (listener: typeof hear) => ((hear = listener), () => undefined), group: () => world.pods };
+  const reflectors = { pods, taskQueues: { group: () => world.queues } };
+  const [bench, connection] = [jobHarnessOf({ returnLostMessages: requeueLostMessages }, { reflectors }), { ref, broker }];
+  bench.open(connection);
+  const readFor = async (ms: number, taken: readonly ReturnType<typeof heldBy>[]): Promise<void> => {
+    for (let passedMs = 0; passedMs < ms; passedMs += 250) {
+      bench.read(ref, { taken });
+      await bench.clock.pause(250);
+    }
+  };
+  return { world, bench, connection, hear, readFor };
+}
+
+test('however many pods are gone, what is asked about them leaves nothing behind on the client', async () => {
+  const client = new Redis({ port: 1, lazyConnect: true, enableOfflineQueue: false }).on('error', () => undefined);
+  const { bench, hear } = watch();
+  bench.open({ ref, broker: operatorBrokerOnRedis({ client, db: 0, prefix: '', openSubscriber: () => client }) });
+  const before = client.listenerCount('ready');
+  for (let n = 0; n < 20; n += 1) hear({ key: `ml/p${n}`, previous: { metadata: metadata(`p${n}`) } });
+  await expect.poll(() => bench.logged.filter(({ level }) => level === 'warn')).toHaveLength(20);
+  // The client itself adds one while it connects.
+  expect(client.listenerCount('ready')).toBeLessThanOrEqual(before + 2);
+  bench.end();
+  client.disconnect();
+});
+
+test('the broker is told whether a pod was asked to go', () => {
+  const { world, hear } = watch();
+  hear({ key: 'ml/scaled', previous: { metadata: metadata('scaled') } });
+  hear({
+    key: 'ml/evicted',
+    object: { metadata: metadata('evicted'), status: { phase: 'Failed', reason: 'Evicted' } },
+  });
+  hear({ key: 'other/far', previous: { metadata: { ...metadata('far'), namespace: 'other' } } });
+  expect(world.retired).toEqual([
+    ['scaled', 'Stopped', undefined],
+    ['evicted', 'Died', undefined],
+  ]);
+});
+
+test('with a rule by key, a pod that was deleted with force keeps its tasks until its kubelet has killed it', async () => {
+  const { world, bench, hear } = watch();
+  const vanish = (uid: string, state: object): void =>
+    hear({
+      key: uid,
+      previous: { metadata: metadata(uid), status: { containerStatuses: [{ name: 'worker', state }] } },
+    });
+  vanish('without-rule', { running: {} });
+  world.queues = [{ metadata: metadata('q'), spec: { connection: ref.name, perKey: { key: 'task' } } }];
+  vanish('forced', { running: {} });
+  vanish('ended', { terminated: { exitCode: 0 } });
+  await bench.clock.pause(3_000);
+  expect(world.retired.map(([uid]) => uid)).toEqual(['without-rule', 'ended']);
+  await bench.clock.pause(2_000);
+  expect(world.retired.at(-1)).toEqual(['forced', 'Stopped', undefined]);
+});
+
+test('what a crashed worker held goes back while its container waits to be started again', async () => {
+  const { world, readFor } = watch();
+  const terminated = { exitCode: 137, reason: 'OOMKilled' };
+  const podWith = (state: object): object[] => [
+    { metadata: { uid: 'p' }, status: { containerStatuses: [{ name: 'worker', state, lastState: { terminated } }] } },
+  ];
+  Object.assign(world, { pods: podWith({ running: {} }), hasLease: true });
+  await readFor(20_000, [heldBy('p', 4)]);
+  world.pods = podWith({ waiting: { reason: 'CrashLoopBackOff' } });
+  await readFor(10_000, [heldBy('p', 4)]);
+  expect(world.retired).toEqual([]);
+  world.hasLease = false;
+  await readFor(3_500, [heldBy('p', 4)]);
+  expect(world.retired).toEqual([['p', 'Died', 4]]);
+});
+
+test('a pod that was asked to go while its broker was away is no death once that is back', async () => {
+  const { world, bench, connection, hear, readFor } = watch();
+  bench.close(ref);
+  hear({ key: 'ml/scaled', previous: { metadata: metadata('scaled') } });
+  bench.open({ ...connection });
+  await readFor(6_000, [heldBy('scaled'), heldBy('unseen')]);
+  expect(world.retired).toEqual([
+    ['scaled', 'Stopped', undefined],
+    ['unseen', 'Died', undefined],
+  ]);
+});
+
+test.each(['was away', 'took no writes'])(
+  'a worker that nobody knows has time to say that it lives after its Redis %s',
+  async (why) => {
+    const { world, bench, connection, readFor } = watch();
+    // Whenever it happens: the looks have a rhythm of their own.
+    for (let begin = 0; begin < 16; begin += 1) {
+      world.hasLease = true;
+      await readFor(5_000 + begin * 250, [heldBy('far')]);
+      world.hasLease = false;
+      if (why === 'was away') bench.close(ref);
+      else bench.open(connection, refusal);
+      await readFor(20_000, [heldBy('far')]);
+      bench.open(connection);
+      await readFor(2_500, [heldBy('far')]);
+    }
+    expect(world.retired).toEqual([]);
+    await readFor(5_000, [heldBy('far')]);
+    expect(world.retired).not.toEqual([]);
+  },
+);
+
+test('what a Celery worker held goes back at once when its container has started again', async () => {
+  const { world, bench } = watch();
+  const containerStatuses = [{ name: 'worker', state: { running: {} } }];
+  world.pods = [{ metadata: { uid: 'p' }, status: { containerStatuses } }];
+  bench.read(ref, { taken: [{ ...heldBy('p', 1), isOver: true }, heldBy('p', 2)] });
+  await settle();
+  expect(world.retired).toEqual([['p', 'Died', 1]]);
+});

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { deleteStaleValues } from '#operator/maintenance/retention/delete-stale-values.ts';
+import { jobHarnessOf } from '../../../support/fixtures/job-harness.ts';
+
+const settings = { resultKeyPrefix: '', values: { url: 's3://results', tls: false, host: 'store', port: 9000 } };
+
+test('large values are looked for although Workflows are deleted all the time', async () => {
+  let [looks, onDeleted]: [number, () => void] = [0, () => undefined];
+  const connection = {
+    ref: { namespace: 'ml', name: 'arpeggio' },
+    settings,
+    results: { smembers: () => Promise.resolve(((looks += 1), [])) },
+  };
+  const workflows = {
+    list: () => [],
+    subscribe: (listener: (change: object) => void) => {
+      onDeleted = () => listener({ key: 'ml/gone', object: undefined });
+      return () => undefined;
+    },
+  };
+  const objectless = { selectUnknownUids: (uids: string[]) => uids };
+  const bench = jobHarnessOf({ deleteStaleValues }, { reflectors: { workflows }, objectless, config: {} });
+  bench.open(connection);
+  for (let seconds = 0; seconds < 60; seconds += 0.5) {
+    onDeleted();
+    await bench.clock.advance(500);
+  }
+  bench.end();
+  // Each look may list all Workflows of the cluster.
+  expect(looks).toBeGreaterThanOrEqual(10);
+  expect(looks).toBeLessThanOrEqual(12);
+});
+
+test('a run whose state stays hastens the scans for a minute only', async () => {
+  const run = '0a1b2c3d-0000-4000-8000-000000000000';
+  const scannedAtMs: number[] = [];
+  const results = {
+    smembers: () => Promise.resolve((scannedAtMs.push(bench.clock.nowMs()), [run])),
+    get: () => Promise.resolve(run),
+    exists: () => Promise.resolve(1),
+  };
+  const reflectors = { workflows: { list: () => [], subscribe: () => () => undefined } };
+  const objectless = { selectUnknownUids: (uids: string[]) => uids };
+  const bench = jobHarnessOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
+  const connection = { ref: { namespace: 'ml', name: 'arpeggio' }, settings, results };
+  bench.open(connection);
+  for (let seconds = 0; seconds < 400; seconds += 1) await bench.clock.advance(1_000);
+  bench.end();
+  const [firstMs = 0] = scannedAtMs;
+  expect(scannedAtMs.map((ms) => (ms - firstMs) / 1_000)).toEqual([0, 10, 20, 30, 40, 50, 60, 360]);
+  expect(bench.logged).toEqual([]);
+});

@@ -1,0 +1,141 @@
+import { describe, expect, test } from 'vitest';
+import { isNodeLost } from '#operator/observed/diagnoses/lost-node.ts';
+import type { Pod } from '#operator/observed/observed-objects.ts';
+import { ConnectionFindings } from '#operator/connections/connection-findings.ts';
+import { findUnresponsiveWorkers } from '#operator/maintenance/workers/find-unresponsive-workers.ts';
+import type { UnresponsiveWorker } from '#operator/observed/diagnoses/unresponsive-worker.ts';
+import { ManualClock } from '../../../support/fixtures/manual-clock.ts';
+import { jobHarnessOf, refusal } from '../../../support/fixtures/job-harness.ts';
+
+const ref = { namespace: 'ml', name: 'arpeggio' };
+const pod = { metadata: { name: 'w-1', namespace: 'ml', uid: 'u' }, spec: { nodeName: 'n' }, status: {} } as Pod;
+const conditions = (ready: string, containers: string) => [
+  { type: 'Ready', status: ready },
+  { type: 'ContainersReady', status: containers },
+];
+
+describe('a lost node', () => {
+  test.each([
+    { why: 'a pod that is well', status: { conditions: conditions('True', 'True') }, want: false },
+    { why: 'one whose container does not run', status: { conditions: conditions('False', 'False') }, want: false },
+    {
+      why: 'one that the node controller called unready',
+      status: { conditions: conditions('False', 'True') },
+      want: true,
+    },
+    {
+      why: 'one that was evicted, of a container that was unwell before',
+      status: {
+        conditions: [
+          ...conditions('False', 'False'),
+          { type: 'DisruptionTarget', status: 'True', reason: 'DeletionByTaintManager' },
+        ],
+      },
+      want: true,
+    },
+    { why: 'one of which nothing is known', status: { phase: 'Unknown' }, want: true },
+  ])('is told by its pods: $why', ({ status, want }) => expect(isNodeLost({ ...pod, status })).toBe(want));
+});
+
+/** A worker that holds a message; time passes while it speaks or not, and its node as well. */
+function watch(namespace = 'ml') {
+  const clock = new ManualClock();
+  const world = {
+    ...{ speaks: true, isRedisAway: false, isRedisFull: false, isNodeLost: false },
+    retiredAfterS: [] as number[],
+    told: 0,
+  };
+  const beganMs = clock.nowMs();
+  const broker = {
+    hasLease: () => Promise.resolve(false),
+    recordContainerEnds: () => Promise.resolve(),
+    heldIds: () => Promise.resolve(['task-1']),
+    requeueFromUnresponsive: () => Promise.resolve(world.retiredAfterS.push((clock.nowMs() - beganMs) / 1_000)),
+  };
+  const group = () => [
+    { ...pod, metadata: { ...pod.metadata, namespace }, status: world.isNodeLost ? { phase: 'Unknown' } : {} },
+  ];
+  const [board, connection] = [new ConnectionFindings<readonly UnresponsiveWorker[]>(), { ref, broker }];
+  const bench = jobHarnessOf(
+    { findSilentWorkers: findUnresponsiveWorkers },
+    { reflectors: { pods: { group } }, silent: board },
+    clock,
+  );
+  board.subscribe(() => (world.told += 1));
+  const pass = async (seconds: number): Promise<void> => {
+    for (let s = 0; s < seconds && world.retiredAfterS.length === 0; s += 1) {
+      const leases = world.speaks ? [{ podUid: 'u', slots: 1, busy: 1 }] : [];
+      const taken = [{ podUid: 'u', incarnation: 1, queue: 'q', count: 1 }];
+      bench.open(connection, world.isRedisFull ? refusal : undefined);
+      bench.read(ref, world.isRedisAway ? undefined : { taken, leases });
+      await clock.advance(1_000);
+    }
+  };
+  return { world, pass, silent: { in: (each: string) => board.in(each).flat() }, beganMs };
+}
+
+describe('a worker that says nothing and has messages', () => {
+  test('keeps them for as long as its node answers, and is named', async () => {
+    const { world, pass, silent, beganMs } = watch();
+    await pass(30);
+    expect(silent.in('ml')).toEqual([]);
+    world.speaks = false;
+    await pass(600);
+    expect(world.retiredAfterS).toEqual([]);
+    const named = { pod: 'w-1', node: 'n', sinceMs: beganMs + 20_000, requeueAtMs: undefined, taskIds: ['task-1'] };
+    expect([silent.in('ml'), silent.in('other'), world.told]).toEqual([[named], [], 1]);
+    world.speaks = true;
+    await pass(1);
+    expect([silent.in('ml'), world.told]).toEqual([[], 2]);
+  });
+
+  test('is none whose namespace shares the Redis, for what it says is read with a connection of its own', async () => {
+    const { world, pass, silent } = watch('other');
+    Object.assign(world, { speaks: false, isNodeLost: true });
+    await pass(600);
+    expect([silent.in('ml'), world.retiredAfterS]).toEqual([[], []]);
+  });
+
+  test('loses them when both have been silent for a minute, and it was said before', async () => {
+    const { world, pass, silent, beganMs } = watch();
+    world.speaks = false;
+    await pass(40);
+    world.isNodeLost = true;
+    await pass(10);
+    const [{ requeueAtMs = 0 } = {}] = silent.in('ml');
+    expect((requeueAtMs - beganMs) / 1_000).toBeGreaterThanOrEqual(100);
+    await pass(600);
+    expect(world.retiredAfterS[0]).toBeGreaterThanOrEqual((requeueAtMs - beganMs) / 1_000);
+    expect(world.retiredAfterS[0]).toBeLessThan(110);
+  });
+
+  test('keeps them when the node comes back in between', async () => {
+    const { world, pass } = watch();
+    Object.assign(world, { speaks: false, isNodeLost: true });
+    await pass(50);
+    world.isNodeLost = false;
+    await pass(10);
+    world.isNodeLost = true;
+    await pass(50);
+    expect(world.retiredAfterS).toEqual([]);
+  });
+
+  test('is not taken for silent while Redis takes no writes, and so nobody can speak', async () => {
+    const { world, pass, silent } = watch();
+    Object.assign(world, { speaks: false, isRedisFull: true, isNodeLost: true });
+    await pass(600);
+    expect([silent.in('ml'), world.retiredAfterS]).toEqual([[], []]);
+  });
+
+  test('has its minute anew when Redis was away meanwhile, for it could not speak', async () => {
+    const { world, pass, silent } = watch();
+    Object.assign(world, { speaks: false, isNodeLost: true });
+    await pass(55);
+    world.isRedisAway = true;
+    await pass(30);
+    expect(silent.in('ml')).toEqual([]);
+    world.isRedisAway = false;
+    await pass(600);
+    expect(world.retiredAfterS[0]).toBeGreaterThan(85 + 50);
+  });
+});

@@ -1,0 +1,76 @@
+import { describe, expect, test } from 'vitest';
+import { beatEntriesOf, beatStatusOf, beatStatusSchema } from '#core/resources/worker-pool/beat-status.ts';
+import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
+import { workerPoolSpecSchema, type WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { judgeBeatSending, type BeatFacts } from '#operator/conditions/beat-sending.ts';
+import { buildBeatDeployment } from '#operator/desired/beat-deployment.ts';
+
+function templateOf(spec: object, beat: object = {}) {
+  const whole = { queues: ['gpu'], runtime: 'Celery', image: 'shop:1', celery: { app: 'shop', beat }, ...spec };
+  const pool = { metadata: { name: 'gpu', namespace: 'ml', uid: 'u' }, spec: workerPoolSpecSchema.parse(whole) };
+  const inputs = { replicas: 1, queueNames: ['gpu'], connection: 'arpeggio', defaultImage: '' };
+  return buildBeatDeployment(pool as WorkerPool, inputs).spec.template;
+}
+
+describe('the pod of a beat', () => {
+  const placed = { nodeSelector: { 'nvidia.com/gpu': 'yes' }, tolerations: [{ key: 'nvidia.com/gpu' }] };
+
+  test.each([
+    { accelerator: { count: 1, products: ['A100'] }, runtimeClassName: 'nvidia' },
+    { resourceClaims: [{ name: 'gpu', resourceClaimTemplateName: 'nvidia' }] },
+  ])('has nothing that leads to the devices of %j', (devices) => {
+    const template = templateOf({ ...devices, ...placed, resources: { limits: { memory: '32Gi' } } });
+    const [container] = template.spec?.containers ?? [];
+    expect(JSON.stringify({ ...template.spec, containers: container?.env })).not.toContain('nvidia');
+    expect(container?.resources).toEqual({ requests: { cpu: '10m', memory: '64Mi' }, limits: { memory: '32Gi' } });
+    expect(template.metadata?.labels).not.toHaveProperty([poolLabel]);
+  });
+
+  test('has neither the ports nor the probe of the workers', () => {
+    const own = { ports: [{ name: 'metrics', containerPort: 9091 }], livenessProbe: { httpGet: { port: 'metrics' } } };
+    expect(templateOf(own)).toEqual(templateOf({}));
+  });
+
+  test('runs where workers without devices run, with their variables, unless it says otherwise', () => {
+    const envFrom = [{ secretRef: { name: 'shop' } }];
+    const own = { scheduler: 'django', nodeSelector: { size: 'small' }, resources: { requests: { cpu: '1' } } };
+    expect(templateOf(placed).spec).toMatchObject({ nodeSelector: placed.nodeSelector });
+    const { nodeSelector, containers } = templateOf({ ...placed, envFrom }, own).spec ?? {};
+    expect(nodeSelector).toEqual(own.nodeSelector);
+    const args = ['-A', 'shop', 'beat', '--loglevel', 'INFO', '--scheduler', 'django'];
+    expect(containers).toMatchObject([{ name: 'beat', args, envFrom, resources: own.resources }]);
+  });
+});
+
+const pod = { name: 'new', isReady: false, isUnscheduled: false, restarts: 0 };
+const unpulled = [{ ...pod, waitingReason: 'ErrImagePull' }];
+const sender = { pod: 'old', pool: 'cpu', trouble: '' };
+const sends = (entry: object): Partial<BeatFacts> => ({
+  reading: { cursors: {}, sender },
+  beat: beatStatusOf([{ name: 'nightly', task: 'sum', schedule: 'every 1d', sent: 1, missed: 0, ...entry }]),
+});
+test.each<[Partial<BeatFacts>, string, string]>([
+  [{ pods: unpulled, reading: { cursors: {}, sender } }, 'True OldPodSends', 'cannot be pulled for pod new'],
+  [{ pods: unpulled, reading: { cursors: {} } }, 'False BeatCannotRun', 'cannot be pulled'],
+  [{ pods: [{ ...pod, isUnscheduled: true }], reading: { cursors: {} } }, 'False BeatCannotRun', 'finds no node'],
+  [{ reading: { cursors: {}, sender: { ...sender, trouble: 'it waits' } } }, 'False BrokerRefuses', 'it waits'],
+  [{ pods: [{ ...pod, isReady: true }] }, 'Unknown BeatUnknown', 'does not answer'],
+  [sends({ error: 'TypeError' }), 'True Sending', 'but nightly could not be sent: TypeError'],
+  [sends({ failing: { runs: 2, taskId: 'a', error: 'KeyError' } }), 'True Sending', 'nightly keeps failing: KeyError'],
+])('the condition of %j is %s', (facts, expected, says) => {
+  const usual = { namespace: 'ml', pool: 'cpu', app: 'shop', image: 'shop:1', pods: [] };
+  const { status, reason, message } = judgeBeatSending({ ...usual, ...facts });
+  expect(`${status} ${reason}`).toBe(expected);
+  expect(message).toContain(says);
+});
+
+test('the status of a long schedule with damaged cursors is one that the API server takes, and has what went wrong', () => {
+  const cursor = { task: 't', rule: 'every 1d', sent: 1, missed: 0, sent_at: null, next_at: 1.8e15 };
+  const usual = Array.from({ length: 300 }, (_, at) => [`entry-${at}`, JSON.stringify(cursor)] as const);
+  const failed = { ...cursor, error: 'x'.repeat(999), next_at: 1e30, missed: 1e12 };
+  const status = beatStatusOf(
+    beatEntriesOf({ ...Object.fromEntries(usual), broken: '{', zebra: JSON.stringify(failed) }),
+  );
+  expect(beatStatusSchema.safeParse(status).error).toBeUndefined();
+  expect([status.entryCount, status.entries.length, status.entries.at(-1)?.name]).toEqual([301, 200, 'zebra']);
+});

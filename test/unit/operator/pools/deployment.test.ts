@@ -1,0 +1,305 @@
+import { describe, expect, test } from 'vitest';
+import { parseConnection } from '#core/connection/connection.ts';
+import { valueVolumePath } from '#core/connection/value-volume.ts';
+import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
+import { mountsIn, mountsOf, extraKeysIn, extraKeysOf } from '#operator/desired/connection-volume.ts';
+import { findForbiddenAnnotation } from '#operator/desired/pod-annotations.ts';
+import { buildDeployment } from '#operator/desired/deployment.ts';
+import { findDroppedFields } from '#operator/desired/dropped-fields.ts';
+import type { Deployment } from '#operator/observed/observed-objects.ts';
+
+function aPool(spec: Partial<WorkerPoolSpec> = {}): WorkerPool {
+  return {
+    apiVersion: 'arpeggio.dev/v1alpha1',
+    kind: 'WorkerPool',
+    metadata: {
+      name: 'train',
+      namespace: 'ml',
+      uid: 'pool-uid',
+      resourceVersion: '1',
+      generation: 1,
+      creationTimestamp: '2026-01-01T00:00:00Z',
+    },
+    spec: { queues: ['gpu'], runtime: 'TypeScript', image: 'img:1', concurrency: 2, drainTimeout: '1h', ...spec },
+  };
+}
+
+const inputs = { replicas: 3, queueNames: ['gpu', 'gpu.fast'], connection: 'arpeggio', defaultImage: 'worker:0' };
+
+function podOf(spec: Partial<WorkerPoolSpec> = {}, more: object = {}) {
+  return buildDeployment(aPool(spec), { ...inputs, ...more }).spec.template.spec!;
+}
+function containerOf(spec: Partial<WorkerPoolSpec> = {}) {
+  return podOf(spec).containers[0]!;
+}
+
+describe('the Deployment of a pool', () => {
+  test('belongs to the pool, bears its name and asks for the pods that were decided on', () => {
+    const { metadata, spec } = buildDeployment(aPool(), inputs);
+    expect(metadata).toMatchObject({
+      name: 'train',
+      namespace: 'ml',
+      ownerReferences: [{ uid: 'pool-uid', controller: true }],
+    });
+    expect(spec.replicas).toBe(3);
+  });
+
+  test('selects its pods by labels that all of them carry', () => {
+    const { spec } = buildDeployment(aPool(), inputs);
+    expect(spec.template.metadata?.labels).toMatchObject(spec.selector.matchLabels!);
+  });
+
+  test('meets the Pod Security level "restricted"', () => {
+    const pod = podOf();
+    expect(pod.securityContext).toMatchObject({
+      runAsNonRoot: true,
+      runAsUser: 65_532,
+      seccompProfile: { type: 'RuntimeDefault' },
+    });
+    expect(pod.containers[0]?.securityContext).toEqual({
+      allowPrivilegeEscalation: false,
+      readOnlyRootFilesystem: true,
+      runAsNonRoot: true,
+      capabilities: { drop: ['ALL'] },
+    });
+    expect(pod.volumes?.every((volume) => 'emptyDir' in volume || 'projected' in volume)).toBe(true);
+  });
+
+  test.each([{}, { runtime: 'Celery', celery: { app: 'shop', pool: 'prefork', command: ['python'] } }] as const)(
+    'tells the worker whose logs to keep, if the spec says it: %j',
+    (spec) => {
+      const keepingOf = (more: object) =>
+        containerOf({ ...spec, ...more } as Partial<WorkerPoolSpec>).env?.find(
+          ({ name }) => name === 'ARPEGGIO_KEEP_LOGS',
+        )?.value;
+      const given = [{}, { keepLogs: 'All' }, { keepLogs: 'None' }];
+      expect(given.map(keepingOf)).toEqual([undefined, 'All', 'None']);
+    },
+  );
+
+  test('tells the worker what it has to know, then what the author adds', () => {
+    const env = containerOf({ env: [{ name: 'MODEL', value: 'x' }] }).env!;
+    const values = Object.fromEntries(
+      env.map(({ name, value, valueFrom }) => [name, value ?? valueFrom?.fieldRef?.fieldPath]),
+    );
+    expect(values).toEqual({
+      ARPEGGIO_QUEUES: 'gpu,gpu.fast',
+      ARPEGGIO_CONCURRENCY: '2',
+      ARPEGGIO_POOL: 'train',
+      ARPEGGIO_DRAIN_SECONDS: '3600',
+      ARPEGGIO_CONNECTION_DIR: '/etc/arpeggio/connection',
+      ARPEGGIO_POD_NAME: 'metadata.name',
+      ARPEGGIO_POD_UID: 'metadata.uid',
+      ARPEGGIO_POD_NAMESPACE: 'metadata.namespace',
+      MODEL: 'x',
+    });
+  });
+
+  test('gives pods the keys of the connection that are theirs, and none of the operator', () => {
+    const volume = podOf().volumes?.find(({ name }) => name === 'connection');
+    const files = volume?.projected?.sources?.flatMap(({ secret }) => secret?.items?.map(({ key }) => key) ?? []);
+    expect(files).toEqual([
+      'broker',
+      'results',
+      'keyPrefix',
+      'resultKeyPrefix',
+      'prioritySeparator',
+      'prioritySteps',
+      'ca.crt',
+    ]);
+  });
+
+  test('mounts further keys only for a connection that has them, and keeps them while it is away', () => {
+    const data = {
+      ...{ broker: 'sentinel://s:26379/0', results: 'sentinel://s:26379/0', masterName: 'mymaster' },
+      ...{ values: 's3://bucket', valuesAccessKey: 'me', valuesSecretKey: 'secret' },
+    };
+    const parsed = parseConnection(data);
+    const connectionKeys = parsed.ok ? extraKeysOf(parsed.value) : [];
+    expect(connectionKeys).toEqual(expect.arrayContaining(['masterName', 'values', 'valuesSecretKey']));
+    const { metadata, spec } = buildDeployment(aPool(), { ...inputs, connectionKeys });
+    expect(extraKeysIn({ metadata, spec })).toEqual(connectionKeys);
+    expect(extraKeysIn(buildDeployment(aPool(), inputs) as unknown as Deployment)).toEqual([]);
+  });
+
+  test('mounts the claim for large values, and keeps it while the connection is away', () => {
+    const parsed = parseConnection({ broker: 'redis://r', results: 'redis://r', values: 'volume://large/a' });
+    if (!parsed.ok) throw new Error(parsed.error.message);
+    const { metadata, spec } = buildDeployment(aPool(), { ...inputs, ...mountsOf(parsed.value) });
+    const pod = spec.template.spec;
+    const mounted = pod?.containers[0]?.volumeMounts?.find(({ mountPath }) => mountPath === valueVolumePath);
+    const volume = pod?.volumes?.find(({ name }) => name === mounted?.name);
+    expect(volume?.persistentVolumeClaim).toEqual({ claimName: 'large' });
+    // Kubernetes would otherwise look at every value at each start of a pod.
+    expect(pod?.securityContext).toMatchObject({ fsGroupChangePolicy: 'OnRootMismatch' });
+    expect(mountsIn({ metadata, spec })).toEqual(mountsOf(parsed.value));
+    expect(mountsIn(buildDeployment(aPool(), inputs) as unknown as Deployment)).toEqual({ connectionKeys: [] });
+  });
+
+  test.each([
+    { why: 'the image that the pool names', spec: { image: 'img:1' }, want: 'img:1' },
+    {
+      why: "the chart's image when the pool names none",
+      spec: { image: undefined as unknown as string },
+      want: 'worker:0',
+    },
+  ])('runs $why', ({ spec, want }) => {
+    expect(containerOf(spec).image).toBe(want);
+  });
+
+  test('leaves pods the time to drain, and a little to hand back the rest', () => {
+    expect(podOf({ drainTimeout: '90s' }).terminationGracePeriodSeconds).toBe(105);
+  });
+
+  test('lets a worker hear that it is to go before it listens', () => {
+    expect(podOf().shareProcessNamespace).toBe(true);
+  });
+
+  test.each([
+    { why: 'none by default', spec: {}, want: false },
+    { why: 'that of the account named', spec: { serviceAccountName: 'trainer' }, want: true },
+  ])('gives pods a token of the Kubernetes API: $why', ({ spec, want }) => {
+    expect(podOf(spec).automountServiceAccountToken).toBe(want);
+  });
+
+  test('replaces its pods when the connection says something else', () => {
+    const templates = ['uid/1', 'uid/2'].map(
+      (connectionVersion) => buildDeployment(aPool(), { ...inputs, connectionVersion }).spec.template,
+    );
+    expect(templates[0]).not.toEqual(templates[1]);
+  });
+});
+
+test('a pod names no user where its namespace gives it one, and is as restricted as any', () => {
+  const { securityContext, containers } = podOf({}, { namespaceChoosesUser: true });
+  expect(securityContext).toEqual({ runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } });
+  expect(containers[0]?.securityContext).toEqual(containerOf().securityContext);
+});
+
+describe('annotations of pods', () => {
+  const allowed = ['prometheus.io/*', 'karpenter.sh/do-not-disrupt'];
+
+  test.each([
+    { name: 'prometheus.io/scrape', says: undefined },
+    { name: 'karpenter.sh/do-not-disrupt', says: undefined },
+    { name: 'karpenter.sh/do-not-disrupt-me', says: /allowedPodAnnotations/ },
+    { name: 'iam.amazonaws.com/role', says: /iam\.amazonaws\.com\/role: .*allowedPodAnnotations/ },
+    { name: 'arpeggio.dev/connection-version', says: /the operator writes it itself/ },
+  ])('$name: $says', ({ name, says }) => {
+    const refused = findForbiddenAnnotation({ [name]: 'x' }, [...allowed, 'arpeggio.dev/*']);
+    if (says === undefined) expect(refused).toBeUndefined();
+    else expect(refused?.message).toMatch(says);
+  });
+
+  test('stand beside what the operator notes', () => {
+    const pool = aPool({ podAnnotations: { 'prometheus.io/scrape': 'true' } });
+    const { metadata } = buildDeployment(pool, { ...inputs, connectionVersion: '7' }).spec.template;
+    expect(metadata?.annotations).toEqual({ 'prometheus.io/scrape': 'true', 'arpeggio.dev/connection-version': '7' });
+  });
+});
+
+test('threads are replaced after as much work as the pool says', () => {
+  const variables = containerOf({ maxTasksPerChild: 100, maxMemoryPerChild: '1Gi' }).env;
+  expect(variables).toContainEqual({ name: 'ARPEGGIO_MAX_TASKS_PER_CHILD', value: '100' });
+  expect(variables).toContainEqual({ name: 'ARPEGGIO_MAX_KIB_PER_CHILD', value: '1048576' });
+});
+
+test.each([
+  { spec: { ownProcess: true }, value: 'true' },
+  { spec: { ownProcess: false }, value: undefined },
+])('with $spec the worker is told $value of processes', ({ spec, value }) => {
+  expect(containerOf(spec).env?.find(({ name }) => name === 'ARPEGGIO_OWN_PROCESS')?.value).toBe(value);
+});
+
+describe('an accelerator', () => {
+  const accelerator = { resource: 'nvidia.com/gpu', count: 2, products: ['NVIDIA-L4', 'NVIDIA-A10'] };
+
+  test('is a limit of the container beside the others', () => {
+    const { resources } = containerOf({ accelerator, resources: { limits: { memory: '1Gi' }, requests: { cpu: 1 } } });
+    expect(resources).toEqual({ limits: { memory: '1Gi', 'nvidia.com/gpu': '2' }, requests: { cpu: '1' } });
+  });
+
+  test('brings pods to nodes with one of its models', () => {
+    const terms = podOf({ accelerator }).affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+    expect(terms?.nodeSelectorTerms).toEqual([
+      { matchExpressions: [{ key: 'nvidia.com/gpu.product', operator: 'In', values: ['NVIDIA-L4', 'NVIDIA-A10'] }] },
+    ]);
+  });
+
+  test.each([
+    {
+      why: 'is borne without being written',
+      tolerations: undefined,
+      want: [{ key: 'nvidia.com/gpu', operator: 'Exists' }],
+    },
+    {
+      why: 'is not written twice',
+      tolerations: [{ key: 'nvidia.com/gpu', operator: 'Exists' as const }],
+      want: [{ key: 'nvidia.com/gpu', operator: 'Exists' }],
+    },
+    {
+      why: 'stands beside the others',
+      tolerations: [{ key: 'spot', operator: 'Exists' as const }],
+      want: [
+        { key: 'spot', operator: 'Exists' },
+        { key: 'nvidia.com/gpu', operator: 'Exists' },
+      ],
+    },
+  ])('has a taint that $why', ({ tolerations, want }) => {
+    const borne = podOf({ accelerator, ...(tolerations && { tolerations }) }).tolerations;
+    expect(borne?.filter(({ key }) => key !== 'node.kubernetes.io/unreachable')).toEqual(want);
+  });
+
+  test('that is a part of a GPU is found on nodes with the taint of GPUs', () => {
+    const borne = podOf({ accelerator: { resource: 'nvidia.com/mig-1g.5gb', count: 1 } }).tolerations;
+    expect(borne?.map(({ key }) => key).slice(0, 2)).toEqual(['nvidia.com/mig-1g.5gb', 'nvidia.com/gpu']);
+  });
+
+  test('or not, it is replaced a minute after its node vanished, unless the pool says otherwise', () => {
+    const toleration = { key: 'node.kubernetes.io/unreachable', operator: 'Exists' as const };
+    expect(podOf({}).tolerations).toEqual([{ ...toleration, effect: 'NoExecute', tolerationSeconds: 60 }]);
+    expect(podOf({ tolerations: [toleration] }).tolerations).toEqual([toleration]);
+    const anywhere = { operator: 'Exists' as const, effect: 'NoSchedule' as const };
+    expect(podOf({ tolerations: [anywhere] }).tolerations).toHaveLength(2);
+  });
+
+  test.each([
+    { resource: 'amd.com/gpu', labels: ['amd.com/gpu.product-name', 'amd.com/gpu.product'] },
+    { resource: 'amd.com/cpx_nps4', labels: ['amd.com/gpu.product-name', 'amd.com/cpx_nps4.product'] },
+    { resource: 'nvidia.com/mig-1g.5gb', labels: ['nvidia.com/mig-1g.5gb.product'] },
+    { resource: 'nvidia.com/gpu.shared', labels: ['nvidia.com/gpu.product'] },
+    { resource: 'gpu.intel.com/i915', labels: ['gpu.intel.com/product', 'gpu.intel.com/i915.product'] },
+    { resource: 'example.com/npu', labels: ['example.com/npu.product'] },
+  ])('of $resource is found by the label that its own labeller writes', ({ resource, labels }) => {
+    const { affinity } = podOf({ accelerator: { resource, count: 1, products: ['M'] } });
+    const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
+    expect(terms).toEqual(labels.map((key) => ({ matchExpressions: [{ key, operator: 'In', values: ['M'] }] })));
+  });
+
+  test.each([
+    {
+      why: 'frees its device before a new pod wants it',
+      spec: { accelerator },
+      want: { maxSurge: 0, maxUnavailable: 1 },
+    },
+    {
+      why: 'is like the quota of a pod in Kueue',
+      spec: { podLabels: { 'kueue.x-k8s.io/queue-name': 'team' } },
+      want: { maxSurge: 0, maxUnavailable: 1 },
+    },
+    { why: 'is no reason for others to go without pods', spec: {}, want: { maxSurge: '25%', maxUnavailable: '25%' } },
+  ])('$why', ({ spec, want }) => {
+    expect(buildDeployment(aPool(spec), inputs).spec.strategy?.rollingUpdate).toEqual(want);
+  });
+});
+
+test.each<[string, Partial<WorkerPoolSpec>]>([
+  ['DynamicResourceAllocation', { resourceClaims: [{ name: 'gpu', resourceClaimName: 'gpu' }] }],
+  ['ImageVolume', { volumes: [{ name: 'models', mountPath: '/models', image: { reference: 'models:3' } }] }],
+  ['SidecarContainers', { sidecars: [{ name: 'proxy', image: 'proxy' }] }],
+])('what an API server without the feature %s drops is noticed', (gate, spec) => {
+  const desired = buildDeployment(aPool(spec), inputs);
+  const without = buildDeployment(aPool({ initContainers: [{ name: 'proxy', image: 'proxy' }] }), inputs);
+  expect(findDroppedFields(desired, without)?.message).toContain(`the feature gate ${gate},`);
+  expect([findDroppedFields(desired, desired), findDroppedFields(without, desired)]).toEqual([undefined, undefined]);
+});

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { buildDeployment, type DesiredDeployment } from '#operator/desired/deployment.ts';
+import { withReadinessProbe } from '#operator/desired/readiness-probe.ts';
+
+/** Without the probe, as released operators make it. */
+function built(image: string, replicas: number): DesiredDeployment {
+  const spec = { queues: ['gpu'], runtime: 'TypeScript', image, concurrency: 2, drainTimeout: '1h' };
+  const pool = { metadata: { name: 'train', namespace: 'ml', uid: 'pool' }, spec } as unknown as WorkerPool;
+  return buildDeployment(pool, { replicas, queueNames: ['gpu'], connection: 'arpeggio', defaultImage: 'worker:0' });
+}
+
+const probeOf = ({ spec }: DesiredDeployment) => spec.template.spec?.containers[0]?.readinessProbe;
+
+/** Whether the pods have the probe after each of these passes, if a released operator left `before`. */
+function probed(before: DesiredDeployment, ...passes: readonly DesiredDeployment[]): readonly boolean[] {
+  let existing = before;
+  return passes.map((desired) => {
+    existing = withReadinessProbe(desired, existing);
+    return probeOf(existing) !== undefined;
+  });
+}
+
+test('a new pool gets a probe that work cannot fail', () => {
+  const { periodSeconds = 0, failureThreshold = 0 } = probeOf(withReadinessProbe(built('a', 1), undefined)) ?? {};
+  expect(periodSeconds * failureThreshold).toBeGreaterThan(365 * 86_400);
+});
+
+test('pods without the probe stay while the pool scales, and a new image brings it for good', () => {
+  const passes = [built('a', 1), built('a', 5), built('b', 5), built('a', 5)];
+  expect(probed(built('a', 1), ...passes)).toEqual([false, false, true, true]);
+});
+
+test('a pool that was at zero starts pods with the probe', () => {
+  expect(probed(built('a', 1), built('a', 0), built('a', 2))).toEqual([false, true]);
+});
+
+test('pods that are replaced in the first pass get the probe', () => {
+  const celery = built('a', 1);
+  Object.assign(celery.spec.template.spec!.containers[0]!, { startupProbe: {} });
+  expect([probed(built('a', 1), built('b', 1)), probed(celery, built('a', 1))]).toEqual([[true], [true]]);
+});

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { readDepths } from '#operator/maintenance/queues/read-depths.ts';
+import { jobHarnessOf } from '../../../support/fixtures/job-harness.ts';
+
+const ref = { namespace: 'ml', name: 'arpeggio' };
+const POLL_MS = 250;
+
+/** An operator whose only queue has been empty for ten seconds. Its latest poll was a full reading. */
+async function idleOperator() {
+  const world = { queues: ['mail'], waiting: 0, held: 0, isProbeRefused: false, readings: 0 };
+  const countsOf = (count: number) => new Map(world.queues.map((queue) => [queue, count]));
+  const read = () => {
+    world.readings += 1;
+    return Promise.resolve({ waiting: countsOf(world.waiting), held: countsOf(world.held), taken: [], leases: [] });
+  };
+  const taskQueues = { group: () => world.queues.map((name) => ({ metadata: { name }, spec: {} })) };
+  const bench = jobHarnessOf(
+    { readDepths },
+    {
+      reflectors: { taskQueues, pods: { group: () => [] } },
+      objectless: { isLoaded: () => true },
+      engines: { held: () => countsOf(world.held), scheduled: () => new Map() },
+      ports: { pollIntervalMs: POLL_MS, readDepths: read },
+    },
+  );
+  const hasMessages = () =>
+    world.isProbeRefused ? Promise.reject(new Error('NOPERM')) : Promise.resolve(world.waiting > 0);
+  bench.open({ ref, broker: { hasMessages } });
+  await bench.clock.advance(0);
+  await bench.clock.advance(10_000);
+  world.readings = 0;
+  return { world, clock: bench.clock };
+}
+
+test('empty queues are read once a second', async () => {
+  const { world, clock } = await idleOperator();
+  await clock.advance(5_000);
+  expect(world.readings).toBe(5);
+});
+
+test.each([
+  { why: 'nothing', change: {}, readings: 0 },
+  { why: 'a message', change: { waiting: 1 }, readings: 2 },
+  { why: 'a task that the engine holds back', change: { held: 1 }, readings: 2 },
+  { why: 'a new TaskQueue', change: { queues: ['mail', 'new'] }, readings: 2 },
+  { why: 'a refused check', change: { isProbeRefused: true }, readings: 2 },
+])('after $why, the next two polls make $readings readings', async ({ change, readings }) => {
+  const { world, clock } = await idleOperator();
+  Object.assign(world, change);
+  await clock.advance(2 * POLL_MS);
+  expect(world.readings).toBe(readings);
+});

@@ -1,0 +1,156 @@
+import { describe, expect, test } from 'vitest';
+import { nextMemoryState, type MemoryReading, type MemoryState } from '#core/connection/redis-memory.ts';
+import { setRedisGauges } from '#core/telemetry/redis-gauges.ts';
+import { findTroubles } from '#core/why/doctor/troubles.ts';
+import type { Verdict } from '#operator/conditions/condition-list.ts';
+import { judgeRedisMemory } from '#operator/conditions/redis-memory-available.ts';
+import { ConnectionFindings } from '#operator/connections/connection-findings.ts';
+import { watchRedisMemory } from '#operator/maintenance/watch-redis-memory.ts';
+import { attentionItemsOf } from '../../../../dashboard/page/rows/attention.ts';
+import { queueRow } from '../../../../dashboard/server/rows/queue-row.ts';
+import { jobHarnessOf } from '../../../support/fixtures/job-harness.ts';
+import { condition, queue, ready } from '../../../support/fixtures/why-objects.ts';
+
+const MIB = 1024 ** 2;
+type Reading = number | Partial<MemoryReading>;
+
+/** A number is the used MiB of a server with a limit of 100 MiB. */
+function readingOf(reading: Reading): MemoryReading {
+  const fields = typeof reading === 'number' ? { usedBytes: reading * MIB } : reading;
+  return { usedBytes: 90 * MIB, limitBytes: 100 * MIB, evicts: false, oomErrors: 0, ...fields };
+}
+
+/** The readings are ten seconds apart. */
+function stateAfter(...readings: readonly Reading[]): MemoryState {
+  let state: MemoryState | undefined;
+  for (const [index, reading] of readings.entries()) state = nextMemoryState(state, readingOf(reading), index * 10_000);
+  return state!;
+}
+
+const series = (count: number, valueAt: (index: number) => number) =>
+  Array.from({ length: count }, (_, i) => valueAt(i));
+const refused = { oomErrors: 3 };
+
+test.each<[string, readonly Reading[], string]>([
+  ['below 80 %', [79.9], 'MemoryAvailable'],
+  ['at 80 %', [80], 'RedisNearlyFull'],
+  ['just below 80 % again', [80, 78.5], 'RedisNearlyFull'],
+  ['below 78 % again', [80, 77.9], 'MemoryAvailable'],
+  ['at its limit', [100], 'RedisFull'],
+  ['below its limit, after refusing a client', [99, refused, refused], 'RedisFull'],
+  ['30 s after the last refusal', [99, refused, refused, refused, refused], 'RedisNearlyFull'],
+  ['with refusals from before the first reading', [refused], 'RedisNearlyFull'],
+  ['with a raised limit after a refusal', [99, { ...refused, limitBytes: 200 * MIB }], 'MemoryAvailable'],
+  ['that evicts at its limit', [{ usedBytes: 100 * MIB, evicts: true }], 'RedisNearlyFull'],
+  ['without a limit', [{ limitBytes: 0 }], 'NoMemoryLimit'],
+  ['that hides its limit', [{ limitBytes: undefined }], 'MemoryLimitUnknown'],
+  ['that hides its limit and refuses', [{ limitBytes: undefined }, { ...refused, limitBytes: undefined }], 'RedisFull'],
+])('a Redis %s', (_why, readings, reason) => {
+  expect(stateAfter(...readings).reason).toBe(reason);
+});
+
+test.each<[string, readonly Reading[], number | undefined]>([
+  ['is unknown at first', [80, 81], undefined],
+  ['follows steady growth', [78, 79, 80], 200],
+  ['follows a burst after a quiet time', [...series(80, () => 20), ...series(6, (i) => 30 + 10 * i)], 20],
+  ['follows slow growth', series(91, (i) => 89 + i / 90), 9_000],
+  ['ignores noise', series(90, (i) => 85 + (i % 2) * 0.05), Infinity],
+  ['has no end while a backlog drains', [...series(60, (i) => 30 + i), ...series(7, (i) => 89 - i)], Infinity],
+])('the time until Redis is full %s', (_why, readings, seconds) => {
+  const { secondsUntilFull } = stateAfter(...readings);
+  expect(secondsUntilFull && Math.round(secondsUntilFull)).toBe(seconds);
+});
+
+describe('the message', () => {
+  const servers = [
+    { server: 'broker:6379', state: stateAfter(10) },
+    { server: 'results:6379', state: stateAfter(78, 79, 80) },
+  ];
+  const letters = { server: 'results:6379', what: 'dead letters', bytes: 50 * MIB, remedy: 'drop them' };
+
+  test('names the server that is worse off, the time left, what takes its memory and the way out', () => {
+    const others = [
+      { ...letters, server: 'broker:6379' },
+      { ...letters, what: 'logs', bytes: 100 },
+    ];
+    expect(judgeRedisMemory(servers, [letters, ...others])).toMatchObject({
+      status: 'False',
+      message:
+        'the Redis at results:6379 uses 80 % of its maxmemory of 100 MiB, and at the current growth it is full in about 3 minutes. It needs about 50 MiB for dead letters, 30 MiB for results and other data. Raise maxmemory, or drop them',
+    });
+  });
+
+  test('points at results and other applications if nothing else explains the memory', () => {
+    expect(judgeRedisMemory(servers, []).message).toMatch(
+      /minutes\. Raise maxmemory, or store fewer results.*other applications/,
+    );
+  });
+});
+
+test('metrics get every reading of both servers, and the condition changes once a minute at most', async () => {
+  const ref = { namespace: 'ml', name: 'arpeggio' };
+  const [redisMemory, redisMemoryVerdicts] = [new ConnectionFindings<never>(), new ConnectionFindings<Verdict>()];
+  const client = (usedMiB: number) => ({ usedMiB, memory: () => Promise.resolve(null) });
+  const [brokerClient, results] = [client(81), client(10)];
+  const ports = { readMemory: ({ usedMiB }: typeof results) => Promise.resolve(readingOf(usedMiB)) };
+  const bench = jobHarnessOf({ watchRedisMemory }, { ports, redisMemory, redisMemoryVerdicts });
+  const [operatorBroker, operatorResults] = ['broker', 'results'].map((host) => ({ host, port: 1 }));
+  const settings = { operatorBroker, operatorResults };
+  const connection = { ref, settings, brokerClient, results, brokerRunId: 'a', resultsRunId: 'b' };
+  let changes = 0;
+  redisMemoryVerdicts.subscribe(() => (changes += 1));
+  bench.open(connection);
+  await bench.clock.advance(0);
+  for (let poll = 0; poll < 30; poll += 1) {
+    brokerClient.usedMiB += 0.5;
+    await bench.clock.advance(10_000);
+  }
+  // The first message, the first estimate, and one for each further minute.
+  expect(changes).toBe(6);
+  const gauges: string[] = [];
+  setRedisGauges(
+    [queue('mail', {})],
+    (of) => redisMemory.get(of),
+    (name, labels, value) =>
+      gauges.push(`${name} ${String(Object.values(labels).at(-1))} ${value && Math.round(value)}`),
+  );
+  expect(gauges).toEqual([
+    'arpeggio_connection_writes_refused arpeggio 0',
+    `arpeggio_redis_memory_used_bytes broker:1 ${96 * MIB}`,
+    `arpeggio_redis_memory_limit_bytes broker:1 ${100 * MIB}`,
+    'arpeggio_redis_memory_full_in_seconds broker:1 80',
+    `arpeggio_redis_memory_used_bytes results:1 ${10 * MIB}`,
+    `arpeggio_redis_memory_limit_bytes results:1 ${100 * MIB}`,
+  ]);
+  bench.end();
+});
+
+describe('the queues of a connection', () => {
+  const queuesWith = (reason: string, readiness = ready) => {
+    const conditions = [readiness, condition('RedisMemoryAvailable', 'False', reason, 'dead letters take it')];
+    return ['one', 'two'].map((name) => queue(name, { conditions }));
+  };
+  const sentence = 'connection arpeggio: dead letters take it';
+
+  test('give one warning for a nearly full Redis, also in the Overview of the dashboard', () => {
+    const queues = queuesWith('RedisNearlyFull');
+    expect(findTroubles({ queues })).toMatchObject([{ level: 'Warning', why: { sentence } }]);
+    const lists = { queues: queues.map(queueRow) } as unknown as Parameters<typeof attentionItemsOf>[0];
+    expect(attentionItemsOf(lists, 0)).toMatchObject([{ why: { sentence }, sufferers: [{ name: 'two' }] }]);
+  });
+
+  test('give one finding for a full Redis, which says what takes the memory', () => {
+    const queues = queuesWith('RedisFull', condition('Ready', 'False', 'WritesRefused', 'it is full'));
+    expect(findTroubles({ queues })).toMatchObject([{ why: { sentence, cause: 'RedisFull' } }]);
+  });
+
+  test('report refused writes even if the probe of the operator still fits', () => {
+    const values: unknown[] = [];
+    setRedisGauges(
+      queuesWith('RedisFull'),
+      () => undefined,
+      (_name, _labels, value) => values.push(value),
+    );
+    expect(values).toEqual([1]);
+  });
+});

@@ -1,0 +1,169 @@
+import { describe, expect, test, vi } from 'vitest';
+import type { TaskQueueSpec } from '#core/resources/task-queue/task-queue.ts';
+import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
+import type { KeyQueuesDepth } from '#io/brokers/broker-depths.ts';
+import { findDemand, findQueueCapacities, type DemandSources } from '#operator/controllers/worker-pool/pool-demand.ts';
+import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts';
+import { StalledQueues } from '#operator/maintenance/depths/stalled-queues.ts';
+import type { JobDeps, JobScope } from '#operator/maintenance/job.ts';
+import { maintainKeyedQueues } from '#operator/maintenance/queues/maintain-keyed-queues.ts';
+import { queueNameGroup } from '#operator/observed/object-groups.ts';
+import type { Pod } from '#operator/observed/observed-objects.ts';
+import { hasFirstVersionWorker, keyRulesVersionOf } from '#operator/observed/workers/worker-capabilities.ts';
+
+const ref = { namespace: 'ml', name: 'arpeggio' };
+const mutex = { perKey: { key: 'task', maxInFlight: 1 } };
+
+interface Seen {
+  readonly spec?: Partial<TaskQueueSpec>;
+  readonly lines?: Partial<KeyQueuesDepth>;
+  readonly inFlight?: number;
+}
+
+/** 100,000 messages wait, and the engine holds a million more. */
+function readingOf({ spec = mutex, lines, inFlight = 0 }: Seen): DepthReading {
+  const none = { parked: 1_000, unsorted: 99_000, startable: 0, merged: 0, fullKeys: 0, hasMerged: false };
+  return {
+    waiting: new Map([['q', (lines?.parked ?? 1_000) + (lines?.unsorted ?? 99_000)]]),
+    held: new Map([['q', 1_000_000]]),
+    lines: new Map(lines === undefined ? [] : [['q', { ...none, ...lines }]]),
+    rules: new Map([['q', { text: encodeTrafficRules(trafficRulesOf(spec) ?? {}), nextInMs: 0 }]]),
+    taken: [{ podUid: 'p', incarnation: 1, queue: 'q', count: inFlight }],
+    leases: [],
+  };
+}
+
+function poolOf(name: string, tasksPerSlot = 1) {
+  const metadata = { namespace: 'ml', name, generation: 1, creationTimestamp: '2026-01-01T00:00:00Z' };
+  const spec = { queues: ['q'], image: 'app', concurrency: 1, autoscaling: { maxReplicas: 10, tasksPerSlot } };
+  return { pool: { metadata, spec } as unknown as WorkerPool, queues: { ref, queueNames: ['q'] } };
+}
+
+const sourcesOf = (seen: Seen): DemandSources => {
+  return { reading: readingOf(seen), poolKeyOf: () => 'ml/a', stuckOf: () => undefined, taskMsOf: () => undefined };
+};
+
+describe('the demand of a queue with rules by key', () => {
+  test.each<Seen & { why: string; waiting: number; held?: number; tasksPerSlot?: number }>([
+    { why: 'is none before anything is sorted', waiting: 0 },
+    { why: 'is what can begin while the rest is being sorted', lines: { startable: 3 }, waiting: 3 },
+    { why: 'keeps a pod between two tasks of a mutex', lines: { fullKeys: 2 }, inFlight: 1, waiting: 1 },
+    { why: 'is one task if only a worker can park', lines: { parked: 0, needsWorker: true }, waiting: 1 },
+    { why: 'keeps the limit of the queue', spec: { ...mutex, maxInFlight: 2 }, lines: { startable: 9 }, waiting: 2 },
+    {
+      why: 'is one task for merged ones, past the limit of the queue',
+      ...{ spec: { ...mutex, maxInFlight: 2 }, lines: { startable: 1, hasMerged: true }, inFlight: 2, waiting: 1 },
+    },
+    {
+      why: 'is a slot for each key with a backlog, however many tasks a slot may have',
+      ...{ lines: { startable: 3, fullKeys: 2 }, inFlight: 2, tasksPerSlot: 100, waiting: 498 },
+    },
+    {
+      why: 'is no more than what waits',
+      ...{ lines: { parked: 3, startable: 3 }, tasksPerSlot: 100, waiting: 3 },
+    },
+    {
+      why: 'has the held tasks if nothing limits a key',
+      ...{ spec: { perKey: { key: 'task' } }, lines: { startable: 1_000 }, waiting: 1_000, held: 1_000_000 },
+    },
+    {
+      why: 'lacks the held tasks while most calls are merged',
+      ...{ spec: { unique: [{ task: 'a' }] }, lines: { startable: 1 }, waiting: 1 },
+    },
+  ])('$why', ({ tasksPerSlot, waiting, held = 0, ...seen }) => {
+    const own = poolOf('a', tasksPerSlot);
+    expect(findDemand(own, [own], sourcesOf(seen))).toEqual({ waiting, held, inFlight: seen.inFlight ?? 0 });
+  });
+
+  test('counts for workers of 0.4.0 as long as they support the rules', () => {
+    const own = poolOf('a');
+    const sources = { ...sourcesOf({ lines: { startable: 8 } }), keyRulesVersionOf: () => 1 };
+    expect(findDemand(own, [own], sources)).toMatchObject({ waiting: 8 });
+  });
+
+  test.each([
+    { version: 0, spec: mutex },
+    { version: 1, spec: { perKey: { ...mutex.perKey, strictOrder: true } } },
+  ])(
+    'goes to the pool with new workers, and that of version $version keeps a pod and its tasks',
+    ({ version, spec }) => {
+      const pools = [poolOf('a'), poolOf('b')];
+      const sources = {
+        ...sourcesOf({ spec, lines: { startable: 8 }, inFlight: 2 }),
+        keyRulesVersionOf: ({ metadata }: WorkerPool) => (metadata.name === 'a' ? version : 2),
+      };
+      expect(pools.map((own) => findDemand(own, pools, sources))).toEqual([
+        { waiting: 1, held: 0, inFlight: 2 },
+        { waiting: 8, held: 0, inFlight: 0 },
+      ]);
+    },
+  );
+
+  test('is one task while the operator cannot sort', () => {
+    const [own, sources] = [poolOf('a'), sourcesOf({})];
+    const reading = { ...sources.reading, untended: new Set(['q']) };
+    expect(findDemand(own, [own], { ...sources, reading })).toMatchObject({ waiting: 1 });
+  });
+
+  test('counts expected tasks as those of one key', () => {
+    const own = poolOf('a');
+    expect([...findQueueCapacities(own, [own], sourcesOf({ lines: {} })).values()]).toEqual([
+      { elsewhere: 0, most: 1 },
+    ]);
+  });
+});
+
+test.each([
+  [0, false],
+  [1, true],
+])('with %i parked tasks that can begin, it is %s that their queue stalls', (startable, isStalled) => {
+  let nowMs = 0;
+  const stalled = new StalledQueues(() => nowMs);
+  for (nowMs of [0, 60_000]) stalled.record(ref, readingOf({ lines: { unsorted: 0, startable } }));
+  expect(stalled.isStalled({ ref, queueName: 'q' })).toBe(isStalled);
+});
+
+test.each([
+  { why: 'works and leads here', state: { state: 'Ready', connection: { rulesLocation: 'here' } }, stay: true },
+  { why: 'works and leads elsewhere', state: { state: 'Ready', connection: { rulesLocation: 'there' } }, stay: false },
+  { why: 'is away for a moment', state: { state: 'Failed', failure: { reason: 'BrokerUnreachable' } }, stay: true },
+  { why: 'does not exist', state: { state: 'Failed', failure: { reason: 'ConnectionNotFound' } }, stay: false },
+])('it is $stay that the rules of a TaskQueue on another connection stay, if that $why', ({ state, stay }) => {
+  const namesake = { metadata: { namespace: 'other', name: 'q' }, spec: { connection: 'arpeggio' } };
+  const taskQueues = { group: (group: string) => (group === queueNameGroup('q') ? [namesake] : []) };
+  const reflectors = { taskQueues, workerPools: { group: () => [] } };
+  const deps = { reflectors, connections: { get: () => state }, depths: {} } as unknown as JobDeps;
+  const attempt = vi.fn();
+  const scope = { connection: { ref, rulesLocation: 'here' }, attempt, note: vi.fn() } as unknown as JobScope;
+  const reading = { ...readingOf({}), waiting: new Map(), linedQueues: new Set(['q']) };
+  const work = maintainKeyedQueues(deps, () => [])?.onConnection?.(scope);
+  work?.see?.({ ref, reading, queues: new Set(), podUids: new Set() });
+  expect(attempt).toHaveBeenCalledTimes(stay ? 0 : 1);
+});
+
+describe('the version of the key rules that a pool supports', () => {
+  const pods = ['p', 'r'].map((uid): Pod => ({ metadata: { name: uid, uid }, status: { phase: 'Running' } }));
+  const old = { podUid: 'p', slots: 1, busy: 0 };
+  const [first, current] = [
+    { ...old, keyRulesVersion: 1 },
+    { ...old, podUid: 'r', keyRulesVersion: 2 },
+  ];
+  const status = { observedGeneration: 1, conditions: [{ type: 'Ready', reason: 'WorkersTooOld' }] };
+  test.each([
+    { why: 'is none if no worker reports one', leases: [old], version: 0 },
+    { why: 'is that of its newest worker', leases: [old, current], status, version: 2 },
+    { why: 'is that of 0.4.0', leases: [first], version: 1, ignoresHeaders: true },
+    { why: 'does not hide a worker of 0.4.0', leases: [first, current], version: 2, ignoresHeaders: true },
+    { why: 'is the current one before any worker has reported', version: 2 },
+    { why: 'is remembered at zero pods', status: { ...status, keyRulesVersion: 1 }, version: 1, ignoresHeaders: true },
+    { why: 'is read from the status that 0.4.0 wrote', status, version: 0 },
+    { why: 'is forgotten when the spec changes', status: { ...status, observedGeneration: 0 }, version: 2 },
+    { why: 'is the current one at zero Celery pods', status, spec: { runtime: 'Celery', image: 'app' }, version: 2 },
+  ])('$why', ({ leases = [], version, ignoresHeaders = false, ...own }) => {
+    const pool = { ...poolOf('a').pool, ...own } as WorkerPool;
+    expect(keyRulesVersionOf(pool, pods, leases)).toBe(version);
+    expect(hasFirstVersionWorker(pool, pods, leases)).toBe(ignoresHeaders);
+  });
+});

@@ -1,0 +1,187 @@
+import { describe, expect, test } from 'vitest';
+import type { AheadStatus } from '#core/resources/worker-pool/start-ahead.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
+import type { EndingWork, ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
+import type { PredictionOutcome } from '#core/scaling/ahead/prediction.ts';
+import { noTelemetry } from '#core/telemetry/telemetry.ts';
+import { PodStartTimer } from '#operator/controllers/worker-pool/pod-start-timer.ts';
+import { StartAheadScaler } from '#operator/controllers/worker-pool/start-ahead-scaler.ts';
+import { scalingSpecOf } from '#operator/controllers/worker-pool/pool-demand.ts';
+import type { PoolObservation } from '#operator/controllers/worker-pool/pool-observation.ts';
+import { PoolAutoscaler } from '#operator/controllers/worker-pool/pool-autoscaler.ts';
+
+/** What a pool sees in one second. */
+interface Second {
+  readonly expected?: readonly ExpectedWork[];
+  readonly ending?: readonly EndingWork[];
+  readonly tasks?: number;
+  readonly taken?: number;
+  readonly room?: QueueCapacity;
+  /** A new operator begins. It has not taken over the runs yet. */
+  readonly isNew?: boolean;
+  readonly isUnwritten?: boolean;
+}
+
+function work(at: number, more: Partial<ExpectedWork> = {}): ExpectedWork {
+  return {
+    id: 'w/3',
+    work: 'train',
+    workflow: 'w',
+    queue: 'gpu',
+    source: 'History',
+    atMs: at * 1_000,
+    tasks: 1,
+    ...more,
+  };
+}
+
+/** Reconciles a pool whose pods start in 60 s once a second. `sizes` has each change as `<second>: <pods>`. */
+function live(seconds: number, at: (second: number) => Second, more: object = {}) {
+  const autoscaling = { minReplicas: 0, maxReplicas: 4, scaleDownDelay: '30s', startAhead: '3m', ...more };
+  const [sizes, outcomes]: [string[], PredictionOutcome[]] = [[], []];
+  const telemetry = {
+    ...noTelemetry,
+    predictionEnded: (_pool: unknown, outcome: PredictionOutcome) => outcomes.push(outcome),
+  };
+  let [now, replicas, podSeconds]: [Second, number, number] = [{}, 0, 0];
+  let shown: AheadStatus | undefined;
+  let recheckAtMs: number | undefined;
+  const forecasts = { of: () => ({ expected: now.expected ?? [], ending: now.ending ?? [] }) };
+  const heldPods = { setHolds: () => undefined };
+  let scaling = new PoolAutoscaler();
+  let ahead = new StartAheadScaler({ forecasts, telemetry, heldPods }, scaling);
+  for (let second = 0; second < seconds; second += 1) {
+    now = at(second);
+    if (now.isNew === true)
+      ahead = new StartAheadScaler({ forecasts, telemetry, heldPods }, (scaling = new PoolAutoscaler()));
+    const pool = { metadata: {}, spec: { concurrency: 1, autoscaling }, status: { ahead: shown } } as WorkerPool;
+    const facts = { pool, spec: scalingSpecOf(pool), seen: seenIn(now, replicas), startMs: 60_000, taskMs: undefined };
+    const verdict = ahead.decide({ ...facts, nowMs: second * 1_000 });
+    scaling.recordApplied(verdict, verdict.replicas);
+    if (verdict.replicas !== replicas) sizes.push(`${second}: ${verdict.replicas}`);
+    ({ replicas, recheckAtMs } = verdict);
+    podSeconds += replicas;
+    if (now.isUnwritten !== true) shown = ahead.status;
+  }
+  return { sizes, outcomes, podSeconds, shown, recheckAtMs };
+}
+
+function seenIn({ tasks = 0, taken = 0, room, isNew }: Second, currentReplicas: number): PoolObservation {
+  const rooms = new Map(room === undefined ? [] : [['gpu', room]]);
+  const outlook = { rooms, takenEver: taken, areRunsKnown: isNew !== true };
+  const queues = { ok: true, value: { ref: { namespace: 'ml', name: 'a' }, queueNames: [] } } as const;
+  return { queues, currentReplicas, pods: [], demand: { waiting: 0, held: 0, inFlight: tasks }, outlook };
+}
+
+describe('a right guess', () => {
+  const pipeline = (second: number): Second =>
+    second < 90 ? { expected: [work(90)] } : { tasks: Number(second < 100) };
+
+  test('has its pod ready just before the work, and the pod then stays for the delay', () => {
+    const { sizes, outcomes, shown } = live(200, pipeline);
+    expect(sizes).toEqual(['26: 1', '130: 0']);
+    expect(outcomes).toEqual([{ isUsed: true, pods: 1, savedMs: 60_000, wastedMs: 5_000 }]);
+    expect(shown).toBeUndefined();
+  });
+
+  test('needs the field', () => {
+    expect(live(200, pipeline, { startAhead: undefined }).sizes).toEqual(['90: 1', '130: 0']);
+  });
+
+  test('starts no pod before the status lists it', () => {
+    expect(live(50, (second) => ({ ...pipeline(second), isUnwritten: second < 40 })).sizes).toEqual(['41: 1']);
+  });
+
+  test('is noticed even if its task ends between two readings', () => {
+    const { sizes, outcomes } = live(200, (second) =>
+      second < 90 ? pipeline(second) : { taken: Number(second > 92) },
+    );
+    expect(sizes).toEqual(['26: 1', '123: 0']);
+    expect(outcomes).toMatchObject([{ isUsed: true }]);
+  });
+
+  test('is looked at every second while its work is about to come, since a short task does not wake the pool', () => {
+    const until = (seconds: number) => live(seconds, (second) => (second < 90 ? pipeline(second) : {})).recheckAtMs;
+    expect([until(50), until(92)]).toEqual([90_000, 92_000]);
+  });
+
+  test('keeps a pod that is needed again shortly, and lets it go before a long pause', () => {
+    const twice = (again: number) => (second: number) =>
+      second < again ? { tasks: Number(second < 10), expected: [work(again)] } : { tasks: 1 };
+    expect(live(170, twice(160)).sizes).toEqual(['0: 1']);
+    expect(live(170, twice(160)).outcomes).toEqual([{ isUsed: true, pods: 1, savedMs: 60_000, wastedMs: 120_000 }]);
+    expect(live(410, twice(400)).sizes).toEqual(['0: 1', '40: 0', '336: 1']);
+  });
+});
+
+describe('a wrong guess has its pod for startAhead at most', () => {
+  const lasting = { idleTimeout: '1h', scaleDownDelay: '10m' };
+
+  test.each<[string, (second: number) => Second]>([
+    ['when the step before hangs', (second) => ({ expected: [work(Math.max(90, second), { isLate: second > 90 })] })],
+    ['when its time slips a little all the time', (second) => ({ expected: [work(second + 30)] })],
+    ['when its time jumps back and forth', (second) => ({ expected: [work(second + (second % 50 < 25 ? 20 : 900))] })],
+    [
+      'when operators come and go',
+      (second) => (second % 20 === 19 ? { isNew: true } : { expected: [work(second + 30)] }),
+    ],
+  ])('%s', (_when, at) => {
+    const { podSeconds, sizes, outcomes } = live(2_000, at, lasting);
+    expect(podSeconds).toBeGreaterThan(120);
+    expect(podSeconds).toBeLessThanOrEqual(180);
+    expect(sizes.at(-1)).toMatch(/: 0$/);
+    expect(outcomes.filter(({ isUsed }) => isUsed)).toEqual([]);
+  });
+
+  test('and loses it soon when the run is cancelled', () => {
+    const { sizes, outcomes, shown } = live(100, (second) => (second < 40 ? { expected: [work(90)] } : {}), lasting);
+    expect(sizes).toEqual(['26: 1', '50: 0']);
+    expect(outcomes).toEqual([{ isUsed: false, pods: 1, savedMs: 0, wastedMs: 25_000 }]);
+    expect(shown).toBeUndefined();
+  });
+
+  test('and none if it is late from the start', () => {
+    expect(live(100, (second) => ({ expected: [work(second + 5, { isLate: true })] })).sizes).toEqual([]);
+  });
+});
+
+describe('the number of pods', () => {
+  const other = (at: number, more: Partial<ExpectedWork> = {}): ExpectedWork => work(at, { id: 'w/4', ...more });
+  const ends = (at: number, more: Partial<EndingWork> = {}): EndingWork[] => [
+    { queue: 'gpu', atMs: at * 1_000, tasks: 1, workflow: 'v', isLate: false, ...more },
+  ];
+
+  test.each<[string, Second, number]>([
+    ['is that of the tasks side by side', { expected: [work(30, { tasks: 2 }), other(40)] }, 3],
+    ['is one for steps that follow each other', { expected: [work(30, { untilMs: 40_000 }), other(40)] }, 1],
+    ['stays within maxReplicas', { expected: [work(30, { tasks: 100 })] }, 4],
+    ['adds to the tasks that will still run', { tasks: 1, ending: ends(50), expected: [work(30)] }, 2],
+    ['does not add to those that will have ended', { tasks: 1, ending: ends(20), expected: [work(30)] }, 1],
+    ['adds to a late task of another run', { tasks: 1, ending: ends(0, { isLate: true }), expected: [work(30)] }, 2],
+    ['leaves a preferred pool its part', { room: { elsewhere: 2, maxStarts: 9 }, expected: [work(30, { tasks: 3 })] }, 1],
+    ['keeps to the limit of the queue', { room: { elsewhere: 0, maxStarts: 2 }, expected: [work(30, { tasks: 3 })] }, 2],
+    ['is 0 for a paused queue', { room: { elsewhere: 0, maxStarts: 0 }, expected: [work(30)] }, 0],
+  ])('%s', (_what, second, pods) => {
+    expect(live(5, () => second).sizes.at(-1) ?? '0: 0').toMatch(new RegExp(`: ${pods}$`));
+  });
+});
+
+describe('the start of pods', () => {
+  const before = { usual: '50s', latest: ['50s', '40s'] };
+  const pod = (isReady: boolean, restarts = 0) => ({ name: 'a', isReady, restarts, isUnscheduled: false });
+  const [none, starting] = [[], [pod(false)]].map((pods) => ({ pods, reporting: new Set<string>() }));
+  const online = { pods: [pod(true)], reporting: new Set(['a']) };
+
+  test.each<[string, readonly unknown[], readonly string[]]>([
+    ['lasts until the worker is online', [none, starting, { ...starting, pods: [pod(true)] }, online, online], ['60s']],
+    ['and has loaded its model', [none, starting, { ...online, loading: new Set(['a']) }, online, online], ['60s']],
+    ['is not measured of a pod that was there before', [starting, starting, online], []],
+    ['nor of one that crashed', [none, starting, { ...online, pods: [pod(true, 1)] }], []],
+    ['nor while the broker cannot be read', [none, starting, { pods: [pod(true)] }, online], []],
+  ])('%s', (_what, looks, measured) => {
+    const starts = new PodStartTimer();
+    const shown = looks.map((seen, at) => starts.observe(before, seen as PoolObservation, at * 30_000));
+    expect(shown.at(-1)).toEqual({ usual: '50s', latest: [...measured, '50s', '40s'] });
+  });
+});

@@ -1,0 +1,136 @@
+import { randomUUID } from 'node:crypto';
+import { afterEach, expect, test } from 'vitest';
+import { promotedRunAnnotation } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import { processTimers } from '#io/process-timers.ts';
+import { TokenBucket } from '#operator/sent-canvases/canvas-runs/token-bucket.ts';
+import { LiveCanvasRuns } from '#operator/sent-canvases/canvas-runs/live-canvas-runs.ts';
+import type { CanvasRunOptions } from '#operator/sent-canvases/canvas-runs/canvas-run-options.ts';
+import { CanvasRunRegistry } from '#operator/sent-canvases/canvas-runs/canvas-run-registry.ts';
+import { newCanvasRunUid, connectionTagOf } from '#operator/sent-canvases/canvas-runs/canvas-run-uid.ts';
+import { MemoryCanvasRunStore } from '../../../../tools/simulation/stores/memory-canvas-run-store.ts';
+import { emptyCanvasRunData } from '../../../../tools/simulation/stores/canvas-run-data.ts';
+
+const queueIn = (namespace: string): TaskQueue =>
+  ({
+    metadata: { namespace, name: 'workflows' },
+    spec: { connection: 'main', canvases: { workflowAfter: '10s' } },
+  }) as TaskQueue;
+const opened: CanvasRunRegistry[] = [];
+
+afterEach(() => {
+  for (const each of opened.splice(0)) each.close();
+});
+
+/** An operator whose connection of `shop` works. That of `bank` has a TaskQueue, and does not. */
+async function operate(store: MemoryCanvasRunStore, objects = new Map<string, object>()): Promise<CanvasRunRegistry> {
+  const subscribe = () => () => undefined;
+  const queues = [queueIn('shop'), queueIn('bank')];
+  const connection = { ref: { namespace: 'shop', name: 'main' }, broker: { traits: {} } };
+  const ready = { state: 'Ready', connection };
+  const engine = { ports: {}, onUnknownRun: subscribe, storeNowMs: () => 0 };
+  const runs = new CanvasRunRegistry({
+    reflectors: {
+      workflows: { subscribe, get: (key: string) => objects.get(key) },
+      taskQueues: { subscribe, list: () => queues, group: () => queues },
+      workerPools: { subscribe },
+    },
+    connections: { subscribe, get: () => ready },
+    engines: { engines: () => [], onOpen: subscribe, get: () => ({ engine }) },
+    ...{ config: { memoryBytes: 2 ** 30 }, nowMs: () => 0, timers: processTimers, isLeading: () => true },
+    history: { addAll: () => undefined },
+    log: console,
+    storeOn: () => Promise.resolve(store),
+  } as unknown as CanvasRunOptions);
+  opened.push(runs);
+  await expect.poll(() => runs.isLoaded({ namespace: 'shop', name: 'main' })).toBe(true);
+  return runs;
+}
+
+function add(runs: CanvasRunRegistry, name: string): Promise<boolean> {
+  const wanted = { metadata: { namespace: 'shop', name }, spec: { task: 'a', ttlAfterFinished: '1h' } };
+  return runs.add(queueIn('shop'), { wanted, notes: [] });
+}
+
+const namesOf = (runs: CanvasRunRegistry): string[] => runs.list().map(({ metadata }) => metadata.name);
+
+test('two operators that take the same canvas make one run of it', async () => {
+  const store = new MemoryCanvasRunStore();
+  const [one, other] = [await operate(store), await operate(store)];
+  await Promise.all([add(one, 'a'), add(other, 'a'), add(other, 'b')]);
+  expect(await store.uids()).toEqual(other.list().map(({ metadata }) => metadata.uid));
+  expect(namesOf(other)).toEqual(['a', 'b']);
+  await expect.poll(() => namesOf(one)).toEqual(['a', 'b']);
+});
+
+test('a Workflow that another leader has made for a run is no run of its own, unless that run is gone', async () => {
+  const [store, objects] = [new MemoryCanvasRunStore(), new Map<string, object>()];
+  const [one, other] = [await operate(store), await operate(store, objects)];
+  await add(one, 'a');
+  const [uid] = await store.uids();
+  const gone = newCanvasRunUid(connectionTagOf({ namespace: 'shop', name: 'main' }), Math.random);
+  for (const [name, run] of Object.entries({ a: uid, b: gone })) {
+    const annotations = { [promotedRunAnnotation]: `main/${run}` };
+    objects.set(`shop/${name}`, { metadata: { namespace: 'shop', name, uid: `object ${name}`, annotations } });
+  }
+  expect(other.workflowAt('shop/a')?.metadata.uid).not.toBe('object a');
+  await expect.poll(() => other.workflowAt('shop/a')?.metadata.uid).toBe(uid);
+  await expect.poll(() => other.workflowAt('shop/b')?.metadata.uid).toBe('object b');
+});
+
+test('a change of a run outlives an older backup of the store', async () => {
+  const store = new MemoryCanvasRunStore();
+  const runs = await operate(store);
+  await add(runs, 'a');
+  const backup = structuredClone(store.data);
+  await Promise.all(runs.list().map((run) => runs.patchSpec(run, { cancel: true })));
+  for (const data of [backup, emptyCanvasRunData()]) {
+    store.data = data;
+    await expect.poll(async () => (await store.read('a'))?.spec).toMatchObject({ task: 'a', cancel: true });
+  }
+});
+
+test('runs that are abandoned while the connection is closed leave the store when it is open again', async () => {
+  const store = new MemoryCanvasRunStore();
+  await add(await operate(store), 'a');
+  const shelf = new LiveCanvasRuns({
+    nowMs: () => 0,
+    newRevision: randomUUID,
+    isLeading: () => true,
+    onChange: () => 0,
+  });
+  shelf.store = store;
+  await shelf.sync();
+  opened.pop()?.close();
+  shelf.store = undefined;
+  await shelf.abandon();
+  expect([shelf.runs.size, (await store.uids()).length]).toEqual([0, 1]);
+  shelf.store = store;
+  await shelf.removeAbandoned();
+  expect(await store.uids()).toEqual([]);
+});
+
+test('sweeps leave the runs that are kept, and those whose store cannot be read', async () => {
+  const store = new MemoryCanvasRunStore();
+  const runs = await operate(store);
+  await Promise.all([add(runs, 'ended'), add(runs, 'live')]);
+  const [ended, live] = runs.list().map(({ metadata }) => metadata.uid) as [string, string];
+  await Promise.all(
+    runs
+      .list()
+      .slice(0, 1)
+      .map((run) => runs.patchStatus(run, { state: 'Succeeded', finishedAt: 'now' })),
+  );
+  await Promise.all(runs.list().map((run) => runs.settle(run)));
+  const uidIn = (namespace: string): string => newCanvasRunUid(connectionTagOf({ namespace, name: 'main' }), () => 0.5);
+  const ofObject = '00000000-0000-4000-8000-000000000000';
+  const all = [ended, live, uidIn('shop'), uidIn('bank'), uidIn('gone'), ofObject];
+  expect(await runs.selectUnknownUids(all, 'Any')).toEqual(new Set([uidIn('shop'), uidIn('gone'), ofObject]));
+  expect(await runs.selectUnknownUids(all, 'Live')).toEqual(new Set([ended, uidIn('shop'), uidIn('gone'), ofObject]));
+});
+
+test('a hundred Workflows are made at once, and then one a second', () => {
+  const allowance = new TokenBucket();
+  const takenAt = (nowMs: number): number => Array.from({ length: 500 }).filter(() => allowance.take(nowMs)).length;
+  expect([takenAt(0), takenAt(3_000), takenAt(3_600_000)]).toEqual([100, 3, 100]);
+});

@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import {
+  RoutingProbes,
+  probeRetryIntervalMs,
+  podStartTimeoutMs,
+  type UnreportedPool,
+} from '#operator/sent-canvases/intake/routing-probes.ts';
+import { workerReplyTimeoutMs } from '#operator/sent-canvases/intake/declared-task-options.ts';
+
+function silent(name: string, spec: object = {}, facts: Partial<UnreportedPool> = {}): UnreportedPool {
+  const pool = { metadata: { name, uid: name }, spec } as WorkerPool;
+  return { pool, app: 'shop', hasReadyPod: false, stuck: undefined, ...facts };
+}
+
+const cpu = silent('cpu');
+const gpu = silent('gpu', { accelerator: { count: 1 } });
+
+/** A canvas that waits asks again and again. */
+function waitUntil(
+  inquiries: RoutingProbes,
+  pools: readonly UnreportedPool[],
+  [fromMs, untilMs]: [number, number],
+): void {
+  for (let nowMs = fromMs; nowMs < untilMs; nowMs += 10_000) inquiries.next(pools, nowMs);
+}
+
+test('a pool is started again for a later canvas, if the one that waited is gone or an hour has passed', () => {
+  const inquiries = new RoutingProbes();
+  inquiries.next([cpu], 0);
+  expect(inquiries.next([cpu], podStartTimeoutMs)).toEqual({ waitsFor: cpu.pool, isNew: true });
+  const gaveUpAtMs = 2 * podStartTimeoutMs;
+  waitUntil(inquiries, [cpu], [podStartTimeoutMs, gaveUpAtMs + 1]);
+  expect(inquiries.next([cpu], gaveUpAtMs + probeRetryIntervalMs - 1)).toHaveProperty('failures');
+  expect(inquiries.next([cpu], gaveUpAtMs + probeRetryIntervalMs)).toEqual({ waitsFor: cpu.pool, isNew: true });
+});
+
+test('a pool without GPUs is asked first, the next one after a time, and then canvases go on', () => {
+  const inquiries = new RoutingProbes();
+  expect(inquiries.next([gpu, cpu], 0)).toEqual({ waitsFor: cpu.pool, isNew: true });
+  waitUntil(inquiries, [gpu, cpu], [0, podStartTimeoutMs]);
+  expect(inquiries.next([gpu, cpu], podStartTimeoutMs - 1)).toEqual({ waitsFor: cpu.pool, isNew: false });
+  expect(inquiries.next([gpu, cpu], podStartTimeoutMs)).toEqual({ waitsFor: gpu.pool, isNew: true });
+  waitUntil(inquiries, [gpu, cpu], [podStartTimeoutMs, 2 * podStartTimeoutMs]);
+  expect(inquiries.next([gpu, cpu], 2 * podStartTimeoutMs)).toEqual({
+    failures: [
+      expect.stringContaining('cpu has had no ready pod'),
+      expect.stringContaining('gpu has had no ready pod'),
+    ],
+  });
+});
+
+test('a ready pod that does not answer holds canvases back once', () => {
+  const inquiries = new RoutingProbes();
+  const ready = silent('cpu', {}, { hasReadyPod: true });
+  expect(inquiries.next([ready], 0)).toHaveProperty('waitsFor');
+  expect(inquiries.next([ready], workerReplyTimeoutMs)).toEqual({
+    failures: [expect.stringContaining('has not answered')],
+  });
+  expect(inquiries.next([cpu], workerReplyTimeoutMs + 1)).toHaveProperty('failures');
+});
+
+test.each([
+  { pool: silent('cpu', { paused: true }), says: 'WorkerPool cpu may have no pod' },
+  {
+    pool: silent('cpu', {}, { stuck: { condition: 'Ready', reason: 'AppNotImportable', message: '', running: 0 } }),
+    says: 'WorkerPool cpu cannot run a pod (AppNotImportable)',
+  },
+])('no canvas waits where $says', ({ pool, says }) => {
+  expect(new RoutingProbes().next([pool], 0)).toEqual({ failures: [says] });
+});

@@ -1,0 +1,121 @@
+import { expect, test } from 'vitest';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
+import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
+import { CanvasRunCounts } from '#operator/sent-canvases/intake/canvas-run-counts.ts';
+import { capacityOf } from '#operator/sent-canvases/intake/canvas-queue-capacity.ts';
+import { largeBytesOf } from '#operator/sent-canvases/intake/canvas-workflow.ts';
+import { readCanvas, type ParsedCanvas } from '#operator/sent-canvases/intake/read-canvas.ts';
+import { takeCanvases, type IntakeContext } from '#operator/sent-canvases/intake/take-canvas.ts';
+import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
+import { canvasParseContext, group, runMessage, sig, workflowOf } from '../../../support/runs/sent-canvas.ts';
+import { emptyCanvasRunRegistry } from '../../../support/fixtures/empty-canvas-runs.ts';
+
+const { queue } = canvasParseContext;
+const mib = 2 ** 20;
+
+/** Takes messages that read as given, and returns what became of them. */
+async function taking(readings: readonly ParsedCanvas[]) {
+  const [events, logged, remaining]: [object[], object[], ParsedCanvas[]] = [[], [], [...readings]];
+  const deps = {
+    events: { recordEvent: (event: object) => events.push(event) },
+    log: { warn: (fields: object) => logged.push(fields) },
+    nowMs: () => 0,
+    objectless: { has: () => false, hasRunNamed: () => Promise.resolve(false) },
+    reflectors: { workflows: { expected: { add: () => undefined } } },
+    client: { call: () => Promise.resolve('{"metadata": {}}') },
+  };
+  const intake = {
+    ...{
+      deps,
+      remaining: { workflows: 100, isEngineFull: false },
+      storedNames: new Set(),
+      createAttempts: new Set(),
+      recordedWarnings: new Set(),
+      results: new MemoryResultStore(),
+    },
+    reader: { forget: () => undefined },
+    taskOptions: { readWith: () => Promise.resolve({ reading: { reading: remaining.shift(), undeclared: [] } }) },
+  } as unknown as IntakeContext;
+  const message: WaitingMessage = { text: '', remove: () => Promise.resolve(), deadLetter: () => Promise.resolve() };
+  const taken = await takeCanvases(
+    queue,
+    readings.map(() => message),
+    intake,
+  );
+  return { taken, events, logged };
+}
+
+function sized(bytes: number): Workflow {
+  const workflow = workflowOf(readCanvas(runMessage(sig('a')), canvasParseContext));
+  const annotations = { ...workflow.metadata.annotations, 'arpeggio.dev/celery-canvas-bytes': String(bytes) };
+  return { ...workflow, metadata: { ...workflow.metadata, annotations } };
+}
+
+test('a refused canvas is logged each time, and shown once as an Event', async () => {
+  const refused = readCanvas(runMessage(sig('a', [], { options: { countdown: 'soon' } })), canvasParseContext);
+  const { taken, events, logged } = await taking([refused, refused]);
+  expect(taken).toEqual(['Rejected', 'Rejected']);
+  expect(logged).toMatchObject([{ taskId: 'sent' }, { taskId: 'sent' }]);
+  expect(events).toMatchObject([{ reason: 'CanvasRefused', message: expect.stringContaining('countdown') as string }]);
+});
+
+test('a canvas whose Workflow may have been created does not start without it when the quota is used up', async () => {
+  const [created, added]: [unknown[], unknown[]] = [[], []];
+  const call = (request: unknown) => Promise.reject(new Error(`no answer to call ${created.push(request)}`));
+  const deps = {
+    nowMs: () => 0,
+    client: { call },
+    objectless: {
+      has: () => false,
+      hasRunNamed: () => Promise.resolve(false),
+      add: (_: unknown, run: unknown) => added.push(run),
+    },
+    reflectors: { workflows: { get: () => undefined, expected: { list: () => [] } } },
+  };
+  const reading = readCanvas(runMessage(sig('a')), canvasParseContext);
+  const intake = {
+    ...{ deps, storedNames: new Set(), createAttempts: new Set(), recordedWarnings: new Set(), reader: { forget: () => undefined } },
+    taskOptions: { readWith: () => Promise.resolve({ reading: { reading, undeclared: [] } }) },
+  };
+  const message: WaitingMessage = { text: '', remove: () => Promise.resolve(), deadLetter: () => Promise.resolve() };
+  for (const workflows of [1, 0]) {
+    const pass = takeCanvases(queue, [message], {
+      ...intake,
+      remaining: { workflows, isEngineFull: false },
+    } as unknown as IntakeContext);
+    await expect(pass).rejects.toThrow('no answer');
+  }
+  expect([created.length, added]).toEqual([2, []]);
+});
+
+test('a short message counts as large if its canvas is', () => {
+  const members = Array.from({ length: 15 }, () => sig('a'));
+  const text = runMessage({ ...group(members), args: ['x'.repeat(100_000)] });
+  expect(largeBytesOf(workflowOf(readCanvas(text, canvasParseContext)))).toBeGreaterThan(1_500_000);
+  expect(largeBytesOf(workflowOf(readCanvas(runMessage(group(members)), canvasParseContext)))).toBe(0);
+});
+
+test('only a few large canvases are taken at once', async () => {
+  const large: ParsedCanvas = { is: 'Workflow', id: 'sent', wanted: sized(30 * mib), notes: [], tasks: [] };
+  expect((await taking([large, large, large])).taken).toEqual(['Stored', 'Stored', 'Deferred']);
+});
+
+test.each([
+  { count: 2, room: { bound: undefined, places: 98 } },
+  { count: 3, room: { bound: 'TooManyBytes', places: 0, engineRuns: 0, runs: Infinity } },
+])('$count live canvases of 45 MiB leave $room.places places', async ({ count, room }) => {
+  const all = Array.from({ length: count }, () => sized(45 * mib));
+  const workflows = {
+    list: () => all,
+    group: () => all,
+    listUncached: () => Promise.resolve([]),
+    expected: { list: () => [] },
+  };
+  const deps = {
+    reflectors: { workflows },
+    objectless: emptyCanvasRunRegistry(),
+    term: AbortSignal.abort(),
+  } as unknown as ControllerDeps;
+  expect(capacityOf(queue, await new CanvasRunCounts(deps).of(queue), 'Any')).toMatchObject(room);
+});

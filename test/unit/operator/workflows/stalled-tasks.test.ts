@@ -1,0 +1,168 @@
+import { describe, expect, test } from 'vitest';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { causeFields } from '#core/why/runs/cause-in-status.ts';
+import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
+import type { StuckPool } from '#operator/conditions/pool-stuck.ts';
+import { stallCauseOf } from '#operator/controllers/workflow/stalled-tasks.ts';
+import { StalledQueues } from '#operator/maintenance/depths/stalled-queues.ts';
+import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import { fakeReflectorsOf } from '../../../support/fixtures/fake-reflectors.ts';
+
+const namespace = 'ml';
+
+interface Case {
+  readonly why: string;
+  /** By the name of the TaskQueue: its connection. All have one name on the wire. */
+  readonly queues: Readonly<Record<string, string>>;
+  /** TaskQueues that a WorkerPool names. */
+  readonly served?: readonly string[];
+  /** For how long nobody has taken anything from the queue of each connection. */
+  readonly waitedMs: Readonly<Record<string, number>>;
+  /** Where the task of a run at home on `a` goes. Default: to the queue of its home. */
+  readonly route?: { readonly isWatched: boolean; readonly isAsked: boolean } | undefined;
+  readonly before?: string;
+  /** Pools that cannot run their pods. */
+  readonly stuck?: Readonly<Record<string, StuckPool>>;
+  /** Of every pool. Default: 1. */
+  readonly replicas?: number;
+  /** The paused TaskQueue. */
+  readonly paused?: string;
+  readonly found: string | undefined;
+}
+
+const ours = { isWatched: true, isAsked: false };
+const celerys = { isWatched: false, isAsked: true };
+const elsewhere = { isWatched: false, isAsked: false };
+
+function stalledAfter(waitedMs: Case['waitedMs'], isWatchedSinceEmpty: boolean): StalledQueues {
+  let nowMs = 0;
+  const stalled = new StalledQueues(() => nowMs);
+  const look = (name: string, waiting: number): void => {
+    const reading = { waiting: new Map([['work', waiting]]), held: new Map<string, number>(), taken: [], leases: [] };
+    stalled.record({ namespace, name }, reading);
+  };
+  for (const [name, ms] of Object.entries(waitedMs)) {
+    if (isWatchedSinceEmpty) look(name, 0);
+    look(name, 1);
+    nowMs += ms;
+    look(name, 1);
+  }
+  return stalled;
+}
+
+function search({ queues, served = [], waitedMs, route = ours, before, stuck = {}, replicas, paused }: Case) {
+  const taskQueues = Object.entries(queues).map(([name, connection]) => ({
+    metadata: { name, namespace },
+    spec: { connection, queueName: 'work', paused: name === paused },
+  }));
+  const pools = served.map((name) => ({ metadata: { name, namespace }, spec: { queues: [name], replicas } }));
+  const deps = {
+    reflectors: fakeReflectorsOf(taskQueues as never, pools as never),
+    stalled: stalledAfter(waitedMs, before === undefined),
+    stuckPools: { get: (key: string) => stuck[key.slice(namespace.length + 1)] },
+  } as unknown as ControllerDeps;
+  const status = { home: { connection: 'a' }, ...(before === undefined ? {} : { unservedQueue: before }) };
+  const workflow = { metadata: { name: 'w', namespace }, status } as unknown as Workflow;
+  const driver = { run: { routeOf: () => ({ queue: 'work', ...route }) } } as unknown as RunDriver;
+  const cause = stallCauseOf(workflow, driver, deps)?.(0);
+  const { unservedQueue, pausedQueue, stuckPool } = causeFields(cause === undefined ? [] : [cause]);
+  return { queue: unservedQueue, pausedQueue, stuckPool, cause };
+}
+
+describe('the TaskQueue in which a task waits for a worker', () => {
+  test.each<Case>([
+    { why: 'is one that nobody serves', queues: { gpu: 'a' }, waitedMs: { a: 10_000 }, found: 'gpu' },
+    {
+      why: 'may be one that Celery workers served',
+      queues: { gpu: 'a' },
+      waitedMs: { a: 10_000 },
+      route: celerys,
+      found: 'gpu',
+    },
+    { why: 'is none for ten seconds', queues: { gpu: 'a' }, waitedMs: { a: 9_999 }, found: undefined },
+    {
+      why: 'is none that a pool serves, however long its messages wait',
+      queues: { gpu: 'a' },
+      served: ['gpu'],
+      waitedMs: { a: 60_000 },
+      found: undefined,
+    },
+    {
+      why: 'is none of another connection, though both queues have one name on the wire',
+      queues: { gpu: 'a', other: 'b' },
+      served: ['gpu'],
+      waitedMs: { a: 10_000, b: 10_000 },
+      found: undefined,
+    },
+    {
+      why: 'is none where the task goes to another connection',
+      queues: { gpu: 'a' },
+      waitedMs: { a: 10_000 },
+      route: elsewhere,
+      found: undefined,
+    },
+    {
+      why: 'stays the one that an earlier operator named, until this one has watched for ten seconds',
+      queues: { gpu: 'a' },
+      waitedMs: { a: 5_000 },
+      before: 'gpu',
+      found: 'gpu',
+    },
+    {
+      why: 'does not stay it when a pool serves it by now',
+      queues: { gpu: 'a' },
+      served: ['gpu'],
+      waitedMs: { a: 5_000 },
+      before: 'gpu',
+      found: undefined,
+    },
+  ])('$why', (row) => {
+    expect(search(row).queue).toBe(row.found);
+  });
+});
+
+describe('the paused TaskQueue in which a task waits', () => {
+  const waits = { why: '', queues: { gpu: 'a' }, served: ['gpu'], found: undefined };
+
+  test.each([
+    { why: 'is named though a pool serves it', paused: 'gpu', waitedMs: { a: 10_000 }, want: 'gpu' },
+    { why: 'is none while its messages are few seconds old', paused: 'gpu', waitedMs: { a: 9_999 }, want: undefined },
+    { why: 'is none if no queue is paused', paused: 'none', waitedMs: { a: 10_000 }, want: undefined },
+  ])('$why', ({ paused, waitedMs, want }) => {
+    expect(search({ ...waits, paused, waitedMs }).pausedQueue).toBe(want);
+  });
+});
+
+describe('the WorkerPool for whose pods a task waits', () => {
+  const noImage = { condition: 'Ready', reason: 'ImagePullFailed', message: 'correct spec.image', running: 0 } as const;
+  const waits = { queues: { gpu: 'a', cpu: 'a' }, served: ['gpu', 'cpu'], waitedMs: { a: 10_000 }, found: undefined };
+
+  test.each([
+    { why: 'is one that cannot run any', stuck: { gpu: noImage, cpu: noImage }, want: 'gpu' },
+    { why: 'is none while another pool can run some', stuck: { gpu: noImage }, want: undefined },
+    {
+      why: 'is none while one is only long in starting them, as with a large image',
+      stuck: { gpu: { ...noImage, reason: 'Progressing', isStarting: true }, cpu: noImage },
+      want: undefined,
+    },
+    { why: 'is none while it has some', stuck: { gpu: { ...noImage, running: 1 }, cpu: noImage }, want: undefined },
+    {
+      why: 'is none before ten seconds',
+      stuck: { gpu: noImage, cpu: noImage },
+      waitedMs: { a: 9_999 },
+      want: undefined,
+    },
+  ])('$why', ({ why, want, ...row }) => {
+    const { stuckPool, cause } = search({ why, ...waits, ...row });
+    expect(stuckPool).toBe(want);
+    expect(cause?.sentence).toBe(want && 'WorkerPool gpu cannot run its pods: correct spec.image');
+  });
+
+  test('is one that somebody scaled to zero, and says how to scale it up', () => {
+    expect(search({ why: '', ...waits, replicas: 0 }).cause).toMatchObject({
+      pool: 'gpu',
+      sentence: 'WorkerPool gpu has no pods, because its spec.replicas is 0',
+      command: 'kubectl scale workerpools.arpeggio.dev gpu -n ml --replicas=1',
+    });
+  });
+});

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { UndrivenStatusWriter } from '#operator/controllers/workflow/undriven-status-writer.ts';
+
+const workflow = (uid: string) => ({ metadata: { namespace: 'a', name: 'w', uid }, spec: { task: 'a' } }) as Workflow;
+
+test.each([
+  { what: 'is still there', now: workflow('old'), forgotten: [] },
+  { what: 'was deleted', now: undefined, forgotten: ['old'] },
+  { what: 'was made anew', now: workflow('new'), forgotten: ['old'] },
+])('the writer forgets $forgotten if a Workflow that waited $what', async ({ now, forgotten }) => {
+  const forgot: string[] = [];
+  const writer = { writeIfDue: () => Promise.resolve({ written: false }), forget: (uid: string) => forgot.push(uid) };
+  const deps = {
+    writer,
+    admission: { release: () => undefined },
+    runCosts: { statusCostOf: () => undefined },
+    config: {},
+    nowMs: () => 0,
+  };
+  const statuses = new UndrivenStatusWriter(deps as never, {} as never);
+  await statuses.wait(workflow('old'), { reason: 'OperatorFull', message: 'no room', againMs: 1 });
+  statuses.forgetPredecessor('a/w', now);
+  statuses.forgetPredecessor('a/w', now);
+  expect(forgot).toEqual(forgotten);
+});

@@ -1,0 +1,92 @@
+import { expect, test } from 'vitest';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { asChildCanvas, buildWorkflow } from '#operator/sent-canvases/intake/canvas-workflow.ts';
+import { WorkflowAdmission } from '#operator/controllers/workflow/workflow-admission.ts';
+import { planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
+import { CountingReflector } from '../../../support/fixtures/fake-reflectors.ts';
+import { canvasParseContext } from '../../../support/runs/sent-canvas.ts';
+import { emptyCanvasRunRegistry } from '../../../support/fixtures/empty-canvas-runs.ts';
+
+const workflow = (name: string, status: object = {}, resourceVersion = '1') =>
+  ({ metadata: { namespace: 'a', name, uid: name, resourceVersion }, spec: {}, status }) as Workflow;
+
+function outlineOf(spec: object) {
+  const planned = planWorkflow({ ...workflow('any'), spec });
+  if (!planned.ok || planned.value.outline === undefined) throw new Error('the spec has no run');
+  return planned.value.outline;
+}
+
+const small = outlineOf({ task: 'a' });
+
+/** The run `first` takes all the room, and `next` asks for some. */
+function fullOperator(isInRedis = false) {
+  const workflows = new CountingReflector<Workflow>(() => []);
+  const woken: string[] = [];
+  const deps = { config: { memoryBytes: 30_000 }, reflectors: { workflows }, objectless: emptyCanvasRunRegistry(workflows) };
+  const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
+  workflows.subscribe(({ key }) => admission.onWorkflowChange(key));
+  workflows.put(workflow('first', { home: {} }));
+  workflows.put(workflow('next'));
+  return { workflows, admission, woken, wait: admission.waitOf(workflow('next'), small, { has: () => isInRedis }) };
+}
+
+test.each(['has ended', 'was deleted'])('a run that %s keeps its room until its driver is gone', (how) => {
+  const { workflows, admission, woken, wait } = fullOperator();
+  if (how === 'has ended') workflows.put(workflow('first', { home: {}, finishedAt: 'now' }, '2'));
+  else workflows.remove(workflow('first'));
+  expect([wait?.reason, woken]).toEqual(['OperatorFull', []]);
+  admission.release('a/first');
+  expect(woken).toEqual(['a/next']);
+});
+
+test('a run that waits for its connection keeps its room', () => {
+  const { admission, woken } = fullOperator();
+  admission.release('a/first');
+  expect(woken).toEqual([]);
+});
+
+test('a run that an earlier leader stored and did not show is taken over at once', () => {
+  expect(fullOperator(true).wait).toBeUndefined();
+});
+
+test('a map that waits counts with its members, so that one free place begins one', () => {
+  const workflows = new CountingReflector<Workflow>(() => []);
+  const woken: string[] = [];
+  const deps = { config: { memoryBytes: 2 ** 25 }, reflectors: { workflows }, objectless: emptyCanvasRunRegistry(workflows) };
+  const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
+  const wide = outlineOf({ map: { task: 'a', range: 100_000 } });
+  const waits = Array.from({ length: 8 }, (_, index) => {
+    workflows.put(workflow(`map-${index}`));
+    return admission.waitOf(workflow(`map-${index}`), wide, { has: () => false });
+  });
+  admission.release('a/map-0');
+  expect([waits.filter((wait) => wait === undefined).length, woken]).toEqual([4, ['a/map-4']]);
+});
+
+test('a Workflow that waits needs no new plan until it changes or is admitted', () => {
+  const { workflows, admission } = fullOperator();
+  const next = workflow('next');
+  const changed = (metadata: object) => ({ ...next, metadata: { ...next.metadata, ...metadata } });
+  const known = [next, changed({ generation: 2 }), changed({ uid: 'other' })];
+  expect(known.map((each) => admission.waitingOutlineOf(each))).toEqual([small, undefined, undefined]);
+  workflows.remove(workflow('first'));
+  admission.release('a/first');
+  expect(admission.waitingOutlineOf(next)).toBeUndefined();
+});
+
+test('a canvas that a task has sent begins although other canvases have all the room', () => {
+  const { workflows, admission } = fullOperator();
+  const reasonOf = (id: string, isInner: boolean): string | undefined => {
+    const built = buildWorkflow(
+      { id, headers: new Map(), ignoreResult: false },
+      { spec: {}, bytes: 0 },
+      canvasParseContext.queue,
+    );
+    const { metadata } = isInner ? asChildCanvas(built) : built;
+    const canvas = { ...built, metadata: { ...metadata, uid: id, resourceVersion: '1' } } as Workflow;
+    workflows.put(canvas);
+    return admission.waitOf(canvas, small, { has: () => false })?.reason;
+  };
+  expect([reasonOf('outer', false), reasonOf('other', false)]).toEqual([undefined, 'OperatorFull']);
+  expect(reasonOf('inner', true)).toBeUndefined();
+});

@@ -1,0 +1,206 @@
+import { describe, expect, test } from 'vitest';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { KubeEventInput } from '#io/kube/event-recorder.ts';
+import { WorkflowEvents } from '#operator/controllers/workflow/workflow-events.ts';
+
+function told(shown: WorkflowStatus, next: WorkflowStatus, spec: object): readonly string[] {
+  const notes: KubeEventInput[] = [];
+  const workflow = { metadata: { name: 'train', namespace: 'ml' }, spec, status: shown } as Workflow;
+  new WorkflowEvents({ recordEvent: (note) => notes.push(note) }).recordChange(workflow, next);
+  return notes.map(({ type, reason, message }) => `${type} ${reason}: ${message}`);
+}
+
+const failure = { step: 1, path: 'spec.chain[0]', task: 'load', type: 'ValueError', message: 'secret' };
+const silent = { path: 'spec.chain[0]', pod: 'w-1', node: 'n', since: '2027-01-01T00:00:00Z' };
+const condition = {
+  type: 'Succeeded',
+  status: 'False',
+  reason: 'Failed',
+  message: 'spec.chain[0]: secret',
+  lastTransitionTime: '2027-01-01T00:00:00Z',
+  observedGeneration: 1,
+} as const;
+
+describe('events of a Workflow', () => {
+  test.each<{ why: string; spec?: object; shown?: WorkflowStatus; next: WorkflowStatus; tells: readonly string[] }>([
+    {
+      why: 'progress is no event',
+      shown: { state: 'Running', done: 1 },
+      next: { state: 'Running', done: 2 },
+      tells: [],
+    },
+    {
+      why: 'a success is none either',
+      next: { state: 'Succeeded', conditions: [{ ...condition, status: 'True', reason: 'Succeeded' }] },
+      tells: [],
+    },
+    {
+      why: 'suspend',
+      shown: { state: 'Running' },
+      next: { state: 'Suspended' },
+      tells: ['Normal SuspendRequested: nothing more is sent until spec.suspend is false'],
+    },
+    {
+      why: 'resume',
+      shown: { state: 'Suspended' },
+      next: { state: 'Running', progress: '2/5' },
+      tells: ['Normal Resumed: goes on at 2/5'],
+    },
+    {
+      why: 'a cancel of what stays suspended does not resume it',
+      spec: { suspend: true, cancel: true },
+      shown: { state: 'Suspended' },
+      next: { state: 'Finalizing', progress: '0/5' },
+      tells: [],
+    },
+    {
+      why: 'a worker that fell silent, once',
+      shown: { silentWorker: { ...silent, pod: 'w-0' } },
+      next: { silentWorker: silent },
+      tells: [
+        'Warning WorkerSilent: spec.chain[0] is with the worker in pod w-1 on node n, which has said nothing since 2027-01-01T00:00:00Z: it runs again a minute after the node is lost, too',
+      ],
+    },
+    {
+      why: 'that its tasks go back soon is told by the status alone',
+      shown: { silentWorker: silent },
+      next: { silentWorker: { ...silent, againAt: '2027-01-01T00:02:00Z' } },
+      tells: [],
+    },
+    {
+      why: 'a round',
+      shown: { retried: 1 },
+      next: { retried: 2, round: 3 },
+      tells: ['Normal RetryRequested: round 3 runs again what failed or was cancelled'],
+    },
+    {
+      why: 'a loss of data, once for each time',
+      shown: { lost: { times: 1, sentAgain: 0, runAgain: 0 } },
+      next: { lost: { times: 1, sentAgain: 0, runAgain: 0 } },
+      tells: [],
+    },
+    {
+      why: 'a wait for workers that nobody has promised',
+      next: { state: 'Running', unservedQueue: 'gpu' },
+      tells: [
+        'Warning NoWorkerPool: tasks wait in TaskQueue gpu, which no WorkerPool serves: make one whose spec.queues names it, or start a Celery worker for it',
+      ],
+    },
+    {
+      why: 'the same wait only once',
+      shown: { state: 'Running', unservedQueue: 'gpu' },
+      next: { state: 'Running', unservedQueue: 'gpu' },
+      tells: [],
+    },
+    {
+      why: 'tasks that vanished with their workers',
+      next: { failures: [{ ...failure, type: 'WorkerLost' }] },
+      tells: ['Warning TasksLost: tasks were lost with their workers: 1 so far'],
+    },
+    {
+      why: 'tasks of which a Celery worker says that they were lost',
+      next: { failures: [failure, { ...failure, type: 'WorkerLostError' }] },
+      tells: ['Warning TasksLost: tasks were lost with their workers: 1 so far'],
+    },
+    {
+      why: 'a handler that failed, without a word of what it said, though the workflow succeeded',
+      next: {
+        state: 'Succeeded',
+        failedHandler: 'clean +1',
+        handlers: [
+          { kind: 'Link', path: 'spec.link[0]', task: 'tell', state: 'Succeeded' },
+          {
+            kind: 'Finally',
+            path: 'spec.finally[0]',
+            task: 'clean',
+            state: 'Failed',
+            type: 'OSError',
+            message: 'secret',
+          },
+          { kind: 'Finally', path: 'spec.finally[1]', task: 'sweep', state: 'Failed', type: 'OSError' },
+        ],
+      },
+      tells: ['Warning HandlerFailed: spec.finally[0]: task clean failed with OSError, and others failed'],
+    },
+    {
+      why: 'the same handler only once',
+      shown: { state: 'Finalizing', failedHandler: 'clean' },
+      next: { state: 'Succeeded', failedHandler: 'clean' },
+      tells: [],
+    },
+    {
+      why: 'the first of several handlers only, whenever the others fail',
+      shown: { state: 'Finalizing', failedHandler: 'clean' },
+      next: { state: 'Succeeded', failedHandler: 'clean +1' },
+      tells: [],
+    },
+    {
+      why: 'a failed end, without a word of what the task was given or said',
+      next: {
+        state: 'Failed',
+        finishedAt: '2027-01-01T00:00:00Z',
+        failures: [{ ...failure, worker: 'cpu-1-2' }],
+        conditions: [condition],
+      },
+      tells: [
+        'Warning Failed: spec.chain[0]: task load failed with ValueError on cpu-1-2; spec.retryFailed: 1 runs again what failed',
+      ],
+    },
+    {
+      why: 'the cause of a death, and nothing else of its message',
+      next: {
+        state: 'Failed',
+        failures: [{ ...failure, type: 'PoisonMessage', message: 'secret: out of memory (limit 1Gi), secret' }],
+        conditions: [condition],
+      },
+      tells: [
+        'Warning Failed: spec.chain[0]: task load failed with PoisonMessage: out of memory (limit 1Gi); spec.retryFailed: 1 runs again what failed',
+      ],
+    },
+    {
+      why: 'a failed element that is no task',
+      next: {
+        state: 'Failed',
+        failures: [{ step: 1, path: 'spec.chain[1]', type: 'NotAList' }],
+        conditions: [condition],
+      },
+      tells: ['Warning Failed: spec.chain[1] failed with NotAList; spec.retryFailed: 1 runs again what failed'],
+    },
+    {
+      why: 'the same failure of a further round',
+      shown: { retried: 3 },
+      next: { state: 'Failed', round: 1, retried: 3, failures: [failure], conditions: [condition] },
+      tells: [
+        'Warning Failed: spec.chain[0]: task load failed with ValueError in round 1; spec.retryFailed: 4 runs again what failed',
+      ],
+    },
+  ])('$why', ({ spec = {}, shown = {}, next, tells }) => {
+    expect(told(shown, next, spec)).toEqual(tells);
+  });
+
+  test('tell once of each change that a retry is refused while the run stays cancelled, and what to set', () => {
+    const notes: KubeEventInput[] = [];
+    const events = new WorkflowEvents({ recordEvent: (note) => notes.push(note) });
+    const metadata = { name: 'train', namespace: 'ml' };
+    const workflow = { metadata, spec: { cancel: true, retryFailed: 2 } } as unknown as Workflow;
+    for (const each of [workflow, workflow, { ...workflow }]) events.recordRetryRefused(each);
+    const told = {
+      type: 'Warning',
+      reason: 'RetryRefused',
+      message:
+        'spec.cancel is true, so retryFailed: 2 begins no round; set cancel to false and retryFailed to 3 in one change',
+    };
+    expect(notes).toMatchObject([told, told]);
+  });
+
+  test.each([
+    ['Running', 'what waits is withdrawn, and what runs is asked to stop'],
+    ['Finalizing', 'too late: its outcome stands already, and only its handlers are still to end'],
+  ] as const)('a cancel while it is %s', (stage, message) => {
+    const notes: KubeEventInput[] = [];
+    const workflow = { metadata: { name: 'train', namespace: 'ml' }, spec: { cancel: true } } as unknown as Workflow;
+    new WorkflowEvents({ recordEvent: (note) => notes.push(note) }).recordCancel(workflow, { stage });
+    expect(notes.map(({ reason, message }) => [reason, message])).toEqual([['CancelRequested', message]]);
+  });
+});

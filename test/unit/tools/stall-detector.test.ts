@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { StallDetector } from '../../../tools/bench/stall-detector.ts';
+
+it('waits for a slow worker however long it takes, as long as tasks end', () => {
+  const standstill = new StallDetector(60);
+  const looks = Array.from({ length: 100 }, (_, index) => standstill.isStalled(`${100 - index} wait`, index * 50));
+  expect(looks).not.toContain(true);
+});
+
+it('gives up when nothing has moved for too long, counted from the last change', () => {
+  const standstill = new StallDetector(60);
+  const looks = [
+    ['3 wait', 0],
+    ['2 wait', 50],
+    ['2 wait', 110],
+    ['2 wait', 111],
+  ] as const;
+  expect(looks.map(([seen, atMs]) => standstill.isStalled(seen, atMs))).toEqual([false, false, false, true]);
+});

@@ -1,0 +1,34 @@
+import type { WorkerPorts } from '../worker-ports.ts';
+
+/**
+ * The queues that a worker currently consumes. Celery's `add_consumer` and `cancel_consumer` commands change them until
+ * the worker exits.
+ */
+export class ServedQueues {
+  readonly #ports: Pick<WorkerPorts, 'consumer' | 'log'>;
+  #names: readonly string[];
+
+  constructor(ports: Pick<WorkerPorts, 'consumer' | 'log'>, names: readonly string[]) {
+    this.#ports = ports;
+    this.#names = names;
+  }
+
+  get names(): readonly string[] {
+    return this.#names;
+  }
+
+  add(queue: string): void {
+    if (!this.#names.includes(queue)) this.#change([...this.#names, queue]);
+  }
+
+  /** Stops consuming a queue. Tasks that the worker has already claimed run to completion. */
+  cancel(queue: string): void {
+    if (this.#names.includes(queue)) this.#change(this.#names.filter((each) => each !== queue));
+  }
+
+  #change(queues: readonly string[]): void {
+    this.#names = queues;
+    this.#ports.consumer.takeFrom(queues);
+    this.#ports.log.info({ queues }, 'remote control has changed the queues of this worker');
+  }
+}

@@ -1,0 +1,234 @@
+// The pool of worker threads (or child processes) that run task calls. It queues calls, starts threads on demand,
+// reuses idle ones, and replaces those that die or reach their limits.
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Outcome } from '#core/execution/outcome.ts';
+import { withJournal } from '../../logs/call-output.ts';
+import type { TaskCall } from '../../tasks/calls/call.ts';
+import type { TaskInfo } from '../../tasks/task-options.ts';
+import { BlockedThreads } from './blocked-threads.ts';
+import { QuickCallBatcher } from './quick-call-batcher.ts';
+import type { CallRunner, CallSupport } from './call-runner.ts';
+import { ThreadTerminator } from './thread-terminator.ts';
+import { ThreadSlot, type BatchEvents, type ThreadCall, type ThreadOptions } from './thread-slot.ts';
+
+const shutdownReason = 'the worker is shutting down';
+/** The delay before each retry. The modules have loaded before, so a failure may be transient. */
+const LOAD_RETRY_DELAYS_MS = [500, 2_000];
+/**
+ * A new thread costs as much CPU time as thousands of quick calls, so calls first wait for a busy one. After one step,
+ * one thread starts. While calls keep waiting, the number that may start at once doubles every `STEPS_TO_DOUBLE` steps.
+ * A pause of the whole process counts as one step.
+ */
+const START_STEP_MS = 10;
+const STEPS_TO_DOUBLE = 5;
+
+/**
+ * Runs each call in a thread that runs nothing else at the same time. Quick calls that arrive together share a thread,
+ * one after the other (`QuickCallBatcher`). With `ownProcess` the same holds for processes, except that calls are never
+ * batched.
+ */
+export class ThreadRunner implements CallRunner {
+  readonly tasks: readonly TaskInfo[];
+  readonly #options: ThreadOptions;
+  readonly #idle: ThreadSlot[] = [];
+  readonly #busy = new Set<ThreadSlot>();
+  /** Blocked threads also count as busy. */
+  readonly #blocked: BlockedThreads;
+  readonly #terminator: ThreadTerminator;
+  /** How many threads are loading their tasks. */
+  #starting = 0;
+  readonly #batcher = new QuickCallBatcher();
+  /** The calls that have no thread yet, oldest first. They get whichever thread is ready first, old or new. */
+  #waiting: ThreadCall[] = [];
+  #isDispatchScheduled = false;
+  /** In how many steps in a row a call had to wait, however briefly. Short waits that recur need more threads too. */
+  #waitedSteps = 0;
+  #hasWaitedInStep = false;
+  #stepTimer: NodeJS.Timeout | undefined;
+  #isClosed = false;
+
+  readonly #events: BatchEvents = {
+    onDuration: (task, ms) => this.#batcher.recordDuration(task, ms),
+    onReturned: (calls, behind) => {
+      this.#batcher.recordStall(behind);
+      this.#waiting.unshift(...calls);
+      this.#dispatchSoon();
+    },
+    onRefused: (calls, slot) => {
+      if (!slot.isDead) this.#blocked.add(slot);
+      this.#waiting.unshift(...calls);
+      this.#dispatchSoon();
+    },
+    done: (slot) => {
+      this.#busy.delete(slot);
+      this.#blocked.release(slot);
+      if (!slot.isDead && this.#hasReachedLimits(slot)) void this.#replace(slot);
+      else if (!slot.isDead) this.#idle.push(slot);
+      this.#dispatchSoon();
+    },
+  };
+
+  private constructor(options: ThreadOptions, tasks: readonly TaskInfo[], terminator: ThreadTerminator) {
+    this.#options = options;
+    this.#blocked = new BlockedThreads({ log: options.log, maxBlocked: Math.max(4, options.concurrency ?? 1) });
+    this.#terminator = terminator;
+    this.tasks = tasks;
+  }
+
+  /** Starts the first thread, which reports the available tasks. Throws `TasksUnusable`. */
+  static async open(options: ThreadOptions): Promise<ThreadRunner> {
+    const terminator = new ThreadTerminator({ log: options.log, onTooManyStuck: options.onTooManyStuck });
+    const first = await ThreadSlot.open(options, terminator);
+    const runner = new ThreadRunner(options, first.tasks, terminator);
+    runner.#idle.push(first);
+    return runner;
+  }
+
+  /** A runner of the same tasks with other options. It starts nothing before its first call. */
+  withOptions(options: ThreadOptions): ThreadRunner {
+    return new ThreadRunner(options, this.tasks, this.#terminator);
+  }
+
+  /** Any thread, even an idle one, may be in a call into native code, for which the exit of the process would wait. */
+  get mayBlockExit(): boolean {
+    return !this.#terminator.haveAllEnded;
+  }
+
+  run(call: TaskCall, originalSupport: CallSupport): Promise<Outcome> {
+    // A child process cannot write to the journal, so its output is journaled here. What it writes after the end of its
+    // call does not get here.
+    const support =
+      this.#options.ownProcess === true ? withJournal(originalSupport, call, () => false) : originalSupport;
+    return new Promise((end) => {
+      this.#waiting.push({ call, support, end });
+      this.#dispatchSoon();
+    });
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#dispatch();
+    await Promise.all([...this.#idle, ...this.#busy].map((slot) => slot.kill(shutdownReason)));
+  }
+
+  /** Waits for the other calls of this tick, which may share a batch. */
+  #dispatchSoon(): void {
+    if (this.#isDispatchScheduled || this.#waiting.length === 0) return;
+    this.#isDispatchScheduled = true;
+    queueMicrotask(() => {
+      this.#isDispatchScheduled = false;
+      this.#dispatch();
+    });
+  }
+
+  /** Gives waiting calls to idle threads, and starts threads for the rest. */
+  #dispatch(): void {
+    if (this.#isClosed) {
+      for (const { end } of this.#waiting.splice(0))
+        end({ kind: 'Lost', message: `Worker exited prematurely: ${shutdownReason}`, told: shutdownReason });
+    }
+    const unserved: (readonly ThreadCall[])[] = [];
+    for (const batch of this.#batchesOf(this.#waiting.splice(0))) {
+      const slot = this.#takeIdle();
+      if (slot === undefined) unserved.push(batch);
+      else {
+        this.#busy.add(slot);
+        slot.run(withoutRevoked(batch), this.#events);
+      }
+    }
+    this.#waiting = [...this.#waiting, ...unserved.flat()];
+    if (unserved.length > 0) this.#startThreads(unserved.length);
+  }
+
+  #batchesOf(calls: readonly ThreadCall[]): readonly (readonly ThreadCall[])[] {
+    const { tasks = Infinity, kibibytes = Infinity } = this.#options.limits ?? {};
+    // The limits of a thread are only checked between batches, but must hold for each call.
+    const areSingle = this.#options.ownProcess === true || Math.min(tasks, kibibytes) < Infinity;
+    return areSingle ? calls.map((each) => [each]) : this.#batcher.split(calls);
+  }
+
+  #startThreads(waitingBatches: number): void {
+    if (this.#blocked.isFull) return;
+    const mayGetFreeSoon = this.#waitedSteps === 0 && this.#busy.size > this.#blocked.size;
+    const allowed = mayGetFreeSoon ? 0 : 2 ** Math.floor(this.#waitedSteps / STEPS_TO_DOUBLE);
+    while (this.#starting < Math.min(allowed, waitingBatches)) void this.#startThread();
+    this.#hasWaitedInStep = true;
+    this.#stepTimer ??= setTimeout(() => this.#endStep(), START_STEP_MS);
+  }
+
+  #endStep(): void {
+    this.#waitedSteps = this.#hasWaitedInStep ? this.#waitedSteps + 1 : 0;
+    this.#stepTimer = this.#hasWaitedInStep ? setTimeout(() => this.#endStep(), START_STEP_MS) : undefined;
+    this.#hasWaitedInStep = false;
+    this.#dispatch();
+  }
+
+  /** If the thread cannot load the tasks, the calls of the batch that has waited longest are lost. */
+  async #startThread(): Promise<void> {
+    this.#starting += 1;
+    try {
+      await this.#openWithRetries();
+    } catch (error) {
+      const { name, message } = error as Error;
+      const noThread = `no ${this.#options.ownProcess === true ? 'process' : 'thread'} could be started for the task`;
+      const [batch = [], ...others] = this.#batchesOf(this.#waiting);
+      this.#waiting = others.flat();
+      for (const { end } of batch)
+        end({ kind: 'Lost', message: `${noThread}: ${message}`, told: `${noThread} (${name})` });
+    }
+    this.#starting -= 1;
+    this.#dispatch();
+  }
+
+  async #openWithRetries(): Promise<void> {
+    for (const pauseMs of LOAD_RETRY_DELAYS_MS) {
+      try {
+        await this.#open();
+        return;
+      } catch {
+        this.#options.log?.warn({}, 'an additional thread could not load the task modules; trying again');
+      }
+      await sleep(pauseMs);
+      if (this.#waiting.length === 0) return;
+    }
+    await this.#open();
+  }
+
+  async #open(): Promise<void> {
+    const slot = await ThreadSlot.open(this.#options, this.#terminator);
+    // The runner may have been closed while the thread loaded its tasks.
+    if (this.#isClosed) void slot.kill(shutdownReason);
+    else this.#idle.push(slot);
+  }
+
+  #hasReachedLimits(slot: ThreadSlot): boolean {
+    const { limits } = this.#options;
+    return !this.#isClosed && limits !== undefined && slot.hasReachedLimits(limits);
+  }
+
+  /**
+   * The new thread loads its tasks now, so that the next call need not wait. If that fails, the thread started for that
+   * call reports why.
+   */
+  async #replace(slot: ThreadSlot): Promise<void> {
+    void slot.kill('the thread is being replaced');
+    this.#starting += 1;
+    await this.#open().catch(() => undefined);
+    this.#starting -= 1;
+    this.#dispatch();
+  }
+
+  /** The thread that was used last, whose code is the most likely to be compiled and in the processor's cache. */
+  #takeIdle(): ThreadSlot | undefined {
+    let slot = this.#idle.pop();
+    while (slot?.isDead === true) slot = this.#idle.pop();
+    return slot;
+  }
+}
+
+/** Ends the calls that were revoked while they waited for a thread, which may take seconds, and returns the others. */
+function withoutRevoked(batch: readonly ThreadCall[]): readonly ThreadCall[] {
+  const revoked = batch.filter(({ support }) => support.isRevoked());
+  for (const { end } of revoked) end({ kind: 'Revoked', reason: 'terminated' });
+  return revoked.length === 0 ? batch : batch.filter((each) => !revoked.includes(each));
+}

@@ -1,0 +1,18 @@
+// The requests with which a call gets the large values that its arguments refer to. They go to the worker's main
+// thread, because only that has access to the value store and Redis.
+import type { JsonText } from '#core/base/json-text.ts';
+import type { ValueReference } from '#core/celery/values/large-value.ts';
+
+/** A request for an object of the value store, or for results from the run's state. */
+export type ValueRequest =
+  | ({ readonly kind: 'Stored' } & ValueReference)
+  /** Results that the task's run retains in Redis. */
+  | { readonly kind: 'Kept'; readonly fields: readonly string[] };
+
+export type ValueResponse =
+  | { readonly kind: 'Stored'; readonly content: Uint8Array }
+  | { readonly kind: 'Kept'; readonly texts: readonly JsonText[] }
+  | { readonly kind: 'Unavailable'; readonly message: string };
+
+/** Never rejects. */
+export type RequestValues = (request: ValueRequest) => Promise<ValueResponse>;
