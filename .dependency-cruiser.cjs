@@ -4,7 +4,17 @@ const rule = (name, from, to, comment) => ({ name, severity: 'error', comment, f
 /** The folders of a large part, from the ground up. The files beside them stand on all of them. */
 const layers = {
   'core/workflow': ['state', 'evaluate', 'values', 'decide', 'publish', 'recovery', 'status', 'retention'],
-  'operator/engine': ['memory', 'ports', 'backpressure', 'recovery', 'cache', 'run', 'stopping', 'driver', 'missing-messages'],
+  'operator/engine': [
+    'memory',
+    'ports',
+    'backpressure',
+    'recovery',
+    'cache',
+    'run',
+    'stopping',
+    'driver',
+    'missing-messages',
+  ],
 };
 
 /** A folder knows nothing of those above it, nor of the files beside it. */
@@ -26,7 +36,7 @@ module.exports = {
     rule(
       'core-stands-alone',
       { path: '^core/' },
-      { path: '^(io|operator|worker-image|cli|scripts|tools|test)/' },
+      { path: '^(io|operator|data-api|worker-image|cli|scripts|tools|test)/' },
       'Imports point down.',
     ),
     rule(
@@ -56,7 +66,7 @@ module.exports = {
     rule(
       'io-below-programs',
       { path: '^io/' },
-      { path: '^(operator|worker-image|cli|scripts|tools|test)/' },
+      { path: '^(operator|data-api|worker-image|cli|scripts|tools|test)/' },
       'io knows no program.',
     ),
     rule(
@@ -79,20 +89,26 @@ module.exports = {
     ),
     rule(
       'operator-knows-no-broker',
-      { path: '^operator/' },
+      { path: '^(operator|data-api)/' },
       { path: '^io/brokers/([^/]+/|broker-keys)' },
       'The operator uses OperatorBroker. Only io/brokers/open.ts knows which broker that is.',
     ),
     rule(
       'operator-knows-no-worker',
-      { path: '^operator/' },
+      { path: '^(operator|data-api)/' },
       { path: '^(worker-image|cli|scripts|tools|test)/' },
       'Programs do not import one another.',
     ),
     rule(
+      'operator-knows-no-data-api',
+      { path: '^operator/' },
+      { path: '^data-api/' },
+      'The data API imports from the operator, never the reverse.',
+    ),
+    rule(
       'worker-knows-no-operator',
       { path: '^worker-image/' },
-      { path: '^(operator|cli|scripts|tools|test)/' },
+      { path: '^(operator|data-api|cli|scripts|tools|test)/' },
       'Programs do not import one another.',
     ),
     rule(
@@ -110,19 +126,19 @@ module.exports = {
     rule(
       'only-the-local-mode-takes-shells',
       { path: '^cli/', pathNot: '^cli/(local/|testing/|kubectl/init/inspection-pod)' },
-      { path: '^(operator|worker-image)/' },
+      { path: '^(operator|data-api|worker-image)/' },
       'The shells of other programs run in one process in the local mode, and nowhere else.',
     ),
     rule(
       'the-local-mode-takes-shells-only',
       { path: '^cli/(local|testing)/' },
-      { path: '^(operator/(?!engine/(?!registry/))|worker-image/(?!(runtime|tasks)/))' },
+      { path: '^(data-api/|operator/(?!engine/(?!registry/))|worker-image/(?!(runtime|tasks)/))' },
       'Of other programs only what takes its ports and its clock as arguments.',
     ),
     rule(
       'init-takes-the-pod-only',
       { path: '^cli/kubectl/init/' },
-      { path: '^(operator/(?!desired/)|worker-image/)' },
+      { path: '^(data-api/|operator/(?!desired/)|worker-image/)' },
       'init starts an image as a pool does, so it takes the pure builders of that pod.',
     ),
     rule(
@@ -134,7 +150,7 @@ module.exports = {
     rule(
       'dashboard-stands-alone',
       { path: '^dashboard/' },
-      { path: '^(operator|worker-image|cli|scripts|tools|test)/' },
+      { path: '^(operator|data-api|worker-image|cli|scripts|tools|test)/' },
       'Programs do not import one another.',
     ),
     rule(
@@ -146,12 +162,12 @@ module.exports = {
     rule(
       'sdk-takes-formats-only',
       { path: '^sdk/' },
-      { path: '^(operator|worker-image/(?!tasks/)|cli/(?!manifest/)|dashboard|scripts|tools|test)' },
+      { path: '^(operator|data-api|worker-image/(?!tasks/)|cli/(?!manifest/)|dashboard|scripts|tools|test)' },
       'Of the programs, the client takes only how tasks are named and values are written.',
     ),
     rule(
       'nothing-stands-on-the-sdk',
-      { path: '^(core|io|operator|worker-image|cli|dashboard)/' },
+      { path: '^(core|io|operator|data-api|worker-image|cli|dashboard)/' },
       { path: '^sdk/' },
       'Imports point down.',
     ),

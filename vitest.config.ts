@@ -14,7 +14,11 @@ const slowPolling = { expect: { poll: { ...expect.poll, interval: 200 } } };
 /** Node loads the sources itself, as it does outside tests, and keeps what it has compiled. */
 const experimental = { viteModuleRunner: false, nodeLoader: false };
 
-const setupFiles = ['test/support/vitest/record-file-time.ts', 'test/support/vitest/seed-properties.ts', 'test/support/vitest/print-failures.ts'];
+const setupFiles = [
+  'test/support/vitest/record-file-time.ts',
+  'test/support/vitest/seed-properties.ts',
+  'test/support/vitest/print-failures.ts',
+];
 
 function suite(name: SuiteName, settings: object = {}) {
   // How long a test may take says nothing of the product: a machine may be ten times as slow as this one.

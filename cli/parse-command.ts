@@ -139,9 +139,13 @@ function parserOf(word: string): (argv: readonly string[]) => Command {
 }
 
 function unknownCommand(word: string): string {
-  if (/\.(ya?ml|json)$/.test(word)) return `${word} is a file, not a command: use arpeggio run ${word}, or arpeggio check ${word}`;
+  if (/\.(ya?ml|json)$/.test(word))
+    return `${word} is a file, not a command: use arpeggio run ${word}, or arpeggio check ${word}`;
   const near = nearestWord(word, commands);
-  return `there is no command ${word}; ` + `${near === undefined ? `the commands are ${commands.join(', ')}` : `did you mean ${near}?`}`;
+  return (
+    `there is no command ${word}; ` +
+    `${near === undefined ? `the commands are ${commands.join(', ')}` : `did you mean ${near}?`}`
+  );
 }
 
 function parseRunCommand(argv: readonly string[]): Command {

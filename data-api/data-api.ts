@@ -63,7 +63,7 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
   const answer = routerFor(client, served);
   const tlsManager = new TlsManager({ client, config, log, signal: stopping.signal });
   const tls = await tlsManager.load();
-  const server = await openApiServer({ ...tls, ...{ port: config.port, host: config.host }, log, answer });
+  const server = await openApiServer({ ...tls, port: config.port, host: config.host, log, answer });
   // Ready before it registers, because its Service routes only to ready pods.
   isReady = true;
   const { running } = await tlsManager.start(server, tls);
@@ -82,7 +82,7 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
 }
 
 function servedResources(history: HistoryDeps & { readonly gateway: QueueGateway }): readonly ServedResource[] {
-  const { client, gateway: gateway } = history;
+  const { client, gateway } = history;
   const canvasRuns = new CanvasRunGateway(client, gateway);
   const workflows = new WorkflowNames(client, canvasRuns);
   const contents = { door: gateway, workflows, gone: new RecentlyDeleted() };
@@ -90,7 +90,7 @@ function servedResources(history: HistoryDeps & { readonly gateway: QueueGateway
   const runs = new RunGateway(gateway, history, canvasRuns);
   const withStarts = withRecordedStarts.bind(undefined, client);
   const ofRuns = [
-    new WorkflowTasks({ gateway: gateway, runs, workflows: new ListedWorkflows(client, canvasRuns), withStarts }),
+    new WorkflowTasks({ gateway, runs, workflows: new ListedWorkflows(client, canvasRuns), withStarts }),
     new WorkflowProgresses(gateway, runs),
     new PastWorkflows(history),
     new CanvasRuns(canvasRuns),

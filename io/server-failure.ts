@@ -38,7 +38,8 @@ export function connectionFailureRules<Address extends { readonly host: string }
       pattern: /EADDRNOTALLOWED/,
       reason: 'HostNotAllowed',
       formatMessage: (_address, errorMessage) =>
-        `the host name ${errorMessage}, which the operator is not allowed to connect to: an administrator may ` + 'add the host to connections.allowedHosts of the Helm chart',
+        `the host name ${errorMessage}, which the operator is not allowed to connect to: an administrator may ` +
+        'add the host to connections.allowedHosts of the Helm chart',
     },
     {
       pattern: /ENOTFOUND|EAI_AGAIN/,
@@ -50,14 +51,19 @@ export function connectionFailureRules<Address extends { readonly host: string }
       pattern: /ALTNAME|does not match certificate's altnames/,
       reason: 'Unreachable',
       formatMessage: (address, errorMessage) =>
-        `the certificate of ${describeServer(address)} is for another host ` + `(${errorMessage.replace(/^.*?altnames: /, '')}): use one of the certificate's host names, both in the ` + 'connection Secret and in the addresses that Sentinels announce, or give the server a certificate for ' + 'that host',
+        `the certificate of ${describeServer(address)} is for another host ` +
+        `(${errorMessage.replace(/^.*?altnames: /, '')}): use one of the certificate's host names, both in the ` +
+        'connection Secret and in the addresses that Sentinels announce, or give the server a certificate for ' +
+        'that host',
     },
     {
       pattern: /CERT|SELF_SIGNED|certificate/,
       reason: 'Unreachable',
       formatMessage: (address, errorMessage) =>
         // Removes Node's advice to use one of its options, which cannot be set here.
-        `the certificate of ${describeServer(address)} is not trusted ` + `(${errorMessage.replace(/; if .*/, '')}): put its CA certificate in the key ca.crt of the connection ` + 'Secret',
+        `the certificate of ${describeServer(address)} is not trusted ` +
+        `(${errorMessage.replace(/; if .*/, '')}): put its CA certificate in the key ca.crt of the connection ` +
+        'Secret',
     },
   ];
 }
@@ -73,7 +79,9 @@ export function describeConnectFailure<Address extends { readonly host: string }
   const row = connectionFailureRules(describeServer).find(({ pattern: fits }) =>
     fits.test(`${code} ${name} ${errorMessage}`),
   );
-  return row?.formatMessage(address, errorMessage) ?? `the request to ${describeServer(address)} failed: ${errorMessage}`;
+  return (
+    row?.formatMessage(address, errorMessage) ?? `the request to ${describeServer(address)} failed: ${errorMessage}`
+  );
 }
 
 /** The text of an error. If a name has several addresses, Node joins the errors of all attempts into one without a message. */

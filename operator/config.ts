@@ -175,7 +175,9 @@ export function parseHistoryUrl(env: Environment): string | undefined {
 function parseImage(env: Environment, name: string): string {
   const value = env[name] ?? '';
   if (/^\S+$/.test(value)) return value;
-  throw new ConfigError(value === '' ? `${name} is not set; the Helm chart sets it` : `${name} must not contain white space`);
+  throw new ConfigError(
+    value === '' ? `${name} is not set; the Helm chart sets it` : `${name} must not contain white space`,
+  );
 }
 
 export function parseGroups(env: Environment): readonly (readonly string[])[] {
@@ -183,7 +185,9 @@ export function parseGroups(env: Environment): readonly (readonly string[])[] {
   return parseList(env[name] ?? '', ';').map((group) => {
     const namespaces = parseNames({ [name]: group }, name);
     if (namespaces.length > 1) return namespaces;
-    throw new ConfigError(`${name} contains the group "${group}"; each group must name two or more namespaces, as in a,b;c,d`);
+    throw new ConfigError(
+      `${name} contains the group "${group}"; each group must name two or more namespaces, as in a,b;c,d`,
+    );
   });
 }
 
@@ -198,7 +202,8 @@ function parsePayloadLimits(env: Environment): PayloadLimits {
   if (list >= result) return { resultBytes: result, listBytes: list };
   const minimum = `ARPEGGIO_MAX_RESULT_BYTES, ${result}`;
   throw new ConfigError(
-    `ARPEGGIO_MAX_LIST_BYTES is ${list}, but a list must be able to hold at least one result: set it to ` + `${minimum}, or more`,
+    `ARPEGGIO_MAX_LIST_BYTES is ${list}, but a list must be able to hold at least one result: set it to ` +
+      `${minimum}, or more`,
   );
 }
 

@@ -33,7 +33,17 @@ import type { Partition } from './partitions/partition.ts';
 
 export interface TermOptions extends Pick<
   ControllerDeps,
-  'client' | 'reflectors' | 'partition' | 'events' | 'log' | 'config' | 'nowMs' | 'timers' | 'ports' | 'telemetry' | 'term'
+  | 'client'
+  | 'reflectors'
+  | 'partition'
+  | 'events'
+  | 'log'
+  | 'config'
+  | 'nowMs'
+  | 'timers'
+  | 'ports'
+  | 'telemetry'
+  | 'term'
 > {
   /** Whether it is certain that no other operator leads in the namespaces of this partition. */
   readonly isCertain: () => boolean;
@@ -64,21 +74,26 @@ export async function runTerm(
   options: TermOptions,
   setups: readonly ((deps: ControllerDeps) => ControllerSetup)[],
 ): Promise<void> {
-  const { log, reflectors, term, telemetry, partition: partition, timers, onTerm } = options;
+  const { log, reflectors, term, telemetry, partition, timers, onTerm } = options;
   const deps = createTermDeps(options);
-  const { connections, engines, canvasRuns: canvasRuns, redisMemory } = deps;
+  const { connections, engines, canvasRuns, redisMemory } = deps;
   runJobs(jobs, deps);
   const controllers = setups.map((make) => {
     const setup = make(deps);
     const running = runController(setup.controller, {
-      ...{ concurrency: setup.concurrency, log, signal: term, telemetry, share: partition, timers },
+      concurrency: setup.concurrency,
+      log,
+      signal: term,
+      telemetry,
+      share: partition,
+      timers,
     });
     setup.wire(running);
     return { setup, running };
   });
   const loops = new Map(controllers.map(({ setup, running }) => [setup.controller.name, running]));
   const workflows = (): Workflow[] => [...reflectors.workflows.list(), ...canvasRuns.list()];
-  onTerm?.({ loops, partition: partition, connections, workflows, redisMemory, smallRuns: () => canvasRuns.smallCounts() });
+  onTerm?.({ loops, partition, connections, workflows, redisMemory, smallRuns: () => canvasRuns.smallCounts() });
   if (!term.aborted) await new Promise((resolve) => term.addEventListener('abort', resolve, { once: true }));
   onTerm?.(undefined);
   canvasRuns.close();
@@ -90,7 +105,7 @@ export async function runTerm(
 
 /** Creates the dependencies that the controllers and jobs of one term share. */
 function createTermDeps({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptions): JobDeps {
-  const { client, config, log, reflectors, term, partition: partition, timers, ports } = shared;
+  const { client, config, log, reflectors, term, partition, timers, ports } = shared;
   const mayShare = mayShareIn(config.sharedConnections);
   const connections = new ConnectionRegistry(
     { client, allowedHosts: config.allowedHosts, mayShare, log, share: partition, timers, open: ports.open },
@@ -100,7 +115,11 @@ function createTermDeps({ isCertain, onTerm: _onTerm, tracing, ...shared }: Term
   const isLeading = (): boolean => !term.aborted && isCertain();
   const capacity = new LiveCapacity({ reflectors, readingOf: (ref) => depths.get(ref), nowMs: () => timers.nowMs() });
   const engines = new EngineRegistry({
-    ...{ ...shared, isLeading, tracing, cacheConfig: config, engineOn: ports.engineOn },
+    ...shared,
+    isLeading,
+    tracing,
+    cacheConfig: config,
+    engineOn: ports.engineOn,
     payloadLimits: payloadsWithin(config.payloadLimits, memoryBudgets),
     memory: new RunsMemory(memoryBudgets, forceGc),
     capacityOf: ({ ref }, queue) => capacity.capacityOf(ref, queue),
@@ -119,11 +138,20 @@ function createTermDeps({ isCertain, onTerm: _onTerm, tracing, ...shared }: Term
     timesStepsIn: (namespace) => reflectors.workerPools.group(aheadGroup(namespace)).length > 0,
   });
   const canvasRuns = new CanvasRunRegistry({
-    ...{ ...shared, connections, isLeading, engines, history },
+    ...shared,
+    connections,
+    isLeading,
+    engines,
+    history,
     storeOn: (connection) => ports.canvasRunStoreOn(client, connection),
   });
   return {
-    ...{ ...shared, connections, depths, engines, canvasRuns, history },
+    ...shared,
+    connections,
+    depths,
+    engines,
+    canvasRuns,
+    history,
     ...openCosts({ ...shared, canvasRuns, depths }, term),
     stuckPools: new StuckPools(),
     probedPools: new ProbedPools(),

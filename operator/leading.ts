@@ -41,7 +41,10 @@ async function mayPartition(leaseLocation: LeaseLocation, log: Log, signal: Abor
   while (!signal.aborted) {
     try {
       const mayPatch = await mayPatchLease(leaseLocation);
-      const message = `the operator is not allowed to patch the Lease ${leaseLocation.name.name}, so one pod is the leader for ` + `all namespaces: to partition the namespaces among the pods, grant the RBAC role from this version's ` + 'Helm chart and restart the operator';
+      const message =
+        `the operator is not allowed to patch the Lease ${leaseLocation.name.name}, so one pod is the leader for ` +
+        `all namespaces: to partition the namespaces among the pods, grant the RBAC role from this version's ` +
+        'Helm chart and restart the operator';
       if (!mayPatch) log.warn({}, message);
       return mayPatch;
     } catch (error) {

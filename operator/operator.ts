@@ -43,12 +43,18 @@ export interface RunningOperator {
 export async function startOperator({ kubeConfig, config, log, setups }: OperatorOptions): Promise<RunningOperator> {
   const metrics = config.metricsPort === undefined ? undefined : new PrometheusMetrics(config.metricsTaskNames);
   const tracing = await openTraces('arpeggio-operator', {
-    ...{ ratio: config.traceRatio, hasStableNames: config.hasStableSpanNames, about: traceAttributesOf(config), log },
+    ratio: config.traceRatio,
+    hasStableNames: config.hasStableSpanNames,
+    about: traceAttributesOf(config),
+    log,
   });
   const client = new KubeClient(kubeConfig, metrics);
   const stopping = new AbortController();
   const { reflectors, synced, running } = openReflectors(client, {
-    ...{ config, log, signal: stopping.signal, telemetry: metrics },
+    config,
+    log,
+    signal: stopping.signal,
+    telemetry: metrics,
   });
   let isReady = false;
   const ready = synced.then(() => (isReady = true));
@@ -65,14 +71,26 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
       : await openMetricsServer({ port: config.metricsPort, metrics, reflectors, term: () => facts, nowMs });
   const events = new EventRecorder({ client, instance: config.podName, log });
   const shared = {
-    ...{ client, reflectors, events, log, config, nowMs, telemetry: metrics, tracing },
-    ...{ timers: processTimers, ports: realPorts },
+    client,
+    reflectors,
+    events,
+    log,
+    config,
+    nowMs,
+    telemetry: metrics,
+    tracing,
+    timers: processTimers,
+    ports: realPorts,
     onTerm: (begun: typeof facts) => (facts = begun),
   };
   const leading = ready.then(() =>
     runLeading(
       {
-        ...{ client, config, log, reflectors, connected: () => facts?.connections.namespaces() ?? new Set() },
+        client,
+        config,
+        log,
+        reflectors,
+        connected: () => facts?.connections.namespaces() ?? new Set(),
         lead: (term, isCertain, partition) => runTerm({ ...shared, term, isCertain, partition }, setups),
       },
       stopping.signal,

@@ -21,8 +21,15 @@ const separateKubernetesClient: Plugin = {
 /** Writes the `.cjs` files to `outdir`. */
 export async function bundleCommonJsClient(outdir: string): Promise<void> {
   await build({
-    ...{ absWorkingDir: ROOT, entryPoints, outdir, bundle: true, plugins: [separateKubernetesClient] },
-    ...{ platform: 'node', target: 'node22.18', format: 'cjs', outExtension: { '.js': '.cjs' } },
+    absWorkingDir: ROOT,
+    entryPoints,
+    outdir,
+    bundle: true,
+    plugins: [separateKubernetesClient],
+    platform: 'node',
+    target: 'node22.18',
+    format: 'cjs',
+    outExtension: { '.js': '.cjs' },
     supported: { 'dynamic-import': false },
     legalComments: 'none',
     logLevel: 'warning',

@@ -31,7 +31,10 @@ function manifest(): object {
     readFileSync(join(ROOT, 'package.json'), 'utf8'),
   ) as Record<string, unknown>;
   return {
-    ...{ name, version, description, license },
+    name,
+    version,
+    description,
+    license,
     type: 'module',
     engines: { node: '>=22.18' },
     // npm reads it before the package is built when somebody installs from Git.

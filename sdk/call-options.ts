@@ -144,7 +144,10 @@ const callChecks: Readonly<Record<keyof CallOptions, Check>> = {
 
 const runChecks: Readonly<Record<keyof RunOptions, Check>> = {
   deadline: duration,
-  ttlAfterFinished: expecting("seconds, or a string such as '1h'", (value) => value === 0 || duration(value) === undefined),
+  ttlAfterFinished: expecting(
+    "seconds, or a string such as '1h'",
+    (value) => value === 0 || duration(value) === undefined,
+  ),
   maxParallel: count,
   defaultQueue: text,
   showResult: flag,
@@ -166,7 +169,10 @@ export function checkedGroup(options: unknown): GroupOptions {
 
 /** Validates the options of a map. Throws `TypeError`. */
 export function checkedMap(options: unknown): MapOptions {
-  const maxFailures = expecting("a whole number, a percentage such as '2%', or a number of items such as '100 items'", isMapFailures);
+  const maxFailures = expecting(
+    "a whole number, a percentage such as '2%', or a number of items such as '100 items'",
+    isMapFailures,
+  );
   return checked(options, { maxFailures, maxParallel: count, batch: count });
 }
 
@@ -207,6 +213,7 @@ function checked(options: unknown, checks: Readonly<Record<string, Check>>): obj
 export function unknownOption(name: string, known: readonly string[]): TypeError {
   const suggestion = nearestWord(name, known);
   return new TypeError(
-    `there is no option ${name}; ` + `${suggestion === undefined ? `the options are ${known.join(', ')}` : `write ${suggestion}`}`,
+    `there is no option ${name}; ` +
+      `${suggestion === undefined ? `the options are ${known.join(', ')}` : `write ${suggestion}`}`,
   );
 }

@@ -48,7 +48,10 @@ export function composedContents(node: CanvasNode, parts: readonly CanvasContent
 /** Sends a canvas with the leading arguments and the options of one call. */
 export function sendWith(send: Sender, node: CanvasNode, args: unknown, options: SendOptions): Promise<AsyncResult> {
   if (!Array.isArray(args))
-    throw new TypeError(`the arguments are ${formatValue(args)}; pass an array as the first argument: applyAsync([], { countdown: ` + '10 })');
+    throw new TypeError(
+      `the arguments are ${formatValue(args)}; pass an array as the first argument: applyAsync([], { countdown: ` +
+        '10 })',
+    );
   const { call, run } = splitOptions(options);
   const { taskId, ...others } = mergedOptions(node.options, call);
   const given: readonly unknown[] = node.immutable ? [] : args;
@@ -117,7 +120,8 @@ export class Canvas<Input extends unknown[] = [], Output = unknown> {
 
   /** Gives the canvas a name, by which other members of its group can depend on it. */
   named(name: string): this {
-    if (typeof name !== 'string') throw new TypeError(`the name is ${formatValue(name)}; give a string, such as 'users'`);
+    if (typeof name !== 'string')
+      throw new TypeError(`the name is ${formatValue(name)}; give a string, such as 'users'`);
     return this.change(() => ({ name }));
   }
 

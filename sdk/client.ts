@@ -111,11 +111,15 @@ export class Client {
 async function openTransport(options: ClientOptions | undefined): Promise<Transport> {
   if (typeof options !== 'object')
     throw new TypeError(
-      'the client has no server configured; write new Client({ broker, results }) or new Client({ kubernetes: ' + '{} })',
+      'the client has no server configured; write new Client({ broker, results }) or new Client({ kubernetes: ' +
+        '{} })',
     );
   if (options.kubernetes === undefined) return (await import('./broker/broker-transport.ts')).openBroker(options);
   const other = Object.keys(options).find((name) => name !== 'kubernetes');
-  if (other !== undefined) throw new TypeError(`the client options have both kubernetes and ${other}; configure either the Kubernetes API or a broker`);
+  if (other !== undefined)
+    throw new TypeError(
+      `the client options have both kubernetes and ${other}; configure either the Kubernetes API or a broker`,
+    );
   return (await import('./kubernetes/kubernetes-transport.ts')).openKubernetes(options.kubernetes);
 }
 

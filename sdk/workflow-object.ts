@@ -39,14 +39,15 @@ export function workflowOf(node: CanvasNode, options: WorkflowOptions, taskQueue
   const packed = packCanvas({ root, finally: last, sent: { id: object.metadata.name } })?.packed;
   if (packed === undefined || packed.length + Buffer.byteLength(stringifyJson(spec)) > limits.specBytes)
     throw new TypeError(
-      'the canvas is too large for a Kubernetes object; store large values elsewhere and pass references to ' + 'them, or send the canvas through the broker',
+      'the canvas is too large for a Kubernetes object; store large values elsewhere and pass references to ' +
+        'them, or send the canvas through the broker',
     );
   return { ...object, spec: { ...spec, celeryCanvas: packed } };
 }
 
 /** Throws `TypeError` for a canvas that cannot be a Workflow. */
 export function yamlOf(node: CanvasNode, options: WorkflowOptions): string {
-  const { spec, warnings: warnings } = translateToSpec(node, options, { isForYaml: true });
+  const { spec, warnings } = translateToSpec(node, options, { isForYaml: true });
   return warnings.map((warning) => `# ${plainLine(warning)}\n`).join('') + formatYaml(objectOf(options, spec));
 }
 
@@ -62,7 +63,9 @@ function translateToSpec(
   const run = readRunArguments({ ...checkedRun(settings) });
   const last = finallyText(node, true);
   const result = translateCanvas(signatureText(node, true), {
-    ...{ ...context, run, servesHighestFirst: true },
+    ...context,
+    run,
+    servesHighestFirst: true,
     finally: last === undefined ? undefined : JsonPart.of(last),
   });
   if (result.ok) return result.value;

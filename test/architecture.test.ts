@@ -10,6 +10,7 @@ const layers = [
   'core',
   'io',
   'operator',
+  'data-api',
   'worker-image',
   'cli',
   'dashboard',

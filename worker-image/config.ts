@@ -161,11 +161,7 @@ interface IntegerLimits {
   readonly max: number;
 }
 
-function integerOf(
-  env: Environment,
-  name: string,
-  { fallback: fallback, min: min, max: max }: IntegerLimits,
-): number {
+function integerOf(env: Environment, name: string, { fallback, min, max }: IntegerLimits): number {
   const text = env[name];
   if (text === undefined || text === '') return fallback;
   const value = Number(text);

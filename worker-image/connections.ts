@@ -55,7 +55,7 @@ export interface Connections {
  */
 export async function openConnections(config: Config, log: WorkerLog): Promise<Connections> {
   const { connection, queues, podUid, podName } = config;
-  const { amqp, ca, keyPrefix: prefix, resultKeyPrefix: resultPrefix, priorityLists: priorityLists } = connection;
+  const { amqp, ca, keyPrefix: prefix, resultKeyPrefix: resultPrefix, priorityLists } = connection;
   const open = openRedisFor.bind(undefined, config, log);
   const [client, resultsClient] = [open('broker', 'worker'), open('results', 'results')];
   const openSubscriber = (): Redis => open('results', 'hear');
@@ -63,7 +63,14 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
   const openBlocking = (): Redis => open('broker', 'wake');
   const logicalClock = new LogicalClock();
   const resultsLocation = resultsLocationOf(config, results);
-  const consumerOptions = { db: connection.broker.db, prefix, told: priorityLists, queues, podUid, results: resultsLocation };
+  const consumerOptions = {
+    db: connection.broker.db,
+    prefix,
+    told: priorityLists,
+    queues,
+    podUid,
+    results: resultsLocation,
+  };
   const readAgain = amqpCredentialReloader(config.connectionFolder, amqp);
   const onError = (error: string): void => log.warn({ error }, 'RabbitMQ is not reachable');
   const publisherOptions = { amqp, ca, name: `arpeggio-worker:${podName}`, resultPrefix, readAgain, onError };

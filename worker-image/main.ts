@@ -66,9 +66,16 @@ async function run(config: Config, log: Logger): Promise<number> {
   const reason = await Promise.race([stopSignal, internalError, threadsStuck.promise]);
   // The kubelet kills a process that does not exit, but only if it sent the signal itself.
   setTimeout(() => process.exit(1), config.drainMs + REQUEUE_GRACE_MS).unref();
-  log.info({ signal: reason, running: worker.busy, drainMs: config.drainMs }, 'the worker is draining: it finishes its running tasks and then exits');
+  log.info(
+    { signal: reason, running: worker.busy, drainMs: config.drainMs },
+    'the worker is draining: it finishes its running tasks and then exits',
+  );
   connections.whenLockedOut((error) =>
-    exitWithError(log, { error }, "Redis rejects this pod's credentials, so the worker exits and its tasks will run again on other workers"),
+    exitWithError(
+      log,
+      { error },
+      "Redis rejects this pod's credentials, so the worker exits and its tasks will run again on other workers",
+    ),
   );
   const isClean = await worker.drain(config.drainMs);
   await runners.threads.close();
@@ -76,7 +83,9 @@ async function run(config: Config, log: Logger): Promise<number> {
   if (!isClean)
     await connections.broker
       .retire(podUid, 'Stopped')
-      .catch((err: unknown) => log.warn({ err }, 'could not requeue the unfinished tasks; they will be requeued once the pod is deleted'));
+      .catch((err: unknown) =>
+        log.warn({ err }, 'could not requeue the unfinished tasks; they will be requeued once the pod is deleted'),
+      );
   await Promise.all([lease.end(), logCapture?.close()]);
   await Promise.all([connections.close(), tracing?.close()]);
   health?.close();
@@ -110,7 +119,8 @@ function openWorker(
   const lease = new LeaseManager({ ...server, ...leaseData }, log, {
     mayBlock: () => runners.inline.isBusy,
     onLost: (tags) => void handleMissingTags(tags),
-    onEnd: (why) => exitWithError(log, { why }, "the thread that renews the worker's lease has exited, so the worker exits"),
+    onEnd: (why) =>
+      exitWithError(log, { why }, "the thread that renews the worker's lease has exited, so the worker exits"),
   });
   const localPorts = { lease, heart: lease, tally, log, onShutDown: requestShutdown, newId: randomUUID, tracing, logs };
   const worker = new TaskWorker(

@@ -13,7 +13,8 @@ export function checkAlteredValues(manifest: Manifest): readonly Finding[] {
 
   function toFinding(path: string): Finding {
     const message =
-      'client-side kubectl apply drops fields whose value is null: use kubectl create or kubectl apply ' + '--server-side, or remove the field';
+      'client-side kubectl apply drops fields whose value is null: use kubectl create or kubectl apply ' +
+      '--server-side, or remove the field';
     return findingOf(manifest, path, { severity: 'warning', message });
   }
 }

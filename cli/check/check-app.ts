@@ -21,7 +21,10 @@ export interface CheckAppOptions {
  * Checks the steps of valid objects, and the `unique` tasks of TaskQueues, against a Celery app: names, signatures and
  * queues.
  */
-export async function checkApp(checked: CheckResult, { inspect: inspect, others }: CheckAppOptions): Promise<readonly Finding[]> {
+export async function checkApp(
+  checked: CheckResult,
+  { inspect, others }: CheckAppOptions,
+): Promise<readonly Finding[]> {
   const steps = manifestSteps(checked);
   const calls = steps
     // The spec of a sent canvas is only for display. What runs is Celery's JSON in `celeryCanvas`.
@@ -63,6 +66,10 @@ function unknownTaskFinding(
   const makeFinding = (severity: Finding['severity'], advice: string): Finding =>
     finding({ severity, message: `the app has no such task; ${advice}` }, '.task');
   if (near !== undefined) return makeFinding('error', `did you mean ${near}?`);
-  if (isInOtherQueue) return makeFinding('warning', 'this is fine only if the workers of another app consume its queue');
-  return makeFinding('error', `its tasks are: ${formatTaskNames(names)}; to load more, add their modules to the app's include setting`);
+  if (isInOtherQueue)
+    return makeFinding('warning', 'this is fine only if the workers of another app consume its queue');
+  return makeFinding(
+    'error',
+    `its tasks are: ${formatTaskNames(names)}; to load more, add their modules to the app's include setting`,
+  );
 }

@@ -70,7 +70,10 @@ function checkName(manifest: Manifest, reportError: ReportError): void {
     if (typeof generateName !== 'string') reportError('metadata.name', 'is missing; give the object a name');
     // The API server appends a random suffix to `generateName`.
     else if (!objectName().safeParse(`${generateName}x`).success)
-      reportError('metadata.generateName', 'is not a valid prefix for an object name: use only lowercase letters, digits, - and .');
+      reportError(
+        'metadata.generateName',
+        'is not a valid prefix for an object name: use only lowercase letters, digits, - and .',
+      );
     return;
   }
   const parsed = objectName().safeParse(name);
@@ -108,7 +111,10 @@ function annotationProblem(key: string, value: unknown): string | undefined {
 function labelProblem(key: string, value: unknown): string | undefined {
   if (!isQualifiedName(key)) return invalidKeyMessage;
   if (typeof value !== 'string' || isLabelValue(value)) return annotationProblem(key, value);
-  return 'is not a valid label value: use at most 63 letters, digits, -, _ and ., or use an annotation, which accepts ' + 'any string';
+  return (
+    'is not a valid label value: use at most 63 letters, digits, -, _ and ., or use an annotation, which accepts ' +
+    'any string'
+  );
 }
 
 function isNamespace(text: string): boolean {

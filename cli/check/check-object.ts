@@ -30,7 +30,9 @@ export function checkObject(manifest: Manifest): readonly Finding[] {
   };
   const fields = fieldsOf(manifest.value);
   if (manifest.apiVersion === '' && manifest.kind === '') {
-    const message = `the object has no apiVersion and no kind; a Workflow begins with apiVersion: ${apiVersion} and kind: ` + 'Workflow';
+    const message =
+      `the object has no apiVersion and no kind; a Workflow begins with apiVersion: ${apiVersion} and kind: ` +
+      'Workflow';
     return [findingAt(manifest.file, manifest.root.start, { severity: 'error', message })];
   }
   if (manifest.apiVersion !== apiVersion) reportError('apiVersion', `must be ${apiVersion}`);

@@ -27,7 +27,9 @@ export function checkRetries(
     .map(({ path, task, name }) =>
       findingOf(manifest, path, {
         severity: 'warning',
-        message: `a Celery worker reports only the name of an exception's class, not its base classes: if ${task} runs ` + `on a Celery worker, also list the subclasses of ${name}`,
+        message:
+          `a Celery worker reports only the name of an exception's class, not its base classes: if ${task} runs ` +
+          `on a Celery worker, also list the subclasses of ${name}`,
       }),
     );
 }

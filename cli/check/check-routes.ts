@@ -14,7 +14,9 @@ export function checkRoutes(queues: readonly Manifest[]): readonly Finding[] {
       const [manifest, queue] = [manifests[index], routed[index]];
       if (conflict === undefined || manifest === undefined || queue === undefined) return [];
       const { route, other, otherRoute } = conflict;
-      const message = `the route ${otherRoute} of TaskQueue ${other.name} matches the same tasks equally well, so they would ` + `not be sent to either queue. Remove the route ${route} from one of the two TaskQueues`;
+      const message =
+        `the route ${otherRoute} of TaskQueue ${other.name} matches the same tasks equally well, so they would ` +
+        `not be sent to either queue. Remove the route ${route} from one of the two TaskQueues`;
       return [findingOf(manifest, `spec.routes[${queue.routes.indexOf(route)}]`, { severity: 'error', message })];
     });
   });

@@ -47,7 +47,9 @@ function checkCronSteps(manifest: Manifest, { cron = [] }: CronWorkflowSpec): re
     return Object.values(cronFields).flatMap(({ name, least, most }, position) => {
       const step = Number(/\/(\d+)/.exec(texts[position] ?? '')?.[1] ?? 1);
       if (step <= most - least + 1) return [];
-      const message = `the cron step ${step} exceeds the range of the ${name} field, so only the first value matches; for a ` + 'fixed interval, use spec.every';
+      const message =
+        `the cron step ${step} exceeds the range of the ${name} field, so only the first value matches; for a ` +
+        'fixed interval, use spec.every';
       return [findingOf(manifest, `spec.cron[${at}]`, { severity: 'warning', message })];
     });
   });

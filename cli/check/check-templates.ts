@@ -61,7 +61,9 @@ export function checkCall(
   if (problems.length > 0) return { findings: errorsAt(manifest, problems), isSound: false };
   const template = templateOf(manifest, templates);
   if (template === undefined) {
-    const message = 'this WorkflowTemplate is not in the checked files, so the parameter values are not checked; pass its file ' + 'too';
+    const message =
+      'this WorkflowTemplate is not in the checked files, so the parameter values are not checked; pass its file ' +
+      'too';
     return { findings: [findingOf(manifest, 'spec.template.name', { severity: 'warning', message })], isSound: true };
   }
   // The errors of a template are reported at the template itself.

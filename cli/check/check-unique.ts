@@ -50,7 +50,9 @@ export function checkUniqueRoutes(
       (each) => each.task === task && routedQueueOf(each.queue).queueName === sentTo,
     );
     if (sentTo === undefined || doubt !== undefined || hasRuleInTargetQueue) return [];
-    const message = `the app sends this task to its queue ${sentTo}, where its calls are not deduplicated; list it under ` + `unique of the TaskQueue for ${sentTo}`;
+    const message =
+      `the app sends this task to its queue ${sentTo}, where its calls are not deduplicated; list it under ` +
+      `unique of the TaskQueue for ${sentTo}`;
     return [finding({ severity: 'warning', message })];
   });
 }

@@ -48,7 +48,9 @@ export function manifestSteps({ workflows, templates, schedules }: CheckResult):
       namespace: manifest.namespace,
     })),
     ...templates.map(({ manifest, sample }) => ({
-      ...{ spec: sample, manifest, namespace: manifest.namespace },
+      spec: sample,
+      manifest,
+      namespace: manifest.namespace,
       isSample: true as const,
     })),
     ...schedules.flatMap((schedule) => scheduledRun(schedule, known)),
@@ -75,7 +77,10 @@ function stepsOfRun(run: ManifestRun): readonly ManifestStep[] {
   return plan.steps
     .filter((step) => step.kind === 'Task')
     .map((step) => ({
-      ...{ plan, step, spec, namespace },
+      plan,
+      step,
+      spec,
+      namespace,
       open: run.isSample === true ? parameterizedFields(manifest, pathOf(step.index), pathOf(step.map)) : new Set(),
       finding: (report, field = '') => findingOf(manifest, pathOf(step.index) + field, report),
     }));

@@ -17,7 +17,8 @@ export function showFindings(findings: readonly Finding[], terminal: Terminal): 
     if (more <= 0 || last === undefined) continue;
     show(
       last,
-      `${last.severity}: ${more} more similar to the one at ${last.file}:${last.line}:${last.column}; arpeggio ` + 'check -o json lists all',
+      `${last.severity}: ${more} more similar to the one at ${last.file}:${last.line}:${last.column}; arpeggio ` +
+        'check -o json lists all',
       terminal,
     );
   }

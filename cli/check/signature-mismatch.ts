@@ -15,7 +15,11 @@ const prependedDescriptions: Readonly<Record<PrependedArgument, readonly [shown:
   Batch: ['<items>', 'the items of the batch are passed as the first argument, in one list'],
   Unpacked: ['<entry>', 'unpack passes the entries of an item as the first arguments'],
   Outcome: ['<outcome>', 'a finally task receives {state, reason, failed} as its first argument'],
-  Failure: ['<task id>', 'an errback receives (request, exc, traceback) as its first arguments, or only the task id if it is bound or ' + 'has one parameter'],
+  Failure: [
+    '<task id>',
+    'an errback receives (request, exc, traceback) as its first arguments, or only the task id if it is bound or ' +
+      'has one parameter',
+  ],
 };
 
 const maxArgumentsShown = 6;

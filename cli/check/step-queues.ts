@@ -54,7 +54,10 @@ export class StepQueues {
     if (!found.ok) return found.error.reason === 'NoQueue' ? `among these files, ${found.error.message}` : undefined;
     const { name } = found.value;
     if (this.#getNamespace(written.namespace).served?.has(name) !== false) return undefined;
-    return `${written.step.task} is routed to TaskQueue ${name}, but no WorkerPool in these files consumes that ` + 'queue; add it to the queues of a WorkerPool';
+    return (
+      `${written.step.task} is routed to TaskQueue ${name}, but no WorkerPool in these files consumes that ` +
+      'queue; add it to the queues of a WorkerPool'
+    );
   }
 
   /** A Workflow does not use the app's router, which surprises users who set `queue=` on a task. */

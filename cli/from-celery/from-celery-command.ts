@@ -28,7 +28,7 @@ interface Conversion {
 /** Runs `arpeggio from-celery`. Throws `Unusable`. */
 export async function runFromCeleryCommand(command: FromCeleryCommand, terminal: Terminal): Promise<ExitCode> {
   const file = await readSource(command.file, maxCanvasFileBytes);
-  const { objects, warnings: warnings, errors = [] } = convert(file, command);
+  const { objects, warnings, errors = [] } = convert(file, command);
   terminal.out(objects.map(formatYaml).join('---\n'));
   for (const warning of warnings) terminal.err(`${terminal.style('yellow', 'warning')}: ${plainLine(warning)}\n`);
   for (const error of errors) terminal.err(`${terminal.style('red', 'error')}: ${plainLine(error)}\n`);
@@ -45,9 +45,9 @@ function convert(file: SourceFile, command: FromCeleryCommand): Conversion {
 function schedulesOf(value: unknown, file: SourceFile, { isForRabbit }: FromCeleryCommand): Conversion {
   const translated = translateBeat(value, isForRabbit === true);
   if (!translated.ok) throw new Unusable(`${file.name} ${translated.error}`);
-  const { schedules, warnings: warnings, leftOut } = translated.value;
+  const { schedules, warnings, leftOut } = translated.value;
   const objects = schedules.map(({ name, spec }) => ({ apiVersion, kind: 'CronWorkflow', metadata: { name }, spec }));
-  return { objects, warnings: warnings, errors: leftOut };
+  return { objects, warnings, errors: leftOut };
 }
 
 function parseSource({ name, text }: SourceFile): unknown {
@@ -62,18 +62,18 @@ function parseSource({ name, text }: SourceFile): unknown {
 function workflowOf(canvas: string, name: string, { isForRabbit }: FromCeleryCommand): Conversion {
   const translated = translateCanvas(canvas, { isForYaml: true, servesHighestFirst: isForRabbit === true });
   if (!translated.ok) throw new Unusable(translated.error);
-  const { spec, warnings: warnings, stamps } = translated.value;
+  const { spec, warnings, stamps } = translated.value;
   const annotations = stamps === undefined ? undefined : { [stampsAnnotation]: stamps };
-  return { objects: [{ apiVersion, kind: 'Workflow', metadata: defined({ name, annotations }), spec }], warnings: warnings };
+  return { objects: [{ apiVersion, kind: 'Workflow', metadata: defined({ name, annotations }), spec }], warnings };
 }
 
 function taskQueuesOf(value: unknown, file: SourceFile): Conversion {
   const translated = translateRoutes(value);
   if (!translated.ok) throw new Unusable(`${file.name} ${translated.error}`);
-  const { queues, warnings: warnings } = translated.value;
+  const { queues, warnings } = translated.value;
   return {
     objects: queues.map(({ name, spec }) => ({ apiVersion, kind: 'TaskQueue', metadata: { name }, spec })),
-    warnings: warnings,
+    warnings,
   };
 }
 

@@ -113,7 +113,8 @@ async function findNewerCanvasRun<T extends KubeObject>(
 export function singleArgument({ words }: Invocation, what: string): string {
   const [word, ...others] = words;
   if (word === undefined) throw new Unusable(`specify ${what}, or ${latest} for the newest`);
-  if (others.length > 0) throw new Unusable(`expected one argument (${what}), but got ${words.length}: ${words.join(', ')}`);
+  if (others.length > 0)
+    throw new Unusable(`expected one argument (${what}), but got ${words.length}: ${words.join(', ')}`);
   return word;
 }
 

@@ -17,7 +17,8 @@ interface ApiService extends KubeObject {
   readonly spec?: { readonly service?: { readonly namespace?: string } };
 }
 
-export const installNamespaceHint = 'if Arpeggio is installed in another namespace, specify it with --arpeggio-namespace';
+export const installNamespaceHint =
+  'if Arpeggio is installed in another namespace, specify it with --arpeggio-namespace';
 
 /**
  * Does not search by labels, because any tenant can put them on an object of their own. An APIService is

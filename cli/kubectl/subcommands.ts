@@ -16,7 +16,8 @@ const runCommands: readonly Subcommand[] = [
   {
     usage: 'why [names...]',
     summary:
-      'explain what blocks a run, task/ID, queue/NAME, pool/NAME, schedule/NAME or template/NAME, and how to ' + 'fix it',
+      'explain what blocks a run, task/ID, queue/NAME, pool/NAME, schedule/NAME or template/NAME, and how to ' +
+      'fix it',
     options: [outputFlag],
     names: 'workflow',
     load: async () => (await import('./runs/why-command.ts')).showWhy,
@@ -147,7 +148,8 @@ const controlCommands: readonly Subcommand[] = [
 const tasks: Subcommand = {
   usage: 'tasks [view] [ids...]',
   summary:
-    'inspect tasks from any client: tasks list, tasks waiting, tasks failures, tasks summary, tasks workers, ' + 'tasks show ID, tasks drop [IDS]',
+    'inspect tasks from any client: tasks list, tasks waiting, tasks failures, tasks summary, tasks workers, ' +
+    'tasks show ID, tasks drop [IDS]',
   options: [
     ['--task <name>', 'only tasks of this name'],
     ['--state <states>', 'only these states, such as running, scheduled or failed,lost; default: all but scheduled'],

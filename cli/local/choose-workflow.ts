@@ -76,7 +76,8 @@ function templateRun(
   );
   if (template === undefined)
     throw new Unusable(
-      `${file} does not contain WorkflowTemplate ${templateCallOf(manifest).template.name}; add the template ` + 'to the same file',
+      `${file} does not contain WorkflowTemplate ${templateCallOf(manifest).template.name}; add the template ` +
+        'to the same file',
     );
   return {
     manifest,
@@ -96,7 +97,8 @@ export function chooseManifest(checked: CheckResult, choice: WorkflowSelector): 
   if (others.length === 0) return first;
   const names = candidates.map((manifest) => manifest.name);
   throw new Unusable(
-    `${file} contains ${candidates.length} ${first.kind}s: choose one with ` + `${option}${names.join(` or ${option}`)}`,
+    `${file} contains ${candidates.length} ${first.kind}s: choose one with ` +
+      `${option}${names.join(` or ${option}`)}`,
   );
 }
 
@@ -113,7 +115,8 @@ function runnableKinds(checked: CheckResult, { firing }: WorkflowSelector): read
 
 function describeNoMatch(all: readonly Manifest[], { file, name = '', firing }: WorkflowSelector): string {
   const kind = firing?.at === undefined ? 'Workflow' : 'CronWorkflow';
-  if (all.length > 0) return `${file} contains no ${kind} named ${name}; it contains ${all.map((each) => each.name).join(', ')}`;
+  if (all.length > 0)
+    return `${file} contains no ${kind} named ${name}; it contains ${all.map((each) => each.name).join(', ')}`;
   if (firing?.at !== undefined)
     return `${file} contains no CronWorkflow, and ${firing.option} applies only to a CronWorkflow; leave it out`;
   return `${file} contains no Workflow to run; TaskQueues and WorkerPools alone run nothing`;

@@ -61,7 +61,12 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Loca
       revoke: (ids) => broker.revoke(ids),
       queryWorkers: (ids) => broker.queryWorkers(ids),
       subscribeToShutdowns: () => () => undefined,
-      publish: () => Promise.reject(new Error('internal error: a local run must publish messages through its in-memory store, not through the broker')),
+      publish: () =>
+        Promise.reject(
+          new Error(
+            'internal error: a local run must publish messages through its in-memory store, not through the broker',
+          ),
+        ),
     },
     clock,
     log,

@@ -23,7 +23,10 @@ export function localFailures(view: RunView): readonly FailureRow[] {
     const { type: errorType, message: errorMessage } = readFailure(failureAt(view, position));
     rows.push(
       failureRows({
-        ...{ path: step.path, state: displayState(elementState, slotState), errorType, errorMessage },
+        path: step.path,
+        state: displayState(elementState, slotState),
+        errorType,
+        errorMessage,
         ...(step.kind === 'Task' ? { task: step.task } : {}),
         ...(step.map === -1 ? {} : { failedItems: itemsOf(view, { step, member }), ...itemPathOf(view, position) }),
       }),

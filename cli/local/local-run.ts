@@ -53,7 +53,10 @@ export class LocalRun {
     const canvas = canvasOfSpec(spec);
     if (!canvas.ok) throw new Error(canvas.error);
     const driver = await local.engine.begin({
-      ...{ uid, onChange, router: queues.router, digest: 'local' },
+      uid,
+      onChange,
+      router: queues.router,
+      digest: 'local',
       plan: planOf(canvas.value.sent === undefined ? canvas.value : copyCanvasWithoutClientIds(canvas.value, uid)),
       settings: runSettingsOf({ metadata: facts }, spec),
     });

@@ -51,7 +51,8 @@ export class RunCanceller {
   }
 
   #onTimeout(timeoutMs: number): void {
-    if (this.#exitCode === undefined) this.#cancel(`--timeout ${formatDuration(timeoutMs)} expired`, exitCodes.TimedOut);
+    if (this.#exitCode === undefined)
+      this.#cancel(`--timeout ${formatDuration(timeoutMs)} expired`, exitCodes.TimedOut);
   }
 
   #onSignal(what: string, code: ExitCode): void {

@@ -43,7 +43,8 @@ import { logBackgroundError } from './log-background-error.ts';
 import { withCacheFile, type LocalCache } from './local-cache.ts';
 
 const realServicesWarning =
-  "arpeggio: this run does not use the app's broker or result backend, but its tasks do use the real database " + "and all other services.";
+  "arpeggio: this run does not use the app's broker or result backend, but its tasks do use the real database " +
+  'and all other services.';
 
 /** A validated Workflow from a file, with the TaskQueues of that file. */
 interface PreparedRun {
@@ -93,7 +94,13 @@ async function runWith(cache: LocalCache, command: RunCommand, terminal: Termina
     paths.length === 0 ? undefined : await openTaskModules(paths, (error) => logBackgroundError(log, error));
   const queues = queuesOf(prepared, (task) => choice !== undefined && loaded?.tasks.has(task) !== true);
   const workers = await LocalWorkers.open({
-    ...{ choice, queues, results, cache, clock, cost, log },
+    choice,
+    queues,
+    results,
+    cache,
+    clock,
+    cost,
+    log,
     modules: loaded && cost.withMetering(loaded),
     concurrency: command.concurrency ?? availableParallelism(),
     stopsAtExceptions: command.stopsAtExceptions === true,
@@ -138,7 +145,14 @@ async function runToEnd(session: Session): Promise<ExitCode> {
     return exitCodes.Failed;
   }
   const failureDetailsOf = (taskId: string): string | undefined => workers.python?.failureDetailsOf(taskId);
-  return reportRunOutcome(run, { command, terminal, workflow, cost, cancelledBy: cancelling.exitCode, failureDetailsOf });
+  return reportRunOutcome(run, {
+    command,
+    terminal,
+    workflow,
+    cost,
+    cancelledBy: cancelling.exitCode,
+    failureDetailsOf,
+  });
 }
 
 /** Hands the terminal to a debugger prompt, and pauses the clock of the run until it is taken back. */
@@ -177,7 +191,8 @@ async function prepare(command: RunCommand, terminal: Terminal): Promise<Prepare
 function tasksOf(command: RunCommand): TaskSources {
   if (command.tasks.length === 0 && command.app === undefined)
     throw new Unusable(
-      'arpeggio run needs --tasks MODULE (the module that defines the task functions), or --app MODULE for a ' + 'Celery app',
+      'arpeggio run needs --tasks MODULE (the module that defines the task functions), or --app MODULE for a ' +
+        'Celery app',
     );
   const split = splitTaskSources(command);
   if (split.python === undefined && command.stopsAtExceptions === true)

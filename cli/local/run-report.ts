@@ -109,7 +109,7 @@ function formatOutcome({ state = '', duration = '', conditions }: WorkflowStatus
 }
 
 /** Returns the traceback of a failure, or advice on how to fix it. Empty if there is neither. */
-async function detailsOf(run: LocalRun, failure: StepFailure, { failureDetailsOf: failureDetailsOf }: SummaryContext): Promise<string> {
+async function detailsOf(run: LocalRun, failure: StepFailure, { failureDetailsOf }: SummaryContext): Promise<string> {
   const { taskId, type, message = '' } = failure;
   if (type === 'ResultTooLarge' && message.includes('set largeValues')) return largeValuesAdvice;
   if (taskId === undefined) return '';

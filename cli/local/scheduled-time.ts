@@ -71,7 +71,11 @@ function inZone(wallClockMs: number, { zone }: Timetable): number | string {
     .map((offsetMs) => wallClockMs - offsetMs)
     .filter((ms) => ms + zone.offsetMsAt(ms) === wallClockMs);
   const [first, second] = moments;
-  if (first === undefined) return ", which does not exist in the schedule's time zone (daylight saving time skips it); give only the day, or " + "another time";
+  if (first === undefined)
+    return (
+      ", which does not exist in the schedule's time zone (daylight saving time skips it); give only the day, or " +
+      'another time'
+    );
   if (second === undefined) return first;
   return `, which occurs twice in the schedule's time zone; give ${zonedText(first, zone)} or ${zonedText(second, zone)}`;
 }

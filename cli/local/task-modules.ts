@@ -73,8 +73,7 @@ function stderrWriter(): (stream: OutputStream, line: string) => void {
 
 function toTasksPath(paths: readonly string[]): string {
   for (const path of paths) {
-    if (!existsSync(path))
-      throw new Unusable(`--tasks: ${path} does not exist; give a module or a folder of modules`);
+    if (!existsSync(path)) throw new Unusable(`--tasks: ${path} does not exist; give a module or a folder of modules`);
   }
   return paths.map((path) => resolve(path)).join(delimiter);
 }

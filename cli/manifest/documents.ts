@@ -30,7 +30,9 @@ export function splitDocuments(text: string): Documents {
   if (rest === '') return { json, yaml: [], problems: [] };
   if (json.length === 1)
     return { json, ...yamlIn(text, end + (/^[^\S\n]*\n?/.exec(text.slice(end))?.[0].length ?? 0)) };
-  const message = 'this is not JSON; after two JSON objects without --- between them, kubectl expects the rest of the file to ' + 'be JSON';
+  const message =
+    'this is not JSON; after two JSON objects without --- between them, kubectl expects the rest of the file to ' +
+    'be JSON';
   return { json, yaml: [], problems: [{ offset: text.length - rest.length, message }] };
 }
 
@@ -44,8 +46,7 @@ function yamlIn(text: string, from: number): Omit<Documents, 'json'> {
     yaml.push({ text: text.slice(start, dashes), base: start });
     start = end + 1;
     if (/^\s*(#|$)/.test(trailing)) continue;
-    const message =
-      'kubectl allows only a comment after --- on the same line; move this content to the next line';
+    const message = 'kubectl allows only a comment after --- on the same line; move this content to the next line';
     problems.push({ offset: end - trailing.trimStart().length, message });
   }
   yaml.push({ text: text.slice(start), base: start });

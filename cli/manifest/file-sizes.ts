@@ -16,5 +16,8 @@ export const maxPulledRunBytes = 511 * mebibyte;
 /** The error message for a file that is too large. The caller prepends the file's name. */
 export function tooLargeText(maxBytes: number): string {
   const advice = 'check that it is the right file, split it, or let a task load large data';
-  return `is larger than ${maxBytes / mebibyte} MiB, and a cluster rejects Workflows above ${limits.specBytes / 1024} ` + `KiB; ${advice}`;
+  return (
+    `is larger than ${maxBytes / mebibyte} MiB, and a cluster rejects Workflows above ${limits.specBytes / 1024} ` +
+    `KiB; ${advice}`
+  );
 }

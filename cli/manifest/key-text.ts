@@ -11,7 +11,9 @@ const maxIntegerLength = 18;
 /** Returns the field name for a key, such as `true`, `5` or `1.5`, or an error that says why the key is not allowed. */
 export function fieldNameOfKey(key: YamlNode): Result<string, string> {
   if (key.kind === 'Mapping')
-    return fail('YAML reads {{ as an object used as a key: render the template first, or quote a string that starts with {{');
+    return fail(
+      'YAML reads {{ as an object used as a key: render the template first, or quote a string that starts with {{',
+    );
   if (key.kind !== 'Scalar' || key.value === null)
     return fail('a key must be a string; kubectl does not accept lists, objects or null as keys');
   if (typeof key.value === 'string') return ok(key.value);

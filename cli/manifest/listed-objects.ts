@@ -22,7 +22,10 @@ export function objectsIn(
   if (items === undefined) return [{ node: root, from: 0, to: Infinity }];
   if (items.kind !== 'Sequence') {
     if (items.kind !== 'Scalar' || items.value !== null)
-      reportError(items.start, 'items must be a list, because kubectl treats any object with an items field as a list of objects');
+      reportError(
+        items.start,
+        'items must be a list, because kubectl treats any object with an items field as a list of objects',
+      );
     return [];
   }
   return items.items.flatMap((item, index) => {
@@ -39,7 +42,10 @@ function listItemError(list: MappingNode, item: MappingNode): string | undefined
     return 'this List is nested in another List, which kubectl rejects; move its items into the outer one';
   const expectedKind = resourceKinds.find((kind) => `${kind}List` === textOf(list, 'kind'));
   if (expectedKind === undefined || expectedKind === textOf(item, 'kind')) return undefined;
-  return `this item is not a ${expectedKind}, but kubectl validates each item of a ${expectedKind}List as one; give ` + 'the list apiVersion: v1 and kind: List';
+  return (
+    `this item is not a ${expectedKind}, but kubectl validates each item of a ${expectedKind}List as one; give ` +
+    'the list apiVersion: v1 and kind: List'
+  );
 }
 
 /** An item that has neither `kind` nor `apiVersion` inherits them from its list. */

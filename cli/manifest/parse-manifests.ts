@@ -42,7 +42,10 @@ export function parseManifests(file: SourceFile): ParsedFile {
     else reportError(parsed.error.offset, parsed.error.message);
   }
   if (manifests.length === 0 && findings.length === 0)
-    reportError(0, 'the file contains no object; a Workflow begins with apiVersion: arpeggio.dev/v1alpha1 and kind: Workflow');
+    reportError(
+      0,
+      'the file contains no object; a Workflow begins with apiVersion: arpeggio.dev/v1alpha1 and kind: Workflow',
+    );
   return { manifests, findings };
 }
 

@@ -105,10 +105,15 @@ class Composer {
 
   #aliased({ name, start, target }: SyntaxAlias): YamlNode {
     const node = this.#anchored.get(target);
-    if (node === undefined) throw new Refused(start, `the alias *${name} is inside its own anchor &${name}, so it would expand forever`);
+    if (node === undefined)
+      throw new Refused(start, `the alias *${name} is inside its own anchor &${name}, so it would expand forever`);
     this.#budget.left -= node.size;
     if (this.#budget.left < 0)
-      throw new Refused(start, 'the file is too large after its YAML aliases are expanded; use fewer nested aliases, or fewer aliases ' + 'of long values');
+      throw new Refused(
+        start,
+        'the file is too large after its YAML aliases are expanded; use fewer nested aliases, or fewer aliases ' +
+          'of long values',
+      );
     return node;
   }
 
@@ -167,7 +172,9 @@ class Composer {
       if (explicit !== undefined && canonicalJson(valueOf(explicit.node)) !== canonicalJson(valueOf(entry.node)))
         this.changes.push({
           offset: explicit.keyStart,
-          message: `kubectl overwrites this ${name} with the value from the merge key << below it; put << first to keep ` + 'this value',
+          message:
+            `kubectl overwrites this ${name} with the value from the merge key << below it; put << first to keep ` +
+            'this value',
         });
       entries.set(name, entry);
     }
@@ -180,7 +187,8 @@ function isMerge(key: SyntaxNode): boolean {
 
 function sizeOf(nodes: readonly YamlNode[], { start }: SyntaxNode): number {
   const size = nodes.reduce((sum, node) => sum + node.size, 1);
-  if (size > maxNodes) throw new Refused(start, 'this value is far larger than a cluster accepts; let a task load large data');
+  if (size > maxNodes)
+    throw new Refused(start, 'this value is far larger than a cluster accepts; let a task load large data');
   return size;
 }
 

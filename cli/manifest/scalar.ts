@@ -57,7 +57,9 @@ function readInteger(text: string, sign: bigint, digits: string): Scalar {
   const value = sign * BigInt(isOctal ? `0o${digits.slice(1)}` : digits);
   if (value > int64Max || value < int64Min) {
     const served = normalised(Number(value));
-    const change = `the API server supports only 64-bit integers and would change ${text} to ${textOf(served)}; quote it to ` + 'pass it as a string';
+    const change =
+      `the API server supports only 64-bit integers and would change ${text} to ${textOf(served)}; quote it to ` +
+      'pass it as a string';
     return { value: served, change };
   }
   return withChangeWarning(text, parseJson(String(value)));
@@ -122,7 +124,10 @@ function isOfTag(tag: string, text: string, value: unknown): boolean {
  */
 export function oddCharacterWarning(text: string): string | undefined {
   if (text.includes('\uFFFD'))
-    return 'the value contains bytes that are not valid UTF-8, which kubectl would replace with �; save the file as ' + 'UTF-8';
+    return (
+      'the value contains bytes that are not valid UTF-8, which kubectl would replace with �; save the file as ' +
+      'UTF-8'
+    );
   if (text.includes('\uFEFF')) return 'the value contains an invisible byte-order mark (U+FEFF); retype the value';
   return undefined;
 }

@@ -102,7 +102,12 @@ export class FixtureRun {
     const { run, clock } = this.#parts;
     const { state, message, failures, handlers } = this.#tested;
     return {
-      ...{ state, message, failures, handlers, nowMs: clock.nowMs(), elapsedMs: this.#tested.clock.elapsedMs },
+      state,
+      message,
+      failures,
+      handlers,
+      nowMs: clock.nowMs(),
+      elapsedMs: this.#tested.clock.elapsedMs,
       result: await run.resultText(),
       states: Object.fromEntries([...run.elementRows()].map(([path, row]) => [path, row.state])),
       warnings: this.#warnings.splice(0),

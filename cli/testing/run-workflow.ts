@@ -76,7 +76,8 @@ function tasksOf(options: { readonly tasks?: object | null } | undefined): objec
   const tasks = options?.tasks;
   if (typeof tasks === 'object' && tasks !== null) return tasks;
   throw new TypeError(
-    `the option "tasks" is ${String(tasks)}; pass an object that maps task names to functions: ` + 'runWorkflow(workflow, { tasks: { add: (a, b) => a + b } })',
+    `the option "tasks" is ${String(tasks)}; pass an object that maps task names to functions: ` +
+      'runWorkflow(workflow, { tasks: { add: (a, b) => a + b } })',
   );
 }
 

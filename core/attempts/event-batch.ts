@@ -58,8 +58,13 @@ export function decodeEventBatch(text: string): AttemptEventBatch | undefined {
   if (events === undefined || worker === undefined) return undefined;
   const number = (key: string): number => integerOf(fields[key]) ?? 0;
   return {
-    ...{ worker, namespace: textOf(fields['namespace']), podUid: textOf(fields['podUid']), notes: events },
-    ...{ atMs: number('atMs'), startedAtMs: number('startedAtMs'), serial: number('serial') },
+    worker,
+    namespace: textOf(fields['namespace']),
+    podUid: textOf(fields['podUid']),
+    notes: events,
+    atMs: number('atMs'),
+    startedAtMs: number('startedAtMs'),
+    serial: number('serial'),
     ...defined({ lostSinceMs: integerOf(fields['lostSinceMs']), running: parseEvents(fields['running']) }),
     tracebacks: Object.fromEntries(
       Object.entries(fieldsOf(fields['tracebacks'])).map(([id, each]) => [

@@ -16,11 +16,18 @@ export function toCacheEntryObject(entry: CacheEntryMetadata, namespace: string)
   const { key, origin, storedAtMs, expiresAtMs, bytes, largeBytes } = entry;
   const { task, version, workflow } = origin;
   const { metadata, ...type } = apiObject('CacheEntry', {
-    ...{ namespace, labels: { task, workflow }, createdAt: isoOf(storedAtMs) },
+    namespace,
+    labels: { task, workflow },
+    createdAt: isoOf(storedAtMs),
     entryRef: { queue: '', mark: key.slice(0, markLength) },
   });
   return {
-    ...{ ...type, metadata: { ...metadata, name: key }, task, version, workflow, bytes },
+    ...type,
+    metadata: { ...metadata, name: key },
+    task,
+    version,
+    workflow,
+    bytes,
     expiresAt: isoOf(expiresAtMs).replace(/[.+].*$/, 'Z'),
     ...defined({ image: formatOriginImages(origin) }),
     ...(largeBytes === 0 ? {} : { largeBytes }),

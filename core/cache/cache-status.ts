@@ -140,7 +140,9 @@ function formatCacheSuffix({ cached, cachedByOtherImage }: Totals, steps: readon
     cached === undefined ? '' : `; ${cached} from the cache${describeOtherImageHits(cachedByOtherImage, image)}`;
   if (waiting === undefined) return hits;
   const { name, task, path, waitsFor = '' } = waiting;
-  return `${hits}; ${plainLine(name ?? task ?? path)} is waiting for the result of an identical call in Workflow ` + waitsFor;
+  return (
+    `${hits}; ${plainLine(name ?? task ?? path)} is waiting for the result of an identical call in Workflow ` + waitsFor
+  );
 }
 
 /** The status rows that count a step. A task inside a map is counted in the row of every enclosing map. */

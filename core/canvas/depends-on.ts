@@ -35,7 +35,8 @@ export function memberGraphOf(members: readonly Element[], first: number): Membe
   }
   const parents = parentsAmong(members);
   const order = topologicalSort(parents);
-  if (!order.ok || parents.some((each) => each.includes(-1))) throw new RangeError('dependsOn has an unknown name or a cycle, and was not validated');
+  if (!order.ok || parents.some((each) => each.includes(-1)))
+    throw new RangeError('dependsOn has an unknown name or a cycle, and was not validated');
   const stepsAt = (positions: readonly number[]): readonly number[] => positions.map((at) => steps[at] ?? -1);
   return { names, parents: parents.map(stepsAt), order: stepsAt(order.value) };
 }

@@ -138,7 +138,16 @@ function taskGraphElement(task: Signature, position: TreePosition): GraphElement
   return { ...position, kind: 'task', label: task.task, details: taskDetails(task), children: [] };
 }
 
-const displayedOptions = Object.keys({ queue: true, priority: true, countdown: true, eta: true, expires: true, timeLimit: true, softTimeLimit: true, waitLimit: true } satisfies Record<ScalarOption, true>) as readonly ScalarOption[];
+const displayedOptions = Object.keys({
+  queue: true,
+  priority: true,
+  countdown: true,
+  eta: true,
+  expires: true,
+  timeLimit: true,
+  softTimeLimit: true,
+  waitLimit: true,
+} satisfies Record<ScalarOption, true>) as readonly ScalarOption[];
 
 function taskDetails(task: Partial<StepSignature>): readonly string[] {
   const { retry, cache } = task;

@@ -141,7 +141,8 @@ export interface Plan {
 /** Throws RangeError if the plan has no step at `index`. */
 export function stepAt(plan: Plan, index: number): PlanStep {
   const step = plan.steps[index];
-  if (step === undefined) throw new RangeError(`step index ${index} is out of range: the plan has ${plan.steps.length} steps`);
+  if (step === undefined)
+    throw new RangeError(`step index ${index} is out of range: the plan has ${plan.steps.length} steps`);
   return step;
 }
 

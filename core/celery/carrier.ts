@@ -86,7 +86,10 @@ export function decodeCarrier(argsText: JsonText): Result<Carrier, DecodeError> 
   const id = decodeString(entries(callbackText)?.get('id'));
   const handlerId = stringOption(callback.value, 'task_id');
   if (groupId === undefined || id === undefined || handlerId === undefined) {
-    return malformed('MalformedSignature', 'this worker supports celery.chord_unlock only in the messages with which Arpeggio calls errbacks');
+    return malformed(
+      'MalformedSignature',
+      'this worker supports celery.chord_unlock only in the messages with which Arpeggio calls errbacks',
+    );
   }
   const errbacks = decodeSignatures(listOption(callback.value, 'link_error'));
   if (!errbacks.ok) return errbacks;

@@ -13,7 +13,8 @@ import { realTaskNameOf } from './values/large-value.ts';
 import type { TaskMessage, TimeLimit } from './task-message.ts';
 
 const compressionAdvice =
-  'and the body cannot be decompressed: set task_compression in the client to gzip, bzip2, lzma, brotli or ' + 'zstd, or disable compression';
+  'and the body cannot be decompressed: set task_compression in the client to gzip, bzip2, lzma, brotli or ' +
+  'zstd, or disable compression';
 
 type Body = Pick<TaskMessage, 'argsText' | 'kwargsText' | 'embed'>;
 

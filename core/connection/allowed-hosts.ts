@@ -48,7 +48,8 @@ export function checkHostAllowed<T extends Pick<RedisAddress, 'host' | 'port'>>(
     return ok(isExplicitlyListedHost(address, allowedHosts) ? address : { ...address, isGuarded: true });
   }
   return fail(
-    `names the host ${address.host}, which this operator is not allowed to connect to; an administrator may ` + 'add it to connections.allowedHosts of the Helm chart',
+    `names the host ${address.host}, which this operator is not allowed to connect to; an administrator may ` +
+      'add it to connections.allowedHosts of the Helm chart',
   );
 }
 

@@ -76,7 +76,8 @@ function readHeartbeat(url: URL): Result<Pick<AmqpAddress, 'heartbeat'>, string>
   const other = [...url.searchParams.keys()].find((key) => key !== 'heartbeat' && !isTlsOption(key));
   if (other !== undefined || url.hash !== '') {
     return fail(
-      'has unsupported options after ? or #; only heartbeat=SECONDS is supported. For TLS, use amqps:// and ' + 'put the CA certificate in the key ca.crt',
+      'has unsupported options after ? or #; only heartbeat=SECONDS is supported. For TLS, use amqps:// and ' +
+        'put the CA certificate in the key ca.crt',
     );
   }
   const refusal = validateTlsOptions(url, 'amqps');

@@ -40,7 +40,10 @@ export function parseAmqpBroker(
       : parseAllowed('operatorBroker', parseAmqpAddress(operatorBroker), allowedHosts);
   if (!operatorAddress.ok) return operatorAddress;
   if (operatorAddress.value.vhost !== amqp.value.vhost)
-    return fail(['operatorBroker', 'has a different virtual host than the key broker, so the operator would not find the queues']);
+    return fail([
+      'operatorBroker',
+      'has a different virtual host than the key broker, so the operator would not find the queues',
+    ]);
   const both = { amqp: amqp.value, operatorAmqp: operatorAddress.value };
   if (data['management'] === undefined) return ok(both);
   const management = parseAllowed('management', parseManagementAddress(data['management']), allowedHosts);
@@ -58,7 +61,9 @@ function findMisplaced(data: Data, isAmqp: boolean): Refusal | undefined {
     return ['operatorBroker', 'is a RabbitMQ URL, but the key broker is not; both must point to the same server'];
   }
   const list = redisOnlyKeys.find((key) => (data[key] ?? '') !== '');
-  return list === undefined ? undefined : [list, 'applies only to a Redis broker, but the broker is RabbitMQ; remove this key'];
+  return list === undefined
+    ? undefined
+    : [list, 'applies only to a Redis broker, but the broker is RabbitMQ; remove this key'];
 }
 
 function parseAllowed<T extends { readonly host: string; readonly port: number }>(

@@ -22,14 +22,17 @@ export const connectionKeys = {
     "Optional URL of the broker that only the operator uses, with more privileges than the workers' account.",
   operatorResults: 'Optional URL of the result store that only the operator uses.',
   management:
-    "Optional URL of RabbitMQ's management API, which only the operator uses: http:// or https://. If the URL " + "has no credentials, the broker's are used.",
+    "Optional URL of RabbitMQ's management API, which only the operator uses: http:// or https://. If the URL " +
+    "has no credentials, the broker's are used.",
   keyPrefix: "Optional prefix of every key in the broker: Celery's broker_transport_options global_keyprefix.",
   resultKeyPrefix:
     "Optional prefix of every key in the result store: Celery's result_backend_transport_options global_keyprefix.",
   prioritySeparator:
-    "Optional: Celery's broker_transport_options sep, if your apps set it. It separates a queue's name from a " + "priority.",
+    "Optional: Celery's broker_transport_options sep, if your apps set it. It separates a queue's name from a " +
+    'priority.',
   prioritySteps:
-    "Optional: Celery's broker_transport_options priority_steps, if your apps set it, such as " + "0,1,2,3,4,5,6,7,8,9.",
+    "Optional: Celery's broker_transport_options priority_steps, if your apps set it, such as " +
+    '0,1,2,3,4,5,6,7,8,9.',
   ...sentinelKeys,
   ...valueKeys,
   'ca.crt':
@@ -92,7 +95,10 @@ export function parseConnection(
 ): Result<Connection, ConnectionError> {
   const unknown = Object.keys(data).find((key) => !Object.hasOwn(connectionKeys, key));
   if (unknown !== undefined) {
-    return refuse(unknown, `is not a valid key of a connection Secret; the valid keys are ${Object.keys(connectionKeys).join(', ')}`);
+    return refuse(
+      unknown,
+      `is not a valid key of a connection Secret; the valid keys are ${Object.keys(connectionKeys).join(', ')}`,
+    );
   }
   const amqp = parseAmqpBroker(data, rules.allowedHosts);
   if (!amqp.ok) return refuse(...amqp.error);
@@ -175,7 +181,8 @@ function parseOptionalKeys(
     if (!/^[^\s*?[\]\\^\p{Cc}]{0,128}$/u.test(prefix)) {
       return refuse(
         key,
-        'contains whitespace, a line feed, one of * ? [ ] ^ \\, or more than 128 characters; use letters, ' + 'digits and : _ . -',
+        'contains whitespace, a line feed, one of * ? [ ] ^ \\, or more than 128 characters; use letters, ' +
+          'digits and : _ . -',
       );
     }
   }

@@ -25,7 +25,9 @@ const example = 'http://user:password@host:15672';
 export function parseManagementAddress(text: string): Result<ManagementAddress, string> {
   const trimmed = text.trim();
   if (!/^https?:\/\//i.test(trimmed) || !URL.canParse(trimmed))
-    return fail(`is not a valid management API URL; write ${example}, and percent-encode special characters in the password`);
+    return fail(
+      `is not a valid management API URL; write ${example}, and percent-encode special characters in the password`,
+    );
   const url = new URL(trimmed);
   if (url.search !== '' || url.hash !== '')
     return fail(`has options after ? or #, which are not supported; write ${example}`);

@@ -25,6 +25,9 @@ export function parsePriorityLists({
   const numbers = prioritySteps.match(/\d+/g)?.map(Number) ?? [];
   const isAscending = numbers.every((step, index) => index === 0 || step > (numbers[index - 1] ?? 0));
   if (!steps.test(prioritySteps.trim()) || !isAscending)
-    return fail(['prioritySteps', 'must be a list of ascending numbers from 0 to 9 that begins with 0, such as 0,3,6,9']);
+    return fail([
+      'prioritySteps',
+      'must be a list of ascending numbers from 0 to 9 that begins with 0, such as 0,3,6,9',
+    ]);
   return ok({ separator, steps: numbers });
 }

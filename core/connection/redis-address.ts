@@ -30,7 +30,9 @@ const refusedSchemes: Readonly<Record<string, string>> = {
   amqps: 'is a RabbitMQ URL, but must be a Redis URL; write redis:// or rediss://',
   'redis+sentinel': `has the scheme redis+sentinel; ${asCelery}`,
   'redis-sentinel': `has the scheme redis-sentinel; ${asCelery}`,
-  'redis+cluster': "is a Redis Cluster URL; Redis Cluster is not supported, because Celery's keys cannot be placed on one node; " + "use a single Redis",
+  'redis+cluster':
+    "is a Redis Cluster URL; Redis Cluster is not supported, because Celery's keys cannot be placed on one node; " +
+    'use a single Redis',
   'redis+socket': 'is a Unix socket, which pods cannot reach; use redis:// or rediss://',
   unix: 'is a Unix socket, which pods cannot reach; use redis:// or rediss://',
 };

@@ -47,7 +47,10 @@ function validateOptions(url: URL): string | undefined {
   if (url.protocol === 'sentinel:')
     return 'has options after ? or #, which are not supported; for TLS, set the key sentinelTls';
   if (url.hash === '' && [...url.searchParams.keys()].every(isTlsOption)) return validateTlsOptions(url, 'rediss');
-  return 'has unsupported options after ? or #; only ssl_cert_reqs=required is supported. For TLS, use rediss:// and ' + 'put the CA certificate in the key ca.crt';
+  return (
+    'has unsupported options after ? or #; only ssl_cert_reqs=required is supported. For TLS, use rediss:// and ' +
+    'put the CA certificate in the key ca.crt'
+  );
 }
 
 /** The username and password of a URL. Undefined if their percent-encoding is invalid. */

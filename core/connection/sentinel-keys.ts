@@ -5,13 +5,16 @@ import type { SentinelSettings } from './sentinels.ts';
 /** The keys of a connection Secret that `sentinel://` URLs need, with their descriptions for users. */
 export const sentinelKeys = {
   masterName:
-    "For sentinel:// URLs: the name of the master that the Sentinels monitor; Celery's master_name, such as " + "mymaster.",
+    "For sentinel:// URLs: the name of the master that the Sentinels monitor; Celery's master_name, such as " +
+    'mymaster.',
   resultMasterName: 'Optional master name for the URL in results, if it differs from masterName.',
   sentinelUsername: 'Optional user name of the Sentinels, if they use ACL users.',
   sentinelPassword:
-    "Optional password of the Sentinels, if they require one; Celery's sentinel_kwargs. The password in the " + "URLs is that of the Redis servers.",
+    "Optional password of the Sentinels, if they require one; Celery's sentinel_kwargs. The password in the " +
+    'URLs is that of the Redis servers.',
   sentinelTls:
-    'Optional, for sentinel:// URLs: all if both the Sentinels and the Redis servers use TLS, or servers if ' + 'only the Redis servers do.',
+    'Optional, for sentinel:// URLs: all if both the Sentinels and the Redis servers use TLS, or servers if ' +
+    'only the Redis servers do.',
 } as const;
 
 type Data = Readonly<Record<string, string | undefined>>;
@@ -24,7 +27,10 @@ export function parseSentinelKeys(
   const presentKey = Object.keys(sentinelKeys).find((key) => data[key] !== undefined);
   if (presentKey === undefined) return ok({ broker: {}, results: {} });
   if (!Object.values(data).some((value) => /^\s*sentinel:/i.test(value ?? ''))) {
-    return fail([presentKey, 'applies only to sentinel:// URLs, but the Secret has none; use such a URL, or delete the key']);
+    return fail([
+      presentKey,
+      'applies only to sentinel:// URLs, but the Secret has none; use such a URL, or delete the key',
+    ]);
   }
   const refusal = validateKeys(data);
   if (refusal !== undefined) return fail(refusal);
@@ -48,7 +54,11 @@ function validateKeys(data: Data): Refusal | undefined {
   }
   for (const key of ['sentinelUsername', 'sentinelPassword']) {
     if (!/^[^\r\n]+$/.test(data[key] ?? 'x')) {
-      return [key, 'is empty or has a line feed; write the value with echo -n, or delete the key if the Sentinels do not ' + 'need it'];
+      return [
+        key,
+        'is empty or has a line feed; write the value with echo -n, or delete the key if the Sentinels do not ' +
+          'need it',
+      ];
     }
   }
   if (/^(all|servers)$/.test((data['sentinelTls'] ?? 'all').trim())) return undefined;

@@ -47,7 +47,10 @@ export function readSentinelUrls(text: string, settings: SentinelSettings): Resu
     if (!endpoint.ok) return endpoint;
     const [first] = endpoints;
     if (first !== undefined && !isConsistentWithFirst(part, endpoint.value, first)) {
-      return fail('has URLs with different credentials or databases; these apply to the master, so use the same ones as in ' + 'the first URL');
+      return fail(
+        'has URLs with different credentials or databases; these apply to the master, so use the same ones as in ' +
+          'the first URL',
+      );
     }
     endpoints.push(endpoint.value);
   }

@@ -21,7 +21,8 @@ export function isTlsOption(name: string): boolean {
 export function validateTlsOptions(url: URL, tlsScheme: string): string | undefined {
   const options = [...url.searchParams].filter(([name]) => isTlsOption(name));
   if (options.length === 0) return undefined;
-  if (url.protocol !== `${tlsScheme}:`) return `has TLS options, but its scheme does not use TLS; write ${tlsScheme}://`;
+  if (url.protocol !== `${tlsScheme}:`)
+    return `has TLS options, but its scheme does not use TLS; write ${tlsScheme}://`;
   const [name] = options.find(([each, value]) => redundantOptions[each]?.test(value) !== true) ?? [];
   if (name === undefined) return undefined;
   const trust = "put the server's CA certificate in the key ca.crt";

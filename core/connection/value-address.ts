@@ -33,7 +33,9 @@ export interface ObjectStoreAddress extends ObjectStoreAccount {
 /** The keys of a connection Secret about large values, with their descriptions for users. */
 export const valueKeys = {
   values:
-    'Optional URL of the store for large values: an object store as s3://bucket/prefix, with ' + '?endpoint=https://host:9000 for a store other than AWS, &region=, and &identity=pod to use the IAM role ' + 'of each pod instead of keys; or a PersistentVolumeClaim as volume://claim/folder.',
+    'Optional URL of the store for large values: an object store as s3://bucket/prefix, with ' +
+    '?endpoint=https://host:9000 for a store other than AWS, &region=, and &identity=pod to use the IAM role ' +
+    'of each pod instead of keys; or a PersistentVolumeClaim as volume://claim/folder.',
   valuesAccessKey: 'The access key for the object store in values.',
   valuesSecretKey: 'The secret key for the object store in values.',
 } as const;
@@ -52,7 +54,9 @@ export function parseValueAddress(
   const { values } = data;
   const account = (['valuesAccessKey', 'valuesSecretKey'] as const).find((key) => data[key] !== undefined);
   if (values === undefined)
-    return account === undefined ? ok(undefined) : fail([account, `requires the key values, which is missing; set it to a URL such as ${example}`]);
+    return account === undefined
+      ? ok(undefined)
+      : fail([account, `requires the key values, which is missing; set it to a URL such as ${example}`]);
   const volume = parseValueVolume(values.trim());
   if (volume === undefined) return parseObjectStore(values.trim(), data, allowedHosts);
   if (!volume.ok) return fail(['values', volume.error]);
@@ -79,14 +83,14 @@ function validateAccount(
 ): Refusal | undefined {
   if (isByIdentity === true) {
     const key = accessKey === '' ? 'valuesSecretKey' : 'valuesAccessKey';
-    return accessKey + secretKey === '' ? undefined : [key, 'is not used when the key values has identity=pod; remove it'];
+    return accessKey + secretKey === ''
+      ? undefined
+      : [key, 'is not used when the key values has identity=pod; remove it'];
   }
   const orIdentity = 'or add identity=pod to the URL in the key values';
   if (accessKey === '')
     return ['valuesAccessKey', `is missing; give the access key for the object store, ${orIdentity}`];
-  return secretKey === ''
-    ? ['valuesSecretKey', 'is missing; give the secret key for the object store']
-    : undefined;
+  return secretKey === '' ? ['valuesSecretKey', 'is missing; give the secret key for the object store'] : undefined;
 }
 
 export type ObjectStoreLocation = Omit<ObjectStoreAddress, 'accessKey' | 'secretKey'>;
@@ -97,7 +101,10 @@ export function parseObjectStoreLocation(text: string): Result<ObjectStoreLocati
     return fail(`is not the URL of an object store or a volume; write ${example}, or volume://CLAIM`);
   const url = new URL(text);
   if (url.username + url.password + url.port + url.hash !== '')
-    return fail('may contain only a bucket, a prefix and options; credentials belong in valuesAccessKey and ' + `valuesSecretKey; write ${example}`);
+    return fail(
+      'may contain only a bucket, a prefix and options; credentials belong in valuesAccessKey and ' +
+        `valuesSecretKey; write ${example}`,
+    );
   if ([...url.searchParams.keys()].some((name) => !['endpoint', 'region', 'identity'].includes(name)))
     return fail(`has an option other than endpoint, region and identity; write ${example}`);
   const objects = parseObjects(url);

@@ -9,8 +9,10 @@ const closed = 'AWS has disabled the account or the bucket; contact AWS support'
 export const storeErrorAdvice: Readonly<Record<string, string>> = {
   NoSuchBucket: 'create the bucket, or set another one in the key values of the connection Secret',
   AccessDenied:
-    "allow the account to get, put, list and delete objects under the prefix in the key values of the " + "connection Secret, and to use the bucket's KMS key if it has one",
-  InvalidAccessKeyId: 'check the key valuesAccessKey of the connection Secret, and the region or endpoint in its key values',
+    'allow the account to get, put, list and delete objects under the prefix in the key values of the ' +
+    "connection Secret, and to use the bucket's KMS key if it has one",
+  InvalidAccessKeyId:
+    'check the key valuesAccessKey of the connection Secret, and the region or endpoint in its key values',
   SignatureDoesNotMatch: 'check the key valuesSecretKey of the connection Secret',
   RequestTimeTooSkewed: 'the clocks of this machine and of the store differ by more than 15 minutes',
   AuthorizationHeaderMalformed: otherRegion,
@@ -18,8 +20,10 @@ export const storeErrorAdvice: Readonly<Record<string, string>> = {
   IllegalLocationConstraintException: otherRegion,
   TemporaryRedirect: `a new bucket takes time to become available; if this persists, ${otherRegion}`,
   ExpiredToken: "the pod's temporary credentials have expired: check the clock of its node",
-  InvalidToken: "the pod's credentials are not valid in this region: check ?region= in the key values of the connection Secret",
-  InvalidObjectState: 'the value was archived: exclude the objects under the prefix from lifecycle rules that archive them',
+  InvalidToken:
+    "the pod's credentials are not valid in this region: check ?region= in the key values of the connection Secret",
+  InvalidObjectState:
+    'the value was archived: exclude the objects under the prefix from lifecycle rules that archive them',
   AllAccessDisabled: closed,
   AccountProblem: closed,
   KMS: "enable the bucket's KMS key, and allow the account to use it",
@@ -69,4 +73,5 @@ export const missingResultsMessage = 'results of its list are not in the Redis o
 
 export const unavailableArgumentMessage = 'an argument could not be loaded';
 export const binaryNeedsStoreMessage =
-  "the step sets binary, but this worker's connection has no value store; add the key values to the connection " + "Secret, or remove binary";
+  "the step sets binary, but this worker's connection has no value store; add the key values to the connection " +
+  'Secret, or remove binary';

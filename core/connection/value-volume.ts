@@ -27,7 +27,10 @@ export function parseValueVolume(text: string): Result<ValueVolume, string> | un
 }
 
 const full = { says: 'is full: expand it, or delete finished Workflows', isRefusal: false };
-const denied = { says: 'is not accessible to this worker: give the group 65532 write permission on its root directory', isRefusal: true };
+const denied = {
+  says: 'is not accessible to this worker: give the group 65532 write permission on its root directory',
+  isRefusal: true,
+};
 
 /** For each errno code: the message, and whether the error is permanent until a person intervenes (`isRefusal`). */
 export const volumeErrorAdvice: Readonly<Record<string, { readonly says: string; readonly isRefusal: boolean }>> = {

@@ -38,7 +38,7 @@ export function chargeWork(before: PodAccount, work: PodWork, context: WorkCharg
   const { batches, gapEndMs, sureAtMs, ...heard } = checkBatchSequence(work.before, work.batches, before.doubtedAtMs);
   const last = batches.at(-1);
   const shiftMs = clockCorrectionOf(before, last, nowMs);
-  const { reportedUntilMs, maxEndMs: maxEndMs } = knownRangeOf(last);
+  const { reportedUntilMs, maxEndMs } = knownRangeOf(last);
   const spans: AttemptSpan[] = [];
   const add = ({ id, stepId = id, task, beganAtMs }: BegunAttempt, endMs: number): void => {
     const fromMs = Math.max(before.bookedUntilMs, beganAtMs + shiftMs);
@@ -81,7 +81,10 @@ function lastBefore(times: readonly number[], beforeMs: number): number {
  * Returns the time up to which all attempts are known. After a full batch, the next pass may read more events of the
  * same write. Those attempts began after the batch's last event, so nothing later than that is charged.
  */
-function knownRangeOf(last: AttemptEventBatch | undefined): { readonly reportedUntilMs: number; readonly maxEndMs: number } {
+function knownRangeOf(last: AttemptEventBatch | undefined): {
+  readonly reportedUntilMs: number;
+  readonly maxEndMs: number;
+} {
   if (last === undefined || last.notes.length < eventLimits.inBatch)
     return { reportedUntilMs: last?.atMs ?? 0, maxEndMs: Infinity };
   const maxEndMs = last.notes.reduce((latest, { beganAtMs }) => Math.max(latest, beganAtMs), 0);

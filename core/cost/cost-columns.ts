@@ -6,7 +6,12 @@ import type { UsageReport } from '../resources/workflow/cost.ts';
 /** The name of each column, its path in `status.cost`, and its description. */
 export const costCells = [
   ['Slot-Seconds', 'slotSeconds', 'running', "Worker slot time spent running the run's tasks, in seconds."],
-  ['Slot-Idle', 'slotSeconds', 'idle', 'Worker slot time that pods spent starting up or idling for the run, in seconds.'],
+  [
+    'Slot-Idle',
+    'slotSeconds',
+    'idle',
+    'Worker slot time that pods spent starting up or idling for the run, in seconds.',
+  ],
   ['GPU-Seconds', 'gpuSeconds', 'running', "GPU time spent running the run's tasks, in seconds."],
   ['GPU-Idle', 'gpuSeconds', 'idle', 'GPU time that pods spent starting up or idling for the run, in seconds.'],
 ] as const;

@@ -15,7 +15,9 @@ export function showPoolCost(
   const gpuSeconds = toCostSeconds(gpus);
   return {
     ...taskObject('PoolCost', namespace, pool === '' ? '_unknown' : safeObjectName(pool)),
-    ...{ pool, since: timeOf(sinceMs), slotSeconds: toCostSeconds(slots) },
+    pool,
+    since: timeOf(sinceMs),
+    slotSeconds: toCostSeconds(slots),
     ...(gpuSeconds.total === 0 ? {} : { gpuSeconds }),
   };
 }

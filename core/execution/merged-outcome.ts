@@ -62,7 +62,8 @@ export function mergedFailureOf(into: string, { resultText, traceback = null }: 
 function successOf(into: string, outcome: EndOutcome & { readonly kind: 'Succeeded' }): MergedOutcome {
   const { isReference, valueText, valueBytes: binary } = outcome;
   const success = { into, status: 'SUCCESS', resultText: nullText, traceback: null } as const;
-  const tooLong = (): MergedOutcome => unshared(into, `the result is larger than ${MAX_MERGED_RESULT_BYTES / 2 ** 20} MiB`);
+  const tooLong = (): MergedOutcome =>
+    unshared(into, `the result is larger than ${MAX_MERGED_RESULT_BYTES / 2 ** 20} MiB`);
   if (binary !== undefined) return binary.length > MAX_MERGED_RESULT_BYTES ? tooLong() : { ...success, binary };
   const resultText = isReference === true ? valueText : outcome.resultText;
   if (resultText === undefined || isLongerThan(resultText, MAX_MERGED_RESULT_BYTES)) return tooLong();
@@ -80,12 +81,17 @@ function hasNotStarted(outcome: EndOutcome): boolean {
  * Why a failure does not apply to equal calls, although the work has been or will be done. Undefined if it does apply.
  */
 function unshareableReason(outcome: EndOutcome): string | undefined {
-  if (outcome.kind === 'Poisonous' && outcome.isTriedElsewhere === true) return 'that task is being retried on other workers';
-  return outcome.kind === 'Failed' && outcome.exception.type === 'ValueNotStored' ? 'the result was not stored' : undefined;
+  if (outcome.kind === 'Poisonous' && outcome.isTriedElsewhere === true)
+    return 'that task is being retried on other workers';
+  return outcome.kind === 'Failed' && outcome.exception.type === 'ValueNotStored'
+    ? 'the result was not stored'
+    : undefined;
 }
 
 function unshared(into: string, reason: string): MergedOutcome {
-  const text = `this duplicate call was merged into the task ${into}, whose outcome cannot be shared: ${reason}. ` + unsharedAdvice;
+  const text =
+    `this duplicate call was merged into the task ${into}, whose outcome cannot be shared: ${reason}. ` +
+    unsharedAdvice;
   const resultText = encodeException(notShared(text));
   return { into, status: 'FAILURE', resultText, traceback: null, isUnshared: true };
 }
@@ -150,6 +156,8 @@ function exceptionIn(text: JsonText): CeleryException | undefined {
 }
 
 function unreadable(into: string): MergedEnd['outcome'] {
-  const text = `this duplicate call was merged into the task ${into}, whose result is not JSON, and this worker reads only ` + 'JSON: make the task return JSON, or remove its rule from unique';
+  const text =
+    `this duplicate call was merged into the task ${into}, whose result is not JSON, and this worker reads only ` +
+    'JSON: make the task return JSON, or remove its rule from unique';
   return { kind: 'Failed', exception: notShared(text), traceback: null };
 }

@@ -74,7 +74,8 @@ export function evaluateCondition(condition: Condition, scope: ConditionScope): 
 function valuesFor(condition: Condition, scope: ConditionScope): Result<Readonly<Record<string, unknown>>, string> {
   const values: Record<string, unknown> = { run: new Map(Object.entries(scope.run)) };
   if (condition.usesResult) {
-    if (scope.result === undefined) return fail('the condition uses result, but the step receives no input from a previous step');
+    if (scope.result === undefined)
+      return fail('the condition uses result, but the step receives no input from a previous step');
     const result = valueOf(scope.result, 'result');
     if (!result.ok) return result;
     values['result'] = result.value;
@@ -103,7 +104,8 @@ function stepOf(
 function valueOf(text: JsonText, name: string): Result<unknown, string> {
   if (isLongerThan(text, limits.conditionValueBytes))
     return fail(
-      `${name} is larger than ${limits.conditionValueBytes / 1024} KiB, the limit for a value in a condition; ` + 'return only what the condition needs, or decide in a task',
+      `${name} is larger than ${limits.conditionValueBytes / 1024} KiB, the limit for a value in a condition; ` +
+        'return only what the condition needs, or decide in a task',
     );
   try {
     return ok(expressionValueOf(text));

@@ -15,7 +15,10 @@ const maxExcerptLength = 80;
 /** Explains why an evaluation failed: the kind of failure and the part of the expression, never a value. */
 export function describeEvaluationError(error: unknown, text: string): string {
   if (error === budgetExceeded)
-    return `evaluating the condition with these values exceeds the limit of ${limits.conditionWork} operations; ` + 'simplify the condition, or decide in a task';
+    return (
+      `evaluating the condition with these values exceeds the limit of ${limits.conditionWork} operations; ` +
+      'simplify the condition, or decide in a task'
+    );
   if (!isLibraryError(error)) return 'the condition cannot be evaluated: its values are nested too deeply';
   const { code, node } = error;
   const part = node === undefined ? text : text.slice(node.start, node.end);

@@ -146,7 +146,10 @@ function visitStep({ of, field }: Access, findings: Findings, variables: readonl
       ? `uses steps.${field} without a field; write steps.${field}.result or .state`
       : undefined;
   if (field !== 'result' && field !== 'state')
-    return `uses the unknown field steps.${step.field}.${field}; the available fields are steps.${step.field}.result ` + 'and .state';
+    return (
+      `uses the unknown field steps.${step.field}.${field}; the available fields are steps.${step.field}.result ` +
+      'and .state'
+    );
   findings.steps.add(step.field);
   if (field === 'result') findings.results.add(step.field);
   return validAccess;

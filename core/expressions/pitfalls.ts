@@ -36,7 +36,10 @@ function pitfallOf(node: SyntaxNode, text: string): string | undefined {
   const parts = childNodesOf(node);
   if (node.op === '/' && !parts.some(isDouble)) {
     const [left = '', right = ''] = parts.map(textOf);
-    return `${textOf(node)} is an integer division if both operands are integers (100 / 200 is 0); write ` + `double(${left}) / ${right}, or int(${textOf(node)}) if that is intended`;
+    return (
+      `${textOf(node)} is an integer division if both operands are integers (100 / 200 is 0); write ` +
+      `double(${left}) / ${right}, or int(${textOf(node)}) if that is intended`
+    );
   }
   const fraction = node.op === '==' || node.op === '!=' ? parts.find(isFraction) : undefined;
   return fraction === undefined

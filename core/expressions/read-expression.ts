@@ -67,7 +67,10 @@ export interface Expression {
 /** Parses and checks an expression. The error says what is wrong, as a clause for the caller to add a subject to. */
 export function readExpression(text: string, { language, vocabulary }: Dialect): Result<Expression, string> {
   if (text.length > limits.conditionCharacters)
-    return fail(`is longer than ${limits.conditionCharacters} characters; move the logic into a task that returns true or ` + 'false');
+    return fail(
+      `is longer than ${limits.conditionCharacters} characters; move the logic into a task that returns true or ` +
+        'false',
+    );
   const parsed = parse(text, language);
   if (!parsed.ok) return parsed;
   const root = parsed.value.ast as unknown as SyntaxNode;
@@ -75,7 +78,8 @@ export function readExpression(text: string, { language, vocabulary }: Dialect):
   if (!surveyed.ok) return surveyed;
   const { valid, type = 'dyn', error } = parsed.value.check();
   if (!valid) return fail(`cannot be evaluated: ${withComparisonHint(describeParseError(error))}`);
-  if (type !== 'bool' && type !== 'dyn') return fail(`evaluates to a value of type ${type}; it must evaluate to true or false`);
+  if (type !== 'bool' && type !== 'dyn')
+    return fail(`evaluates to a value of type ${type}; it must evaluate to true or false`);
   return ok({ survey: surveyed.value, root, program: programOf(parsed.value) });
 }
 

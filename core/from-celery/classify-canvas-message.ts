@@ -78,7 +78,9 @@ function classifyCanvas(
   ]);
   if (eta !== null && msOf(eta) > nowMs) options.set('eta', stringifyJson(eta));
   return translated(canvas ?? '', sentRunOf(message, asCelery === true), {
-    ...{ ...context, run, options: objectOf(options) },
+    ...context,
+    run,
+    options: objectOf(options),
     finally: last === undefined ? undefined : JsonPart.of(message.kwargsText).fields()?.get('finally'),
     // `arpeggio_celery` has already applied the app's router.
     ...(asCelery === true ? { asCelery, declaredOf: () => ({}) } : {}),

@@ -27,7 +27,8 @@ export class CopyLimit {
     const exceeded = this.#copies > maxCopies ? maxCopies : `${limits.sentCanvasBytes / 2 ** 20} MiB`;
     throw new Untranslatable(
       path,
-      `inherits arguments from its enclosing groups, whose copies exceed the total limit of ${exceeded}; pass ` + 'a list as one argument, or a reference to the data',
+      `inherits arguments from its enclosing groups, whose copies exceed the total limit of ${exceeded}; pass ` +
+        'a list as one argument, or a reference to the data',
     );
   }
 }

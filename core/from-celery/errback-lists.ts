@@ -50,7 +50,8 @@ export class ErrbackCopyLimit {
     if (this.#characters <= maxCopiedCharacters) return;
     throw new Untranslatable(
       'canvas',
-      `exceeds ${maxCopiedCharacters} characters when its errbacks are copied to its tasks; attach errbacks to ` + 'fewer tasks, or give them smaller arguments',
+      `exceeds ${maxCopiedCharacters} characters when its errbacks are copied to its tasks; attach errbacks to ` +
+        'fewer tasks, or give them smaller arguments',
     );
   }
 }

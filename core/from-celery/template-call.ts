@@ -14,9 +14,13 @@ import type { Fields } from './wire-signature.ts';
 export function templateCallOf(name: string, message: TaskMessage, nowMs: number): Result<TemplateCall, string> {
   const { embed, eta, kwargsText } = message;
   if (embed.callbacks.length + embed.errbacks.length > 0)
-    return fail('link and link_error cannot be used when starting a WorkflowTemplate; set link and linkError in the template');
+    return fail(
+      'link and link_error cannot be used when starting a WorkflowTemplate; set link and linkError in the template',
+    );
   if (eta !== null && msOf(eta) > nowMs)
-    return fail('eta and countdown cannot be used when starting a WorkflowTemplate; make them a parameter of its first task');
+    return fail(
+      'eta and countdown cannot be used when starting a WorkflowTemplate; make them a parameter of its first task',
+    );
   try {
     const { parameters, ...run } = parseJson(kwargsText) as Fields;
     const call = {
@@ -27,7 +31,8 @@ export function templateCallOf(name: string, message: TaskMessage, nowMs: number
     return problems.length === 0 ? ok(call) : fail(summariseProblems(problems));
   } catch (error) {
     if (error instanceof Untranslatable) return fail(error.message);
-    if (error instanceof SyntaxError) return fail('a parameter contains NaN or Infinity, which a Workflow cannot store');
+    if (error instanceof SyntaxError)
+      return fail('a parameter contains NaN or Infinity, which a Workflow cannot store');
     throw error;
   }
 }

@@ -80,7 +80,8 @@ function renderForYaml(written: Steps, run: Fields, warnings: TranslationWarning
   if (rendered.ok && stringifyJson(rendered.value.spec).length > limits.specBytes)
     warnings.add(
       'size',
-      'the Workflow exceeds the size limit of Kubernetes objects, about 1.5 MiB; send the canvas to ' + 'arpeggio.run instead',
+      'the Workflow exceeds the size limit of Kubernetes objects, about 1.5 MiB; send the canvas to ' +
+        'arpeggio.run instead',
     );
   return rendered;
 }

@@ -163,11 +163,15 @@ function translateChord(sig: WireSignature, scope: SignatureScope): Element {
   const inherited = inheritedByMembers(sig, scope);
   const { members, options } = headerOf(sig.kwargs.get('header'));
   const header = translateMembers(members, options.get('task_id'), {
-    ...{ ...inherited, path: `${path}.header`, reading },
+    ...inherited,
+    path: `${path}.header`,
+    reading,
     options: mergedOptions(without(options, uninheritedOptions), inherited.options),
   });
   const inner = translateElement(body, {
-    ...{ ...nothingInherited, path: `${path}.body`, reading },
+    ...nothingInherited,
+    path: `${path}.body`,
+    reading,
     options: without(inherited.options, ['countdown', 'eta']),
     ofLast: inherited.ofLast,
   });

@@ -45,7 +45,10 @@ export function translateTaskSignature(sig: WireSignature, scope: SignatureScope
   for (const [name, value] of scope.ofLast) if (!isNonNull(options.get(name))) options.set(name, value);
   return {
     kind: 'Task',
-    ...{ task, args: args.map(({ text }) => text), kwargs: partsToJson(kwargs), immutable },
+    task,
+    args: args.map(({ text }) => text),
+    kwargs: partsToJson(kwargs),
+    immutable,
     ...noHandlers,
     ...translateSignatureOptions(task, options, path, reading),
   };

@@ -63,14 +63,17 @@ export function pastSummary({ workflow, status, view, queueOf }: EndedRun): Past
   const [{ message } = { message: '' }] = conditions;
   const { tasks, queues } = tasksAndQueuesOf(view, queueOf);
   return {
-    ...{
-      uid: runUidOf(workflow),
-      workflow: name,
-      state,
-      message: truncateText(message, recordLimits.messageCharacters),
-    },
+    uid: runUidOf(workflow),
+    workflow: name,
+    state,
+    message: truncateText(message, recordLimits.messageCharacters),
     ...defined({ startedAt, duration, run: status.run === run48Of(runUidOf(workflow)) ? undefined : status.run }),
-    ...{ finishedAt, total, done, failed, tasks, queues },
+    finishedAt,
+    total,
+    done,
+    failed,
+    tasks,
+    queues,
     labels: Object.fromEntries(Object.entries(labels).slice(0, recordLimits.labels)),
   };
 }
@@ -121,8 +124,15 @@ export function parseSummary(text: string): PastSummary | undefined {
 }
 
 const emptySummary = {
-  ...{ state: '', message: '', finishedAt: '', total: 0, done: 0, failed: 0 },
-  ...{ tasks: [], queues: [], labels: {} },
+  state: '',
+  message: '',
+  finishedAt: '',
+  total: 0,
+  done: 0,
+  failed: 0,
+  tasks: [],
+  queues: [],
+  labels: {},
 };
 const emptyDetails = { failures: [], steps: [] };
 

@@ -49,7 +49,15 @@ export function logLink(template: string, context: LogLinkContext, nowMs: number
   // Widen the range: times in a status are truncated to seconds, and the line about a failure is logged after the end.
   const [fromMs, toMs] = [String(msOf(from) - 1_000), String(msOf(to) + 5_000)];
   const values: Readonly<Record<string, string | undefined>> = {
-    ...{ namespace, workflow, pool, pod, taskId, from, to, fromMs, toMs },
+    namespace,
+    workflow,
+    pool,
+    pod,
+    taskId,
+    from,
+    to,
+    fromMs,
+    toMs,
   };
   return template.replaceAll(/\{(\w+)\}/g, (placeholder, name: string) =>
     Object.hasOwn(values, name) ? encodeURIComponent((values[name] ?? '').toWellFormed()) : placeholder,

@@ -13,8 +13,16 @@ export function toTaskLogObject(log: StoredLog, namespace: string): TaskLog {
   const { task, id, retries, state, pod, pool, beganAtMs, savedAtMs, isCut, text } = log;
   return {
     ...taskObject('TaskLog', namespace, attemptName(log)),
-    ...{ task, taskId: id, retries, state, pod, pool, startTime: timeOf(beganAtMs), saveTime: timeOf(savedAtMs) },
-    ...{ truncated: isCut, text },
+    task,
+    taskId: id,
+    retries,
+    state,
+    pod,
+    pool,
+    startTime: timeOf(beganAtMs),
+    saveTime: timeOf(savedAtMs),
+    truncated: isCut,
+    text,
   };
 }
 
@@ -22,5 +30,9 @@ export const taskLogColumns: readonly Column<TaskLog>[] = [
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
   { name: 'State', description: 'How the attempt ended.', cell: ({ state }) => state },
   { name: 'Pod', description: 'The pod that ran the attempt.', cell: ({ pod }) => pod },
-  { name: 'Age', description: 'Time since the log was saved.', cell: ({ saveTime }, nowMs) => ageText(saveTime, nowMs) },
+  {
+    name: 'Age',
+    description: 'Time since the log was saved.',
+    cell: ({ saveTime }, nowMs) => ageText(saveTime, nowMs),
+  },
 ];

@@ -29,7 +29,7 @@ const labelValue = /^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 
 export function apiObject<Kind extends string>(
   kind: Kind,
-  { namespace, entryRef: entryRef, labels, createdAt }: ApiObjectOptions,
+  { namespace, entryRef, labels, createdAt }: ApiObjectOptions,
 ): ApiObject<Kind> {
   return {
     apiVersion: dataApiGroupVersion,

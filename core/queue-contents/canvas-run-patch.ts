@@ -21,7 +21,9 @@ export function actionOfPatch(patch: unknown, run: CanvasRun): Result<CanvasRunA
   const [other] = [...pathsOf('spec.', inSpec), ...pathsOf('metadata.', inMetadata), ...pathsOf('', others)];
   const promoteCommand = `kubectl arpeggio promote ${name} -n ${namespace}`;
   if (other !== undefined)
-    return fail(`${other} cannot be changed while run ${name} has no Workflow object; create one with ${promoteCommand}`);
+    return fail(
+      `${other} cannot be changed while run ${name} has no Workflow object; create one with ${promoteCommand}`,
+    );
   const invalid = Object.entries({ promote, cancel }).find(([, value]) => typeof (value ?? false) !== 'boolean');
   if (invalid !== undefined) return fail(`spec.${invalid[0]} is ${JSON.stringify(invalid[1])}; give true or false`);
   const action = cancelOrRetryOf({ cancel, retryFailed }, run);

@@ -85,7 +85,10 @@ function selectableFieldsOf(
   state: string,
 ): Readonly<Record<string, string>> {
   return {
-    ...{ workflow, state, task: step.task, path: step.path },
+    workflow,
+    state,
+    task: step.task,
+    path: step.path,
     ...(step.name === undefined ? {} : { name: step.name }),
     ...(step.map === -1 ? {} : { member: String(member) }),
     'metadata.name': workflowTaskName(

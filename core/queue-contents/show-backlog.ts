@@ -32,7 +32,11 @@ export function showStrayBacklog(namespace: string, queueName: string, stray: St
     apiVersion: dataApiGroupVersion,
     kind: 'Backlog',
     metadata: { name, namespace, uid: '', creationTimestamp: null, labels: { [strayLabel]: 'true' } },
-    ...{ queueName, waiting: stray.waiting, scheduled: 0, dead: 0, stray },
+    queueName,
+    waiting: stray.waiting,
+    scheduled: 0,
+    dead: 0,
+    stray,
   };
 }
 
@@ -43,7 +47,12 @@ const keyedColumns: readonly Column<BacklogFields>[] = [
     description: 'Waiting tasks that are in per-key queues, because of perKey or unique.',
     cell: ({ parked }) => parked,
   },
-  { name: 'Merged', type: 'integer', description: 'Duplicate calls that were merged into an equal call.', cell: ({ merged }) => merged },
+  {
+    name: 'Merged',
+    type: 'integer',
+    description: 'Duplicate calls that were merged into an equal call.',
+    cell: ({ merged }) => merged,
+  },
 ];
 
 export const keyBacklogColumns: readonly Column<KeyBacklog>[] = [
@@ -68,7 +77,12 @@ export const backlogColumns: readonly Column<Backlog>[] = [
     cell: ({ waiting }) => waiting,
   },
   { name: 'Dead', type: 'integer', description: 'Dead letters.', cell: ({ dead }) => dead },
-  { name: 'Queue', priority: 1, description: 'The name of the queue in the broker.', cell: ({ queueName }) => queueName },
+  {
+    name: 'Queue',
+    priority: 1,
+    description: 'The name of the queue in the broker.',
+    cell: ({ queueName }) => queueName,
+  },
   {
     name: 'Scheduled',
     priority: 1,

@@ -26,8 +26,10 @@ export function showCanvasRun(
   return {
     apiVersion: dataApiGroupVersion,
     kind: 'CanvasRun',
-    metadata: { name, namespace, uid, creationTimestamp, labels, ...{ annotations, generation, resourceVersion } },
-    ...{ taskId, queue, spec },
+    metadata: { name, namespace, uid, creationTimestamp, labels, annotations, generation, resourceVersion },
+    taskId,
+    queue,
+    spec,
     ...defined({ status: status && shown }),
   };
 }
@@ -40,16 +42,29 @@ export function abridgeCanvasRun(run: CanvasRun): CanvasRun {
 }
 
 export const canvasRunColumns: readonly Column<CanvasRun>[] = [
-  { name: 'State', description: 'The state of the run, with the same values as for a Workflow.', cell: ({ status }) => status?.state ?? 'Pending' },
+  {
+    name: 'State',
+    description: 'The state of the run, with the same values as for a Workflow.',
+    cell: ({ status }) => status?.state ?? 'Pending',
+  },
   { name: 'Progress', description: 'Finished tasks out of all tasks.', cell: ({ status }) => status?.progress },
-  { name: 'Duration', description: 'Time from the start of the run to its end.', cell: ({ status }) => status?.duration },
+  {
+    name: 'Duration',
+    description: 'Time from the start of the run to its end.',
+    cell: ({ status }) => status?.duration,
+  },
   {
     name: 'Age',
     description: 'Time since the operator received the canvas.',
     cell: ({ metadata }, nowMs) => ageText(metadata.creationTimestamp ?? undefined, nowMs),
   },
   ...costColumns<CanvasRun>(({ status }) => status?.cost),
-  { name: 'Queue', priority: 1, description: 'The TaskQueue to which the canvas was sent.', cell: ({ queue }) => queue },
+  {
+    name: 'Queue',
+    priority: 1,
+    description: 'The TaskQueue to which the canvas was sent.',
+    cell: ({ queue }) => queue,
+  },
   {
     name: 'Message',
     priority: 1,

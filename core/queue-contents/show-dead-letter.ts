@@ -42,7 +42,12 @@ export function showDeadLetter(
 export const deadLetterColumns: readonly Column<DeadLetter>[] = [
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
   { name: 'Reason', description: 'Why the message was dead-lettered.', cell: ({ reason }) => reason },
-  { name: 'Count', type: 'integer', description: 'How many times the message was dead-lettered.', cell: ({ count }) => count },
+  {
+    name: 'Count',
+    type: 'integer',
+    description: 'How many times the message was dead-lettered.',
+    cell: ({ count }) => count,
+  },
   {
     name: 'First',
     description: 'Time since the message was first dead-lettered.',
@@ -56,5 +61,10 @@ export const deadLetterColumns: readonly Column<DeadLetter>[] = [
   { name: 'Task-Id', priority: 1, description: "Celery's id of the task.", cell: ({ taskId }) => taskId },
   { name: 'Args', priority: 1, description: 'The positional arguments.', cell: ({ args }) => args },
   { name: 'Kwargs', priority: 1, description: 'The keyword arguments.', cell: ({ kwargs }) => kwargs },
-  { name: 'Message', priority: 1, description: 'Why the message was dead-lettered, in a sentence.', cell: ({ message }) => message },
+  {
+    name: 'Message',
+    priority: 1,
+    description: 'Why the message was dead-lettered, in a sentence.',
+    cell: ({ message }) => message,
+  },
 ];

@@ -37,7 +37,9 @@ export function showPastWorkflow(
     kind: 'PastWorkflow',
     metadata: {
       name: pastWorkflowName({ workflow, uid }),
-      ...{ namespace, uid, creationTimestamp: summary.startedAt ?? finishedAt },
+      namespace,
+      uid,
+      creationTimestamp: summary.startedAt ?? finishedAt,
       labels: { ...labels, ...validLabels({ workflow, state }) },
     },
     ...summary,
@@ -56,8 +58,17 @@ export const pastWorkflowColumns: readonly Column<PastWorkflow>[] = [
   { name: 'Progress', description: 'Finished tasks out of all tasks.', cell: ({ done, total }) => `${done}/${total}` },
   { name: 'Failed', type: 'integer', description: 'Tasks that failed.', cell: ({ failed }) => failed },
   { name: 'Duration', description: 'Time from the start of the run to its end.', cell: ({ duration }) => duration },
-  { name: 'Ended', description: 'Time since the run ended.', cell: ({ finishedAt }, nowMs) => ageText(finishedAt, nowMs) },
+  {
+    name: 'Ended',
+    description: 'Time since the run ended.',
+    cell: ({ finishedAt }, nowMs) => ageText(finishedAt, nowMs),
+  },
   ...costColumns<PastWorkflow>(({ cost }) => cost),
-  { name: 'Queues', priority: 1, description: "The queues to which the run's tasks were sent.", cell: ({ queues }) => queues.join(',') },
+  {
+    name: 'Queues',
+    priority: 1,
+    description: "The queues to which the run's tasks were sent.",
+    cell: ({ queues }) => queues.join(','),
+  },
   { name: 'Message', priority: 1, description: 'How the run ended, in a sentence.', cell: ({ message }) => message },
 ];

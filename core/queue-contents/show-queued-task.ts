@@ -35,7 +35,11 @@ export function showQueuedTask(
   const facts = { namespace, place: { queue, mark: entry.mark }, labels: { queue, task }, createdAt: undefined };
   return {
     ...apiObject('QueuedTask', facts),
-    ...{ queue, position, task, taskId: id, bytes: entry.bytes },
+    queue,
+    position,
+    task,
+    taskId: id,
+    bytes: entry.bytes,
     ...(isScheduled ? { scheduled: true } : {}),
     ...(parked === undefined ? {} : { parked: showParked(parked, taskQueue.spec.perKey?.rateLimit) }),
     ...(ahead.length === 0 ? {} : { ahead: [...ahead] }),
@@ -45,16 +49,29 @@ export function showQueuedTask(
 }
 
 export const queuedTaskColumns: readonly Column<QueuedTask>[] = [
-  { name: 'Position', type: 'integer', description: 'The position of the task in the queue.', cell: ({ position }) => position },
+  {
+    name: 'Position',
+    type: 'integer',
+    description: 'The position of the task in the queue.',
+    cell: ({ position }) => position,
+  },
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
   { name: 'Workflow', description: 'The Workflow that the task is a step of.', cell: ({ workflow }) => workflow },
-  { name: 'Eta', description: 'The earliest time at which the task may run, if it is delayed.', cell: ({ eta }) => eta },
+  {
+    name: 'Eta',
+    description: 'The earliest time at which the task may run, if it is delayed.',
+    cell: ({ eta }) => eta,
+  },
   {
     name: 'Expected-Wait',
     description: "Estimated time until the task starts, based on the queue's throughput in the last minute.",
     cell: ({ expectedWaitSeconds: seconds }) => (seconds === undefined ? 'unknown' : waitText(seconds)),
   },
-  { name: 'Ahead', description: 'The tasks ahead of this one: counts by task name, or the number with the same key.', cell: aheadText },
+  {
+    name: 'Ahead',
+    description: 'The tasks ahead of this one: counts by task name, or the number with the same key.',
+    cell: aheadText,
+  },
   { name: 'Task-Id', priority: 1, description: "Celery's id of the task.", cell: ({ taskId }) => taskId },
   { name: 'Args', priority: 1, description: 'The positional arguments.', cell: ({ args }) => args },
   { name: 'Kwargs', priority: 1, description: 'The keyword arguments.', cell: ({ kwargs }) => kwargs },

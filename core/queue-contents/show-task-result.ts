@@ -3,7 +3,12 @@
 import { shorten } from '../base/truncate.ts';
 import { defined } from '../base/defined.ts';
 import { isoOf } from '../base/iso-date.ts';
-import { decodeResultMeta, formatExceptionArguments, statusOf, type StoredResult } from '../celery/results/result-meta.ts';
+import {
+  decodeResultMeta,
+  formatExceptionArguments,
+  statusOf,
+  type StoredResult,
+} from '../celery/results/result-meta.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { TaskResultFields } from '../resources/queue-contents/task-result.ts';
 import type { ApiObject } from './api-object.ts';

@@ -44,7 +44,12 @@ export function trendColumns(measure: string): readonly Column<Trend>[] {
     return known.length === 0 ? undefined : Math.max(...known);
   };
   return [
-    { name: 'Minutes', type: 'integer', description: 'The number of minutes that have data.', cell: ({ points }) => points.length },
+    {
+      name: 'Minutes',
+      type: 'integer',
+      description: 'The number of minutes that have data.',
+      cell: ({ points }) => points.length,
+    },
     { name: `Most-${measure}`, type: 'integer', description: 'The highest value in the last day.', cell: peakOf },
   ];
 }

@@ -87,7 +87,8 @@ export const queueFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:traffic:places:<queue>', 'arp:traffic:next:<queue>', 'arp:traffic:direct:<queue>'],
     holds:
-      'The permits of `maxInFlight`, the next start time under a rate limit, and the routes for clients that ' + 'send canvases',
+      'The permits of `maxInFlight`, the next start time under a rate limit, and the routes for clients that ' +
+      'send canvases',
     owner: 'a TaskQueue',
     lifetime: '7 days after the last use',
     cap: 'three keys for each queue',
@@ -205,7 +206,8 @@ export const workerFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:beat:<app>:*'],
     holds:
-      "The lease of an app's [beat](../celery/beat.md), its cursor for each entry, and its messages that are " + "not yet published to RabbitMQ",
+      "The lease of an app's [beat](../celery/beat.md), its cursor for each entry, and its messages that are " +
+      'not yet published to RabbitMQ',
     owner: 'a Celery app',
     lifetime: '10 s for the lease, and 90 days after the last beat for the others',
     cap: 'one field for each entry',

@@ -8,7 +8,9 @@ export const resultFamilies: readonly KeyFamily[] = [
     holds: "A result. Some ids hold a worker's latest attempt event for a step",
     owner: 'a task',
     lifetime:
-      '`result_expires`, by default a day. [Results needed to retry a Workflow written in ' + 'YAML](../operate/redis-sizing.md#what-a-run-keeps) last as long as their run, and attempt events 15 s ' + 'to 7 days',
+      '`result_expires`, by default a day. [Results needed to retry a Workflow written in ' +
+      'YAML](../operate/redis-sizing.md#what-a-run-keeps) last as long as their run, and attempt events 15 s ' +
+      'to 7 days',
     cap: 'none',
     deletedBy: 'Redis, or `forget()`. The operator deletes attempt events, duplicates and ignored results',
     lingerSeconds: days,
@@ -53,7 +55,8 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:r:<uid>:o', 'arp:r:<uid>:p'],
     holds:
-      'Failures, and the results that later steps need. After a Workflow written in YAML has ended, references ' + 'replace the results',
+      'Failures, and the results that later steps need. After a Workflow written in YAML has ended, references ' +
+      'replace the results',
     owner: 'a run',
     lifetime: "as the run's header. A run without a failure deletes them when it has succeeded",
     cap: '[the size of a result](limits.md), for each step',
@@ -98,7 +101,8 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:canvas:<run48>'],
     holds:
-      'The record of a [worker-driven run](../celery/runs-without-objects.md#small-runs), or a tombstone after ' + 'the operator has taken it over',
+      'The record of a [worker-driven run](../celery/runs-without-objects.md#small-runs), or a tombstone after ' +
+      'the operator has taken it over',
     owner: 'a run',
     lifetime: '`ttlAfterFinished`. A tombstone lasts 10 minutes, or 7 days if a step may still be in flight',
     cap: '224 MiB of live runs, and `maxFinished`',
@@ -108,10 +112,12 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:objectless:<namespace>:<connection>:*'],
     holds:
-      '[CanvasRuns](../celery/runs-without-objects.md), the indexes of worker-driven runs, and the names of ' + 'recent runs',
+      '[CanvasRuns](../celery/runs-without-objects.md), the indexes of worker-driven runs, and the names of ' +
+      'recent runs',
     owner: 'a connection',
     lifetime:
-      '`ttlAfterFinished` for a run, and a day or `records.maxAge` for a name. If no run is live, the keys ' + 'expire after 7 days without an operator',
+      '`ttlAfterFinished` for a run, and a day or `records.maxAge` for a name. If no run is live, the keys ' +
+      'expire after 7 days without an operator',
     cap: '[384 MiB, and limits on the number of runs](../celery/runs-without-objects.md#bounds)',
     deletedBy: 'the operator',
     lingerSeconds: 7 * days,
@@ -129,7 +135,8 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:values', 'arp:values:left', 'arp:values:cached', 'arp:values:users:<folder>'],
     holds:
-      'Which runs and cache entries have [large values](../write/large-values.md), and which of these values ' + 'workers should delete',
+      'Which runs and cache entries have [large values](../write/large-values.md), and which of these values ' +
+      'workers should delete',
     owner: 'a large value',
     lifetime: 'until the value is deleted',
     cap: 'one member for each run or entry',

@@ -6,10 +6,7 @@ export const maxConditionMessageLength = 32_768;
 
 /** A condition as the Kubernetes API conventions define it. `reasons.ts` lists the reasons. */
 const conditionSchema = z.strictObject({
-  type: z
-    .string()
-    .max(316)
-    .describe('The type of the condition, such as Ready or Succeeded.'),
+  type: z.string().max(316).describe('The type of the condition, such as Ready or Succeeded.'),
   status: z
     .enum(['True', 'False', 'Unknown'])
     .describe('Whether the condition is true. Unknown means that it is not decided yet.'),

@@ -12,48 +12,68 @@ export const workflowReasons = {
   Running: 'Tasks are waiting or running.',
   Suspended: 'spec.suspend is true: no more tasks are sent. Tasks that were already sent continue.',
   Cancelling:
-    'The workflow was cancelled or its deadline passed. Waiting tasks were withdrawn, and running tasks were ' + 'asked to stop and have up to 30 s to do so.',
+    'The workflow was cancelled or its deadline passed. Waiting tasks were withdrawn, and running tasks were ' +
+    'asked to stop and have up to 30 s to do so.',
   Finalizing: 'The outcome is final, and the link, linkError and finally handlers are running.',
   Succeeded: 'Every task that the workflow needed succeeded.',
   Failed: 'A task failed permanently, and the steps that depended on it were skipped.',
-  Cancelled: 'The workflow was cancelled before it ended: by spec.cancel, or because a task that it needed was revoked.',
-  DeadlineExceeded: 'spec.deadline passed before the workflow ended. Waiting tasks were withdrawn, and running tasks were asked ' + 'to stop.',
+  Cancelled:
+    'The workflow was cancelled before it ended: by spec.cancel, or because a task that it needed was revoked.',
+  DeadlineExceeded:
+    'spec.deadline passed before the workflow ended. Waiting tasks were withdrawn, and running tasks were asked ' +
+    'to stop.',
   Invalid: 'The spec is invalid; the message names the field. Delete the workflow and recreate it.',
   SpecChanged:
     'The spec was changed after the run started, so the run was stopped. Delete the workflow and recreate it.',
   TemplateNotFound: 'The WorkflowTemplate that spec.template names does not exist; the workflow waits until it does.',
   NoQueue: 'A task is due, but no TaskQueue accepts it. The task waits until one does.',
-  RouteConflict: 'A task is due, but the routes of two TaskQueues match it equally. The task waits until one of the routes is ' + 'changed.',
+  RouteConflict:
+    'A task is due, but the routes of two TaskQueues match it equally. The task waits until one of the routes is ' +
+    'changed.',
   QueuesWithDifferentResults:
-    'A task is waiting, because its queue stores results in a different Redis server, database or prefix than ' + 'the run uses.',
+    'A task is waiting, because its queue stores results in a different Redis server, database or prefix than ' +
+    'the run uses.',
   QueueMoved:
     'Tasks were sent to a TaskQueue whose connection or queueName has changed since. They wait until it is changed back.',
-  ConnectionNotReady: 'The connection of the run is unavailable. The run resumes automatically when the connection recovers.',
-  OperatorFull: 'The operator does not have enough memory for more runs. The workflow starts automatically when other runs ' + 'have ended.',
+  ConnectionNotReady:
+    'The connection of the run is unavailable. The run resumes automatically when the connection recovers.',
+  OperatorFull:
+    'The operator does not have enough memory for more runs. The workflow starts automatically when other runs ' +
+    'have ended.',
   OperatorError:
-    'The operator hit an internal error on this run and retries automatically. This is a bug: please report ' + 'it, with the details from the operator log.',
+    'The operator hit an internal error on this run and retries automatically. This is a bug: please report ' +
+    'it, with the details from the operator log.',
   DataLost:
     'Redis lost the state of the run, and too little remains to recover it. Delete the workflow and recreate it.',
   Restored:
-    'The workflow was restored from a backup and had already started before, so it does not run again. To run ' + 'it, use kubectl arpeggio resubmit.',
-  UnknownPlanVersion: 'The run was started by a newer version of the operator. This version cannot read it, and leaves it unchanged.',
+    'The workflow was restored from a backup and had already started before, so it does not run again. To run ' +
+    'it, use kubectl arpeggio resubmit.',
+  UnknownPlanVersion:
+    'The run was started by a newer version of the operator. This version cannot read it, and leaves it unchanged.',
 } as const;
 
 /** Types of failures that the operator itself detects, in addition to those that workers report. */
 export const failureTypes = {
-  ResultTooLarge: 'A result, or a list of results, is too large. Use a value store (an object store or volume for large ' + 'values), or return a reference to the data.',
-  ValueNotStored: 'The task ran, but its large result could not be written to the value store. The message gives the cause.',
+  ResultTooLarge:
+    'A result, or a list of results, is too large. Use a value store (an object store or volume for large ' +
+    'values), or return a reference to the data.',
+  ValueNotStored:
+    'The task ran, but its large result could not be written to the value store. The message gives the cause.',
   ValueUnavailable:
-    'The task did not run, because a large value in its arguments could not be loaded: the value is missing ' + 'from the value store, or the worker cannot reach the store.',
+    'The task did not run, because a large value in its arguments could not be loaded: the value is missing ' +
+    'from the value store, or the worker cannot reach the store.',
   ResultUnreadable:
-    'The task ran, but its worker stored the result in an unsupported format, such as pickle. The message ' + 'names the setting.',
+    'The task ran, but its worker stored the result in an unsupported format, such as pickle. The message ' +
+    'names the setting.',
   ResultLost: 'A result that was still needed is missing from Redis.',
   WorkerLost:
-    'The task lost its worker more times than allowed. If the worker survived to report the loss, the type is ' + 'WorkerLostError, which counts the same.',
+    'The task lost its worker more times than allowed. If the worker survived to report the loss, the type is ' +
+    'WorkerLostError, which counts the same.',
   HandlerTimeout: 'A callback, errback or clean-up did not end in time.',
   WaitLimitExceeded:
     'The task did not start within its waitLimit after becoming due. The message says what it was waiting for.',
-  TimeLimitExceeded: 'The task ran longer than its timeLimit, and its worker neither stopped it nor reported the timeout.',
+  TimeLimitExceeded:
+    'The task ran longer than its timeLimit, and its worker neither stopped it nor reported the timeout.',
   Expired: 'The task expired (see its field expires) before a worker started it.',
   Unstoppable: 'The task was asked to stop but kept running. Its result is ignored.',
   NoSuchField: 'A $result names a field that the result does not have.',
@@ -64,7 +84,8 @@ export const failureTypes = {
   TooManyMembers: 'Expanding nested maps would exceed the maximum number of members in a workflow.',
   ConditionFailed: 'The CEL expression of when, or of retry.when, could not be evaluated. The message gives the cause.',
   NoResult:
-    'The worker finished the task without storing a result: the task raised Ignore or Reject, its result is ' + 'ignored, or its message could not be read.',
+    'The worker finished the task without storing a result: the task raised Ignore or Reject, its result is ' +
+    'ignored, or its message could not be read.',
   PoisonMessage:
     'Workers repeatedly died while running only this task. Its message was moved to the dead-letter queue.',
 } as const;
@@ -76,21 +97,28 @@ export const workflowEventReasons = {
   CancelRequested: 'spec.cancel became true: waiting tasks are withdrawn, and running tasks are asked to stop.',
   RetryRequested: 'spec.retryFailed was increased: failed, lost and cancelled tasks run again.',
   RetryRefused:
-    'spec.retryFailed was increased, but the run is not retried while spec.cancel is true. The message says ' + 'what to set.',
+    'spec.retryFailed was increased, but the run is not retried while spec.cancel is true. The message says ' +
+    'what to set.',
   OperatorFull: 'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory.',
   DataLost: 'The Redis that stores the run lost data. The message says how many tasks run again.',
-  NoWorkerPool: 'Tasks are waiting in a TaskQueue that no WorkerPool serves, and no worker has consumed from it for 10 s.',
+  NoWorkerPool:
+    'Tasks are waiting in a TaskQueue that no WorkerPool serves, and no worker has consumed from it for 10 s.',
   HandlerFailed:
-    'A callback, errback or clean-up failed. The outcome of the workflow is unchanged; see status.handlers for ' + 'details.',
+    'A callback, errback or clean-up failed. The outcome of the workflow is unchanged; see status.handlers for ' +
+    'details.',
   WorkerPoolStuck:
-    'Tasks are waiting in a queue from which no worker has consumed for 10 s, and no WorkerPool that serves it ' + 'can run its pods.',
+    'Tasks are waiting in a queue from which no worker has consumed for 10 s, and no WorkerPool that serves it ' +
+    'can run its pods.',
   TasksLost: 'Tasks lost their workers more times than allowed.',
   CanvasSimplified:
-    'A Celery client sent the canvas of this workflow, and part of it has no equivalent in a Workflow. The ' + 'message says what was left out.',
+    'A Celery client sent the canvas of this workflow, and part of it has no equivalent in a Workflow. The ' +
+    'message says what was left out.',
   RunsAgainAfterTtl:
-    'Argo CD or Flux manages the workflow, and will recreate it, and so run it again, after ' + 'spec.ttlAfterFinished deletes it.',
+    'Argo CD or Flux manages the workflow, and will recreate it, and so run it again, after ' +
+    'spec.ttlAfterFinished deletes it.',
   QueueMoved: "Tasks are still waiting in the old queue after their TaskQueue's connection or queueName changed.",
-  WorkerSilent: "A worker that holds one of the run's tasks has stopped responding. The message names its pod and node.",
+  WorkerSilent:
+    "A worker that holds one of the run's tasks has stopped responding. The message names its pod and node.",
 } as const;
 
 /** Reasons of a WorkflowTemplate's condition Ready. */
@@ -104,20 +132,27 @@ export const taskQueueReasons = {
   Ready: 'The queue can be used.',
   Paused: 'The queue can be used, but spec.paused is true: workers do not consume from it.',
   NoWorkerPool:
-    'The queue can be used, but no WorkerPool serves it, and none of its waiting messages has been consumed ' + 'for 10 s. An external Celery worker may still serve it.',
+    'The queue can be used, but no WorkerPool serves it, and none of its waiting messages has been consumed ' +
+    'for 10 s. An external Celery worker may still serve it.',
   WorkerPoolStuck:
-    'The queue can be used, but none of its waiting messages has been consumed for 10 s, and no WorkerPool ' + 'that serves it can run its pods.',
+    'The queue can be used, but none of its waiting messages has been consumed for 10 s, and no WorkerPool ' +
+    'that serves it can run its pods.',
   ValueStoreUnavailable:
-    'The queue can be used, but the object store or volume for its large results is unavailable: tasks that ' + 'return or receive one wait for minutes, and then fail. The message says how to fix it.',
+    'The queue can be used, but the object store or volume for its large results is unavailable: tasks that ' +
+    'return or receive one wait for minutes, and then fail. The message says how to fix it.',
   QueueArgumentsDiffer:
-    'The queue can be used, but its arguments in RabbitMQ differ from queueArguments, maxPriority or ' + 'queueType. The message names one difference.',
+    'The queue can be used, but its arguments in RabbitMQ differ from queueArguments, maxPriority or ' +
+    'queueType. The message names one difference.',
   TasksLeftBehind:
-    'The queue can be used, but its connection or queueName changed and tasks are still waiting in the old ' + 'queue, which no pool serves.',
+    'The queue can be used, but its connection or queueName changed and tasks are still waiting in the old ' +
+    'queue, which no pool serves.',
   ...keyedQueueReasons,
   RedisMayEvict:
-    'The queue can be used, but a Redis of its connection is configured to evict keys when its memory is full. ' + 'Set maxmemory-policy to noeviction.',
+    'The queue can be used, but a Redis of its connection is configured to evict keys when its memory is full. ' +
+    'Set maxmemory-policy to noeviction.',
   KeysEvicted:
-    'The queue can be used, but a Redis of its connection has evicted keys for lack of memory within the last ' + 'hour.',
+    'The queue can be used, but a Redis of its connection has evicted keys for lack of memory within the last ' +
+    'hour.',
   ConnectionNotFound: 'The connection Secret does not exist in this namespace.',
   ConnectionInvalid: 'The connection Secret is invalid; the message names the key.',
   HostNotAllowed: 'The connection names a host that the administrator did not allow.',
@@ -127,34 +162,45 @@ export const taskQueueReasons = {
   AuthenticationFailed: 'The broker or the result store refuses the user name or the password.',
   NotPermitted: 'The user account of the connection lacks a required permission.',
   UnsupportedServer: 'The type or version of the server is not supported.',
-  WritesRefused: 'The broker or the result store is rejecting writes, for example because it is out of memory or disk space.',
+  WritesRefused:
+    'The broker or the result store is rejecting writes, for example because it is out of memory or disk space.',
   QueueFull:
-    'The RabbitMQ queue has reached its maximum length and is rejecting messages. Publishers wait until it ' + 'accepts them again.',
+    'The RabbitMQ queue has reached its maximum length and is rejecting messages. Publishers wait until it ' +
+    'accepts them again.',
   RouteConflict: "Another TaskQueue in the namespace has a route that conflicts with one of this queue's routes.",
   TakenByWorkers:
-    'The queue is for canvases, which only the operator may consume, but a WorkerPool serves it. Remove the ' + 'queue from the pool.',
+    'The queue is for canvases, which only the operator may consume, but a WorkerPool serves it. Remove the ' +
+    'queue from the pool.',
   QueueNameTaken: 'Another TaskQueue in the namespace uses the same queue name in the broker and the same connection.',
 } as const;
 
 /** Reasons of the Kubernetes events of a TaskQueue. */
 export const taskQueueEventReasons = {
   CanvasSimplified:
-    'Part of a canvas is not supported and was left out; the message says which. This is reported on the queue ' + 'because the run has no Workflow.',
+    'Part of a canvas is not supported and was left out; the message says which. This is reported on the queue ' +
+    'because the run has no Workflow.',
   CanvasRefused: 'A canvas was rejected, and its client receives a failure. The message gives the cause.',
-  AskingApp: 'Canvases are waiting for a worker pod to report the task routes of its Celery app. The message names the pool.',
+  AskingApp:
+    'Canvases are waiting for a worker pod to report the task routes of its Celery app. The message names the pool.',
 } as const;
 
 /** Reasons of a TaskQueue's condition MessagesKept, which only queues of a RabbitMQ have. */
 export const messagesKeptReasons = {
   Kept: 'Messages stay in the queue until a worker consumes them.',
   OldestDropped:
-    'The queue has a length limit and drops its oldest messages when it is full, so tasks are lost. The ' + 'message names the setting and what to do.',
+    'The queue has a length limit and drops its oldest messages when it is full, so tasks are lost. The ' +
+    'message names the setting and what to do.',
   MessagesExpire: 'The queue drops messages that wait for too long, so tasks are lost.',
   QueueExpires: 'RabbitMQ deletes the queue with its messages when it is unused for some time.',
   LowDeliveryLimit:
-    'The quorum queue drops a message after a few redeliveries, which happen when workers die or lose their ' + 'connection.',
-  NoManagement: 'It is unknown whether the queue can drop messages: the connection Secret has no management key, so only ' + 'message counts are read.',
-  ManagementUnavailable: 'It is unknown whether the queue can drop messages: the RabbitMQ management API is not responding. Nothing ' + 'else depends on it.',
+    'The quorum queue drops a message after a few redeliveries, which happen when workers die or lose their ' +
+    'connection.',
+  NoManagement:
+    'It is unknown whether the queue can drop messages: the connection Secret has no management key, so only ' +
+    'message counts are read.',
+  ManagementUnavailable:
+    'It is unknown whether the queue can drop messages: the RabbitMQ management API is not responding. Nothing ' +
+    'else depends on it.',
 } as const;
 
 /** Reasons of a WorkerPool's condition Ready. */
@@ -163,40 +209,51 @@ export const workerPoolReadyReasons = {
   ScaledToZero: 'There is no work, so the pool is scaled to zero pods.',
   Paused: 'spec.paused is true: the pods finish their tasks and are removed.',
   Progressing: 'Pods are being started or replaced.',
-  Stuck: 'No pod is ready, and one has been unschedulable for a minute or has not started for ten minutes. The ' + 'message gives the cause.',
-  PartlyStuck: 'Some pods are working, but another has been unschedulable for a minute or has not started for ten minutes.',
+  Stuck:
+    'No pod is ready, and one has been unschedulable for a minute or has not started for ten minutes. The ' +
+    'message gives the cause.',
+  PartlyStuck:
+    'Some pods are working, but another has been unschedulable for a minute or has not started for ten minutes.',
   QueueNotFound: 'A TaskQueue that spec.queues names does not exist.',
   QueuesWithDifferentConnections: 'The TaskQueues of spec.queues do not share one connection.',
   QueueOfOtherRuntime:
-    "An older pool with a different runtime serves one of this pool's queues. This pool runs no pods, because " + "Celery workers drop tasks that they have not registered.",
+    "An older pool with a different runtime serves one of this pool's queues. This pool runs no pods, because " +
+    'Celery workers drop tasks that they have not registered.',
   ConnectionNotReady: 'The connection of the queues cannot be used at present.',
   ImagePullFailed: "The image cannot be pulled; the message has the node's error.",
   ContainerCrashing: 'The worker container keeps exiting; the message says how it last terminated.',
-  ContainerConfigError: 'The container cannot be created, for example because a Secret or ConfigMap that it references is missing.',
+  ContainerConfigError:
+    'The container cannot be created, for example because a Secret or ConfigMap that it references is missing.',
   PythonMissing:
     'The image of a Celery pool does not contain the executable in spec.celery.command, which defaults to python.',
   CeleryMissing: "Celery is not installed in the image's Python environment.",
   CeleryTooOld: "The image's Celery version is older than 5.2.",
   CeleryUnsupported:
-    "The image's Celery, kombu or redis-py lacks a feature that Arpeggio needs to start the worker; the " + "message names it.",
+    "The image's Celery, kombu or redis-py lacks a feature that Arpeggio needs to start the worker; the " +
+    'message names it.',
   RedisMissing: "The image has Celery but not its Redis client. Install 'celery[redis]' with pip.",
   PoolMissing: 'The image cannot load spec.celery.pool, for example because gevent or eventlet is not installed.',
   DevicesUnknown: 'accelerator.perTask needs the UUIDs of the MIG devices, and nvidia-smi does not list them.',
   AppNotImportable: 'The Celery app of spec.celery.app cannot be imported; the message says why.',
   CertificateRefused:
-    'A Celery pod rejects the TLS certificate of a server of its connection, for example because it is for ' + 'another host. The pod waits.',
+    'A Celery pod rejects the TLS certificate of a server of its connection, for example because it is for ' +
+    'another host. The pod waits.',
   QueueIsStream: 'A queue of a Celery pool is a RabbitMQ stream, which cannot be used for tasks. The pods wait.',
   WorkerNotOnline:
-    'A pod is running, but its worker has not come online for a minute, for example because the image is not ' + 'built FROM the Arpeggio worker image.',
+    'A pod is running, but its worker has not come online for a minute, for example because the image is not ' +
+    'built FROM the Arpeggio worker image.',
   WorkersTooOld:
-    "The pool's workers do not consume from one of its queues, because they are too old for its settings: " + "perKey and unique need version 0.4.0, and strictOrder, includeScheduled and alternative key paths need " + "0.5.0.",
+    "The pool's workers do not consume from one of its queues, because they are too old for its settings: " +
+    'perKey and unique need version 0.4.0, and strictOrder, includeScheduled and alternative key paths need ' +
+    '0.5.0.',
   AnnotationNotAllowed: 'spec.podAnnotations has an annotation that the administrator did not allow.',
   LabelNotAllowed: 'spec.podLabels has a label that the administrator did not allow.',
   SideContainerFailing: 'A sidecar or an init container cannot start or keeps failing; the message names it.',
   DeploymentNotOurs: 'A Deployment with the same name already exists and is not owned by this pool.',
   DeploymentRefused: 'The API server refuses the Deployment; the message says why.',
   FieldDropped:
-    'The API server drops resourceClaims, an image volume or sidecars, because their feature gate is disabled. ' + 'The pool runs no pods.',
+    'The API server drops resourceClaims, an image volume or sidecars, because their feature gate is disabled. ' +
+    'The pool runs no pods.',
   PodsRefused: 'The API server refuses the pods, for example because of a quota or an admission rule.',
   Deleting: 'The pool or its namespace is being deleted.',
 } as const;
@@ -228,25 +285,37 @@ export const settingsSafeReasons = {
   SettingOverruled: 'The app changes a setting after the operator has set it; the message names it.',
   JsonRefused: 'accept_content does not include json, which the tasks of Workflows are serialized in.',
   ResultsNotJson: 'result_serializer is not json, so Workflows cannot read results.',
-  ResultsIgnored: 'Tasks store no results, because ignore_result or task_ignore_result is set and Celery is older than 5.6.',
+  ResultsIgnored:
+    'Tasks store no results, because ignore_result or task_ignore_result is set and Celery is older than 5.6.',
   AcknowledgedEarly: 'Tasks with acks_late=False are lost when their pod dies.',
   ClientsLookElsewhere:
-    "The app's clients read results from a different backend than the workers write to, such as a database " + "(django-db) or RPC.",
+    "The app's clients read results from a different backend than the workers write to, such as a database " +
+    '(django-db) or RPC.',
   ClientsSendElsewhere:
-    'The app is configured for a different kind of broker than the connection, such as SQS, so its clients ' + 'send tasks that no pool receives.',
+    'The app is configured for a different kind of broker than the connection, such as SQS, so its clients ' +
+    'send tasks that no pool receives.',
   OwnStrategy:
-    'A task buffers messages with a custom Strategy, as celery-batches does, but the pool does not let workers ' + 'prefetch extra messages.',
+    'A task buffers messages with a custom Strategy, as celery-batches does, but the pool does not let workers ' +
+    'prefetch extra messages.',
   PrefixDiffers:
-    'The app has a different global_keyprefix than the connection, so its clients and the workers use ' + 'different Redis keys.',
+    'The app has a different global_keyprefix than the connection, so its clients and the workers use ' +
+    'different Redis keys.',
   QueueArgumentsDiffer:
-    'The app declares a queue with different arguments than it has in RabbitMQ. The workers use the existing ' + 'queue, but clients of the app cannot send to it.',
+    'The app declares a queue with different arguments than it has in RabbitMQ. The workers use the existing ' +
+    'queue, but clients of the app cannot send to it.',
   QueueMissing:
-    'The app declares or sends tasks to a queue that has no TaskQueue. Tasks wait in that queue, and no pool ' + 'starts for them.',
-  OptionRefused: 'The workers are started with an option that is not allowed in celery.args, such as --beat; the message ' + 'names it.',
-  CeleryUntested: 'The image has a newer Celery version than pools are tested with. The status of the condition is Unknown.',
-  PoolTypeDiffers: "No setting is unsafe. The workers use the app's worker_pool instead of the prefork pool in the spec.",
+    'The app declares or sends tasks to a queue that has no TaskQueue. Tasks wait in that queue, and no pool ' +
+    'starts for them.',
+  OptionRefused:
+    'The workers are started with an option that is not allowed in celery.args, such as --beat; the message ' +
+    'names it.',
+  CeleryUntested:
+    'The image has a newer Celery version than pools are tested with. The status of the condition is Unknown.',
+  PoolTypeDiffers:
+    "No setting is unsafe. The workers use the app's worker_pool instead of the prefork pool in the spec.",
   SettingsDormant:
-    'No setting is unsafe. Some settings of the app have no effect, because they need task_acks_late and the ' + 'app does not set it.',
+    'No setting is unsafe. Some settings of the app have no effect, because they need task_acks_late and the ' +
+    'app does not set it.',
   SettingsUnknown: 'No setting is known to be unsafe. The app has settings that Arpeggio does not recognize.',
   SettingsReplaced: 'No setting is unsafe. The pool overrides settings of the app; the message names them.',
 } as const;
@@ -263,8 +332,11 @@ export const scalingDecisionReasons = {
   MaxReplicas: 'The load needs more pods, but maxReplicas is the upper limit.',
   ScaleDownDelay: 'Fewer pods would be enough, but scaleDownDelay has not passed yet.',
   BusyPods:
-    'Fewer pods would be enough, but the surplus pods are still running tasks. They accept no new tasks, and ' + 'are removed when they have finished.',
-  Rollout: 'Fewer pods would be enough, but a rollout is in progress. The surplus pods are removed when it completes, ' + 'or when no tasks are running.',
+    'Fewer pods would be enough, but the surplus pods are still running tasks. They accept no new tasks, and ' +
+    'are removed when they have finished.',
+  Rollout:
+    'Fewer pods would be enough, but a rollout is in progress. The surplus pods are removed when it completes, ' +
+    'or when no tasks are running.',
   UnknownDepth: 'The depth of a queue is not known, so the number of pods is left unchanged.',
 } as const;
 

@@ -35,7 +35,8 @@ export const objectName = () =>
     .max(253, 'is longer than 253 characters, the limit for an object name')
     .regex(
       /^[a-z0-9]+((-+|\.)[a-z0-9]+)*$/,
-      'is not a valid object name: use only lowercase letters, digits, - and ., with a letter or digit at both ' + 'ends',
+      'is not a valid object name: use only lowercase letters, digits, - and ., with a letter or digit at both ' +
+        'ends',
     );
 
 /** The name of a Celery task: no glob characters, and no leading or trailing spaces. */

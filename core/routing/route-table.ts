@@ -96,14 +96,18 @@ function findQueue(table: RouteTable, request: RouteRequest): Result<RoutedQueue
   if (fallback !== undefined) return ok(fallback);
   return fail({
     reason: 'NoQueue',
-    message: `task ${request.task} matches the routes of no TaskQueue: add it to spec.routes of one, name a queue, or ` + `create the TaskQueue "${fallbackQueueName}"`,
+    message:
+      `task ${request.task} matches the routes of no TaskQueue: add it to spec.routes of one, name a queue, or ` +
+      `create the TaskQueue "${fallbackQueueName}"`,
   });
 }
 
 function findNamedQueue(table: RouteTable, task: string, name: string, field: string): Result<RoutedQueue, RouteError> {
   const queue = table.byName.get(name);
   if (queue !== undefined) return ok(queue);
-  const message = `task ${task} uses ${field} "${name}", but there is no TaskQueue of that name in this namespace: create it, ` + 'or name another';
+  const message =
+    `task ${task} uses ${field} "${name}", but there is no TaskQueue of that name in this namespace: create it, ` +
+    'or name another';
   return fail({ reason: 'NoQueue', message });
 }
 
@@ -124,6 +128,8 @@ function distinct(queues: readonly RoutedQueue[]): readonly RoutedQueue[] {
 
 function conflict(task: string, queues: readonly RoutedQueue[]): Result<never, RouteError> {
   const names = queues.map(({ name }) => name).sort();
-  const message = `TaskQueues ${names.join(' and ')} claim task ${task} equally: remove the matching route from all but one, ` + `or add the task's full name to the routes of one`;
+  const message =
+    `TaskQueues ${names.join(' and ')} claim task ${task} equally: remove the matching route from all but one, ` +
+    `or add the task's full name to the routes of one`;
   return fail({ reason: 'RouteConflict', message });
 }

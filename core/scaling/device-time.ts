@@ -89,12 +89,10 @@ export function withReport(
   const seconds = Math.min(possible, Math.max(0, workedMs - (account.workedMs ?? workedMs)) / 1_000);
   const lowerBound = (seconds * busyDevicesOf(accelerator, concurrency)) / concurrency;
   return {
-    ...{
-      use,
-      workedMs,
-      covered: addDeviceSeconds(account.covered, attributeUnseenWork(account.later, lowerBound)),
-      later: noDeviceSeconds,
-    },
+    use,
+    workedMs,
+    covered: addDeviceSeconds(account.covered, attributeUnseenWork(account.later, lowerBound)),
+    later: noDeviceSeconds,
     minBusy: account.minBusy + lowerBound,
     maxBusy: account.maxBusy + seconds * busyDevicesOf(accelerator, 1),
   };

@@ -88,9 +88,14 @@ function takeUpTo(
   queues: readonly string[],
   { inFlight, left }: { readonly inFlight: number; readonly left: Leftover },
 ): Demand {
-  return queues.reduce<Demand>((assigned, queue) => takeFrom(queue, { assigned, free: capacity - sumDemand(assigned), left }), {
-    ...{ waiting: 0, held: 0, inFlight },
-  });
+  return queues.reduce<Demand>(
+    (assigned, queue) => takeFrom(queue, { assigned, free: capacity - sumDemand(assigned), left }),
+    {
+      waiting: 0,
+      held: 0,
+      inFlight,
+    },
+  );
 }
 
 function takeRemainder(demand: Demand = none, queues: readonly string[], left: Leftover): Demand {
@@ -101,7 +106,7 @@ const none: Demand = { waiting: 0, held: 0, inFlight: 0 };
 
 function takeFrom(
   queue: string,
-  { assigned: assigned, free: free, left }: { readonly assigned: Demand; readonly free: number; readonly left: Leftover },
+  { assigned, free, left }: { readonly assigned: Demand; readonly free: number; readonly left: Leftover },
 ): Demand {
   const remaining = left.get(queue) ?? { waiting: 0, held: 0 };
   const waiting = Math.min(remaining.waiting, Math.max(0, free));

@@ -23,7 +23,7 @@ export interface KeyedQueue {
  * Returns the load without the tasks that wait for their key, their debounce or their primary call. Whether a message
  * does is known only after it has been sorted by key.
  */
-export function startableKeyedLoad(load: QueueLoad, { rules, keyQueues: keyQueues, tasksPerSlot }: KeyedQueue): QueueLoad {
+export function startableKeyedLoad(load: QueueLoad, { rules, keyQueues, tasksPerSlot }: KeyedQueue): QueueLoad {
   if (keyQueues === undefined) return { ...load, waiting: 0, held: 0 };
   const inFlight = [...load.inFlight.values()].reduce((sum, count) => sum + count, 0);
   // A key's permit stays taken for a moment after its task has ended, and its pod is needed for the next task.

@@ -51,14 +51,17 @@ export type ScaleInWait = 'BusyPods' | 'Rollout' | 'Rest';
  * as they have no messages. A busy pod is removed only if the pool exceeds its maximum. The plan depends only on
  * observations, so any operator can continue it.
  */
-export function planScaleIn(pods: readonly ScaleInPod[], { replicas, wanted, maxReplicas: maxReplicas }: ScaleInTarget): ScaleInPlan {
+export function planScaleIn(
+  pods: readonly ScaleInPod[],
+  { replicas, wanted, maxReplicas }: ScaleInTarget,
+): ScaleInPlan {
   const first = pods.toSorted(compareRemovalOrder).slice(0, Math.max(0, pods.length - wanted));
   // During a rollout there may temporarily be more pods than replicas. That is no reason to cordon a pod.
-  const chosen = replicas > wanted ? first : first.filter(({ isCordoned: isCordoned }) => isCordoned);
+  const chosen = replicas > wanted ? first : first.filter(({ isCordoned }) => isCordoned);
   const cordoned = chosen.map(({ uid }) => uid);
   // The maximum is enforced even if busy pods must be removed. But which pods are idle is known only once the chosen
   // ones are cordoned.
-  if (maxReplicas < replicas && !chosen.every(({ isCordoned: isCordoned }) => isCordoned))
+  if (maxReplicas < replicas && !chosen.every(({ isCordoned }) => isCordoned))
     return { cordoned, costs: new Map(), replicas, waitsFor: 'Rest' };
   const removable = chosen.filter(isRemovable);
   const remaining = Math.max(wanted, pods.length - countRemovable(pods, new Set(removable)));
@@ -92,7 +95,7 @@ function compareRemovalOrder(one: ScaleInPod, other: ScaleInPod): number {
   );
 }
 
-function isRemovable({ isCordoned: isCordoned, held, canBeCordoned: canBeCordoned }: ScaleInPod): boolean {
+function isRemovable({ isCordoned, held, canBeCordoned }: ScaleInPod): boolean {
   return isCordoned && (held === 0 || !canBeCordoned);
 }
 

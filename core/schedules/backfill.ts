@@ -33,7 +33,10 @@ function requestedBackfill({ metadata, spec }: CronWorkflow, status: CronWorkflo
   // happened.
   const isRestored = metadata.generation === 1 && metadata.labels?.[restoreLabel] !== undefined;
   return {
-    ...{ state: isRestored ? 'Restored' : 'Running', generation: metadata.generation, from, to },
+    state: isRestored ? 'Restored' : 'Running',
+    generation: metadata.generation,
+    from,
+    to,
     // The regular schedule runs the times after its cursor.
     through: utcText(Math.min(msOf(to), msOf(status.cursor ?? to))),
     cursor: utcText(msOf(from) - 1),

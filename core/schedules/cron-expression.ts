@@ -65,7 +65,11 @@ export function parseCronExpression(expression: string): Result<CronExpression, 
 function expressionOf(texts: readonly string[], values: readonly (readonly number[])[]): CronExpression {
   const [minutes = [], hours = [], days = [], months = [], weekdays = []] = values;
   return {
-    ...{ minutes, hours, days, months, weekdays },
+    minutes,
+    hours,
+    days,
+    months,
+    weekdays,
     hasTwoKindsOfDays: !isAny(texts[2]) && !isAny(texts[4]),
     isFixed: texts.slice(0, 2).every((text) => !/^[*?]/.test(text)),
   };
@@ -94,7 +98,7 @@ export function parseCronField(text: string, field: CronField): Result<readonly 
   return ok([...values].toSorted((one, other) => one - other));
 }
 
-function syntaxAdvice({ min: min, max: max, words }: CronField): string {
+function syntaxAdvice({ min, max, words }: CronField): string {
   const names = words === undefined ? '' : `, a name such as ${words[1]?.slice(0, 3) ?? ''}`;
   return `write *, a number from ${min} to ${max}${names}, a range such as 1-5, a step such as */2, or a list of these`;
 }
@@ -112,7 +116,7 @@ function valuesOfPart(part: string, field: CronField): readonly number[] | undef
 }
 
 /** Returns the values from `from` to `to`, inclusive. The range wraps from the field's maximum to its minimum. */
-export function cronRangeOf(from: number, to: number, { min: min, max: max }: CronField): readonly number[] {
+export function cronRangeOf(from: number, to: number, { min, max }: CronField): readonly number[] {
   const size = max - min + 1;
   const length = to - from + 1 + (to < from ? size : 0);
   return Array.from({ length }, (_, at) => min + ((from - min + at) % size));

@@ -69,7 +69,7 @@ function nextInDay({ hours, minutes }: CronExpression, fromMinute: number): numb
 }
 
 /** `day` counts from January 1, 1970, which was a Thursday. */
-function matchesDay({ expression: expression, isEither }: CronRule, day: number): boolean {
+function matchesDay({ expression, isEither }: CronRule, day: number): boolean {
   const isWeekday = expression.weekdays.includes((((day + 4) % 7) + 7) % 7);
   if (!isWeekday && !isEither) return false;
   const date = isoOf(day * dayMs);

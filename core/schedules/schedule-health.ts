@@ -78,7 +78,9 @@ function maxPreviousDurationMs(beganMs: number, { lastSuccess, lastOutcome }: Cr
 
 function behindText({ metadata }: Workflow, skipped: number): string {
   const loss =
-    skipped === 0 ? 'a scheduled run is waiting' : `${pluralize(skipped, 'scheduled run')} ${skipped === 1 ? 'was' : 'were'} skipped`;
+    skipped === 0
+      ? 'a scheduled run is waiting'
+      : `${pluralize(skipped, 'scheduled run')} ${skipped === 1 ? 'was' : 'were'} skipped`;
   return `${loss}, because the run ${metadata.name}, started at ${metadata.creationTimestamp}, has not ended`;
 }
 

@@ -34,7 +34,9 @@ export function readTimetable(timing: Timing): Parsed<Timetable> {
   if (cron === undefined) return readInterval(timing, zone);
   const parsedRules = cron.map((text) => readRule(text, timing, zone));
   const problems = parsedRules.flatMap((expression, at) =>
-    expression.ok ? [] : [{ path: `spec.cron[${at}]`, message: `${expression.error}; it is ${JSON.stringify(cron[at])}` }],
+    expression.ok
+      ? []
+      : [{ path: `spec.cron[${at}]`, message: `${expression.error}; it is ${JSON.stringify(cron[at])}` }],
   );
   if (problems.length > 0) return fail(problems);
   const rules = parsedRules.flatMap((expression) => (expression.ok ? [memoized(expression.value)] : []));
@@ -66,7 +68,10 @@ function isAbbreviation(name: string): boolean {
 }
 
 function abbreviationError(name: string): string {
-  return `is ${JSON.stringify(name)}, but time zone abbreviations are ambiguous; write a name such as Europe/London ` + 'or America/Chicago';
+  return (
+    `is ${JSON.stringify(name)}, but time zone abbreviations are ambiguous; write a name such as Europe/London ` +
+    'or America/Chicago'
+  );
 }
 
 function unknownZoneError(name: string): string {
@@ -81,11 +86,17 @@ function readRule(text: string, { days, clockChanges }: Timing, zone: TimeZone):
   const expression = parsed.value;
   if (expression.hasTwoKindsOfDays && days === undefined)
     return fail(
-      'restricts both the day of the month and the weekday; set days: Both if a day must match both, as in ' + 'Celery, or days: Either, as in cron',
+      'restricts both the day of the month and the weekday; set days: Both if a day must match both, as in ' +
+        'Celery, or days: Either, as in cron',
     );
   const isEither = expression.hasTwoKindsOfDays && days === 'Either';
   if (!isEither && !hasDate(expression)) return fail('never matches, because none of its months has such a day');
-  return ok({ line: expression, zone, isEither, isOnce: clockChanges === undefined ? expression.isFixed : clockChanges === 'Once' });
+  return ok({
+    line: expression,
+    zone,
+    isEither,
+    isOnce: clockChanges === undefined ? expression.isFixed : clockChanges === 'Once',
+  });
 }
 
 const maxDaysInMonth = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
@@ -109,7 +120,7 @@ function readInterval({ every = '', offset = '0s' }: Timing, zone: TimeZone): Pa
 /** Returns the first times after `afterMs`, up to and including `throughMs`. */
 export function timesIn(
   { after }: Timetable,
-  { afterMs, throughMs, maxCount: maxCount }: { readonly afterMs: number; readonly throughMs: number; readonly maxCount: number },
+  { afterMs, throughMs, maxCount }: { readonly afterMs: number; readonly throughMs: number; readonly maxCount: number },
 ): readonly number[] {
   const times: number[] = [];
   for (let ms = after(afterMs); ms !== undefined && ms <= throughMs && times.length < maxCount; ms = after(ms))

@@ -37,14 +37,21 @@ function problemsOfBackfill({ backfill }: CronWorkflowSpec): readonly SpecProble
     return issues.map(({ path, message }) => ({ path: `spec.backfill.${path.join('.')}`, message }));
   const { from, to } = backfill;
   if (msOf(from) < 0) return [{ path: 'spec.backfill.from', message: `must not be before 1970; it is "${from}"` }];
-  return msOf(from) > msOf(to) ? [{ path: 'spec.backfill.to', message: `must not be before backfill.from; it is "${to}"` }] : [];
+  return msOf(from) > msOf(to)
+    ? [{ path: 'spec.backfill.to', message: `must not be before backfill.from; it is "${to}"` }]
+    : [];
 }
 
 function problemsOfRun({ workflow }: CronWorkflowSpec): readonly SpecProblem[] {
   const filled = withRunTimes(workflow, sampleTimes);
   if (!filled.ok) return underWorkflowPath(filled.error);
   if (filled.value['celeryCanvas'] !== undefined)
-    return [{ path: 'spec.workflow.celeryCanvas', message: 'contains the task ids of a single run, so it cannot be scheduled; remove it' }];
+    return [
+      {
+        path: 'spec.workflow.celeryCanvas',
+        message: 'contains the task ids of a single run, so it cannot be scheduled; remove it',
+      },
+    ];
   if (unresolvedTemplateOf(filled.value) !== undefined)
     return underWorkflowPath(problemsOfCall(filled.value as TemplateCall));
   const message = 'contains {"$parameter": …}, which is only allowed in a WorkflowTemplate; replace it with the value';
@@ -65,7 +72,9 @@ export function underWorkflowPath(problems: readonly SpecProblem[]): readonly Sp
 export function withRunTimes(workflow: Fields, times: RunTimes): Result<Fields, readonly SpecProblem[]> {
   return catchStackOverflow(() => {
     const filled = fillRunTimes(workflow, times);
-    const message = 'contains an invalid {"$schedule": …}: its value must be time or previousTime, and the object must have no ' + 'other key';
+    const message =
+      'contains an invalid {"$schedule": …}: its value must be time or previousTime, and the object must have no ' +
+      'other key';
     return filled !== undefined ? ok(filled) : fail([{ path: 'spec', message }]);
   });
 }

@@ -59,10 +59,11 @@ export type StepVerdict = 'Running' | 'Sending' | 'Silent' | 'Unclaimed' | 'Over
 const OVERDUE_GRACE_MS = 2_000;
 
 export function auditStep(record: RunRecord, step: RecordedStep, evidence: StepEvidence, nowMs: number): StepVerdict {
-  const { event: event, hasEnded, isBeingSent } = evidence;
+  const { event, hasEnded, isBeingSent } = evidence;
   const { timeLimitMs = Infinity } = step;
   if (hasEnded || endsStep(event)) return 'Unclaimed';
-  if (event?.attempt === 'Begun') return nowMs - event.beganAtMs > timeLimitMs + OVERDUE_GRACE_MS ? 'Overdue' : 'Running';
+  if (event?.attempt === 'Begun')
+    return nowMs - event.beganAtMs > timeLimitMs + OVERDUE_GRACE_MS ? 'Overdue' : 'Running';
   // Only the engine can follow the tasks of a replacement (`self.replace`), so it takes over a run whose replacement is
   // slow.
   if (isAttemptActive(event)) return 'Unclaimed';

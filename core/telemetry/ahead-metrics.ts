@@ -6,21 +6,29 @@ export const aheadMetrics = {
   arpeggio_pool_pod_start_seconds: {
     type: 'Gauge',
     labels: ['namespace', 'pool'],
-    help: 'Typical time that a new worker pod takes to become ready for tasks, as shown in `status.podStart`. Absent ' + 'until a pod start has been measured.',
+    help:
+      'Typical time that a new worker pod takes to become ready for tasks, as shown in `status.podStart`. Absent ' +
+      'until a pod start has been measured.',
   },
   arpeggio_pool_ahead_guesses_total: {
     type: 'Counter',
     labels: ['namespace', 'pool', 'outcome'],
-    help: 'Number of predictions for which `startAhead` provided pods in advance. `used`: the expected work arrived. ' + '`unused`: it did not, and the pods were released.',
+    help:
+      'Number of predictions for which `startAhead` provided pods in advance. `used`: the expected work arrived. ' +
+      '`unused`: it did not, and the pods were released.',
   },
   arpeggio_pool_ahead_saved_seconds_total: {
     type: 'Counter',
     labels: ['namespace', 'pool'],
-    help: 'Time that tasks did not have to wait for a pod, because `startAhead` started it in advance. Each used ' + 'prediction adds the part of the typical pod start time that had elapsed when the work arrived.',
+    help:
+      'Time that tasks did not have to wait for a pod, because `startAhead` started it in advance. Each used ' +
+      'prediction adds the part of the typical pod start time that had elapsed when the work arrived.',
   },
   arpeggio_pool_ahead_wasted_seconds_total: {
     type: 'Counter',
     labels: ['namespace', 'pool'],
-    help: 'Pod time wasted by starting pods in advance with `startAhead`, summed over all pods: all the time for ' + 'which they were held if the expected work never arrived, and otherwise their idle time until it arrived.',
+    help:
+      'Pod time wasted by starting pods in advance with `startAhead`, summed over all pods: all the time for ' +
+      'which they were held if the expected work never arrived, and otherwise their idle time until it arrived.',
   },
 } as const;

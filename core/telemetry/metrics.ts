@@ -19,7 +19,9 @@ export const metricLabels = {
   namespace: 'The namespace of the object.',
   queue: 'The name of the TaskQueue.',
   pool: 'The name of the WorkerPool.',
-  task: 'The name of the task. At most `metrics.taskNames` names (default 100) are reported for each namespace, and ' + 'all further ones are reported as `(other)`. A name that has not run for an hour can be replaced by a new one.',
+  task:
+    'The name of the task. At most `metrics.taskNames` names (default 100) are reported for each namespace, and ' +
+    'all further ones are reported as `(other)`. A name that has not run for an hour can be replaced by a new one.',
   schedule: 'The name of the CronWorkflow.',
   state: 'The state or category that is counted; see the metric for its values.',
   kind: 'Which pods are counted, or the kind of the object; see the metric.',
@@ -57,23 +59,33 @@ export const metrics = {
   arpeggio_leader: {
     type: 'Gauge',
     labels: [],
-    help: '1 if this operator is a leader, 0 if it is on standby. When the namespaces are partitioned among several ' + 'operators, each partition has a leader. Only the leader for a namespace reports the metrics of its ' + 'queues, pools and workflows.',
+    help:
+      '1 if this operator is a leader, 0 if it is on standby. When the namespaces are partitioned among several ' +
+      'operators, each partition has a leader. Only the leader for a namespace reports the metrics of its ' +
+      'queues, pools and workflows.',
   },
   arpeggio_operator_namespace: {
     type: 'Gauge',
     labels: ['namespace'],
-    help: '1 for each namespace for which this operator is the leader, if the namespace has a TaskQueue, a ' + 'WorkerPool, a Workflow or a CronWorkflow.',
+    help:
+      '1 for each namespace for which this operator is the leader, if the namespace has a TaskQueue, a ' +
+      'WorkerPool, a Workflow or a CronWorkflow.',
   },
   arpeggio_queue_messages: {
     type: 'Gauge',
     labels: ['namespace', 'queue', 'state'],
-    help: 'Tasks in a queue by state, as shown in its status. `waiting`: in the broker. `held`: ready to run, but ' + 'held in the operator until the queue is shorter (backpressure). `in_flight`: claimed by workers. ' + '`scheduled`: waiting for their countdown or eta. `dead`: dead letters. Absent while unknown.',
+    help:
+      'Tasks in a queue by state, as shown in its status. `waiting`: in the broker. `held`: ready to run, but ' +
+      'held in the operator until the queue is shorter (backpressure). `in_flight`: claimed by workers. ' +
+      '`scheduled`: waiting for their countdown or eta. `dead`: dead letters. Absent while unknown.',
   },
   ...keyMetrics,
   arpeggio_queue_oldest_age_seconds: {
     type: 'Gauge',
     labels: ['namespace', 'queue'],
-    help: 'How long the oldest waiting or held task has been waiting. Absent when no task is waiting, or when the ' + 'age is unknown. After a change of leader, it is counted from when the new leader took over.',
+    help:
+      'How long the oldest waiting or held task has been waiting. Absent when no task is waiting, or when the ' +
+      'age is unknown. After a change of leader, it is counted from when the new leader took over.',
   },
   arpeggio_queue_workers: {
     type: 'Gauge',
@@ -100,12 +112,16 @@ export const metrics = {
   arpeggio_pool_replicas: {
     type: 'Gauge',
     labels: ['namespace', 'pool', 'kind'],
-    help: 'Pods of a pool. `desired`: the number that the operator requests. `existing`: pods that exist. `ready`: ' + 'pods whose worker has started.',
+    help:
+      'Pods of a pool. `desired`: the number that the operator requests. `existing`: pods that exist. `ready`: ' +
+      'pods whose worker has started.',
   },
   arpeggio_pool_slots: {
     type: 'Gauge',
     labels: ['namespace', 'pool', 'state'],
-    help: 'Worker slots over all pods of a pool: `busy` or `free`. Each slot runs one task at a time. Absent while ' + 'unknown.',
+    help:
+      'Worker slots over all pods of a pool: `busy` or `free`. Each slot runs one task at a time. Absent while ' +
+      'unknown.',
   },
   arpeggio_pool_condition: {
     type: 'Gauge',
@@ -120,17 +136,24 @@ export const metrics = {
   arpeggio_pool_device_seconds: {
     type: 'Gauge',
     labels: ['namespace', 'pool', 'state'],
-    help: 'How long GPUs and other devices of the pool were `busy`, `idle` or `unknown`, summed over all devices, as ' + 'shown in `status.deviceTime`. Updated every five minutes.',
+    help:
+      'How long GPUs and other devices of the pool were `busy`, `idle` or `unknown`, summed over all devices, as ' +
+      'shown in `status.deviceTime`. Updated every five minutes.',
   },
   arpeggio_workflows: {
     type: 'Gauge',
     labels: ['namespace', 'state'],
-    help: 'Existing Workflows and unfinished CanvasRuns (runs that have no Workflow object), by the state that ' + '`kubectl get workflows` shows, such as `Running` or `OperatorFull`. The states `TemplateNotFound`, ' + '`NoQueue`, `RouteConflict`, `QueuesWithDifferentResults` and `QueueMoved` need manual intervention.',
+    help:
+      'Existing Workflows and unfinished CanvasRuns (runs that have no Workflow object), by the state that ' +
+      '`kubectl get workflows` shows, such as `Running` or `OperatorFull`. The states `TemplateNotFound`, ' +
+      '`NoQueue`, `RouteConflict`, `QueuesWithDifferentResults` and `QueueMoved` need manual intervention.',
   },
   arpeggio_workflow_nodes: {
     type: 'Gauge',
     labels: ['namespace', 'state'],
-    help: 'Tasks of unfinished Workflows. `done`: finished, successfully or not. `running`: sent and not finished. ' + '`pending`: all other tasks that are known so far.',
+    help:
+      'Tasks of unfinished Workflows. `done`: finished, successfully or not. `running`: sent and not finished. ' +
+      '`pending`: all other tasks that are known so far.',
   },
   ...scheduleMetrics,
   ...cacheMetrics,
@@ -158,30 +181,42 @@ export const metrics = {
   arpeggio_tasks_total: {
     type: 'Counter',
     labels: ['namespace', 'queue', 'outcome'],
-    help: 'Ended attempts of Workflow tasks, by outcome. `succeeded`. `failed`: failed and will not be retried. ' + '`retried`: failed and will be retried. `lost`: its worker died. `cancelled`.',
+    help:
+      'Ended attempts of Workflow tasks, by outcome. `succeeded`. `failed`: failed and will not be retried. ' +
+      '`retried`: failed and will be retried. `lost`: its worker died. `cancelled`.',
   },
   arpeggio_task_seconds: {
     type: 'Histogram',
     labels: ['namespace', 'queue'],
     buckets: taskSeconds,
-    help: 'Time from when an attempt of a Workflow task was sent until it ended, which includes its wait in the ' + 'queue and its running time. Attempts that ran during a change of leader are not counted.',
+    help:
+      'Time from when an attempt of a Workflow task was sent until it ended, which includes its wait in the ' +
+      'queue and its running time. Attempts that ran during a change of leader are not counted.',
   },
   arpeggio_task_wait_seconds: {
     type: 'Histogram',
     labels: ['namespace', 'queue'],
     buckets: taskSeconds,
-    help: 'The part of `arpeggio_task_seconds` before the worker reported that the task had started. Covers only ' + 'tasks whose start is reported: workers of pools report it after a second, and any worker reports it ' + 'immediately with `trackStarted` or `task_track_started`.',
+    help:
+      'The part of `arpeggio_task_seconds` before the worker reported that the task had started. Covers only ' +
+      'tasks whose start is reported: workers of pools report it after a second, and any worker reports it ' +
+      'immediately with `trackStarted` or `task_track_started`.',
   },
   arpeggio_task_run_seconds: {
     type: 'Histogram',
     labels: ['namespace', 'queue'],
     buckets: taskSeconds,
-    help: 'The part of `arpeggio_task_seconds` after the worker reported that the task had started. Covers the same ' + 'tasks as `arpeggio_task_wait_seconds`.',
+    help:
+      'The part of `arpeggio_task_seconds` after the worker reported that the task had started. Covers the same ' +
+      'tasks as `arpeggio_task_wait_seconds`.',
   },
   arpeggio_task_attempts_total: {
     type: 'Counter',
     labels: ['namespace', 'task', 'outcome'],
-    help: 'Attempts that ended on workers of pools, whether a Workflow or a client sent the task. `succeeded`. ' + '`failed`: failed without a retry, or rejected. `retried`. `lost`: its worker died. `other`: revoked, ' + 'requeued, ignored, replaced or unknown.',
+    help:
+      'Attempts that ended on workers of pools, whether a Workflow or a client sent the task. `succeeded`. ' +
+      '`failed`: failed without a retry, or rejected. `retried`. `lost`: its worker died. `other`: revoked, ' +
+      'requeued, ignored, replaced or unknown.',
   },
   arpeggio_task_attempt_run_seconds: {
     type: 'Histogram',
@@ -193,12 +228,16 @@ export const metrics = {
     type: 'Histogram',
     labels: ['namespace', 'task'],
     buckets: taskSeconds,
-    help: 'How long attempts on workers of pools waited before they started, counted from their eta. Without an eta, ' + 'the wait is estimated from the depth of the queue. Attempts whose wait is unknown are not counted.',
+    help:
+      'How long attempts on workers of pools waited before they started, counted from their eta. Without an eta, ' +
+      'the wait is estimated from the depth of the queue. Attempts whose wait is unknown are not counted.',
   },
   arpeggio_task_record_gaps_total: {
     type: 'Counter',
     labels: ['namespace'],
-    help: 'Number of times that task events from workers were lost. The three `arpeggio_task_attempt*` metrics then ' + 'undercount.',
+    help:
+      'Number of times that task events from workers were lost. The three `arpeggio_task_attempt*` metrics then ' +
+      'undercount.',
   },
   arpeggio_pool_tasks_ended_total: {
     type: 'Counter',
@@ -208,7 +247,9 @@ export const metrics = {
   arpeggio_pool_busy_seconds_total: {
     type: 'Counter',
     labels: ['namespace', 'pool'],
-    help: 'Time that the worker slots of a pool spent running tasks, summed over all slots. Divide it by ' + '`arpeggio_pool_tasks_ended_total` to get the average running time of a task.',
+    help:
+      'Time that the worker slots of a pool spent running tasks, summed over all slots. Divide it by ' +
+      '`arpeggio_pool_tasks_ended_total` to get the average running time of a task.',
   },
   ...costMetrics,
   arpeggio_pool_scale_decisions_total: {
@@ -221,13 +262,17 @@ export const metrics = {
     type: 'Histogram',
     labels: ['namespace', 'outcome'],
     buckets: workflowSeconds,
-    help: 'Duration of ended Workflows from start to end, by their final state in lower case. A Workflow that runs ' + 'again because of `retryFailed` is counted again.',
+    help:
+      'Duration of ended Workflows from start to end, by their final state in lower case. A Workflow that runs ' +
+      'again because of `retryFailed` is counted again.',
   },
   arpeggio_reconcile_seconds: {
     type: 'Histogram',
     labels: ['controller', 'outcome'],
     buckets: passSeconds,
-    help: 'Time taken to reconcile one object. `done`: the reconcile succeeded. `failed`: it failed and will be ' + 'retried.',
+    help:
+      'Time taken to reconcile one object. `done`: the reconcile succeeded. `failed`: it failed and will be ' +
+      'retried.',
   },
   arpeggio_workqueue_depth: {
     type: 'Gauge',
@@ -253,7 +298,9 @@ export const metrics = {
   arpeggio_watch_restarts_total: {
     type: 'Counter',
     labels: ['resource'],
-    help: 'Watch and list requests to the API server that failed and were restarted. A watch that ends at its normal ' + 'timeout is not counted.',
+    help:
+      'Watch and list requests to the API server that failed and were restarted. A watch that ends at its normal ' +
+      'timeout is not counted.',
   },
 } as const satisfies Readonly<Record<string, MetricDefinition>>;
 

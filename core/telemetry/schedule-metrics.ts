@@ -3,17 +3,23 @@ export const scheduleMetrics = {
   arpeggio_schedules: {
     type: 'Gauge',
     labels: ['namespace', 'state'],
-    help: 'CronWorkflows, by the state that `kubectl get acwf` shows. In the states `Invalid`, `TemplateNotReady`, ' + '`Refused` and `TooManyRunning`, no new run starts.',
+    help:
+      'CronWorkflows, by the state that `kubectl get acwf` shows. In the states `Invalid`, `TemplateNotReady`, ' +
+      '`Refused` and `TooManyRunning`, no new run starts.',
   },
   arpeggio_schedule_overdue_seconds: {
     type: 'Gauge',
     labels: ['namespace'],
-    help: 'How long a run of any CronWorkflow has been due without the operator processing it; 0 when the operator ' + 'keeps up.',
+    help:
+      'How long a run of any CronWorkflow has been due without the operator processing it; 0 when the operator ' +
+      'keeps up.',
   },
   arpeggio_schedule_skipped_runs: {
     type: 'Gauge',
     labels: ['namespace', 'schedule', 'reason'],
-    help: 'Scheduled runs of a CronWorkflow that were skipped since it was created, as counted in `status.skips`. ' + 'Absent while there are none.',
+    help:
+      'Scheduled runs of a CronWorkflow that were skipped since it was created, as counted in `status.skips`. ' +
+      'Absent while there are none.',
   },
   arpeggio_schedule_last_skip_timestamp_seconds: {
     type: 'Gauge',
@@ -28,11 +34,16 @@ export const scheduleMetrics = {
   arpeggio_trouble: {
     type: 'Gauge',
     labels: ['namespace', 'kind', 'name', 'cause'],
-    help: '1 for each problem that `kubectl arpeggio why` finds in a CronWorkflow, a WorkflowTemplate or the Celery ' + 'beat of a WorkerPool. Absent while there is none.',
+    help:
+      '1 for each problem that `kubectl arpeggio why` finds in a CronWorkflow, a WorkflowTemplate or the Celery ' +
+      'beat of a WorkerPool. Absent while there is none.',
   },
   arpeggio_beat_missed_runs: {
     type: 'Gauge',
     labels: ['namespace', 'pool'],
-    help: 'Scheduled runs for which Celery beat sent no task, summed over the entries in `status.beat` of a pool ' + 'with `celery.beat`. The value decreases when an entry is removed. To see whether beat is sending, use the ' + 'condition `BeatSending` in `arpeggio_pool_condition`.',
+    help:
+      'Scheduled runs for which Celery beat sent no task, summed over the entries in `status.beat` of a pool ' +
+      'with `celery.beat`. The value decreases when an entry is removed. To see whether beat is sending, use the ' +
+      'condition `BeatSending` in `arpeggio_pool_condition`.',
   },
 } as const;

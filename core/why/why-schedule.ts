@@ -143,7 +143,9 @@ function failing({ metadata, status = {} }: ObservedSchedule, { runs }: WhyConte
 function missed({ metadata, status: { skips = [], lastRun } = {} }: ObservedSchedule): readonly Trouble[] {
   const [skip] = skips;
   if ((skip?.reason !== 'Missed' && skip?.reason !== 'TooLate') || skip.lastTime < (lastRun?.time ?? '')) return [];
-  const sentence = `CronWorkflow ${metadata.name} skipped the run scheduled for ${skip.lastTime}. ` + skipReasons[skip.reason as SkipReason];
+  const sentence =
+    `CronWorkflow ${metadata.name} skipped the run scheduled for ${skip.lastTime}. ` +
+    skipReasons[skip.reason as SkipReason];
   return [troubleOf({ cause: 'TimesSkipped', sentence, command: describeCommand('cronworkflows', metadata) })];
 }
 
@@ -178,7 +180,8 @@ function describeHistory({
   return [
     ...(lastOutcome === undefined ? [] : [`its latest run ended as ${lastOutcome.state}${error}`]),
     ...skips.map(
-      ({ reason, count, lastTime }) => `${pluralize(count, 'scheduled run')} skipped with reason ${reason}, the latest for ${lastTime}`,
+      ({ reason, count, lastTime }) =>
+        `${pluralize(count, 'scheduled run')} skipped with reason ${reason}, the latest for ${lastTime}`,
     ),
     ...(lost === 0 ? [] : [`${pluralize(lost, 'run')} of its backfill failed`]),
   ];

@@ -109,7 +109,7 @@ const pages: { readonly [Name in PageName]: (props: { readonly route: RouteOf<Na
   schedules: SchedulesPage,
 };
 
-function Page({ route: route }: { readonly route: Route }) {
+function Page({ route }: { readonly route: Route }) {
   const PageComponent = pages[route.page] as (props: { readonly route: Route }) => ReactNode;
   return <PageComponent route={route} />;
 }

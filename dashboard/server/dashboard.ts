@@ -51,7 +51,10 @@ export async function startDashboard(options: DashboardOptions): Promise<Running
     rights: new Authorizer({ client, nowMs }),
     streamLimiter: new StreamLimiter(),
     timers: processTimers,
-    ...{ rows, forwarder, watchNamespaces, version },
+    rows,
+    forwarder,
+    watchNamespaces,
+    version,
   };
   const server = createServer(
     { maxHeaderSize: 64 * 1024, keepAliveTimeout: keepAliveTimeoutMs },

@@ -14,7 +14,11 @@ export function authenticate({ socket, headersDistinct }: IncomingMessage, proxy
   const isFromProxy = proxy !== undefined && socket instanceof TLSSocket && hasProxyCertificate(socket, proxy);
   const caller = isFromProxy ? callerFromHeaders(headersDistinct, proxy.headers) : undefined;
   if (caller !== undefined) return caller;
-  throw new ApiFailure('Unauthorized', "the data API only accepts requests that the cluster's API server proxies: use kubectl, or send the request " + "to the API server");
+  throw new ApiFailure(
+    'Unauthorized',
+    "the data API only accepts requests that the cluster's API server proxies: use kubectl, or send the request " +
+      'to the API server',
+  );
 }
 
 /** Whether the peer has presented the client certificate of the front proxy. */

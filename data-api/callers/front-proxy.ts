@@ -29,7 +29,11 @@ export async function readFrontProxy(client: KubeClient, log: Log): Promise<Fron
   const data = found?.data ?? {};
   const ca = data['requestheader-client-ca-file'] ?? '';
   if (ca === '') {
-    log.warn(configMapName, 'the API server has no front proxy CA (--requestheader-client-ca-file), so the data API cannot ' + 'authenticate any request');
+    log.warn(
+      configMapName,
+      'the API server has no front proxy CA (--requestheader-client-ca-file), so the data API cannot ' +
+        'authenticate any request',
+    );
     return undefined;
   }
   const list = (name: string): readonly string[] => parseList(data[`requestheader-${name}`]);

@@ -46,7 +46,9 @@ export class ApiServiceRegistration {
     if (found === undefined && this.#isRegistered) {
       this.#isRegistered = false;
       this.#notBeforeMs = Date.now() + this.#backoffMs;
-      const why = `check that the API server can connect to the pods of the data API on port ${port}; see dataApi.port and ` + 'dataApi.hostNetwork of the chart';
+      const why =
+        `check that the API server can connect to the pods of the data API on port ${port}; see dataApi.port and ` +
+        'dataApi.hostNetwork of the chart';
       log.warn({ againInSeconds: this.#backoffMs / 1000 }, `the APIService of the data API was removed: ${why}`);
       this.#backoffMs = Math.min(this.#backoffMs * 2, MAX_BACKOFF_MS);
     }
@@ -65,9 +67,12 @@ export class ApiServiceRegistration {
       kind: resources.apiServices.kind,
       metadata: { name: dataApiRegistration, ...(role === undefined ? {} : { ownerReferences }) },
       spec: {
-        ...{ group: dataApiGroup, version: dataApiVersion, caBundle },
+        group: dataApiGroup,
+        version: dataApiVersion,
+        caBundle,
         // Low priorities, so that another API with the same resource names takes precedence.
-        ...{ groupPriorityMinimum: 100, versionPriority: 10 },
+        groupPriorityMinimum: 100,
+        versionPriority: 10,
         service: { ...service, port: 443 },
       },
     };

@@ -38,7 +38,8 @@ export async function currentCertificate(options: ServingCertificateOptions): Pr
   const secret = await readObject<Secret>(client, resources.secrets, name);
   if (secret === undefined) {
     throw new Error(
-      `there is no Secret ${name.name} in namespace ${name.namespace} for the TLS certificate of the data API; ` + 'the Helm chart normally creates it as an empty Secret',
+      `there is no Secret ${name.name} in namespace ${name.namespace} for the TLS certificate of the data API; ` +
+        'the Helm chart normally creates it as an empty Secret',
     );
   }
   const stored = certificateIn(secret);

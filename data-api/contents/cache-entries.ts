@@ -79,7 +79,10 @@ export class CacheEntries implements ServedResource<CacheEntryObject> {
     for (const { store } of await this.#locationsIn(namespace, warnings))
       dropped += await orServiceUnavailable(store.drop(names));
     if (warnings.length > 0)
-      throw new ApiFailure('ServiceUnavailable', `the entries could not be deleted from all caches: ${warnings.join('; ')}`);
+      throw new ApiFailure(
+        'ServiceUnavailable',
+        `the entries could not be deleted from all caches: ${warnings.join('; ')}`,
+      );
     return dropped;
   }
 

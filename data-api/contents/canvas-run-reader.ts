@@ -34,7 +34,7 @@ export class CombinedCanvasRunReader implements CanvasRunReader {
 
   async list(listName: CanvasRunList, query: RunListQuery): Promise<readonly ListedCanvasRun[]> {
     const { store } = this.#sources;
-    const { limit: limit, skipsSmall = false, smallWith = '' } = query;
+    const { limit, skipsSmall = false, smallWith = '' } = query;
     const marks =
       listName === 'Failed' || (listName === 'Live' && skipsSmall) ? [] : await store.records.list(listName, query);
     const stored = await store.list(listName, query);

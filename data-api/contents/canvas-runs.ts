@@ -96,7 +96,8 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     if (found?.shown === undefined) return undefined;
     const { shown, store } = found;
     const { name, uid } = shown.metadata;
-    if ((uidOfPatch(change) ?? uid) !== uid) throw new ApiFailure('Conflict', `${name} now refers to a different run: the UID in the patch does not match`);
+    if ((uidOfPatch(change) ?? uid) !== uid)
+      throw new ApiFailure('Conflict', `${name} now refers to a different run: the UID in the patch does not match`);
     const action = actionOfPatch(change, shown);
     if (!action.ok) throw new ApiFailure('Invalid', action.error);
     const isThere = isDryRun || action.value === undefined || (await store.requestChange(name, action.value));
@@ -169,7 +170,7 @@ function unreadableWarning({ connection }: CanvasRunLocation, error: unknown): s
 }
 
 async function* runsOf(
-  { key, listName: listName, location: location, query: query }: RunListSource,
+  { key, listName, location, query }: RunListSource,
   from: PageCursor | undefined,
 ): AsyncGenerator<{ readonly run: CanvasRun; readonly mark: PageCursor }> {
   for (let after = from; ;) {

@@ -87,7 +87,10 @@ function isWanted<Item extends ApiObject>(item: Item, kind: ListedKind<Item>, { 
   const known = { 'metadata.name': name, 'metadata.namespace': namespace, ...kind.fieldsOf(item) };
   const unknown = fields.find(({ key }) => !(key in known));
   if (unknown === undefined) return isSelected(known, fields);
-  throw new ApiFailure('BadRequest', `cannot select by field ${unknown.key}; the supported fields are ${Object.keys(known).join(', ')}`);
+  throw new ApiFailure(
+    'BadRequest',
+    `cannot select by field ${unknown.key}; the supported fields are ${Object.keys(known).join(', ')}`,
+  );
 }
 
 function keyOf({ metadata: { namespace, name } }: TaskQueue): string {

@@ -40,7 +40,7 @@ export class DeadLetters implements ServedResource<DeadLetter> {
   }
 
   async list(selection: Selection): Promise<Page<DeadLetter>> {
-    const { gateway: gateway, workflows } = this.#options;
+    const { gateway, workflows } = this.#options;
     const page = await pageOfEntries(gateway, selection, deadLetterKind);
     return { ...page, items: await workflows.withWorkflowNames(page.items) };
   }

@@ -25,7 +25,7 @@ export interface ResolvedEntry {
 
 /** Opens the queue that an object's name refers to. Throws `ServiceUnavailable` if its broker is unavailable. */
 export async function resolveEntryName(
-  { gateway: gateway, gone }: EntryFinderDeps,
+  { gateway, gone }: EntryFinderDeps,
   ref: ObjectRef,
 ): Promise<ResolvedEntry | undefined> {
   const { namespace, name } = ref;

@@ -27,7 +27,7 @@ export interface HistoryDeps {
  * work.
  */
 export async function historyLocationsOf(
-  { client, gateway: gateway, postgres }: HistoryDeps,
+  { client, gateway, postgres }: HistoryDeps,
   namespace: string | undefined,
   warnings: string[],
 ): Promise<readonly NamespaceHistoryStore[]> {

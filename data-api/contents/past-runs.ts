@@ -60,7 +60,7 @@ export async function* pastRuns(
 
 async function* runsOf(
   location: NamespaceHistoryStore,
-  { last: after, workflow, batchSize: batchSize }: Omit<PastRunRange, 'namespace'> & { readonly batchSize: number },
+  { last: after, workflow, batchSize }: Omit<PastRunRange, 'namespace'> & { readonly batchSize: number },
   warnings: string[],
 ): AsyncGenerator<PastRun, undefined> {
   let last = after;

@@ -14,7 +14,7 @@ const MAX_CLOCK_SKEW_MS = 60_000;
 /** A task without a recorded attempt is returned unchanged. */
 export async function withRecordedStarts(
   client: KubeClient,
-  { run, location: location }: OpenRun,
+  { run, location }: OpenRun,
   tasks: readonly WorkflowTask[],
 ): Promise<readonly WorkflowTask[]> {
   const ended = tasks.filter(({ taskId, finishedAt }) => taskId !== undefined && finishedAt !== undefined);

@@ -12,14 +12,22 @@ export function requireSendAgain(change: unknown, { object, facts }: FoundDeadLe
     throw new ApiFailure('Invalid', `a dead letter cannot be changed, only sent again: ${command}`);
   }
   if (object.reason === 'Unreadable') {
-    throw new ApiFailure('Invalid', 'this dead letter contains no readable message, so it cannot be sent again: delete it');
+    throw new ApiFailure(
+      'Invalid',
+      'this dead letter contains no readable message, so it cannot be sent again: delete it',
+    );
   }
   if (object.workflow !== undefined && object.workflow === facts.workflowUid) {
-    throw new ApiFailure('Invalid', 'the Workflow of this dead letter no longer exists, so nothing would use its result: delete the dead letter');
+    throw new ApiFailure(
+      'Invalid',
+      'the Workflow of this dead letter no longer exists, so nothing would use its result: delete the dead letter',
+    );
   }
   if (object.workflow !== undefined) {
     const patch = `kubectl patch workflows.arpeggio.dev ${object.workflow} --type merge -p '{"spec":{"retryFailed":1}}'`;
-    const why = `this dead letter belongs to Workflow ${object.workflow}, which has recorded the attempt as failed and ` + 'would ignore a new result';
+    const why =
+      `this dead letter belongs to Workflow ${object.workflow}, which has recorded the attempt as failed and ` +
+      'would ignore a new result';
     throw new ApiFailure('Invalid', `${why}: retry the Workflow instead, with ${patch} or a higher number`);
   }
   if (facts.expires !== undefined && msOf(facts.expires) <= Date.now()) {

@@ -121,7 +121,7 @@ export class RunGateway {
     if (!plan.ok) return plan;
     const opened = await this.#locate(snapshotOf(workflow, plan.value, undefined));
     if (!opened.ok || opened.value.location === undefined) return opened;
-    const { location: location } = opened.value;
+    const { location } = opened.value;
     if (known !== undefined && known.rev === (await readRevision(location))) return ok({ run: known, place: location });
     const read = (await this.#readWorkerDriven(workflow)) ?? (await readSlots(location));
     if (read === undefined) return fail(missingStateMessage(workflow));
@@ -179,7 +179,11 @@ function snapshotOf(workflow: Workflow, plan: Plan, read: RunSlotsSnapshot | und
   // moment later.
   const evaluation = evaluate(plan, state, { nowTicks: ticksSince(begunAtMs, nowMs), judge: () => 'Holds' });
   return {
-    ...{ workflow: name, namespace, rev, readAtMs: nowMs, home: workflow.status?.home?.connection },
+    workflow: name,
+    namespace,
+    rev,
+    readAtMs: nowMs,
+    home: workflow.status?.home?.connection,
     defaultQueue: (workflow.spec as WorkflowSpec).defaultQueue,
     identity: { uid, run48: read?.run48 ?? run48Of(uid), round, roundsAt },
     view: { plan, state, evaluation, payloadLimits: defaultPayloadLimits },
@@ -199,5 +203,8 @@ function missingStateMessage({ metadata: { name }, status }: Workflow): string {
   if (status?.finishedAt === undefined)
     return `Workflow ${name}: the state of its run is missing from Redis, and the operator has not detected that yet`;
   const advice = `kubectl get pastworkflow ${name} -o yaml shows its history record`;
-  return `the tasks of Workflow ${name} are no longer available: it ended at ${status.finishedAt}, and Redis keeps ` + `the tasks of a run for seven days, or until its Workflow is deleted; ${advice}`;
+  return (
+    `the tasks of Workflow ${name} are no longer available: it ended at ${status.finishedAt}, and Redis keeps ` +
+    `the tasks of a run for seven days, or until its Workflow is deleted; ${advice}`
+  );
 }

@@ -35,7 +35,13 @@ export class TaskDetailsLoader {
   readonly #routes = new Map<string, Promise<RouteTable>>();
 
   /** One instance serves one request, because the routes of queues may have changed by the next. */
-  constructor({ gateway: gateway, withStarts }: { readonly gateway: Pick<QueueGateway, 'list'>; readonly withStarts?: WithStarts }) {
+  constructor({
+    gateway,
+    withStarts,
+  }: {
+    readonly gateway: Pick<QueueGateway, 'list'>;
+    readonly withStarts?: WithStarts;
+  }) {
     this.#withStarts = withStarts;
     this.#gateway = gateway;
   }
@@ -51,7 +57,7 @@ export class TaskDetailsLoader {
   }
 
   async #show(open: OpenRun, tasks: readonly TaskSlot[], level: DetailLevel): Promise<readonly WorkflowTask[]> {
-    const { run, location: location } = open;
+    const { run, location } = open;
     const { slots, maps } = run.view.state;
     const ended = tasks.map(({ at }) => at).filter((at) => mayHaveFailed(slots, at));
     const failures = location === undefined ? undefined : await readTexts(location, maps, ended);
@@ -93,7 +99,7 @@ function mayHaveFailed(slots: Uint8Array, at: number): boolean {
 
 /** Returns the items of the tasks that failed within maps, by state slot. */
 async function itemsOfFailed(
-  { run: { view }, location: location }: OpenRun,
+  { run: { view }, location }: OpenRun,
   tasks: readonly TaskSlot[],
   { maxCharacters }: DetailLevel,
 ): Promise<ReadonlyMap<number, readonly MapItemView[]>> {
@@ -110,9 +116,9 @@ async function itemsOfFailed(
 
 /** Returns the stored results of tasks, by state slot. */
 async function readStored(
-  { run, location: location }: OpenRun,
+  { run, location }: OpenRun,
   tasks: readonly TaskSlot[],
-  { isAlone, maxBytes: maxBytes }: DetailLevel,
+  { isAlone, maxBytes }: DetailLevel,
 ): Promise<ReadonlyMap<number, StoredResult>> {
   const slots = new Map(
     tasks.flatMap((task) => {

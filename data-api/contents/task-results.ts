@@ -56,7 +56,9 @@ export class TaskResults implements ServedResource<TaskResult> {
         return [];
       });
       if (ids.length === MAX_RESULTS)
-        warnings.push(`connection ${location.connection} has more results than can be listed; get a result by its task id`);
+        warnings.push(
+          `connection ${location.connection} has more results than can be listed; get a result by its task id`,
+        );
       items.push(...(await this.#show(await readStoredResults(location, ids, LIST_BYTES), location, LIST_CHARACTERS)));
     }
     const isWanted = ({ metadata, state, workflow = '' }: TaskResult): boolean =>
@@ -78,7 +80,7 @@ export class TaskResults implements ServedResource<TaskResult> {
   /** Returns the result stores of a namespace's TaskQueues, each once. */
   async #locations(namespace: string | undefined, warnings: string[]): Promise<readonly ResultLocation[]> {
     const locations = new Map<string, ResultLocation>();
-    const { gateway: gateway } = this.#options;
+    const { gateway } = this.#options;
     await gateway.visit(await gateway.list(namespace), warnings, (queue) => {
       const location = locationOf(queue);
       locations.set(`${location.namespace}/${location.connection}`, location);

@@ -31,7 +31,9 @@ interface TrendKind extends Pick<ServedResource<Trend>, 'kind' | 'schema' | 'col
 export function trendResources(client: KubeClient, gateway: QueueGateway): readonly ServedResource<Trend>[] {
   return [
     trendResource(gateway, {
-      ...{ kind: 'QueueTrend', schema: toOpenApiSchema(queueTrendSchema), columns: trendColumns('waiting') },
+      kind: 'QueueTrend',
+      schema: toOpenApiSchema(queueTrendSchema),
+      columns: trendColumns('waiting'),
       measures: queueMeasures,
       find: async ({ namespace, name }) => {
         const taskQueue = await gateway.find(namespace, name);
@@ -39,7 +41,9 @@ export function trendResources(client: KubeClient, gateway: QueueGateway): reado
       },
     }),
     trendResource(gateway, {
-      ...{ kind: 'PoolTrend', schema: toOpenApiSchema(poolTrendSchema), columns: trendColumns('desired') },
+      kind: 'PoolTrend',
+      schema: toOpenApiSchema(poolTrendSchema),
+      columns: trendColumns('desired'),
       measures: poolMeasures,
       find: (ref) => findPool(client, gateway, ref),
     }),
@@ -61,7 +65,9 @@ function trendResource(gateway: QueueGateway, { measures, find, ...described }: 
   const singular = kind.toLowerCase();
   return {
     ...described,
-    ...{ singular, plural: `${singular}s`, shortNames: [] },
+    singular,
+    plural: `${singular}s`,
+    shortNames: [],
     // There is no list, because it would have 1,440 points for each of perhaps a thousand queues.
     verbs: ['get'],
     list: () => Promise.resolve({ items: [], warnings: [] }),

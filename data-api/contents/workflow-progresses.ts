@@ -42,7 +42,9 @@ export class WorkflowProgresses implements ServedResource<WorkflowProgress> {
 
   /** Not supported, because a list would read every state slot of every run. */
   list(): Promise<never> {
-    return Promise.reject(new ApiFailure('MethodNotAllowed', 'workflowprogress cannot be listed; give the name of a run'));
+    return Promise.reject(
+      new ApiFailure('MethodNotAllowed', 'workflowprogress cannot be listed; give the name of a run'),
+    );
   }
 
   async get({ namespace, name }: ObjectRef): Promise<WorkflowProgress | undefined> {

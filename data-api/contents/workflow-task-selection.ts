@@ -30,7 +30,10 @@ export function workflowTaskSelectionOf({ labels, fields: requested, after }: Se
   const others = requested.filter(({ key }) => key !== 'order');
   const unknown = others.find(({ key }) => !fields.includes(key));
   if (unknown !== undefined)
-    throw new ApiFailure('BadRequest', `cannot select by field ${unknown.key}; the supported fields are ${fields.join(', ')}`);
+    throw new ApiFailure(
+      'BadRequest',
+      `cannot select by field ${unknown.key}; the supported fields are ${fields.join(', ')}`,
+    );
   if (orders.some(({ operator, values }) => operator !== 'In' || values.join() !== 'FailedFirst'))
     throw new ApiFailure('BadRequest', 'order can only be FailedFirst; omit it to list tasks in the order of the spec');
   const wanted = [...labels, ...others];

@@ -79,7 +79,7 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
   }
 
   async get({ namespace, name }: ObjectRef): Promise<WorkflowTask | undefined> {
-    const { workflow, path: path } = parseWorkflowTaskName(name);
+    const { workflow, path } = parseWorkflowTaskName(name);
     if (!(await this.#options.gateway.mayShow(namespace))) return undefined;
     const opened = await this.#options.runs.open({ namespace, name: workflow });
     if (opened === undefined) return undefined;
@@ -120,7 +120,7 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
     requested: WorkflowTaskSelection,
     warnings: string[],
   ): Promise<readonly ObjectRef[]> {
-    const { gateway: gateway } = this.#options;
+    const { gateway } = this.#options;
     const queues = namespace === undefined ? await gateway.list(undefined) : [];
     const namespaces =
       namespace === undefined ? new Set(queues.map(({ metadata }) => metadata.namespace)) : [namespace];
@@ -144,7 +144,8 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
     const listed = await this.#options.workflows.inNamespace(namespace);
     if (listed.others > 0)
       warnings.push(
-        `${listed.others} older unfinished runs in namespace ${namespace} are not shown; select one with -l ` + 'workflow=NAME',
+        `${listed.others} older unfinished runs in namespace ${namespace} are not shown; select one with -l ` +
+          'workflow=NAME',
       );
     return listed.workflows.filter(({ hasEnded }) => !isLive || !hasEnded).map(({ name }) => name);
   }

@@ -129,7 +129,8 @@ const mergePatches = new Set(['application/merge-patch+json', 'application/strat
 
 async function patchOne(request: ApiRequest, served: ServedResource, ref: ObjectRef): Promise<Item | undefined> {
   const type = request.contentType.split(';')[0] ?? '';
-  if (!mergePatches.has(type)) throw new ApiFailure('UnsupportedMediaType', `the content type ${type} is not supported; send a merge patch`);
+  if (!mergePatches.has(type))
+    throw new ApiFailure('UnsupportedMediaType', `the content type ${type} is not supported; send a merge patch`);
   return served.change?.(ref, parseBody(request.body), isDryRun(request));
 }
 
@@ -152,6 +153,9 @@ function notFound({ plural }: ServedResource, { name }: ObjectRef): ApiFailure {
 }
 
 function notAllowed({ verb, subresource }: RequestTarget, { plural, verbs }: ServedResource): ApiFailure {
-  const what = subresource === undefined ? `${plural} do not support the verb ${verb}` : `${plural} have no subresource ${subresource}`;
+  const what =
+    subresource === undefined
+      ? `${plural} do not support the verb ${verb}`
+      : `${plural} have no subresource ${subresource}`;
   return new ApiFailure('MethodNotAllowed', `${what}; the supported verbs are ${verbs.join(', ')}`);
 }

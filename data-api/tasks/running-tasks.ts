@@ -62,7 +62,9 @@ export class RunningTasks implements ServedResource<RunningTask> {
     const facts = text === undefined ? undefined : messageFactsOf({ text, isCut: false }, argumentsInDetail);
     return {
       ...taskObject('RunningTask', ref.namespace, ref.name),
-      ...{ task: attempt.task, taskId: attempt.id, pod: worker.at.pod },
+      task: attempt.task,
+      taskId: attempt.id,
+      pod: worker.at.pod,
       ...defined({ args: facts?.args, kwargs: facts?.kwargs }),
     };
   }
@@ -93,7 +95,7 @@ export class RunningTasks implements ServedResource<RunningTask> {
    * broker.
    */
   async #brokerOf(namespace: string, { attempt: { queue } }: Found): Promise<OperatorBroker> {
-    const { gateway: gateway } = this.#finder;
+    const { gateway } = this.#finder;
     const taskQueue = (await gateway.list(namespace)).find(({ metadata }) => metadata.name === queue);
     if (taskQueue === undefined)
       throw new ApiFailure(

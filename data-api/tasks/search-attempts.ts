@@ -40,7 +40,7 @@ export async function searchAttempts(
   { kept, namespace }: RecordLocation,
   query: AttemptPageQuery,
 ): Promise<{ readonly items: readonly TaskAttempt[]; readonly warnings: readonly string[] }> {
-  const { selection: selection, nowMs } = query;
+  const { selection, nowMs } = query;
   const workers = selection.allows('state', 'Running') ? [...(await kept.read('workers')).values()] : [];
   const running = workers.flatMap(({ at, running: own }) =>
     own
@@ -58,7 +58,8 @@ export async function searchAttempts(
     ended = ended.concat(found);
     if (found.length < search.maxMatches && trimmedUntilMs >= search.sinceMs)
       warnings.push(
-        `attempts ${ringTexts[ring]} before ${formatTimeToSecond(trimmedUntilMs + 999)} can no longer be ` + 'listed, except the last few of each task; they are still included in the counts',
+        `attempts ${ringTexts[ring]} before ${formatTimeToSecond(trimmedUntilMs + 999)} can no longer be ` +
+          'listed, except the last few of each task; they are still included in the counts',
       );
   }
   if (warnings.length > 0) ended = ended.concat(await searchTaskSamples(kept, selection.valuesOf('task'), search));
@@ -81,12 +82,14 @@ function ringsFor({ allows }: TaskSelection): readonly AttemptRing[] {
   ];
 }
 
-function searchFor({ selection: selection, after, maxMatches: maxMatches }: AttemptPageQuery, namespace: string): AttemptSearch {
+function searchFor({ selection, after, maxMatches }: AttemptPageQuery, namespace: string): AttemptSearch {
   const lastMs = endTimeOfSortKey(after) ?? Infinity;
   const exact = ['taskId', 'task', 'pod', 'queue'].map(selection.valuesOf).find((values) => values !== undefined);
   const hasName = selection.keys.includes('metadata.name');
   return {
-    ...{ sinceMs: selection.sinceMs ?? 0, untilMs: Math.min(selection.untilMs ?? Infinity, lastMs), maxMatches: maxMatches },
+    sinceMs: selection.sinceMs ?? 0,
+    untilMs: Math.min(selection.untilMs ?? Infinity, lastMs),
+    maxMatches,
     clues: exact?.map((value) => JSON.stringify(value)),
     // Called for every stored attempt, so it avoids building the API object.
     isWanted: (attempt) => {

@@ -86,7 +86,8 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
     });
     const isWanted = ({ metadata, taskId }: TaskAttempt): boolean => metadata.name === name || taskId === name;
     const attempt =
-      inOrder(found)[0]?.item ?? (await this.#scheduled(namespace, [], { hasQueue: () => true, isWanted, maxMatches: 1 }))[0];
+      inOrder(found)[0]?.item ??
+      (await this.#scheduled(namespace, [], { hasQueue: () => true, isWanted, maxMatches: 1 }))[0];
     const run48 = decodeTaskId(attempt?.taskId ?? '')?.run48;
     const workflow = run48 && (await this.#contents.workflows.nameOfRun(namespace, run48));
     return foundOrUnavailable(attempt && { ...attempt, ...defined({ workflow }) }, visited);
@@ -95,14 +96,17 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
   async #scheduled(
     namespace: string | undefined,
     warnings: string[],
-    { hasQueue, isWanted, maxMatches: maxMatches }: ScheduleSearch,
+    { hasQueue, isWanted, maxMatches }: ScheduleSearch,
   ): Promise<readonly TaskAttempt[]> {
-    const { gateway: gateway } = this.#contents;
+    const { gateway } = this.#contents;
     let items: readonly TaskAttempt[] = [];
     const queues = (await gateway.list(namespace)).filter(({ metadata }) => hasQueue(metadata.name));
     await gateway.visit(queues, warnings, async ({ contents: { waiting }, name, namespace: home }, { spec }) => {
       if (spec.etaWaitsIn === 'Worker')
-        warnings.push(`TaskQueue ${name} has etaWaitsIn: Worker, so its scheduled tasks are held by workers and cannot be ` + 'listed');
+        warnings.push(
+          `TaskQueue ${name} has etaWaitsIn: Worker, so its scheduled tasks are held by workers and cannot be ` +
+            'listed',
+        );
       const count = await waiting.countScheduled();
       if (count > maxScheduled)
         warnings.push(`TaskQueue ${name}: only the next ${maxScheduled} of ${count} scheduled tasks were searched`);

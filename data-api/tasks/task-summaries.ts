@@ -56,7 +56,10 @@ export class TaskSummaries implements ServedResource<TaskSummary> {
     const nowMs = Date.now();
     const { sinceMs, valuesOf, isWanted } = parseTaskSelection(selection, ['task', 'text', 'since'], nowMs);
     return this.#summarise({
-      ...{ namespace: selection.namespace, sinceMs, nowMs, withSeries: valuesOf('task')?.length === 1 },
+      namespace: selection.namespace,
+      sinceMs,
+      nowMs,
+      withSeries: valuesOf('task')?.length === 1,
       isWanted: (task, namespace) =>
         isWanted({ ...metadataFieldsOf({ name: safeObjectName(task), namespace }), task }, task),
     });
@@ -87,7 +90,8 @@ export class TaskSummaries implements ServedResource<TaskSummary> {
         ? [`task statistics are kept for only ${attemptRetention.ageMs / 3_600_000} hours`]
         : [];
     return {
-      ...{ ...visited, warnings: [...visited.warnings, ...tooOld] },
+      ...visited,
+      warnings: [...visited.warnings, ...tooOld],
       items: ordered.map(([, each]) => showSummary(each, { first: steps[0], nowMs, withSeries })),
     };
   }

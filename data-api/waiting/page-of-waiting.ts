@@ -90,7 +90,9 @@ class WaitingPage {
   async fill(queue: OpenQueue, taskQueue: TaskQueue): Promise<boolean> {
     const { choice, end } = this.#request;
     const search = await this.#read({
-      ...{ key: keyOf(taskQueue), contents: queue.contents, queueRef: taskQueue.metadata },
+      key: keyOf(taskQueue),
+      contents: queue.contents,
+      queueRef: taskQueue.metadata,
       show: (found) => showQueuedTask(found, taskQueue, argumentsInList, Date.now()),
       end: (drop) => end?.(drop, queue, taskQueue),
     });
@@ -151,7 +153,13 @@ class WaitingPage {
     const warnings = [...omissions, ...this.strayWarnings.slice(0, MAX_STRAY_WARNINGS)];
     const [hasFound, gap] = [items.length > 0 || after.hasFound, after.gap ?? omissions[0]];
     if (last !== undefined) {
-      const next = encodeSearchToken({ queue: last.key, place: last.search.position, shown: last.shown, hasFound, gap });
+      const next = encodeSearchToken({
+        queue: last.key,
+        place: last.search.position,
+        shown: last.shown,
+        hasFound,
+        gap,
+      });
       return { items, next, warnings: limit === undefined ? [...warnings, incompleteWarning] : warnings };
     }
     if (hasFound || gap === undefined || !choice.isSearch) return { items, warnings };

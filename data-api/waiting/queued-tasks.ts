@@ -76,7 +76,8 @@ export class QueuedTasks implements ServedResource<QueuedTask> {
    * be read.
    */
   async #dropCompleterFor(namespace: string | undefined): Promise<EndDrop> {
-    if (namespace === undefined) throw new ApiFailure('BadRequest', 'tasks can only be dropped in one namespace at a time; specify the namespace');
+    if (namespace === undefined)
+      throw new ApiFailure('BadRequest', 'tasks can only be dropped in one namespace at a time; specify the namespace');
     // Kubernetes also sends this request while it deletes a namespace, and then nothing is shown or dropped.
     if (!(await this.#options.gateway.mayShow(namespace))) return () => Promise.resolve();
     const scope = { resource: resources.workerPools, namespace };

@@ -40,9 +40,12 @@ async function hiddenIn({ name, connection, contents }: OpenQueue, waiting: numb
   const shows = `${traits.name} does not support listing waiting messages`;
   if (count === undefined) return [`TaskQueue ${name} cannot be searched: ${shows}; kubectl get backlogs counts them`];
   if (waiting <= count.parked) return [];
-  const why = count.isFull ? 'because the queue has reached maxParked, its limit on tasks in per-key queues in Redis' : 'and have not been moved to the per-key queues in Redis yet';
+  const why = count.isFull
+    ? 'because the queue has reached maxParked, its limit on tasks in per-key queues in Redis'
+    : 'and have not been moved to the per-key queues in Redis yet';
   return [
-    `TaskQueue ${name}: ${numberText(waiting - count.parked)} of its tasks are still in ${traits.name} ${why}; ` + shows,
+    `TaskQueue ${name}: ${numberText(waiting - count.parked)} of its tasks are still in ${traits.name} ${why}; ` +
+      shows,
   ];
 }
 
@@ -52,7 +55,9 @@ function unseenIn({ queue, taskQueue, search }: Searched, choice: WaitingFilter,
   const nameless = choice.needsNames ? search.names.countOf('') : 0;
   const gaps = [
     inOperator > 0 &&
-      `${numberText(inOperator)} tasks in its latest count are not in the broker and were not searched, such ` + 'as Workflow tasks that the operator has not sent yet; kubectl get workflowtasks shows those, and ' + 'kubectl arpeggio cancel ends their run',
+      `${numberText(inOperator)} tasks in its latest count are not in the broker and were not searched, such ` +
+        'as Workflow tasks that the operator has not sent yet; kubectl get workflowtasks shows those, and ' +
+        'kubectl arpeggio cancel ends their run',
     ...elsewhere(taskQueue),
     nameless > 0 && `${numberText(nameless)} messages have no readable task name`,
   ];
@@ -70,6 +75,8 @@ function elsewhere({ spec, status: { inFlight, movedFrom = [] } = {} }: TaskQueu
 }
 
 export function notDroppedText(count: number): string {
-  const why = 'each may be part of a chord, and only a worker can check that, because the message body is not JSON or is ' + 'very long';
+  const why =
+    'each may be part of a chord, and only a worker can check that, because the message body is not JSON or is ' +
+    'very long';
   return `${numberText(count)} of the tasks were not dropped: ${why}; revoke them with celery control revoke`;
 }

@@ -35,7 +35,9 @@ export async function findStrayQueues(
     const others = await gateway.listInSharingNamespaces(namespace);
     if (others === undefined || performance.now() > endsAtMs) {
       const why =
-        others === undefined ? 'the TaskQueues of a namespace in sharedConnections cannot be read' : 'the search timed out';
+        others === undefined
+          ? 'the TaskQueues of a namespace in sharedConnections cannot be read'
+          : 'the search timed out';
       warnings.push(`namespace ${namespace} was not checked for broker queues that have no TaskQueue: ${why}`);
     } else found.push(...(await straysIn(gateway, { namespace, own, others }, warnings)));
   }
@@ -82,5 +84,8 @@ function warningsOf(
   if (isScanDenied !== true) return [warning];
   if (ignoresScanDenied === true) return [];
   const annotate = `kubectl annotate secret ${ref.name} -n ${ref.namespace} ${ignoreScanDeniedAnnotation}=true`;
-  return [`${warning}. Grant the Redis user +scan, or turn this warning off: ${annotate} (which restarts the ` + `connection's workers)`];
+  return [
+    `${warning}. Grant the Redis user +scan, or turn this warning off: ${annotate} (which restarts the ` +
+      `connection's workers)`,
+  ];
 }

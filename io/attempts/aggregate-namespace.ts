@@ -145,7 +145,7 @@ function storeWorker(
   before: readonly string[],
 ): void {
   const { kept, writes } = aggregation;
-  const { first, late, abandoned: abandoned } = classifyEnds(ended, before);
+  const { first, late, abandoned } = classifyEnds(ended, before);
   for (const attempt of first) aggregation.ended.push(attempt);
   for (const attempt of late) aggregation.late.push(attempt);
   for (const name of abandoned) writes.push(['SADD', kept.lostAttemptsKeyOf(pod), name]);

@@ -34,14 +34,15 @@ export async function searchRing(
   ring: AttemptRing,
   search: AttemptSearch,
 ): Promise<EndedAttempt[]> {
-  const { sinceMs, untilMs, maxMatches: maxMatches, clues } = search;
+  const { sinceMs, untilMs, maxMatches, clues } = search;
   const found: EndedAttempt[] = [];
   let cutoffMs = -Infinity;
   for await (const { atMs, text } of store.entries(ring, sinceMs, untilMs + entrySpanMs)) {
     if (atMs < cutoffMs) break;
     if (clues?.some((clue) => text.includes(clue)) === false) continue;
     found.push(...filterMatches(unpackAttempts(text), search));
-    if (cutoffMs === -Infinity && found.length >= maxMatches) cutoffMs = latestAttemptsOf(found, maxMatches).at(-1)?.endedAtMs ?? 0;
+    if (cutoffMs === -Infinity && found.length >= maxMatches)
+      cutoffMs = latestAttemptsOf(found, maxMatches).at(-1)?.endedAtMs ?? 0;
   }
   return found;
 }

@@ -73,7 +73,7 @@ export class DeclaredTasks {
 
   async #queryWorkers(apps: PoolApps): Promise<DeclaredTasksReply> {
     const before = await withBrokerErrors(this.#client.get(this.#keys.declared));
-    const { recipients: recipients, replies } = await this.#questions.inspect([
+    const { recipients, replies } = await this.#questions.inspect([
       { method: 'registered', arguments: { taskinfoitems: declaredAttributeNames } },
       { method: 'conf', arguments: { with_defaults: false } },
     ]);

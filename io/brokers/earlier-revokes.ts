@@ -17,7 +17,7 @@ export async function queryEarlierRevokes(
 ): Promise<void> {
   const reported = new Set<string>();
   for (let queries = 0; queries < maxQueries; queries += 1) {
-    const { recipients: recipients, replies } = await inspector.inspect([{ method: 'revoked', arguments: {} }]);
+    const { recipients, replies } = await inspector.inspect([{ method: 'revoked', arguments: {} }]);
     if (signal.aborted) return;
     const allReplies = replies.flat();
     const ids = allReplies.flatMap(({ answer }) => (Array.isArray(answer) ? (answer as readonly unknown[]) : []));

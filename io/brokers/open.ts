@@ -32,7 +32,10 @@ export async function openOperatorBroker(
   const redisBroker = operatorBrokerOnRedis(redis);
   const rulesLocation = `${runId}/${db}/${prefix}`;
   if (address === undefined) return ok({ broker: redisBroker, brokerRunId: runId, rulesLocation });
-  const opened = await openRabbitOperatorBroker({ address, management, ca }, { redisBroker, client, prefix, resultPrefix });
+  const opened = await openRabbitOperatorBroker(
+    { address, management, ca },
+    { redisBroker, client, prefix, resultPrefix },
+  );
   if (!opened.ok) return opened;
   return ok({
     broker: opened.value,

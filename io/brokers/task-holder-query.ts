@@ -52,7 +52,7 @@ export class TaskHolderQuery {
 
   async #inspect(methods: readonly InspectMethod[], ids: ReadonlySet<string>): Promise<InspectReplies> {
     const questions = methods.map((method) => ({ method, arguments: inspectArguments(method, ids) }));
-    const { recipients: recipients, replies } = await this.#options.questions.inspect(questions);
-    return { recipients: recipients, replies: new Map(methods.map((method, at) => [method, replies[at] ?? []])) };
+    const { recipients, replies } = await this.#options.questions.inspect(questions);
+    return { recipients, replies: new Map(methods.map((method, at) => [method, replies[at] ?? []])) };
   }
 }

@@ -46,11 +46,11 @@ export async function findTaskHolders(ids: ReadonlySet<string>, inspect: Inspect
 }
 
 /** Leaves out the replies of workers that failed to execute the command. */
-function validReplies({ recipients: recipients, replies }: InspectReplies): InspectReplies {
+function validReplies({ recipients, replies }: InspectReplies): InspectReplies {
   const answered = [...replies].map(([method, methodReplies]) => {
     return [method, methodReplies.filter(({ answer }) => taskIdsInReply(method, answer) !== undefined)] as const;
   });
-  return { recipients: recipients, replies: new Map(answered) };
+  return { recipients, replies: new Map(answered) };
 }
 
 function holdersAmong(ids: ReadonlySet<string>, { replies }: InspectReplies): ReadonlyMap<string, string> {
@@ -76,9 +76,12 @@ function uptimesOf({ replies }: InspectReplies): ReadonlyMap<string, number> {
  * Why nothing can be concluded about tasks without a holder. A worker that received a command and did not reply may
  * hold any task. So may workers that do not receive remote control.
  */
-function whyInconclusive({ recipients: recipients, replies }: InspectReplies): string | undefined {
+function whyInconclusive({ recipients, replies }: InspectReplies): string | undefined {
   if (recipients === 0) return 'no worker is currently listening for remote control commands';
   const fewest = Math.min(...[...replies.values()].map((methodReplies) => methodReplies.length));
   if (fewest >= recipients) return undefined;
-  return `${recipients - fewest} of ${recipients} workers did not reply: they are busy, stopped or disconnected, or their ` + 'accept_content lacks json';
+  return (
+    `${recipients - fewest} of ${recipients} workers did not reply: they are busy, stopped or disconnected, or their ` +
+    'accept_content lacks json'
+  );
 }

@@ -68,7 +68,8 @@ export function canvasOfSpec(spec: WorkflowSpec, offloaded?: string): Result<Can
   const packed = isReference(celeryCanvas) ? offloaded : celeryCanvas;
   if (packed === undefined || (packed === offloaded && !celeryCanvas.startsWith(referenceTo(packed))))
     return fail(
-      'refers to a canvas that is stored in Redis (because it is too large for a Workflow or hides arguments), ' + 'but Redis has no such canvas for this Workflow; send the canvas again',
+      'refers to a canvas that is stored in Redis (because it is too large for a Workflow or hides arguments), ' +
+        'but Redis has no such canvas for this Workflow; send the canvas again',
     );
   const found = decodeCanvasMatchingSpec(spec, unpacked(packed));
   if (found.ok) return found;

@@ -64,8 +64,12 @@ export async function writeLease(
 /** Merge-patches the Lease, whatever its current version. Throws `KubeError`. */
 export async function patchLease({ client, name }: LeaseLocation, patch: object, dryRun?: 'All'): Promise<LeaseObject> {
   const text = await client.call({
-    ...{ method: 'PATCH', path: objectPath(resources.leases, name), query: { dryRun }, lane: 'lease' },
-    ...{ contentType: 'application/merge-patch+json', body: stringifyJson(patch) },
+    method: 'PATCH',
+    path: objectPath(resources.leases, name),
+    query: { dryRun },
+    lane: 'lease',
+    contentType: 'application/merge-patch+json',
+    body: stringifyJson(patch),
   });
   return JSON.parse(text) as LeaseObject;
 }

@@ -195,7 +195,10 @@ export class Reflector<T extends KubeObject> {
   ): Promise<void> {
     const { log, scope } = this.#options;
     if (this.#unavailable.get(namespace) !== why)
-      log.warn({ resource: scope.resource.plural, namespace, why }, 'a Kubernetes resource is unavailable; continuing without it');
+      log.warn(
+        { resource: scope.resource.plural, namespace, why },
+        'a Kubernetes resource is unavailable; continuing without it',
+      );
     this.#unavailable.set(namespace, why);
     position.version = undefined;
     this.#notifyAll(this.#store.replace([], namespace));
@@ -316,7 +319,10 @@ function asNew<T extends KubeObject>(object: T): Change<T> {
 function whyUnavailable({ kind, plural }: Resource, error: unknown): string | undefined {
   if (isKubeError(error, 'NotFound')) return `the cluster has no CRD for ${kind}: apply crds/${plural}.yaml`;
   if (!isKubeError(error, 'Forbidden')) return undefined;
-  return `the operator is not permitted to list and watch ${plural}: grant it the RBAC role from this version's Helm ` + 'chart';
+  return (
+    `the operator is not permitted to list and watch ${plural}: grant it the RBAC role from this version's Helm ` +
+    'chart'
+  );
 }
 
 function scopesOf(namespaces: readonly string[]): readonly (string | undefined)[] {

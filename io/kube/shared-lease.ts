@@ -74,7 +74,7 @@ export class SharedLease {
   async tryAcquire(): Promise<boolean> {
     for (let tries = 0; tries < MAX_ATTEMPTS; tries += 1) {
       await this.refresh();
-      const { partitions: partitions, deadHolders: gone } = this;
+      const { partitions, deadHolders: gone } = this;
       if (partitions.operators.length === 0 && this.#heartbeats.size > gone.length) return false;
       const joined = withoutOperators(withOperator(partitions, this.identity), gone, this.#options.demand());
       if (await this.change(joined)) return true;
@@ -137,7 +137,10 @@ export class SharedLease {
     const renewTime = this.#timestamp();
     const isNew = holderIdentity !== '' && holderIdentity !== known.holderIdentity;
     return {
-      ...{ ...known, holderIdentity, renewTime, leaseDurationSeconds: this.#options.durationSeconds },
+      ...known,
+      holderIdentity,
+      renewTime,
+      leaseDurationSeconds: this.#options.durationSeconds,
       ...(isNew ? { acquireTime: renewTime, leaseTransitions: (known.leaseTransitions ?? -1) + 1 } : {}),
     };
   }

@@ -15,7 +15,8 @@ const objectName = /^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$/;
 export function parseName(env: Environment, name: string, fallback: string | undefined): string {
   const value = env[name] ?? fallback;
   if (value === undefined) throw new ConfigError(`${name} is not set; the Helm chart sets it`);
-  if (!objectName.test(value)) throw new ConfigError(`${name} is "${value}", which is not a valid Kubernetes object name`);
+  if (!objectName.test(value))
+    throw new ConfigError(`${name} is "${value}", which is not a valid Kubernetes object name`);
   return value;
 }
 

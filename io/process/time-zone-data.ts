@@ -20,7 +20,8 @@ export function useNewestTimeZoneData(warn: (text: string) => void): void {
   if (timeZoneDataVersion > builtIn) return;
   const what = timeZoneDataVersion === '' ? 'cannot be read' : `is missing or not newer (${timeZoneDataVersion})`;
   warn(
-    `the operator uses its built-in time zone database (${builtIn}), because ${folder}/zoneinfo64.res ${what}: ` + `supply a newer one, or remove timeZones.configMap from the chart's values`,
+    `the operator uses its built-in time zone database (${builtIn}), because ${folder}/zoneinfo64.res ${what}: ` +
+      `supply a newer one, or remove timeZones.configMap from the chart's values`,
   );
   process.execve?.(process.execPath, [process.execPath, ...process.execArgv, ...process.argv.slice(1)], env);
 }

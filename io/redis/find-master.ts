@@ -65,7 +65,9 @@ function chooseMaster(
   if (master === undefined) throw unknownMaster(name, monitored, failures);
   const address = { host: (master.get('ip') ?? '').toLowerCase(), port: Number(master.get('port')), epoch: latest };
   if (!/[so]_down/.test(master.get('flags') ?? '')) return address;
-  const message = `the Sentinels cannot reach the master ${name} at ${address.host}:${address.port}, and will fail over once a ` + 'majority of them agree';
+  const message =
+    `the Sentinels cannot reach the master ${name} at ${address.host}:${address.port}, and will fail over once a ` +
+    'majority of them agree';
   throw new NoMaster('Unreachable', message);
 }
 
@@ -122,7 +124,9 @@ async function querySentinel(
 
 function failureOf({ host, port }: SentinelHost, { tls }: Sentinels, error: unknown): RedisFailure {
   if (/unknown command/i.test(errorText(error))) {
-    const message = `the server at ${host}:${port} is not a Sentinel: write redis:// for a Redis, or use the port of its ` + 'Sentinel, usually 26379';
+    const message =
+      `the server at ${host}:${port} is not a Sentinel: write redis:// for a Redis, or use the port of its ` +
+      'Sentinel, usually 26379';
     return { reason: 'UnsupportedServer', message };
   }
   return describeRedisFailure({ host, port, tls, db: 0, isSentinel: true }, error);

@@ -72,7 +72,10 @@ async function probeKeys(redis: Redis, prefix: string): Promise<void> {
 async function describeSentinelError(redis: Redis): Promise<string> {
   const masters = (await redis.call('SENTINEL', 'MASTERS').catch(() => [])) as readonly (readonly string[])[];
   const names = masters.map((fields) => fields[fields.indexOf('name') + 1]).join(' or ');
-  return 'is a Sentinel, not a data server: write sentinel:// instead of redis://, and add the key ' + `masterName${names === '' ? '' : ` with ${names}`}`;
+  return (
+    'is a Sentinel, not a data server: write sentinel:// instead of redis://, and add the key ' +
+    `masterName${names === '' ? '' : ` with ${names}`}`
+  );
 }
 
 function isTooOld(version: string): boolean {

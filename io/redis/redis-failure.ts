@@ -62,19 +62,24 @@ const rules: readonly FailureRule<DescribedAddress>[] = [
     pattern: /ETIMEDOUT|timed out|EHOSTUNREACH|ENETUNREACH/,
     reason: 'Unreachable',
     formatMessage: (address) =>
-      `${describeServer(address)} does not ` + `respond${address.tls ? `, or does not use TLS (then ${disableTlsAdvice(address)})` : ''}: check host, ` + 'port and network policies',
+      `${describeServer(address)} does not ` +
+      `respond${address.tls ? `, or does not use TLS (then ${disableTlsAdvice(address)})` : ''}: check host, ` +
+      'port and network policies',
   },
   {
     pattern: /ECONNRESET|EPIPE|Connection is closed/,
     reason: 'Unreachable',
     formatMessage: (address) =>
-      `${describeServer(address)} closes the connection without replying: ` + `${address.tls ? '' : `if it requires TLS, ${enableTlsAdvice(address)}; `}if it is a proxy that does not ` + 'support all commands (such as Twemproxy), use the address of the Redis behind it',
+      `${describeServer(address)} closes the connection without replying: ` +
+      `${address.tls ? '' : `if it requires TLS, ${enableTlsAdvice(address)}; `}if it is a proxy that does not ` +
+      'support all commands (such as Twemproxy), use the address of the Redis behind it',
   },
   {
     pattern: /\bCROSSSLOT\b|non local key|same (hash )?slot/i,
     reason: 'UnsupportedServer',
     formatMessage: (address, serverMessage) =>
-      `${describeServer(address)} is sharded, so it cannot store Celery's keys on one node: use a server ` + `without cluster mode, or a database without clustering (server reply: ${serverMessage})`,
+      `${describeServer(address)} is sharded, so it cannot store Celery's keys on one node: use a server ` +
+      `without cluster mode, or a database without clustering (server reply: ${serverMessage})`,
   },
   {
     pattern: /undeclared key/i,
@@ -91,13 +96,15 @@ const rules: readonly FailureRule<DescribedAddress>[] = [
     pattern: /un(known|supported) command|invalid request/i,
     reason: 'UnsupportedServer',
     formatMessage: (address, serverMessage) =>
-      `${describeServer(address)} does not support a required command (server reply: ${serverMessage}): if it ` + 'is a proxy, use the address of the Redis behind it',
+      `${describeServer(address)} does not support a required command (server reply: ${serverMessage}): if it ` +
+      'is a proxy, use the address of the Redis behind it',
   },
   {
     pattern: /DB index is out of range|Only 0th database/,
     reason: 'UnsupportedServer',
     formatMessage: (address) =>
-      `${describeServer(address)} has no database ${String(address.db)}: choose a lower number, or raise the ` + `server's databases setting`,
+      `${describeServer(address)} has no database ${String(address.db)}: choose a lower number, or raise the ` +
+      `server's databases setting`,
   },
   {
     pattern: /Unknown RESP type|Protocol error/,
@@ -114,19 +121,22 @@ const rules: readonly FailureRule<DescribedAddress>[] = [
     pattern: /\bOOM\b/,
     reason: 'WritesRefused',
     formatMessage: (address, serverMessage) =>
-      `${describeServer(address)} is full and rejects writes: raise its maxmemory, or delete unneeded keys ` + `(server reply: ${serverMessage})`,
+      `${describeServer(address)} is full and rejects writes: raise its maxmemory, or delete unneeded keys ` +
+      `(server reply: ${serverMessage})`,
   },
   {
     pattern: /MISCONF/,
     reason: 'WritesRefused',
     formatMessage: (address, serverMessage) =>
-      `${describeServer(address)} rejects writes because it cannot save its data: is its disk full? (server ` + `reply: ${serverMessage})`,
+      `${describeServer(address)} rejects writes because it cannot save its data: is its disk full? (server ` +
+      `reply: ${serverMessage})`,
   },
   {
     pattern: /NOREPLICAS/,
     reason: 'WritesRefused',
     formatMessage: (address, serverMessage) =>
-      `${describeServer(address)} rejects writes because it has fewer connected replicas than ` + `min-replicas-to-write requires (server reply: ${serverMessage})`,
+      `${describeServer(address)} rejects writes because it has fewer connected replicas than ` +
+      `min-replicas-to-write requires (server reply: ${serverMessage})`,
   },
   {
     pattern: /LOADING/,

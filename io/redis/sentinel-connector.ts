@@ -101,7 +101,9 @@ function connectToMaster(
   const { allowedHosts } = sentinels;
   const master = { host, port };
   if (allowedHosts !== undefined && !isAllowedHost(master, allowedHosts)) {
-    const message = `the Sentinels report ${master.host} as master ${sentinels.master}, which this operator is not allowed to ` + 'connect to: an administrator may add it to connections.allowedHosts of the Helm chart';
+    const message =
+      `the Sentinels report ${master.host} as master ${sentinels.master}, which this operator is not allowed to ` +
+      'connect to: an administrator may add it to connections.allowedHosts of the Helm chart';
     throw new NoMaster('HostNotAllowed', message);
   }
   const isGuarded = allowedHosts !== undefined && !isExplicitlyListedHost(master, allowedHosts);

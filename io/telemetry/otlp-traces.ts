@@ -54,7 +54,10 @@ export class OtlpTraces implements Tracing {
     setGlobalErrorHandler((error) => {
       if (performance.now() - warnedAtMs < WARN_INTERVAL_MS) return;
       warnedAtMs = performance.now();
-      log.warn({ err: error }, 'traces could not be exported to the OpenTelemetry collector and are dropped; nothing else is affected');
+      log.warn(
+        { err: error },
+        'traces could not be exported to the OpenTelemetry collector and are dropped; nothing else is affected',
+      );
     });
     this.#processor = new BatchSpanProcessor({ exporter: exporterFor(log), maxQueueSize: MAX_QUEUED_SPANS });
   }
@@ -85,7 +88,8 @@ function exporterFor(log: OtlpTracesOptions['log']): JsonExporter | ProtobufExpo
   if (protocol !== 'http/protobuf')
     log.warn(
       { variable, protocol },
-      "the configured OTLP protocol is not supported, so traces are sent with http/protobuf; use the " + "collector's HTTP port, usually 4318",
+      'the configured OTLP protocol is not supported, so traces are sent with http/protobuf; use the ' +
+        "collector's HTTP port, usually 4318",
     );
   return new ProtobufExporter();
 }
@@ -98,17 +102,27 @@ function readableSpan(span: EndedSpan, resource: Resource): ReadableSpan {
   const state = span.traceState === undefined ? {} : { traceState: new TraceState(span.traceState) };
   const contextOf = (id: string): SpanContext => ({ traceId, spanId: id, traceFlags: TraceFlags.SAMPLED, ...state });
   return {
-    ...{ name, kind: kinds[kind], resource, instrumentationScope: scope, ended: true },
+    name,
+    kind: kinds[kind],
+    resource,
+    instrumentationScope: scope,
+    ended: true,
     spanContext: () => contextOf(spanId),
     ...(parentId === undefined ? {} : { parentSpanContext: contextOf(parentId) }),
-    ...{ startTime: hrTime(startMs), endTime: hrTime(endMs), duration: hrTime(Math.max(0, endMs - startMs)) },
+    startTime: hrTime(startMs),
+    endTime: hrTime(endMs),
+    duration: hrTime(Math.max(0, endMs - startMs)),
     status: errorType === undefined ? { code: SpanStatusCode.UNSET } : { code: SpanStatusCode.ERROR, message: outcome },
     attributes: {
       ...attributes,
       'arpeggio.outcome': outcome,
       ...(errorType === undefined ? {} : { 'error.type': errorType }),
     },
-    ...{ links: [], events: [], droppedAttributesCount: 0, droppedEventsCount: 0, droppedLinksCount: 0 },
+    links: [],
+    events: [],
+    droppedAttributesCount: 0,
+    droppedEventsCount: 0,
+    droppedLinksCount: 0,
   };
 }
 

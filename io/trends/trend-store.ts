@@ -56,7 +56,7 @@ export class TrendStore {
     return new Map((await Promise.all(pages)).flat().filter(([each]) => each >= since));
   }
 
-  #append({ page, minuteInPage: minuteInPage, isWhole, entries }: PageAddition): Promise<unknown> {
+  #append({ page, minuteInPage, isWhole, entries }: PageAddition): Promise<unknown> {
     const ttlSeconds = 60 * (retainedMinutes + pageMinutes - minuteInPage);
     const args = [minuteInPage, isWhole ? '!' : '', ttlSeconds, ...[...entries].flat()];
     return append.run(this.#client, [`${this.#base}${page}`], args);

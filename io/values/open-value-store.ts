@@ -42,6 +42,6 @@ export function openValueStore(inputs: ValueStoreInputs): OpenValueStore | undef
     return { store: new IndexedValueStore(store, index), close: () => undefined };
   }
   const store = new VolumeValueStore({ address, mountPath });
-  const close = sweepVolume({ ...inputs, store, index: index });
+  const close = sweepVolume({ ...inputs, store, index });
   return { store: new IndexedValueStore(withVolumeErrorReports(store, index), index), close };
 }

@@ -38,7 +38,9 @@ export interface ValueStore {
 /** The path of an object. The run is validated because it comes from a message, which any client can write. */
 export function pathOf({ run, digest }: ValueLocation): string {
   if (isRunName(run)) return `${run}/${digest}`;
-  throw new ValueStoreFailure('the task message has no valid run id, which is needed to locate its large values', { isRefusal: true });
+  throw new ValueStoreFailure('the task message has no valid run id, which is needed to locate its large values', {
+    isRefusal: true,
+  });
 }
 
 /** Whether a run's name is safe to use as a folder name. */

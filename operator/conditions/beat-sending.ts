@@ -32,32 +32,52 @@ export function judgeBeatSending(facts: BeatFacts): Verdict {
   const [pod, other] = [truncateText(reading.sender.pod, 253), truncateText(reading.sender.pool, 63)];
   if (other !== pool) {
     const advice = 'remove celery.beat from one of the pools; if they are different apps, give each its own connection';
-    return verdict('False', 'SentByOtherPool', `pod ${pod} of pool ${other} is already running Celery beat for ${app}: ${advice}`);
+    return verdict(
+      'False',
+      'SentByOtherPool',
+      `pod ${pod} of pool ${other} is already running Celery beat for ${app}: ${advice}`,
+    );
   }
   const { trouble } = reading.sender;
   if (trouble !== '') return verdict('False', 'BrokerRefuses', `in pod ${pod}, ${truncateText(trouble, 600)}`);
-  if (problem !== undefined) return verdict('True', 'OldPodSends', `pod ${pod} is sending the scheduled tasks, but ${problem}`);
+  if (problem !== undefined)
+    return verdict('True', 'OldPodSends', `pod ${pod} is sending the scheduled tasks, but ${problem}`);
   return sendingVerdict(pod, facts);
 }
 
 function sendingVerdict(pod: string, { beat }: BeatFacts): Verdict {
   const failed = failedEntriesText(beat);
-  return verdict('True', 'Sending', `pod ${pod} is sending the scheduled tasks${failed === undefined ? '' : `, but ${failed}`}`);
+  return verdict(
+    'True',
+    'Sending',
+    `pod ${pod} is sending the scheduled tasks${failed === undefined ? '' : `, but ${failed}`}`,
+  );
 }
 
 function noSenderVerdict({ reading, pods }: BeatFacts, problem: string | undefined): Verdict {
   // A ready pod may be able to reach Redis although the operator cannot.
   if (reading === undefined && pods.some(({ isReady }) => isReady))
-    return verdict('Unknown', 'BeatUnknown', problem ?? 'the Redis that stores the state of the beat schedule is not responding');
+    return verdict(
+      'Unknown',
+      'BeatUnknown',
+      problem ?? 'the Redis that stores the state of the beat schedule is not responding',
+    );
   if (problem !== undefined) return verdict('False', 'BeatCannotRun', problem);
-  return verdict('False', 'BeatStarting', 'no pod is running Celery beat yet; entries that are due will be sent once it has started');
+  return verdict(
+    'False',
+    'BeatStarting',
+    'no pod is running Celery beat yet; entries that are due will be sent once it has started',
+  );
 }
 
 function describeUnscheduledPod({ pods }: BeatFacts): string | undefined {
   const pod = pods.find(({ isUnscheduled }) => isUnscheduled);
   if (pod === undefined) return undefined;
   const advice = 'Check nodeSelector, tolerations and resources in spec.celery.beat';
-  return `pod ${pod.name} cannot be scheduled: ` + `${pod.schedulerMessage ?? `it is blocked by ${pod.gate ?? 'a scheduling gate'}.`} ${advice}`;
+  return (
+    `pod ${pod.name} cannot be scheduled: ` +
+    `${pod.schedulerMessage ?? `it is blocked by ${pod.gate ?? 'a scheduling gate'}.`} ${advice}`
+  );
 }
 
 function verdict(status: Verdict['status'], reason: BeatSendingReason, message: string): Verdict {

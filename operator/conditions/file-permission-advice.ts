@@ -10,5 +10,6 @@ export function adviceForPermissionError(lastOutput: string, runtime: string | u
   const volume = 'add an emptyDir to spec.volumes at a folder that holds no code';
   return runtime === 'Celery'
     ? `Pools never run as root: end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", or ${volume}`
-    : 'The worker does not run as root, and cannot write to its image: make the files readable for all users, ' + `and write to /tmp or ${volume}`;
+    : 'The worker does not run as root, and cannot write to its image: make the files readable for all users, ' +
+        `and write to /tmp or ${volume}`;
 }

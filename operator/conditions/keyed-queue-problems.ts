@@ -31,7 +31,7 @@ interface KeyRulesFacts {
 /** Returns the reason why `perKey` or `unique` of a queue does not work, if there is one. */
 export function findKeyRulesProblem(
   spec: KeyedSpec,
-  { isServed, isMaintenanceFailing, keyQueues: keyQueues }: KeyRulesFacts,
+  { isServed, isMaintenanceFailing, keyQueues }: KeyRulesFacts,
 ): KeyRulesProblem | undefined {
   if (isMaintenanceFailing) return sortingFails;
   if (!isKeyed({ spec })) return undefined;
@@ -42,7 +42,10 @@ export function findKeyRulesProblem(
 
 function keyNotFound(perKey: KeyedSpec['perKey']): KeyRulesProblem | undefined {
   if (perKey === undefined) return undefined;
-  const message = `the key ${perKey.key} cannot be read from any waiting task, so all tasks share one key: correct perKey.key. ` + 'Use args[0] for a positional argument, or kwargs.tenant | args[0] to cover both ways of passing it; pickled ' + 'tasks need a key in a header';
+  const message =
+    `the key ${perKey.key} cannot be read from any waiting task, so all tasks share one key: correct perKey.key. ` +
+    'Use args[0] for a positional argument, or kwargs.tenant | args[0] to cover both ways of passing it; pickled ' +
+    'tasks need a key in a header';
   return { reason: 'KeyNotFound', message };
 }
 
@@ -73,13 +76,19 @@ export function findHeaderWarnings(
 ): readonly KeyRulesProblem[] {
   const warnings: KeyRulesProblem[] = [];
   if (outdatedPool !== undefined && dependsOnHeaders(spec)) {
-    const message = `WorkerPool ${outdatedPool} has workers of version 0.4.0, which merge equal calls even if their headers ` + `differ, so a caller may get another tenant's result: rebuild its image FROM the worker image of 0.5.0 or ` + 'later. Pods of a Celery pool are replaced automatically';
+    const message =
+      `WorkerPool ${outdatedPool} has workers of version 0.4.0, which merge equal calls even if their headers ` +
+      `differ, so a caller may get another tenant's result: rebuild its image FROM the worker image of 0.5.0 or ` +
+      'later. Pods of a Celery pool are replaced automatically';
     warnings.push({ reason: 'WorkersIgnoreHeaders', message });
   }
   const [first, ...others] = separatedTasks(spec.unique ?? [], keyQueues);
   if (first !== undefined) {
     const more = others.length === 0 ? '' : ' (status.separatedByHeader lists more tasks)';
-    const message = `equal calls of ${first.task} are not deduplicated, because their header ${first.header} differs${more}. ` + 'If that header does not affect the result, add it to ignoreHeaders. If it identifies a tenant or user, ' + 'use it as perKey.key instead, which clears this warning';
+    const message =
+      `equal calls of ${first.task} are not deduplicated, because their header ${first.header} differs${more}. ` +
+      'If that header does not affect the result, add it to ignoreHeaders. If it identifies a tenant or user, ' +
+      'use it as perKey.key instead, which clears this warning';
     warnings.push({ reason: 'HeaderPreventsMerging', message });
   }
   return warnings;
@@ -97,14 +106,18 @@ function dependsOnHeaders(spec: KeyedSpec): boolean {
 
 const withoutPool: KeyRulesProblem = {
   reason: 'KeyRulesNotKept',
-  message: 'no WorkerPool serves the queue, and external Celery workers ignore perKey and unique: add the queue to a ' + 'WorkerPool',
+  message:
+    'no WorkerPool serves the queue, and external Celery workers ignore perKey and unique: add the queue to a ' +
+    'WorkerPool',
 };
 
 const parkedWithoutPool: KeyRulesProblem = {
   reason: 'ParkedWithoutPool',
   stopsTasks: true,
   message:
-    'waiting tasks were moved to per-key queues in Redis, which only workers of a WorkerPool consume, but no ' + 'pool serves this queue: add the queue to a WorkerPool, or remove perKey and unique, which returns the ' + 'tasks to the queue',
+    'waiting tasks were moved to per-key queues in Redis, which only workers of a WorkerPool consume, but no ' +
+    'pool serves this queue: add the queue to a WorkerPool, or remove perKey and unique, which returns the ' +
+    'tasks to the queue',
 };
 
 /** The message does not quote the Redis error, because that may contain a task's key. */
@@ -112,5 +125,7 @@ const sortingFails: KeyRulesProblem = {
   reason: 'SortingFails',
   stopsTasks: true,
   message:
-    "the operator repeatedly fails to move tasks into or out of the per-key queues for perKey or unique; see " + "the operator's log for the error. Per-key queues need Redis 6.2 or later, and a Redis user with access to " + "the keys arp:lines:*",
+    'the operator repeatedly fails to move tasks into or out of the per-key queues for perKey or unique; see ' +
+    "the operator's log for the error. Per-key queues need Redis 6.2 or later, and a Redis user with access to " +
+    'the keys arp:lines:*',
 };

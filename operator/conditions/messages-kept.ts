@@ -17,7 +17,9 @@ export function judgeMessagesKept(
   { connection, brokerName }: { readonly connection: string; readonly brokerName: string },
 ): Verdict {
   if (known.state === 'NotAsked') {
-    const message = `cannot check whether ${brokerName} drops messages from queue ${queueName}: set the URL of its management ` + `API in the key management of the connection Secret ${connection}`;
+    const message =
+      `cannot check whether ${brokerName} drops messages from queue ${queueName}: set the URL of its management ` +
+      `API in the key management of the connection Secret ${connection}`;
     return verdict('Unknown', 'NoManagement', message);
   }
   if (known.state === 'Unavailable') {
@@ -25,7 +27,8 @@ export function judgeMessagesKept(
     return verdict('Unknown', 'ManagementUnavailable', message);
   }
   const { loss } = known.facts;
-  if (loss === undefined) return verdict('True', 'Kept', `queue ${queueName} retains its messages until a worker consumes them`);
+  if (loss === undefined)
+    return verdict('True', 'Kept', `queue ${queueName} retains its messages until a worker consumes them`);
   return verdict('False', loss.reason, `${queueName} ${loss.says}`);
 }
 

@@ -54,7 +54,10 @@ export function judgePoolReady(facts: PoolReadyFacts): Verdict {
 }
 
 function describePause(replicas: number): string {
-  const pods = replicas === 0 ? 'there are no pods' : `${pluralize(replicas, 'pod')} ${replicas === 1 ? 'is' : 'are'} finishing running tasks`;
+  const pods =
+    replicas === 0
+      ? 'there are no pods'
+      : `${pluralize(replicas, 'pod')} ${replicas === 1 ? 'is' : 'are'} finishing running tasks`;
   return `${pods}, and the pool consumes no new tasks until spec.paused is false or absent`;
 }
 
@@ -80,7 +83,9 @@ function sideContainerFails({ pods, namespace }: PoolReadyFacts): PoolProblem | 
   const pod = pods.find(({ failingContainer, isReady }) => failingContainer !== undefined && !isReady);
   if (pod?.failingContainer === undefined) return undefined;
   const { name, said } = pod.failingContainer;
-  const message = `the container ${name} of pod ${pod.name} fails to start: ${said}; see kubectl logs -n ${namespace} ` + `${pod.name} -c ${name}`;
+  const message =
+    `the container ${name} of pod ${pod.name} fails to start: ${said}; see kubectl logs -n ${namespace} ` +
+    `${pod.name} -c ${name}`;
   return { reason: 'SideContainerFailing', message };
 }
 
@@ -118,7 +123,9 @@ function containerCrashes(facts: PoolReadyFacts): PoolProblem | undefined {
   const { lastEnd, name, restarts } = pod;
   const times = pluralize(restarts, 'restart');
   if (lastEnd?.reason === 'OOMKilled') {
-    const message = `the worker in pod ${name} ran out of memory and was killed (${times}): raise spec.resources.limits.memory ` + 'or lower spec.concurrency';
+    const message =
+      `the worker in pod ${name} ran out of memory and was killed (${times}): raise spec.resources.limits.memory ` +
+      'or lower spec.concurrency';
     return { reason: 'ContainerCrashing', message };
   }
   const ended = lastEnd === undefined ? 'keeps exiting' : `exited with code ${String(lastEnd.exitCode)}`;
@@ -158,7 +165,8 @@ function likelyCause({ lastEnd }: PodFacts, { runtime, hasLivenessProbe }: PoolR
   const advice = adviceForPermissionError(crashMessageOf(lastEnd?.message ?? ''), runtime);
   if (advice !== undefined) return `. ${advice}`;
   return lastEnd?.exitCode === 137 && lastEnd.message === ''
-    ? ". Kubernetes gave no reason; the worker probably ran out of memory. Unless the pod's events name a failed " + "probe, raise spec.resources.limits.memory or lower spec.concurrency"
+    ? ". Kubernetes gave no reason; the worker probably ran out of memory. Unless the pod's events name a failed " +
+        'probe, raise spec.resources.limits.memory or lower spec.concurrency'
     : '';
 }
 

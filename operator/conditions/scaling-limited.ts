@@ -36,9 +36,15 @@ export function judgeScalingLimited(facts: ScalingFacts): Verdict {
 }
 
 function describeWithinLimits({ verdict, waitsFor }: ScalingFacts): string {
-  if (waitsFor === 'BusyPods') return 'the load needs fewer pods; the surplus pods accept no new tasks, and are removed when their running tasks ' + 'have finished';
-  if (waitsFor === 'Rollout') return 'the load needs fewer pods; the surplus pods are removed when the rollout has finished';
-  if (verdict.reason === 'ScaleDownDelay') return 'the load needs fewer pods; the surplus pods are removed after scaleDownDelay';
+  if (waitsFor === 'BusyPods')
+    return (
+      'the load needs fewer pods; the surplus pods accept no new tasks, and are removed when their running tasks ' +
+      'have finished'
+    );
+  if (waitsFor === 'Rollout')
+    return 'the load needs fewer pods; the surplus pods are removed when the rollout has finished';
+  if (verdict.reason === 'ScaleDownDelay')
+    return 'the load needs fewer pods; the surplus pods are removed after scaleDownDelay';
   return 'the number of pods matches the load';
 }
 

@@ -20,7 +20,11 @@ export function judgeSettingsSafe(concerns: Concerns | undefined): Verdict | und
   if (problem !== undefined) return verdict('False', problem.reason, message);
   if (notice !== undefined)
     return verdict(notice.reason === 'CeleryUntested' ? 'Unknown' : 'True', notice.reason, message);
-  return verdict('True', 'AllSafe', 'no setting of the Celery app can cause tasks to be lost, duplicated or hidden from the operator');
+  return verdict(
+    'True',
+    'AllSafe',
+    'no setting of the Celery app can cause tasks to be lost, duplicated or hidden from the operator',
+  );
 }
 
 /**

@@ -11,19 +11,28 @@ const bytesPerMib = 2 ** 20;
 /** The messages contain no current count of runs, because every change of it would cost a status write. */
 const messages: Readonly<Record<CanvasLimitReason, (maxRunning: number | undefined) => string>> = {
   MaxRunning: (maxRunning) =>
-    `the limit of ${maxRunning} concurrent runs (canvases.maxRunning) is reached, counting runs that are only ` + 'waiting in a queue or for a retry; raise or remove the limit',
+    `the limit of ${maxRunning} concurrent runs (canvases.maxRunning) is reached, counting runs that are only ` +
+    'waiting in a queue or for a retry; raise or remove the limit',
   TooManyRuns: () =>
-    `the queue has reached the maximum of ${limits.runningCanvases} unfinished runs, not counting small runs ` + 'that workers drive themselves; add workers to the queues in which their tasks wait, or send canvases to ' + 'several TaskQueues',
+    `the queue has reached the maximum of ${limits.runningCanvases} unfinished runs, not counting small runs ` +
+    'that workers drive themselves; add workers to the queues in which their tasks wait, or send canvases to ' +
+    'several TaskQueues',
   TooManyBytes: () =>
-    `the queue's unfinished runs have reached the maximum size for one queue, ` + `${limits.liveCanvasRunBytes / bytesPerMib} MiB of messages in Redis or ` + `${limits.liveLargeCanvasBytes / bytesPerMib} MiB of large canvases; pass references instead of large ` + 'arguments, or send canvases to several TaskQueues',
+    `the queue's unfinished runs have reached the maximum size for one queue, ` +
+    `${limits.liveCanvasRunBytes / bytesPerMib} MiB of messages in Redis or ` +
+    `${limits.liveLargeCanvasBytes / bytesPerMib} MiB of large canvases; pass references instead of large ` +
+    'arguments, or send canvases to several TaskQueues',
   OperatorFull: () =>
-    "some of the queue's runs are waiting because the operator has too little free memory; delete ended " + "Workflows or raise the chart's resources.limits.memory, up to 4Gi",
+    "some of the queue's runs are waiting because the operator has too little free memory; delete ended " +
+    "Workflows or raise the chart's resources.limits.memory, up to 4Gi",
   WorkflowsForbidden: () =>
-    "the API server forbids the operator to create Workflows, because of a quota or a missing permission; see " + "the operator's log for the error",
+    'the API server forbids the operator to create Workflows, because of a quota or a missing permission; see ' +
+    "the operator's log for the error",
 };
 
 const incompleteSearchWarning =
-  '. Canvases that were sent by running tasks bypass this limit, but the operator could not search the whole ' + 'queue for them, so a task that waits for such a canvas may wait forever';
+  '. Canvases that were sent by running tasks bypass this limit, but the operator could not search the whole ' +
+  'queue for them, so a task that waits for such a canvas may wait forever';
 
 /**
  * Returns whether canvases start as they arrive, or undefined while that is unknown. A limit that is reached counts

@@ -49,7 +49,8 @@ export function judgeTaskQueueReady(facts: TaskQueueFacts): Verdict | undefined 
   if (namesake !== undefined) {
     return notReady(
       'QueueNameTaken',
-      `TaskQueue ${namesake} already uses the broker queue ${queueName} of connection ${connection}: give one ` + 'of the two TaskQueues another queueName',
+      `TaskQueue ${namesake} already uses the broker queue ${queueName} of connection ${connection}: give one ` +
+        'of the two TaskQueues another queueName',
     );
   }
   if (routeConflict !== undefined) return notReady('RouteConflict', describeConflict(routeConflict));
@@ -69,7 +70,9 @@ function judgeAcceptingQueue(facts: TaskQueueFacts): Verdict {
   const { queueName, connection, keyRulesProblem } = facts;
   if (keyRulesProblem?.stopsTasks === true) return notReady(keyRulesProblem.reason, keyRulesProblem.message);
   if (facts.isPaused === true) {
-    const pause = `no tasks are consumed from queue ${queueName} of connection ${connection} until spec.paused is false or ` + 'absent; running tasks continue';
+    const pause =
+      `no tasks are consumed from queue ${queueName} of connection ${connection} until spec.paused is false or ` +
+      'absent; running tasks continue';
     return withWarnings({ type: 'Ready', status: 'True', reason: 'Paused', message: pause }, facts);
   }
   return withWarnings(withArgumentMismatch(judgeUsableQueue(facts), facts), facts);
@@ -89,8 +92,12 @@ function withWarnings(verdict: Verdict, { warnings: others = [], keyRulesProblem
  */
 function withArgumentMismatch(verdict: Verdict, { queueName, difference }: TaskQueueFacts): Verdict {
   if (difference === undefined) return verdict;
-  const advice = `correct the TaskQueue, or delete ${queueName} in the broker when it is empty, so that the operator ` + 'recreates it';
-  const message = `${verdict.message}. The broker queue keeps the arguments with which it was created, and they differ from ` + `the TaskQueue: ${difference}; ${advice}`;
+  const advice =
+    `correct the TaskQueue, or delete ${queueName} in the broker when it is empty, so that the operator ` +
+    'recreates it';
+  const message =
+    `${verdict.message}. The broker queue keeps the arguments with which it was created, and they differ from ` +
+    `the TaskQueue: ${difference}; ${advice}`;
   return { ...verdict, reason: verdict.reason === 'Ready' ? 'QueueArgumentsDiffer' : verdict.reason, message };
 }
 
@@ -102,12 +109,15 @@ function judgeUsableQueue(facts: TaskQueueFacts): Verdict {
     return { type: 'Ready', status: 'True', reason: 'Ready', message };
   }
   const missingStoreWarning =
-    facts.lacksValueStore === true ? `; largeValues has no effect until the connection Secret ${connection} has the key "values"` : '';
+    facts.lacksValueStore === true
+      ? `; largeValues has no effect until the connection Secret ${connection} has the key "values"`
+      : '';
   const { ignoresWeight } = facts;
   const ignored =
     ignoresWeight === undefined
       ? ''
-      : `; weight has no effect in WorkerPool ${ignoresWeight.pool}, because on ${ignoresWeight.brokerName} ` + 'Celery consumes from all its queues at once';
+      : `; weight has no effect in WorkerPool ${ignoresWeight.pool}, because on ${ignoresWeight.brokerName} ` +
+        'Celery consumes from all its queues at once';
   const message = `tasks are sent to queue ${queueName} of connection ${connection}${missingStoreWarning}${ignored}`;
   return judgeProcessing(message, facts);
 }
@@ -122,7 +132,9 @@ function judgeProcessing(message: string, facts: TaskQueueFacts): Verdict {
     return { type: 'Ready', status: 'True', reason: 'ValueStoreUnavailable', message: fullMessage };
   }
   if (!facts.isUnserved) return { type: 'Ready', status: 'True', reason: 'Ready', message };
-  const wait = 'messages are waiting and none has been consumed for 10 s; no WorkerPool serves the queue (an external ' + 'Celery worker may)';
+  const wait =
+    'messages are waiting and none has been consumed for 10 s; no WorkerPool serves the queue (an external ' +
+    'Celery worker may)';
   return {
     type: 'Ready',
     status: 'True',
@@ -134,20 +146,32 @@ function judgeProcessing(message: string, facts: TaskQueueFacts): Verdict {
 /** The likely reason if messages wait although a Celery worker is idle: it reads other lists or another Redis. */
 function idleWorkerHint({ priorityLists, connection }: TaskQueueFacts): string {
   if (priorityLists.length === 0)
-    return '. If an external Celery worker is running but idle, its broker_url or global_keyprefix does not match ' + `connection ${connection}`;
+    return (
+      '. If an external Celery worker is running but idle, its broker_url or global_keyprefix does not match ' +
+      `connection ${connection}`
+    );
   // Quoted, since a separator usually consists of control characters.
   const lists = priorityLists.map((list) => JSON.stringify(list)).join(', ');
   const keys = `prioritySteps and prioritySeparator of connection ${connection}`;
-  return `. Messages with a priority are in the Redis lists ${lists}: if an external Celery worker is running but ` + `idle, set ${keys} to match its priority_steps and sep`;
+  return (
+    `. Messages with a priority are in the Redis lists ${lists}: if an external Celery worker is running but ` +
+    `idle, set ${keys} to match its priority_steps and sep`
+  );
 }
 
 function describeConflict({ route, other, otherRoute }: RouteConflict): string {
   const what = route === otherRoute ? route : `${route} (there written as ${otherRoute})`;
-  return `TaskQueue ${other.name} also has the route ${what} with equal precedence, so matching tasks cannot be ` + 'routed and have to wait: remove the route from one of the two';
+  return (
+    `TaskQueue ${other.name} also has the route ${what} with equal precedence, so matching tasks cannot be ` +
+    'routed and have to wait: remove the route from one of the two'
+  );
 }
 
 function describeConflictingPool(pool: string): string {
-  return `this queue receives canvases for the operator, but the workers of WorkerPool ${pool} would consume them: ` + 'remove the queue from the pool';
+  return (
+    `this queue receives canvases for the operator, but the workers of WorkerPool ${pool} would consume them: ` +
+    'remove the queue from the pool'
+  );
 }
 
 function notReady(reason: TaskQueueReason, message: string): Verdict {

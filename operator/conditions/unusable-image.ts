@@ -55,7 +55,8 @@ function pythonIsMissing({ pods, image, runtime }: PoolReadyFacts): PoolProblem 
     const program = missingExecutablePattern.exec(messagesOf(pod))?.slice(1).find(Boolean);
     if (pod.isReady || program === undefined) continue;
     const advice =
-      "set spec.celery.command to your app's Python interpreter, such as [/app/.venv/bin/python]; for an image " + "with TypeScript tasks, remove runtime: Celery";
+      "set spec.celery.command to your app's Python interpreter, such as [/app/.venv/bin/python]; for an image " +
+      'with TypeScript tasks, remove runtime: Celery';
     return { reason: 'PythonMissing', message: `the image ${image} has no executable ${program}: ${advice}` };
   }
   return undefined;
@@ -71,7 +72,8 @@ function workerIsNotOnline({ pods, image, runtime, namespace }: PoolReadyFacts):
   const advice =
     runtime === 'Celery'
       ? ''
-      : ' Build the image FROM the Arpeggio worker image; if it contains a Celery app, set spec.runtime: Celery ' + 'and spec.celery.app.';
+      : ' Build the image FROM the Arpeggio worker image; if it contains a Celery app, set spec.runtime: Celery ' +
+        'and spec.celery.app.';
   const message = `pod ${pod.name} runs the image ${image}, and no worker in it has come online for a minute.${advice} See kubectl logs -n ${namespace} ${pod.name}`;
   return { reason: 'WorkerNotOnline', message };
 }

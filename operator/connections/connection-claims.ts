@@ -51,7 +51,10 @@ export async function claimRedisLocation(
     if (holder === namespace) return undefined;
   }
   const where = `database ${String(address.db)} of ${formatRedisServer(address)}${prefix === '' ? '' : ` under the prefix ${prefix}`}`;
-  const message = `namespace ${holder} already uses ${where}: choose another database or prefix, or have an administrator list ` + `both namespaces in sharedConnections; if ${holder} was permanently deleted, delete the key ` + `${claimKey(prefix)} in that Redis`;
+  const message =
+    `namespace ${holder} already uses ${where}: choose another database or prefix, or have an administrator list ` +
+    `both namespaces in sharedConnections; if ${holder} was permanently deleted, delete the key ` +
+    `${claimKey(prefix)} in that Redis`;
   return { reason: 'ConnectionTaken', message };
 }
 

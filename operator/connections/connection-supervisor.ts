@@ -169,7 +169,10 @@ export class ConnectionSupervisor {
       return false;
     } catch (error) {
       // An unreachable API server is no reason to close a working connection.
-      log.debug({ ...this.ref, err: error }, 'could not check a connection Secret for changes; the connection stays open');
+      log.debug(
+        { ...this.ref, err: error },
+        'could not check a connection Secret for changes; the connection stays open',
+      );
       return true;
     }
   }

@@ -24,6 +24,8 @@ export function objectStoreOf(
 
 function deniedIdentity({ url, region }: ObjectStoreAddress): { now(): Promise<S3Credentials> } {
   const remedy = `an administrator may add ${url}?region=${region} to connections.identityPlaces of the Helm chart`;
-  const message = `the operator is not allowed to use its own cloud identity for ${url}, so it cannot delete old large values ` + `there; ${remedy}`;
+  const message =
+    `the operator is not allowed to use its own cloud identity for ${url}, so it cannot delete old large values ` +
+    `there; ${remedy}`;
   return { now: () => Promise.reject(new ValueStoreFailure(message, { isRefusal: true })) };
 }

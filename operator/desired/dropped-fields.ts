@@ -15,17 +15,23 @@ const gatedFields: readonly {
   readonly isIn: (pod: PodSpec) => boolean;
 }[] = [
   {
-    ...{ path: 'spec.resourceClaims', gate: 'DynamicResourceAllocation', onSince: '1.34' },
+    path: 'spec.resourceClaims',
+    gate: 'DynamicResourceAllocation',
+    onSince: '1.34',
     instead: 'request the device with spec.accelerator',
     isIn: ({ resourceClaims = [] }) => resourceClaims.length > 0,
   },
   {
-    ...{ path: 'spec.volumes[].image', gate: 'ImageVolume', onSince: '1.35' },
+    path: 'spec.volumes[].image',
+    gate: 'ImageVolume',
+    onSince: '1.35',
     instead: 'copy the files into an emptyDir with spec.initContainers',
     isIn: ({ volumes = [] }) => volumes.some(({ image }) => image !== undefined),
   },
   {
-    ...{ path: 'spec.sidecars', gate: 'SidecarContainers', onSince: '1.29' },
+    path: 'spec.sidecars',
+    gate: 'SidecarContainers',
+    onSince: '1.29',
     instead: 'run these containers outside the pool',
     isIn: ({ initContainers = [] }) => initContainers.some(({ restartPolicy }) => restartPolicy === 'Always'),
   },
@@ -38,7 +44,8 @@ export function findDroppedFields(desired: WithPods, stored: WithPods | undefine
     .filter(({ isIn }) => isIn(desiredPod) && !isIn(storedPod))
     .map(
       ({ path, gate, onSince, instead }) =>
-        `the API server drops ${path} from the pod template, so the pool runs no pods: enable the feature gate ` + `${gate}, which is on by default since Kubernetes ${onSince}, or ${instead}`,
+        `the API server drops ${path} from the pod template, so the pool runs no pods: enable the feature gate ` +
+        `${gate}, which is on by default since Kubernetes ${onSince}, or ${instead}`,
     );
   return texts.length === 0 ? undefined : { reason: 'FieldDropped', message: texts.join('. Also, ') };
 }

@@ -20,7 +20,8 @@ export function findForbiddenAnnotation(
   if (name === undefined) return undefined;
   const advice = reservedAnnotation.test(name)
     ? 'it is reserved for the operator; remove it from spec.podAnnotations'
-    : 'remove it from spec.podAnnotations, or have the administrator add it to allowedPodAnnotations of the Helm ' + 'chart';
+    : 'remove it from spec.podAnnotations, or have the administrator add it to allowedPodAnnotations of the Helm ' +
+      'chart';
   return { reason: 'AnnotationNotAllowed', message: `pods may not have the annotation ${name}: ${advice}` };
 }
 

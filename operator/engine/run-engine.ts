@@ -170,7 +170,8 @@ export class RunEngine {
     this.#backpressure.close();
     this.#revokes.close();
     this.#sharedCalls.close();
-    for (const driver of this.#byRun48.values()) driver.stop({ reason: 'Deleted', message: 'the operator is stopping' });
+    for (const driver of this.#byRun48.values())
+      driver.stop({ reason: 'Deleted', message: 'the operator is stopping' });
     this.#byRun48.clear();
     this.#byUid.clear();
     return remembered;
@@ -190,7 +191,8 @@ export class RunEngine {
     const begun = await repairRun(order, found, parts);
     if (begun === undefined) return undefined;
     const { run: key, stored, isNew, losses } = begun;
-    if (this.#isClosed) throw new NotBegun(`Workflow ${order.uid}: its connection was closed while the run was starting`);
+    if (this.#isClosed)
+      throw new NotBegun(`Workflow ${order.uid}: its connection was closed while the run was starting`);
     if (!isNew) this.#dispatcher.sweepSoon();
     const { plan, router, settings, recordsRoundsInStatus } = order;
     const shared = {

@@ -22,7 +22,10 @@ export function expectedOfBeat({ metadata, status = {} }: WorkerPool, queues: Po
         // The name is hashed, because it may be longer than an id.
         id: `beat:${metadata.name}:${Math.floor(hashFraction(name) * 2 ** 32).toString(36)}@${nextRunAt}`,
         work: `Celery beat entry ${name} of WorkerPool ${metadata.name}`,
-        ...{ queue: queueKey(queues.ref.name, queue), source: 'Beat', atMs: Date.parse(nextRunAt), tasks: 1 },
+        queue: queueKey(queues.ref.name, queue),
+        source: 'Beat',
+        atMs: Date.parse(nextRunAt),
+        tasks: 1,
       },
     ];
   });

@@ -62,7 +62,9 @@ function expectedOf(upcoming: UpcomingMessages, ref: ConnectionRef, queue: strin
   return [...bySecond].map(([second, times]) => ({
     id: `eta:${queueHash}@${second}`,
     work: `${times.length === 1 ? 'a delayed message' : `${times.length} delayed messages`} of queue ${queue}`,
-    ...{ queue: queueKey(ref.name, queue), source: 'DelayedMessage', tasks: times.length },
+    queue: queueKey(ref.name, queue),
+    source: 'DelayedMessage',
+    tasks: times.length,
     atMs: nowMs + Math.min(...times) - upcoming.nowMs,
   }));
 }

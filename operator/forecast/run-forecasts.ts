@@ -74,7 +74,15 @@ export class RunForecasts {
     const { roundsAt, run48 } = run.identity;
     return forecastRun(
       {
-        ...{ plan, state, states: evaluation.states, roundsAt, run48, maxParallel, deadlineMs, noCache, queueOf },
+        plan,
+        state,
+        states: evaluation.states,
+        roundsAt,
+        run48,
+        maxParallel,
+        deadlineMs,
+        noCache,
+        queueOf,
         workflow: facts.name,
         // A run measures time by the clock of its Redis.
         beginsAtMs: nowMs - run.nowTicks * tickMs,

@@ -113,7 +113,9 @@ export class ScheduleForecasts {
       cache && cacheOutlooksOf(initialViewOf(next), cache, (step) => queues[step]?.name),
     ])
       .then(set)
-      .catch((err: unknown) => log.warn({ ...home, err }, "the load forecast for a CronWorkflow's next run could not be computed"));
+      .catch((err: unknown) =>
+        log.warn({ ...home, err }, "the load forecast for a CronWorkflow's next run could not be computed"),
+      );
   }
 
   #nextRunOf(schedule: CronWorkflow): NextRun | undefined {

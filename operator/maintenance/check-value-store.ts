@@ -25,7 +25,7 @@ const maxCharacters = 500;
  * reported.
  */
 export const checkValueStore: Job = ({ config, valueStoreProblems }) => ({
-  onConnection: ({ connection, report: report }) => {
+  onConnection: ({ connection, report }) => {
     const store = objectStoreOf(connection, config);
     if (store !== undefined) {
       const run = async (): Promise<number> => {

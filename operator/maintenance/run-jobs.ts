@@ -104,7 +104,8 @@ class JobRunner {
     const [key, busy] = [connectionKeyOf(ref), new Set<string>()];
     const hasEnded = (): boolean => this.#byConnection.get(key) !== served;
     return {
-      ...{ connection, hasEnded },
+      connection,
+      hasEnded,
       queues: () => queuesOf(reflectors, ref),
       takesWrites: () => failureOf(connections.get(ref)) === undefined,
       runWithin: (delayMs) => timer.within(delayMs),

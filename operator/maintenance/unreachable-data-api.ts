@@ -38,7 +38,8 @@ export async function removeUnreachable(
   });
   log.warn(
     { why: unreachable.why },
-    'the API server cannot reach the data API; its APIService was deleted until it is reachable again, so that ' + 'it does not block the deletion of namespaces',
+    'the API server cannot reach the data API; its APIService was deleted until it is reachable again, so that ' +
+      'it does not block the deletion of namespaces',
   );
   return true;
 }

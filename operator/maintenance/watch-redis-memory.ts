@@ -15,7 +15,7 @@ const POLL_INTERVAL_MS = 10_000;
  * TaskQueue of the connection.
  */
 export const watchRedisMemory: Job = ({ depths, timers, ports: { readMemory }, redisMemory, redisMemoryVerdicts }) => ({
-  onConnection: ({ connection, report: report }) => {
+  onConnection: ({ connection, report }) => {
     if (readMemory === undefined) return undefined;
     let servers: readonly ServerMemory[] = [];
     let reported: ReportedMemory | undefined;
@@ -32,7 +32,10 @@ export const watchRedisMemory: Job = ({ depths, timers, ports: { readMemory }, r
       const reading = depths.get(connection.ref);
       const canAddQueues = isLow && !hadDepths && reading !== undefined;
       if (reported !== undefined && !canAddQueues && !isReportOutdated(reported, servers, timers.nowMs())) return;
-      report(redisMemoryVerdicts, judgeRedisMemory(servers, isLow ? await findMemoryConsumers(connection, reading) : []));
+      report(
+        redisMemoryVerdicts,
+        judgeRedisMemory(servers, isLow ? await findMemoryConsumers(connection, reading) : []),
+      );
       reported = { servers, atMs: timers.nowMs() };
       hadDepths = reading !== undefined;
     };

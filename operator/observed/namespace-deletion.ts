@@ -31,7 +31,11 @@ export async function mayBeTerminating(client: KubeClient, namespace: string, lo
   } catch (error) {
     if (!isKubeError(error, 'Forbidden')) throw error;
     const advice = "grant the data API's ServiceAccount permission to get namespaces";
-    log.warn({ namespace }, 'the data API serves no data for this namespace, because it cannot check whether the namespace is being ' + `deleted: ${advice}`);
+    log.warn(
+      { namespace },
+      'the data API serves no data for this namespace, because it cannot check whether the namespace is being ' +
+        `deleted: ${advice}`,
+    );
     return true;
   }
 }

@@ -54,7 +54,9 @@ export function resolvePoolQueues(
   const connections = [...new Set(queues.map(({ spec }) => spec.connection))];
   const [name = '', ...others] = connections;
   if (others.length > 0) {
-    const message = `the pool's queues use different connections (${connections.join(', ')}), but a pool can use only one: ` + 'create a pool for each connection';
+    const message =
+      `the pool's queues use different connections (${connections.join(', ')}), but a pool can use only one: ` +
+      'create a pool for each connection';
     return fail({ reason: 'QueuesWithDifferentConnections', message });
   }
   const synchronousQueues = queues.filter(({ spec }) => spec.inFlightRecord === 'Synchronous').map(wireNameOf);

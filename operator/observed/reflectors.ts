@@ -70,7 +70,9 @@ export function openReflectors(
       indexKeysOf: ({ metadata }) => [metadata.namespace],
     }),
     cronWorkflows: new Reflector<CronWorkflow>({
-      ...{ ...customResource, isOptional: true, indexKeysOf: scheduleGroups },
+      ...customResource,
+      isOptional: true,
+      indexKeysOf: scheduleGroups,
       scope: { resource: resources.cronWorkflows },
     }),
     taskQueues: new Reflector<TaskQueue>({

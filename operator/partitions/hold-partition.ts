@@ -102,7 +102,8 @@ class PartitionHolder {
       await (next === lease.partitions ? this.#pollLater() : this.#change(next));
       this.#isFailing = false;
     } catch (error) {
-      if (!this.#isFailing) log.warn({ err: error }, 'cannot read or update the assignment of namespaces in the Lease; trying again');
+      if (!this.#isFailing)
+        log.warn({ err: error }, 'cannot read or update the assignment of namespaces in the Lease; trying again');
       this.#isFailing = true;
       await this.#sleep(leaseTimes.retryIntervalMs);
     }
@@ -110,7 +111,7 @@ class PartitionHolder {
 
   /** The namespaces that have work here and are no longer assigned to this operator. */
   #leaving(owned: ReadonlySet<string>, { inUse }: NamespaceDemand): readonly string[] {
-    const { partition: partition, connected } = this.#options;
+    const { partition, connected } = this.#options;
     const lost = [...partition.namespaces].filter((namespace) => !owned.has(namespace));
     return lost.filter((namespace) => inUse.has(namespace) || connected().has(namespace));
   }
@@ -125,8 +126,8 @@ class PartitionHolder {
 
   /** The desired assignment. Returns the same object if nothing needs to change. */
   #next(demand: NamespaceDemand): Partitions {
-    const { lease, partition: partition, timers } = this.#options;
-    const { partitions: partitions, identity, deadHolders: gone } = lease;
+    const { lease, partition, timers } = this.#options;
+    const { partitions, identity, deadHolders: gone } = lease;
     const stopped = ownedBy(partitions, identity).filter((each) => partitions.moves.has(each) && !partition.has(each));
     const idle = [...this.#idleSinceMs].filter(
       ([, sinceMs]) => timers.nowMs() - sinceMs > partitionTimes.forgetAfterMs,
@@ -155,7 +156,11 @@ class PartitionHolder {
     const { lease, log, timers } = this.#options;
     const { deadHolders: gone } = lease;
     if (await lease.change(next)) {
-      if (gone.length > 0) log.warn({ operators: gone }, 'operator replicas stopped renewing the Lease; their namespaces are reassigned to the other replicas');
+      if (gone.length > 0)
+        log.warn(
+          { operators: gone },
+          'operator replicas stopped renewing the Lease; their namespaces are reassigned to the other replicas',
+        );
       return;
     }
     await this.#sleep(timers.random() * 20);

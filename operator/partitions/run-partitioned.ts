@@ -21,13 +21,13 @@ export interface PartitioningOptions extends Pick<HoldPartitionOptions, 'connect
 
 /** Joins the shared Lease, and leads in this operator's partition until the signal aborts. */
 export function runPartitioned(options: PartitioningOptions, signal: AbortSignal): Promise<void> {
-  const { partition: partition, config, log, timers, connected, lead } = options;
+  const { partition, config, log, timers, connected, lead } = options;
   const rules = { groupOf: mergeNamespaceGroups(config.sharedConnections), busy: config.busyNamespaces ?? [] };
   const demand = (): NamespaceDemand => ({ ...rules, inUse: partition.inUse });
   const lease = new SharedLease({ ...options.lease, demand, timers, durationSeconds: leaseTimes.durationSeconds });
   const hold = (held: AbortSignal, isCertain: () => boolean): Promise<void> => {
     const runTerm = (term: AbortSignal): Promise<void> => lead(term, isCertain);
-    return holdPartition({ lease, partition: partition, demand, connected, isCertain, log, timers, runTerm }, held);
+    return holdPartition({ lease, partition, demand, connected, isCertain, log, timers, runTerm }, held);
   };
   return runLeaderElection({ lease, log, timers, lead: hold }, signal);
 }

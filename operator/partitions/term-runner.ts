@@ -29,7 +29,7 @@ export class TermRunner {
    * Works in these namespaces from now on. To leave a namespace that has work, the caller must `end` the term first.
    */
   workIn(namespaces: readonly string[]): void {
-    const { partition: partition, log, runTerm } = this.#options;
+    const { partition, log, runTerm } = this.#options;
     const gained = namespaces.filter((namespace) => !partition.has(namespace));
     if (gained.length > 0) log.info({ namespaces: gained }, 'became the leader for namespaces');
     if (gained.length > 0 || namespaces.length !== partition.namespaces.size) partition.set(namespaces);

@@ -64,7 +64,7 @@ export class LegacyRunAdopter {
   }
 
   async #adopt(record: LegacyRunRecord, change: RunChange = (run) => run): Promise<boolean> {
-    const { liveRuns: liveRuns, reflectors, engine } = this.#scope;
+    const { liveRuns, reflectors, engine } = this.#scope;
     const [{ name, uid }, workflow, state] = [
       record,
       parseCanvasRun(record.head, record.spec),
@@ -76,11 +76,13 @@ export class LegacyRunAdopter {
       return liveRuns.change(name, (live) => (live ? undefined : { is: 'Remove', name }));
     const plan = sentPlanOf(workflow, canvasOf(workflow, record));
     const run = await storeLive(workflow, recoveredIfLost(state, plan, engine.storeNowMs()), this.#scope);
-    return liveRuns.change(name, (live) => (live ? undefined : { is: 'TakeOver', run: change(run), state: record.state }));
+    return liveRuns.change(name, (live) =>
+      live ? undefined : { is: 'TakeOver', run: change(run), state: record.state },
+    );
   }
 }
 
-function canvasOf({ spec }: StoredCanvasRun, { offloadedCanvas: offloadedCanvas }: LegacyRunRecord): Canvas {
+function canvasOf({ spec }: StoredCanvasRun, { offloadedCanvas }: LegacyRunRecord): Canvas {
   return unpackSentCanvas(offloadedCanvas || ((spec as WorkflowSpec).celeryCanvas ?? ''));
 }
 

@@ -77,7 +77,10 @@ export class DirectRules {
     const isStored = await this.#store(state, ports).then(
       () => true,
       (error: unknown) => {
-        log.debug({ taskQueue: key, error: errorText(error) }, 'could not store the rule that allows clients to send small canvases directly to workers');
+        log.debug(
+          { taskQueue: key, error: errorText(error) },
+          'could not store the rule that allows clients to send small canvases directly to workers',
+        );
         return false;
       },
     );

@@ -59,7 +59,9 @@ export function translateRecord(record: RunRecord, context: ReadingContext): Tra
   const run = { wanted, notes, apart, bytes: message.length, isWanted: false, isOwed };
   const workflow = newRunOf(run, queue.spec, { uid, nowMs });
   const plan = sentPlanOf(workflow, small.canvas);
-  return record.steps.every(({ step }) => plan.steps[step]?.kind === 'Task') ? { workflow, plan, offloadedCanvas: apart } : undefined;
+  return record.steps.every(({ step }) => plan.steps[step]?.kind === 'Task')
+    ? { workflow, plan, offloadedCanvas: apart }
+    : undefined;
 }
 
 function deletedQueue({ taskQueue: name }: RunRecord, { namespace, name: connection }: ConnectionRef): TaskQueue {

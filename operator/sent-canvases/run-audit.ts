@@ -58,7 +58,7 @@ export class RunAudit {
   #isClosed = false;
 
   constructor(options: AuditOptions) {
-    const { engine, store, liveRuns: liveRuns, hasCapacity } = options;
+    const { engine, store, liveRuns, hasCapacity } = options;
     this.scope = options;
     this.capacity = new EngineCapacity(liveRuns, hasCapacity);
     this.released = store.released && new LegacyRunAdopter(options, store.released, this.capacity);
@@ -249,6 +249,10 @@ export class RunAudit {
 
   #warn(error: unknown): void {
     const fields = { ...this.scope.connection.ref, error: errorText(error) };
-    if (!this.#isClosed) this.scope.log.warn(fields, 'the operator could not take over a canvas that its workers were driving; trying again');
+    if (!this.#isClosed)
+      this.scope.log.warn(
+        fields,
+        'the operator could not take over a canvas that its workers were driving; trying again',
+      );
   }
 }

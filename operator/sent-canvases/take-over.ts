@@ -56,25 +56,33 @@ export async function takeOver(name: string, scope: AuditScope, change: RunChang
   const translated = translateRecord(read, readingContextOf(scope));
   if (translated === undefined) {
     const fields = { ...scope.connection.ref, workflow: name };
-    scope.log.warn(fields, 'deleted the unreadable record of a canvas; its tasks continue as in plain Celery, without the operator');
+    scope.log.warn(
+      fields,
+      'deleted the unreadable record of a canvas; its tasks continue as in plain Celery, without the operator',
+    );
     await records.remove(name);
     return true;
   }
-  const { workflow, plan, offloadedCanvas: offloadedCanvas } = translated;
+  const { workflow, plan, offloadedCanvas } = translated;
   const frozen = await records.freeze(name, stringifyJson({ spec: workflow.spec, apart: offloadedCanvas }));
   if (frozen?.record.uid !== read.uid) return true;
   const pin = parseJson(frozen.pin) as Pin;
-  await adopt(frozen.record, { workflow: { ...workflow, spec: pin.spec }, plan, offloadedCanvas: pin.apart }, scope, change);
+  await adopt(
+    frozen.record,
+    { workflow: { ...workflow, spec: pin.spec }, plan, offloadedCanvas: pin.apart },
+    scope,
+    change,
+  );
   return true;
 }
 
 async function adopt(
   record: RunRecord,
-  { workflow, plan, offloadedCanvas: offloadedCanvas }: TranslatedRun,
+  { workflow, plan, offloadedCanvas }: TranslatedRun,
   scope: AuditScope,
   change: RunChange,
 ) {
-  const { engine, liveRuns: liveRuns } = scope;
+  const { engine, liveRuns } = scope;
   const seen = await observeClaimed(record, scope);
   const openChords = await openChordsOf(record, plan, scope);
   const [context, nowMs] = [readingContextOf(scope), engine.storeNowMs()];
@@ -88,7 +96,9 @@ async function adopt(
   if (!isFinished) await forgetUnsent(record, seen, scope);
   const stored = await (isFinished ? storeFinished(workflow, record, state, scope) : storeLive(workflow, state, scope));
   const run = change(record.isCancelled ? cancel(stored) : stored);
-  const isAdopted = await liveRuns.change(record.name, (live) => (live ? undefined : { is: 'Adopt', run, apart: offloadedCanvas }));
+  const isAdopted = await liveRuns.change(record.name, (live) =>
+    live ? undefined : { is: 'Adopt', run, apart: offloadedCanvas },
+  );
   if (!isAdopted || isFinished) return;
   reportSteps(record, context, engine.ports);
   traceSteps({ record, workflow, state }, engine.ports);

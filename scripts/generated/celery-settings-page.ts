@@ -33,7 +33,8 @@ export function buildCelerySettingsPage(): string {
     '## Options of the worker',
     'Put options in `celery.args`. The API server rejects these:',
     buildTable(['Option', 'Instead'], refusals),
-    'If one of them reaches the worker in another way, as in `-EB` or `CELERY_WORKER_BEAT`, `SettingsSafe` has ' + 'the reason `OptionRefused`. No queue is purged.',
+    'If one of them reaches the worker in another way, as in `-EB` or `CELERY_WORKER_BEAT`, `SettingsSafe` has ' +
+      'the reason `OptionRefused`. No queue is purged.',
     replacedTable('Option', workerOptions),
     'The others work as in Celery:',
     ...unchangedSections('Option', workerOptions),

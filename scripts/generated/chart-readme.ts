@@ -20,8 +20,13 @@ export function buildChartReadme(chart: string): string {
     'Installs the operator, the five CRDs, and the admission policies that go with them, on Kubernetes 1.31 or newer, with Helm 3 or 4.',
     '```\nhelm install arpeggio charts/arpeggio --namespace arpeggio-system --create-namespace\n```',
     'One installation serves a cluster. `helm upgrade` upgrades the CRDs as well; `helm uninstall` leaves them, and with them all TaskQueues, WorkerPools and Workflows, unless `crds.keep` is false.',
-    "The operator's permissions are in `templates/operator/role.yaml`: it never lists Secrets, and changes " + "nothing but the status of its own objects, Deployments, annotations of their pods, Events, one Lease and " + "one ConfigMap of its own. The chart also runs the data API, with the permissions in " + "`templates/data-api/role.yaml`, and the dashboard, with those in `templates/dashboard/role.yaml`. The " + "dashboard's own account can change nothing.",
-    'The Redis of `redis.enabled` and the RabbitMQ of `rabbitmq.enabled` are for evaluation only: one replica, ' + 'no backup, no TLS.',
+    "The operator's permissions are in `templates/operator/role.yaml`: it never lists Secrets, and changes " +
+      'nothing but the status of its own objects, Deployments, annotations of their pods, Events, one Lease and ' +
+      'one ConfigMap of its own. The chart also runs the data API, with the permissions in ' +
+      '`templates/data-api/role.yaml`, and the dashboard, with those in `templates/dashboard/role.yaml`. The ' +
+      "dashboard's own account can change nothing.",
+    'The Redis of `redis.enabled` and the RabbitMQ of `rabbitmq.enabled` are for evaluation only: one replica, ' +
+      'no backup, no TLS.',
     'The images are not published: [installing](../../docs/start/installing.md) builds them. See also [what the operator may read](../../docs/operate/operator-rights.md) and [upgrading](../../docs/operate/upgrading.md).',
     '## Values',
     buildTable(['Value', 'Default', 'Meaning'], describe(schema, values, '')),

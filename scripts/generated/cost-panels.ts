@@ -6,18 +6,15 @@ export function costPanels(namespaceMatcher: string) {
   const hoursOf = (counter: string, labels: string): string =>
     `sum by (${labels}) (increase(arpeggio_cost_${counter}_seconds_total{${namespaceMatcher}}[1h])) / 3600`;
   const panel = (title: string, expression: string, legend: string) =>
-    ({ title, description: 'Hours used during the last hour.', unit: 'short', queries: [[expression, legend]] }) as const;
+    ({
+      title,
+      description: 'Hours used during the last hour.',
+      unit: 'short',
+      queries: [[expression, legend]],
+    }) as const;
   return [
-    panel(
-      'GPU hours by namespace and state',
-      hoursOf('gpu', 'namespace, state'),
-      '{{namespace}} {{state}}',
-    ),
-    panel(
-      'Worker slot hours by namespace and state',
-      hoursOf('slot', 'namespace, state'),
-      '{{namespace}} {{state}}',
-    ),
+    panel('GPU hours by namespace and state', hoursOf('gpu', 'namespace, state'), '{{namespace}} {{state}}'),
+    panel('Worker slot hours by namespace and state', hoursOf('slot', 'namespace, state'), '{{namespace}} {{state}}'),
     panel(
       'GPU hours of the ten costliest tasks, running and idle',
       `topk(10, ${hoursOf('task_gpu', 'namespace, task, state')})`,

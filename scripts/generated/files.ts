@@ -59,7 +59,8 @@ function crdYaml(kind: ResourceKind): string {
 
 /** The CRD as a template of the chart: installed and upgraded with the chart, and kept when the chart is removed. */
 function buildChartCopy(yaml: string): string {
-  if (yaml.includes('{{')) throw new Error('a description contains {{, which Helm would interpret as a template action');
+  if (yaml.includes('{{'))
+    throw new Error('a description contains {{, which Helm would interpret as a template action');
   return `{{- if .Values.crds.install }}\n${header}${withMetadata(yaml, chartMetadata)}{{- end }}\n`;
 }
 

@@ -25,7 +25,8 @@ const waiting = deduplicated(`arpeggio_queue_messages{${namespaceMatcher}, state
 const workflows = deduplicated(`arpeggio_workflows{${namespaceMatcher}}`, 'state');
 
 /** A namespace may have hundreds of task names. */
-const topTasksDescription = 'The ten task names with the highest values, including tasks that are not part of a Workflow.';
+const topTasksDescription =
+  'The ten task names with the highest values, including tasks that are not part of a Workflow.';
 const byTask = '{{namespace}}/{{task}}';
 
 function attemptRate(matchers = ''): string {
@@ -45,7 +46,12 @@ function meanRun(offset = ''): string {
 
 export const dashboardRows: Readonly<Record<string, readonly Panel[]>> = {
   Tasks: [
-    { title: 'Finished task attempts', description: topTasksDescription, unit: 'ops', queries: [[attemptRate(), byTask]] },
+    {
+      title: 'Finished task attempts',
+      description: topTasksDescription,
+      unit: 'ops',
+      queries: [[attemptRate(), byTask]],
+    },
     {
       title: 'Failed or lost task attempts',
       description: topTasksDescription,

@@ -16,7 +16,12 @@ import { joinHeader } from '#core/celery/values/join-header.ts';
 import * as largeValue from '#core/celery/values/large-value.ts';
 import { heldOnlyArgument } from '#core/celery/control/inspection.ts';
 import { celeryReleases, unusableImageExitCode } from '#core/celery/launcher-protocol.ts';
-import { mergedHeader, MAX_MERGED_RESULT_BYTES, uniqueHeader, unsharedAdvice } from '#core/celery/headers/merged-call.ts';
+import {
+  mergedHeader,
+  MAX_MERGED_RESULT_BYTES,
+  uniqueHeader,
+  unsharedAdvice,
+} from '#core/celery/headers/merged-call.ts';
 import * as survivor from '#core/celery/headers/running-primary.ts';
 import { defaultPriorityLists } from '#core/celery/queue-key.ts';
 import { MAX_DEATHS, yieldedHeader } from '#core/celery/headers/redelivery.ts';

@@ -263,12 +263,12 @@ export interface LuaLine {
  */
 export function assembleLua(path: string): readonly LuaLine[] {
   return linesOf(path).flatMap((line, index) => {
-      const included = includedBy(line, path);
-      if (included !== undefined) return assembleLua(included);
-      if (/^\s*(?:--|$)/.test(line)) return [];
-      const text = line.trim().replaceAll(/\b[A-Z_]{4,}\b/g, (name) => String(constants[name] ?? name));
-      return [{ path, number: index + 1, text }];
-    });
+    const included = includedBy(line, path);
+    if (included !== undefined) return assembleLua(included);
+    if (/^\s*(?:--|$)/.test(line)) return [];
+    const text = line.trim().replaceAll(/\b[A-Z_]{4,}\b/g, (name) => String(constants[name] ?? name));
+    return [{ path, number: index + 1, text }];
+  });
 }
 
 /** The files that a file includes directly. */

@@ -60,7 +60,10 @@ export function buildReferencePage(): string {
     [
       '<!-- Made by npm run generate from core/resources; do not edit. -->',
       '# Reference',
-      'Every field of every resource, the connection Secret, and every reason a condition may have. `kubectl ' + 'explain workflow.spec` shows the same descriptions. A nested element has the same fields as the spec, ' + 'plus `name`, `when`, `onFailure` and `dependsOn` ([workflows.md](../write/workflows.md)); a task in ' + '`link`, `linkError` and `finally` has the fields from `task` to `waitLimit`.',
+      'Every field of every resource, the connection Secret, and every reason a condition may have. `kubectl ' +
+        'explain workflow.spec` shows the same descriptions. A nested element has the same fields as the spec, ' +
+        'plus `name`, `when`, `onFailure` and `dependsOn` ([workflows.md](../write/workflows.md)); a task in ' +
+        '`link`, `linkError` and `finally` has the fields from `task` to `waitLimit`.',
       ...resourceKinds.flatMap(buildKindSections),
       buildConnectionSection(),
       '## Reasons',

@@ -104,8 +104,12 @@ function addManifest(layout: string, stage: LastStage, base: BaseImage, addedLay
     config: {
       ...inherited,
       // As in Docker, an ENTRYPOINT drops the CMD of the base.
-      ...{ WorkingDir, User, Entrypoint, Cmd: undefined },
-      ...{ Env: [...variables.values()], Labels: { ...inherited.Labels, ...Labels } },
+      WorkingDir,
+      User,
+      Entrypoint,
+      Cmd: undefined,
+      Env: [...variables.values()],
+      Labels: { ...inherited.Labels, ...Labels },
     },
     rootfs: { ...rootfs, diff_ids: [...rootfs.diff_ids, ...addedLayers.map(({ diffId }) => diffId)] },
     history: history && [...history, ...steps],

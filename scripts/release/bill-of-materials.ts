@@ -16,7 +16,10 @@ export function writeBillOfMaterials(release: Release, files: readonly ReleaseFi
   const { version, homepage } = release;
   const parts = new Map(files.flatMap(partsOf).map((part) => [part['bom-ref'], part]));
   const fileComponents = files.map(({ name, base }) => ({
-    ...{ 'bom-ref': name, type: base === undefined ? 'file' : 'container', name, version },
+    'bom-ref': name,
+    type: base === undefined ? 'file' : 'container',
+    name,
+    version,
     hashes: [{ alg: 'SHA-256', content: checksumOf(join(target, name)) }],
   }));
   const refsOf = (components: readonly Component[]): string[] =>
@@ -27,7 +30,10 @@ export function writeBillOfMaterials(release: Release, files: readonly ReleaseFi
     version: 1,
     metadata: {
       component: {
-        ...{ 'bom-ref': 'arpeggio', type: 'application', name: 'arpeggio', version },
+        'bom-ref': 'arpeggio',
+        type: 'application',
+        name: 'arpeggio',
+        version,
         licenses: [{ expression: 'Apache-2.0' }],
         externalReferences: [{ type: 'vcs', url: homepage }],
       },
@@ -46,7 +52,9 @@ export function writeBillOfMaterials(release: Release, files: readonly ReleaseFi
 function partsOf({ packages = [], node, base }: ReleaseFile): readonly Component[] {
   const libraries = packages.map(({ name, version, license }) =>
     withPackageUrl(`pkg:npm/${name.replace('@', '%40')}@${version}`, {
-      ...{ type: 'library', name, version },
+      type: 'library',
+      name,
+      version,
       licenses: [{ expression: license }],
     }),
   );

@@ -23,8 +23,7 @@ import { ResultSubscriptions } from './result-subscriptions.ts';
 export function openBroker({ canvasQueue = 'workflows', ...keys }: BrokerOptions): Transport {
   const given = Object.entries(keys).filter(([, value]) => value !== undefined);
   const [nonStringKey] = given.find(([, value]) => typeof value !== 'string') ?? [];
-  if (nonStringKey !== undefined)
-    throw new TypeError(`invalid client options: key ${nonStringKey} must be a string`);
+  if (nonStringKey !== undefined) throw new TypeError(`invalid client options: key ${nonStringKey} must be a string`);
   const connection = parseConnection(Object.fromEntries(given));
   if (!connection.ok) throw new TypeError(`invalid client options: ${connection.error.message}`);
   return new BrokerTransport(connection.value, canvasQueue);
@@ -50,7 +49,7 @@ class BrokerTransport implements Transport {
   readonly #reads = new CallBatcher((ids) => this.#resultsRedis.withErrorDetail(this.#store.read(ids)));
 
   constructor(connection: Connection, canvasQueue: string) {
-    const { broker, results, amqp, ca, keyPrefix, resultKeyPrefix: prefix, priorityLists: priorityLists } = connection;
+    const { broker, results, amqp, ca, keyPrefix, resultKeyPrefix: prefix, priorityLists } = connection;
     const openSubscriber = () => new ClientRedis(results, ca).client;
     this.#resultPrefix = resultKeyPrefixesOf(prefix)[0] + resultKeyPrefix;
     this.#canvasQueue = canvasQueue;
@@ -78,7 +77,8 @@ class BrokerTransport implements Transport {
     if (await this.#sender.publish(message)) return;
     throw new Error(
       message.isForOperator
-        ? `no TaskQueue accepts canvases on the queue ${message.queue} of this broker; create one with canvases: ` + '{}, or correct canvasQueue. Only a single task with the option queue can be sent without one'
+        ? `no TaskQueue accepts canvases on the queue ${message.queue} of this broker; create one with canvases: ` +
+            '{}, or correct canvasQueue. Only a single task with the option queue can be sent without one'
         : `RabbitMQ has no queue ${message.queue}; create a TaskQueue for it, or correct the option queue`,
     );
   }

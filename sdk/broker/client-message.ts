@@ -69,7 +69,10 @@ function taskDraft({ task, args, kwargs, options }: CanvasNode, context: Message
   const isoTimeOf = (time: number | Date | undefined): string | null =>
     time === undefined ? null : isoOf(typeof time === 'number' ? context.nowMs + time * 1_000 : time.getTime());
   return {
-    ...{ task, argsText: arrayOf(args), kwargsText: objectOf(kwargs), ignoreResult },
+    task,
+    argsText: arrayOf(args),
+    kwargsText: objectOf(kwargs),
+    ignoreResult,
     // As in Celery, a countdown of 0 counts as absent.
     eta: isoTimeOf(options.countdown || options.eta),
     expires: isoTimeOf(options.expires),
@@ -91,12 +94,17 @@ function runDraft(
   // The operator does not parse a longer message, so it could not report the error under the id.
   if (argsText.length > limits.sentCanvasBytes)
     throw new TypeError(
-      `the canvas is larger than ${limits.sentCanvasBytes / 2 ** 20} MiB as JSON; store large values elsewhere ` + 'and pass references to them',
+      `the canvas is larger than ${limits.sentCanvasBytes / 2 ** 20} MiB as JSON; store large values elsewhere ` +
+        'and pass references to them',
     );
   const [kwargs, last] = [encodeNamed(run), finallyText(what, servesHighestFirst)];
   if (last !== undefined) kwargs.set('finally', last);
   return {
-    ...{ id: isSingle ? randomUUID() : id, task: runTask, queue: canvasQueue, ignoreResult: isSingle },
-    ...{ argsText, kwargsText: objectOf(kwargs) },
+    id: isSingle ? randomUUID() : id,
+    task: runTask,
+    queue: canvasQueue,
+    ignoreResult: isSingle,
+    argsText,
+    kwargsText: objectOf(kwargs),
   };
 }

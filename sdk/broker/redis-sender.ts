@@ -19,7 +19,7 @@ export class RedisSender {
   readonly #lists: QueueLists;
   readonly #pendingBatches = new Map<string, CallBatcher<boolean>>();
 
-  constructor(redis: ClientRedis, { keyPrefix: prefix, priorityLists: priorityLists }: Connection) {
+  constructor(redis: ClientRedis, { keyPrefix: prefix, priorityLists }: Connection) {
     this.#redis = redis;
     this.#keys = new BrokerKeys(prefix);
     this.#lists = new QueueLists({ client: redis.client, prefix, told: priorityLists });

@@ -114,7 +114,10 @@ class KubernetesTransport implements Transport {
       return objectOf(identity, { ...readRunArguments({ ...run }), template });
     }
     if (hasOption(what, 'taskId'))
-      throw new TypeError('a step has a taskId, which is not supported when sending through the Kubernetes API; remove it, or send ' + 'through the broker');
+      throw new TypeError(
+        'a step has a taskId, which is not supported when sending through the Kubernetes API; remove it, or send ' +
+          'through the broker',
+      );
     const options = { ttlAfterFinished: canvasDefaults.ttlAfterFinished, ...run, ...identity };
     const namesQueues = hasOption(what, 'queue') || hasOption(what, 'retry', (retry) => retry.escalateTo !== undefined);
     return workflowOf(what, options, namesQueues ? await this.#taskQueues() : undefined);
@@ -126,7 +129,9 @@ class KubernetesTransport implements Transport {
 
   #wholeWorkflow(id: string, done: string): Promise<(Workflow & KubeObject) | undefined> {
     if (decodeTaskId(id) === undefined) return this.#workflow(id);
-    throw new Error(`${id} is one task of a Workflow, but through the Kubernetes API only a whole canvas can be ${done}`);
+    throw new Error(
+      `${id} is one task of a Workflow, but through the Kubernetes API only a whole canvas can be ${done}`,
+    );
   }
 
   #notFoundMessage(id: string): string {

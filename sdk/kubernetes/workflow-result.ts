@@ -36,7 +36,9 @@ async function readEnded(id: string, status: WorkflowStatus, readStored: ReadTas
   if ((state !== 'Succeeded' && state !== 'Failed') || resultTaskId === undefined) return fromStatus;
   // Prefer the stored result: status has the value as the API server keeps it, with sorted keys and no traceback.
   const stored = await readStored(resultTaskId);
-  const why = `it is not in the Workflow's status, and the data API returned no result ${resultTaskId} for this account; ` + 'allow the account to get taskresults, or read that id through the broker';
+  const why =
+    `it is not in the Workflow's status, and the data API returned no result ${resultTaskId} for this account; ` +
+    'allow the account to get taskresults, or read that id through the broker';
   const exact = stored === undefined ? { state: 'SUCCESS', unavailable: why } : readTask(stored);
   const isInStatus = state === 'Failed' || 'result' in status;
   return isInStatus && !isBetter(exact, fromStatus) ? fromStatus : { ...exact, children: fromStatus.children };

@@ -9,7 +9,11 @@ import { openPlugin } from './plugin-user.ts';
 /** A pool with the tasks of `devices.py`, which `createDeviceTasks` puts into its namespace. */
 export function celeryPoolOf(name: string, celery: object, spec: object): ReturnType<typeof poolOf> {
   return poolOf(name, name, {
-    ...{ runtime: 'Celery', image: CELERY_APP_IMAGE, celery: { app: 'devices', ...celery }, replicas: 1, ...spec },
+    runtime: 'Celery',
+    image: CELERY_APP_IMAGE,
+    celery: { app: 'devices', ...celery },
+    replicas: 1,
+    ...spec,
     volumes: [{ name: 'tasks', mountPath: '/own', configMap: { name: 'devices' } }],
     env: [{ name: 'PYTHONPATH', value: '/own' }],
   });

@@ -52,8 +52,15 @@ export function testFairness(lab: EffectsLab): void {
     };
     const like = (pattern: RegExp): unknown => expect.stringMatching(pattern);
     await expect.poll(shown, { ...patiently, interval: 2_000 }).toMatchObject({
-      ...{ WAITING: like(/^[1-9]\d$/), HELD: like(/^49\d{3}$/), 'IN-FLIGHT': '2', SCHEDULED: '1', DEAD: '0' },
-      ...{ OLDEST: like(/^\d+[sm]/), IN: like(/^[\d.]+\/[sm]$/), OUT: like(/^[1-9][\d.]*\/[sm]$/), WORKERS: '1' },
+      WAITING: like(/^[1-9]\d$/),
+      HELD: like(/^49\d{3}$/),
+      'IN-FLIGHT': '2',
+      SCHEDULED: '1',
+      DEAD: '0',
+      OLDEST: like(/^\d+[sm]/),
+      IN: like(/^[\d.]+\/[sm]$/),
+      OUT: like(/^[1-9][\d.]*\/[sm]$/),
+      WORKERS: '1',
     });
   });
 }

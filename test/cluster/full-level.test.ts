@@ -204,7 +204,9 @@ describe('a cluster of two real nodes', () => {
   test('is left alone by a second up', async () => {
     // Containers' helpers come and go at any time, and begin as copies of their parents: of each name the first counts.
     const parts = (): Map<string, string> => {
-      const found = clusterProcesses(folder).filter(({ name }) => /^(etcd|kube|coredns|containerd-(cpu|gpu)$)/.test(name));
+      const found = clusterProcesses(folder).filter(({ name }) =>
+        /^(etcd|kube|coredns|containerd-(cpu|gpu)$)/.test(name),
+      );
       const living = found.map(({ name, pid }) => ({ name, identity: identityOf(pid) ?? '' }));
       const begun = (identity: string): number => Number(identity.split(' ')[1] ?? Infinity);
       const byAge = living.toSorted((one, other) => begun(other.identity) - begun(one.identity));

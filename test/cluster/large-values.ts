@@ -76,17 +76,23 @@ async function passValues(lab: EffectsLab, keys: Readonly<Record<string, string>
   await lab.kubectl('label', 'namespace', lab.namespace, 'pod-security.kubernetes.io/enforce=restricted');
   await lab.kubectl('patch', 'secret', 'arpeggio', '--type=merge', '-p', JSON.stringify({ stringData: keys }));
   const placed = (node: string, mountPath: string): object => ({
-    ...{ replicas: 1, nodeSelector: { 'kubernetes.io/hostname': node } },
+    replicas: 1,
+    nodeSelector: { 'kubernetes.io/hostname': node },
     volumes: [{ name: 'tasks', mountPath, configMap: { name: 'tasks' } }],
   });
   await lab.apply(
     ...['typescript', 'celery'].map((name) => queueOf(name, { largeValues: { above: '64Ki' } })),
     queueOf('plain'),
     poolOf('typescript', 'typescript', {
-      ...{ queues: ['typescript', 'plain'], image: WORKER_IMAGE, ...placed('cpu', '/app/tasks') },
+      queues: ['typescript', 'plain'],
+      image: WORKER_IMAGE,
+      ...placed('cpu', '/app/tasks'),
     }),
     poolOf('celery', 'celery', {
-      ...{ runtime: 'Celery', image: CELERY_APP_IMAGE, celery: { app: 'large' }, ...placed('gpu', '/own') },
+      runtime: 'Celery',
+      image: CELERY_APP_IMAGE,
+      celery: { app: 'large' },
+      ...placed('gpu', '/own'),
       env: [{ name: 'PYTHONPATH', value: '/own' }],
     }),
   );

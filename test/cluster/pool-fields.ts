@@ -9,7 +9,8 @@ export function testPoolFields(lab: EffectsLab): void {
   }) => {
     const run = 'too-little-memory';
     const memory = (limit: string): object => ({
-      ...{ concurrency: 1, autoscaling: { maxReplicas: 1 } },
+      concurrency: 1,
+      autoscaling: { maxReplicas: 1 },
       resources: { requests: { memory: '128Mi' }, limits: { memory: limit } },
     });
     await lab.apply(
@@ -34,8 +35,11 @@ export function testPoolFields(lab: EffectsLab): void {
       poolOf('leaky', 'leaky', { concurrency: 1, replicas: 1, maxTasksPerChild: 3, maxMemoryPerChild: '80Mi' }),
     );
     const chain = [0, 0, 0, 0, 100, 0].map((mebibytes) => ({
-      ...{ task: 'leak', queue: 'leaky', immutable: true },
-      ...{ args: [mebibytes], kwargs: { run: 'leaks' } },
+      task: 'leak',
+      queue: 'leaky',
+      immutable: true,
+      args: [mebibytes],
+      kwargs: { run: 'leaks' },
     }));
     await lab.run('leaks', { chain });
     expect(await lab.marksOf('leaks')).toEqual(['1', '2', '3', '1', '2', '1']);
@@ -97,7 +101,8 @@ export function testGpuPools(lab: EffectsLab): void {
     await offerDevices(lab.stage.kubectl, resource, 1);
     await lab.kubectl('label', '--overwrite', 'node', 'gpu', `${resource}.product=${product}`);
     const spec = {
-      ...{ concurrency: 1, accelerator: { resource, products: [product] } },
+      concurrency: 1,
+      accelerator: { resource, products: [product] },
       autoscaling: { maxReplicas: 1, targetWait: '10m', scaleDownDelay: '1s', idleTimeout: '1h' },
     };
     await lab.apply(queueOf('slice'), poolOf('slice', 'slice', spec));

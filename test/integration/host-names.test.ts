@@ -51,7 +51,8 @@ const both = (url: string) => ({ broker: url, results: url, ...trusted });
 const [named, numbered] = [`rediss://localhost:${port}/0`, `rediss://127.0.0.1:${port}/0`];
 const sentinel = (host: string, masterName: string) => ({
   ...both(`sentinel://${host}:${sentinelPort}/0`),
-  ...{ masterName, sentinelTls: 'all' },
+  masterName,
+  sentinelTls: 'all',
 });
 const ofResults = ['results', 'record', 'second store'];
 const all = ['broker', 'results', 'books', 'record', 'second store'];

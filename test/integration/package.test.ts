@@ -49,8 +49,15 @@ test('squares', async () => {
 
 const tsconfig = {
   compilerOptions: {
-    ...{ strict: true, module: 'nodenext', target: 'es2022', types: [], noEmit: true, skipLibCheck: false },
-    ...{ allowImportingTsExtensions: true, lib: ['es2022', 'dom'], skipDefaultLibCheck: true },
+    strict: true,
+    module: 'nodenext',
+    target: 'es2022',
+    types: [],
+    noEmit: true,
+    skipLibCheck: false,
+    allowImportingTsExtensions: true,
+    lib: ['es2022', 'dom'],
+    skipDefaultLibCheck: true,
     exactOptionalPropertyTypes: true,
   },
   files: ['tasks.ts', 'user.ts', 'user.cts', 'options.ts', ...snippets.map(({ file }) => `page/${file}`)],

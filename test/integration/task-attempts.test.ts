@@ -192,8 +192,10 @@ test('a task that the Celery worker does not know is a failed attempt', async ()
 
 test('a list of scheduled tasks names the queue whose tasks it cannot see', async () => {
   await cluster.api.expect('POST', '/apis/arpeggio.dev/v1alpha1/namespaces/shop/taskqueues', {
-    ...{ apiVersion: 'arpeggio.dev/v1alpha1', kind: 'TaskQueue' },
-    ...{ metadata: { name: 'early' }, spec: { etaWaitsIn: 'Worker' } },
+    apiVersion: 'arpeggio.dev/v1alpha1',
+    kind: 'TaskQueue',
+    metadata: { name: 'early' },
+    spec: { etaWaitsIn: 'Worker' },
   });
   const { stdout, stderr } = await plugin('tasks', '--state', 'scheduled', '-n', 'shop');
   expect(stdout).toMatch(/ retry +Scheduled /);

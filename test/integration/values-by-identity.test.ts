@@ -30,7 +30,10 @@ async function anIssuer(): Promise<AwsCredentialsServer> {
 /** The store as an operator with these variables opens it for a Secret of the namespace `team`. */
 function storeOfOperator(env: Readonly<Record<string, string>>, values = objects.keys.values): S3ValueStore {
   const config = parseConfig({
-    ...{ ARPEGGIO_NAMESPACE: 'system', ARPEGGIO_POD_NAME: 'pod', ARPEGGIO_WORKER_IMAGE: 'image', ...env },
+    ARPEGGIO_NAMESPACE: 'system',
+    ARPEGGIO_POD_NAME: 'pod',
+    ARPEGGIO_WORKER_IMAGE: 'image',
+    ...env,
     ARPEGGIO_IDENTITY_PLACES: `s3://other,s3://${objects.bucket}/{namespace}?endpoint=${objects.endpoint}`,
   });
   const settings = parseConnection({ broker: redis.url(), results: redis.url(), values: `${values}&identity=pod` });

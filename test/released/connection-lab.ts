@@ -47,7 +47,11 @@ export async function openConnectionLab(
     if (name !== 'arpeggio') secrets.set(name, await createConnection(lab.cluster.api, name, keys));
   const workers: WorkerProcess[] = [];
   return {
-    ...{ ...lab, rabbit, volume, connections, secrets },
+    ...lab,
+    rabbit,
+    volume,
+    connections,
+    secrets,
     serve: async (connection, queues, podUid, { podName = podUid, ...program } = {}) => {
       const keys = connections[connection];
       const pod = { ARPEGGIO_POD_NAME: podName, ARPEGGIO_POD_NAMESPACE: namespace };

@@ -25,7 +25,9 @@ export async function openFeatureLab(lab: WorkflowLab, rabbit: VirtualHost): Pro
   const [postgres, objects] = await Promise.all([startPostgres(), startObjectStore(), lab.worker.stop('SIGKILL')]);
   const connected = await openConnectionLab(lab, rabbit, objects.keys);
   return {
-    ...{ ...connected, postgresUrl: postgres.url, objects },
+    ...connected,
+    postgresUrl: postgres.url,
+    objects,
     stop: async () => {
       await connected.stop();
       await Promise.all([postgres.stop(), objects.stop()]);

@@ -27,9 +27,19 @@ async function bundled(checkout: string, folder: string): Promise<Archive> {
   const { outputFiles, metafile } = await build({
     absWorkingDir: checkout,
     entryPoints: ['main.ts', ...threads].map((path) => ({ in: `${folder}/${path}`, out: basename(path, '.ts') })),
-    ...{ outdir: 'packed', write: false, metafile: true, bundle: true, platform: 'node', target: 'node24' },
-    ...{ format: 'esm', outExtension: { '.js': '.mjs' }, banner: { js: esmBanner }, define: embeddedPython },
-    ...{ minifyWhitespace: true, minifySyntax: true, legalComments: 'none' },
+    outdir: 'packed',
+    write: false,
+    metafile: true,
+    bundle: true,
+    platform: 'node',
+    target: 'node24',
+    format: 'esm',
+    outExtension: { '.js': '.mjs' },
+    banner: { js: esmBanner },
+    define: embeddedPython,
+    minifyWhitespace: true,
+    minifySyntax: true,
+    legalComments: 'none',
   });
   const packages = new Set(Object.keys(metafile.inputs).flatMap((path) => packageFolderOf(path) ?? []));
   return {

@@ -48,8 +48,11 @@ export async function openReleasedLab(folder: string): Promise<ReleasedLab> {
   }
   const operator = await parts.startTestOperator(lab.chart);
   const worker = await parts.startWorker({
-    ...{ url: lab.redis.url, tasks: join(REPOSITORY, 'test', 'integration', 'tasks'), queues: 'default' },
-    ...{ concurrency: 16, podUid },
+    url: lab.redis.url,
+    tasks: join(REPOSITORY, 'test', 'integration', 'tasks'),
+    queues: 'default',
+    concurrency: 16,
+    podUid,
     env: {
       ARPEGGIO_RESULTS_URL: lab.redis.url,
       ARPEGGIO_TEST_GATES: gates,

@@ -84,7 +84,10 @@ describe('a cached map with batches', () => {
       key: cacheKeyOf({ task: 'embed', args: [JSON.stringify(items) as JsonText], kwargs: '{}' as JsonText }, ''),
       result: JSON.stringify(tenfold(items)) as JsonText,
       origin: { task: 'embed', version: '', workflow: 'old' },
-      ...{ ttlMs: 3_600_000, bytes: 700, largeBytes: 0, folder: '' },
+      ttlMs: 3_600_000,
+      bytes: 700,
+      largeBytes: 0,
+      folder: '',
     }));
     await world.cache.put(older);
     const driver = await world.start(engine, 'b', embed([20, 1, 4, 5, 2, 21, 8]));

@@ -32,11 +32,9 @@ describe('a hit', () => {
     await expect.poll(() => second.isConcluded).toBe(true);
     expect(wanted).toEqual([]);
     expect(shown(second)).toMatchObject({
-      ...{
-        result: 719_400,
-        cached: 1_201,
-        conditions: [{ message: '1201 of 1201 tasks succeeded; 1201 from the cache' }],
-      },
+      result: 719_400,
+      cached: 1_201,
+      conditions: [{ message: '1201 of 1201 tasks succeeded; 1201 from the cache' }],
       steps: [1_200, 1].map((cached) => ({ state: 'Succeeded', cached, cachedFrom: 'a' })),
     });
   });

@@ -20,7 +20,12 @@ class CeleryWorld extends RunWorld {
   constructor() {
     super();
     const { router } = this;
-    this.router = (task, queue) => ({ ...router(task, queue), isWatched: false, queriesWorkers: true, carriesErrbacks: true });
+    this.router = (task, queue) => ({
+      ...router(task, queue),
+      isWatched: false,
+      queriesWorkers: true,
+      carriesErrbacks: true,
+    });
     this.census = (ids) => {
       this.asked += 1;
       const holders = new Map([...this.busy].filter(([id]) => ids.has(id)));

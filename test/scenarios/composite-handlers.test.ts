@@ -44,7 +44,8 @@ describe('a chain as handler', () => {
     await configure(world, driver, { cancel: true });
     await world.workAll();
     expect(await seen(world, driver)).toMatchObject({
-      ...{ root: 'Cancelled', stage: 'Ended' },
+      root: 'Cancelled',
+      stage: 'Ended',
       names: ['told', 'undo', 'undo', 'tell'],
     });
   });

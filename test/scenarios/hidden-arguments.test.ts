@@ -15,7 +15,10 @@ const logIn = (options: object = {}, password = secret) =>
 const unlock = (pin: string, options: object = { argsrepr: '(***)' }) => sig('unlock', [pin], { options });
 
 function read(canvas: object) {
-  const reading = readCanvas(runMessage(canvas, { kwargsText: stringifyJson({ as_celery: true }) }), canvasParseContext);
+  const reading = readCanvas(
+    runMessage(canvas, { kwargsText: stringifyJson({ as_celery: true }) }),
+    canvasParseContext,
+  );
   if (reading.is !== 'Workflow') throw new Error(JSON.stringify(reading));
   return { ...reading, workflow: workflowOf(reading) };
 }

@@ -38,7 +38,8 @@ describe('headers', () => {
     const options = { headers: { source: 'own' }, shadow: 'nice', stamped_headers: ['job'], job: [1] };
     const workflow = sent(group([sig('a', [], { options }), sig('b')], { task_id: 'both', headers: { batch: 2 } }), {
       headers: json({ tenant: 'a-secret', source: 'all' }),
-      ...{ stamps: '{"site":1}' as JsonText, stampedHeaders: '["site"]' as JsonText },
+      stamps: '{"site":1}' as JsonText,
+      stampedHeaders: '["site"]' as JsonText,
     });
     const [a, b] = await messagesOf(workflow);
     expect(a).toMatchObject({ shadow: 'nice', group: 'both', groupIndex: 0, stamps: '{"site":1,"job":[1]}' });

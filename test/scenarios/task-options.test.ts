@@ -83,7 +83,8 @@ describe('a rate limit', () => {
     const run = await runWorkflow(
       { group: Array.from({ length: 6 }, () => ({ task: 'slow' })) },
       {
-        ...{ tasks: { slow }, concurrency: 2 },
+        tasks: { slow },
+        concurrency: 2,
       },
     );
     expect(times(run.calls)).toEqual([0, 1, 10, 11, 20, 21]);

@@ -74,7 +74,8 @@ async function lab(type: 'classic' | 'quorum', byApp = false) {
     keys: new BrokerKeys(prefix),
     send: (ids: string, to = queue) =>
       transport.publish(ids.split(' ').map((id) => ({ queue: to, priority: 0, text: textOf(id, to) }))),
-    setRules: () => broker.records.setRules(new Map([[queue, { byKey: { key: ['args', 0], unique: {}, parkedBytes: 1e9 } }]])),
+    setRules: () =>
+      broker.records.setRules(new Map([[queue, { byKey: { key: ['args', 0], unique: {}, parkedBytes: 1e9 } }]])),
     worker: async (podUid: string, queues = [queue], address = rabbit.address): Promise<RabbitConsumer> => {
       const own = redis.client();
       const worker = await openRabbitConsumer({

@@ -24,8 +24,10 @@ test('a cluster that was given back is used again, and nothing of its last user 
 
   await api.expect('POST', '/api/v1/namespaces', { metadata: { name: 'left' } });
   await api.expect('POST', '/apis/arpeggio.dev/v1alpha1/namespaces/left/workflows', {
-    ...{ apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow' },
-    ...{ metadata: { name: 'stubborn', finalizers: ['example.org/never'] }, spec: { task: 'a' } },
+    apiVersion: 'arpeggio.dev/v1alpha1',
+    kind: 'Workflow',
+    metadata: { name: 'stubborn', finalizers: ['example.org/never'] },
+    spec: { task: 'a' },
   });
   const labels = { app: 'left' };
   const template = { metadata: { labels }, spec: { containers: [{ name: 'main', image: 'none' }] } };

@@ -3,7 +3,14 @@ import { encodePastRunPart } from '#core/history/past-run.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import type { HistoryLocation } from '#io/history/redis/redis-history.ts';
 import { forgetUncopied, readUncopied } from '#io/history/redis/uncopied-runs.ts';
-import { addToPlace, day, partsOf, runHistorySuite, uidsIn, type Ended } from '../conformance/stores/run-history-suite.ts';
+import {
+  addToPlace,
+  day,
+  partsOf,
+  runHistorySuite,
+  uidsIn,
+  type Ended,
+} from '../conformance/stores/run-history-suite.ts';
 import { startPostgres, type RunningPostgres } from '../support/servers/postgres.ts';
 import { redisFixture } from '../support/redis/fixture.ts';
 

@@ -10,7 +10,12 @@ test('a run that nobody remembers ends as DataLost if its checkpoint was too lar
     ['RedisWiped', 4],
     ['OperatorCrash', 3],
   ]);
-  const options = smallWorld(immutableChain(6), { strengths, taskMs: 1_500, faultsEndMs: 60_000, hasNoCheckpoints: true });
+  const options = smallWorld(immutableChain(6), {
+    strengths,
+    taskMs: 1_500,
+    faultsEndMs: 60_000,
+    hasNoCheckpoints: true,
+  });
   const tally = emptyTally();
   for (let seed = 1; seed <= 20; seed += 1) addToTally(tally, await runSeed(seed, options));
   const { failures, uses } = tally;

@@ -31,5 +31,7 @@ test.each(invariantNames)('%s is reported when it is checked in fewer worlds tha
   const seeds = 10_000;
   const checked = Object.fromEntries(invariantNames.map((each) => [each, seeds]));
   checked[promise] = Math.floor((seeds * minCheckedPercent[promise]) / 200);
-  expect(findUndercheckedInvariants({ ...emptyTally(), seeds, checked })).toEqual([expect.stringMatching(`^${promise} `)]);
+  expect(findUndercheckedInvariants({ ...emptyTally(), seeds, checked })).toEqual([
+    expect.stringMatching(`^${promise} `),
+  ]);
 });

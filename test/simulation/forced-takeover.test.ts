@@ -1,12 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import { runTakeover, OPERATOR_AWAY_MS, type TakeoverFault, type TakeoverSetting } from '../../tools/simulation/sent-canvases/forced-takeover.ts';
+import {
+  runTakeover,
+  OPERATOR_AWAY_MS,
+  type TakeoverFault,
+  type TakeoverSetting,
+} from '../../tools/simulation/sent-canvases/forced-takeover.ts';
 
 const always: readonly TakeoverFault[] = ['WorkersDie', 'Duplicate', 'TwoLeaders'];
 const crashes: readonly TakeoverFault[] = ['CrashAfterFreeze', 'CrashAfterRestore', 'CrashAfterAdopt'];
 
 const rows: readonly (readonly [name: string, setting: TakeoverSetting, ...faults: TakeoverFault[]])[] = [
   ['a chain', { shape: 'chain', sender: 'Client' }, 'None', ...always, ...crashes],
-  ['a chord', { shape: 'chord', sender: 'SendTask', hasClientTaskIds: true, isElsewhere: true }, ...always, 'WorkersStall'],
+  [
+    'a chord',
+    { shape: 'chord', sender: 'SendTask', hasClientTaskIds: true, isElsewhere: true },
+    ...always,
+    'WorkersStall',
+  ],
   ['a group that fails', { shape: 'group', sender: 'Client', fails: true, reportsStarted: true }, 'WorkersDie'],
   ['a chain with a callback', { shape: 'handlers', sender: 'Client' }, 'None'],
   ['a chain whose errback the engine calls', { shape: 'handlers', sender: 'SendTask', fails: true }, 'WorkersDie'],
@@ -50,11 +60,16 @@ describe('a worker-driven run keeps every promise', () => {
   });
 
   test('and leaves one result for each task, and that of the canvas', async () => {
-    expect(await runTakeover({ shape: 'chain', sender: 'Client', hasClientTaskIds: true })).toMatchObject({ results: 4 });
+    expect(await runTakeover({ shape: 'chain', sender: 'Client', hasClientTaskIds: true })).toMatchObject({
+      results: 4,
+    });
   });
 
   test.for(['chain', 'chord'] as const)('and a %s ends while no operator runs', async (shape) => {
-    const { violation, struck, tookMs } = await runTakeover({ shape, sender: 'Client' }, { fault: 'NoOperator', at: 0 });
+    const { violation, struck, tookMs } = await runTakeover(
+      { shape, sender: 'Client' },
+      { fault: 'NoOperator', at: 0 },
+    );
     expect([violation, struck]).toEqual([undefined, ['OperatorCrash']]);
     expect(tookMs).toBeLessThan(OPERATOR_AWAY_MS / 10);
   });

@@ -24,7 +24,10 @@ describe('the engine, in simulated worlds', () => {
     const struck = Object.values(faults).reduce((sum, times) => sum + times, 0);
     expect(struck).toBeGreaterThan(count);
     expect(findUncovered(faults, coverage).filter((each) => !rarelyCovered.has(each))).toEqual([]);
-    expect(findUndercheckedInvariants(tally), 'promises below their share in tools/simulation/oracle/invariants.ts').toEqual([]);
+    expect(
+      findUndercheckedInvariants(tally),
+      'promises below their share in tools/simulation/oracle/invariants.ts',
+    ).toEqual([]);
     const drifted = Object.entries(allowances)
       .filter(([name, { worlds }]) => !isNear(excused[name] ?? 0, worlds))
       .map(([name, { worlds }]) => `${name}: ${excused[name] ?? 0} worlds, recorded ${worlds}`);

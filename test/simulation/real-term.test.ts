@@ -18,8 +18,18 @@ const oneTask: Canvas = {
   finally: [],
 };
 const pool = {
-  ...{ concurrency: 1, tasksPerSlot: 1, minReplicas: 2, maxReplicas: 2, scaleDownDelayMs: 0, idleTimeoutMs: 0 },
-  ...{ drainMs: 3_600_000, startMs: 50, pollIntervalMs: 1_000, taskMs: 60_000, edits: 0, canRest: true },
+  concurrency: 1,
+  tasksPerSlot: 1,
+  minReplicas: 2,
+  maxReplicas: 2,
+  scaleDownDelayMs: 0,
+  idleTimeoutMs: 0,
+  drainMs: 3_600_000,
+  startMs: 50,
+  pollIntervalMs: 1_000,
+  taskMs: 60_000,
+  edits: 0,
+  canRest: true,
 };
 
 /** A world with one task, in which nothing happens but what the test adds. */

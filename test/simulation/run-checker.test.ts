@@ -12,8 +12,15 @@ import { checkRun } from '../../tools/simulation/oracle/ended-runs/check-run.ts'
 import { WorkflowCase } from '../../tools/simulation/oracle/workflow-case.ts';
 
 const task: Task = {
-  ...{ kind: 'task', task: 't1', args: [], kwargs: '{}', immutable: false },
-  ...{ outcomes: ['succeeds'], result: '1', link: [], linkError: [] },
+  kind: 'task',
+  task: 't1',
+  args: [],
+  kwargs: '{}',
+  immutable: false,
+  outcomes: ['succeeds'],
+  result: '1',
+  link: [],
+  linkError: [],
 };
 
 /** A run whose one task returned 1. */

@@ -54,9 +54,16 @@ export class BeatLab {
     const started = startBoundProcess(argv, {
       cwd: join(REPOSITORY, 'test/integration/celery'),
       env: {
-        ...{ ARPEGGIO_POD_NAME: pod, ARPEGGIO_POD_UID: pod, ARPEGGIO_POOL: 'cpu', TMPDIR: this.#folder },
-        ...{ ARPEGGIO_CONNECTION_DIR: this.#folder, ARPEGGIO_CELERY: '{"beatLeaseSeconds":2}' },
-        ...{ PYTHONDONTWRITEBYTECODE: '1', C_FORCE_ROOT: '1', ...this.#options.env, ...env },
+        ARPEGGIO_POD_NAME: pod,
+        ARPEGGIO_POD_UID: pod,
+        ARPEGGIO_POOL: 'cpu',
+        TMPDIR: this.#folder,
+        ARPEGGIO_CONNECTION_DIR: this.#folder,
+        ARPEGGIO_CELERY: '{"beatLeaseSeconds":2}',
+        PYTHONDONTWRITEBYTECODE: '1',
+        C_FORCE_ROOT: '1',
+        ...this.#options.env,
+        ...env,
       },
     });
     this.#started.push(started);

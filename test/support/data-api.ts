@@ -26,7 +26,8 @@ export async function startTestDataApi(
   await cluster.api.expect('DELETE', `${service}/${dataApiName}`, undefined, [404]);
   const spec = { type: 'ExternalName', externalName: address };
   await cluster.api.expect('POST', service, {
-    ...{ apiVersion: 'v1', kind: 'Service' },
+    apiVersion: 'v1',
+    kind: 'Service',
     metadata: { name: dataApiName },
     spec,
   });

@@ -70,7 +70,8 @@ export async function launchCelery(options: LaunchOptions): Promise<BoundProcess
 export async function startLaunched(options: LaunchOptions): Promise<BoundProcess> {
   const redis = new Redis(options.redisUrl);
   try {
-    const prefix = options.amqpUrl === undefined ? (options.connection?.['keyPrefix'] ?? '') : inFlightPrefixOf(options);
+    const prefix =
+      options.amqpUrl === undefined ? (options.connection?.['keyPrefix'] ?? '') : inFlightPrefixOf(options);
     const counter = async (): Promise<number> => Number(await redis.get(`${prefix}arp:i:${options.podUid}`));
     const earlier = await counter();
     // The operator also increments the incarnation counter when it retires the pod's previous process, so check every

@@ -22,7 +22,10 @@ export async function sharedRabbit(release: RabbitRelease = '4.2'): Promise<Shar
   await rabbitProgram(release);
   const path = join(cacheFolder(), `rabbitmq-${release}.sock`);
   for (let tries = 0; tries < 3; tries += 1) {
-    const socket = await withLock(`${path}.lock`, async () => (await tryConnect(path)) ?? startOwnerProcess(release, path));
+    const socket = await withLock(
+      `${path}.lock`,
+      async () => (await tryConnect(path)) ?? startOwnerProcess(release, path),
+    );
     const line = await firstLine(socket);
     socket.unref();
     if (line !== undefined) return { ...(JSON.parse(line) as RabbitPorts), leave: () => socket.destroy() };

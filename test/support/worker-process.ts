@@ -69,7 +69,9 @@ export async function startWorker(options: WorkerOptions): Promise<WorkerProcess
   };
   child.stdout.on('data', onOutput);
   child.stderr.on('data', onOutput);
-  child.once('exit', (code) => connected.reject(new Error(`the worker ended with ${String(code)}: ${chunks.join('')}`)));
+  child.once('exit', (code) =>
+    connected.reject(new Error(`the worker ended with ${String(code)}: ${chunks.join('')}`)),
+  );
   const output = (): string => chunks.join('');
   await connected.promise;
   async function stop(signal: NodeJS.Signals): Promise<number | null> {

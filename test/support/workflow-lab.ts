@@ -92,7 +92,9 @@ export async function openLabOnRedis(name: string, redis: RedisOfLab, main?: str
     await space.create('WorkerPool', queue, { queues: [queue], image: 'none', replicas: 0 });
   }
   const env = {
-    ...{ ARPEGGIO_RESULTS_URL: url, ARPEGGIO_TEST_GATES: gates, ARPEGGIO_TRACK_STARTED: 'true' },
+    ARPEGGIO_RESULTS_URL: url,
+    ARPEGGIO_TEST_GATES: gates,
+    ARPEGGIO_TRACK_STARTED: 'true',
     ...(masterName === undefined ? {} : { ARPEGGIO_MASTER_NAME: masterName }),
   };
   const startOne = (options: Partial<WorkerOptions>): Promise<WorkerProcess> =>
@@ -140,7 +142,15 @@ export async function openLabOnRedis(name: string, redis: RedisOfLab, main?: str
   }
 
   return {
-    ...{ cluster, chart, space, worker, startWorker: startOne, calls, untilStatus, pathOf, eventsOf },
+    cluster,
+    chart,
+    space,
+    worker,
+    startWorker: startOne,
+    calls,
+    untilStatus,
+    pathOf,
+    eventsOf,
     open: (gate) => writeFileSync(join(gates, `${gate}.open`), ''),
     untilCalled: (gate, times = 1) =>
       until(`${gate} is called ${times} times`, 90_000, () => Promise.resolve(calls(gate).length >= times)),

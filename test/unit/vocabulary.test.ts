@@ -51,7 +51,7 @@ function namesIn(path: string): readonly string[] {
 }
 
 test('no file name or exported name has a retired word', () => {
-  const folders = '{core,io,operator,worker-image,cli,sdk,dashboard,python/arpeggio_*}';
+  const folders = '{core,io,operator,data-api,worker-image,cli,sdk,dashboard,python/arpeggio_*}';
   const paths = globSync(`${folders}/**/*.{ts,tsx,lua,py}`, { cwd: ROOT, exclude: ['**/node_modules'] });
   const found = [...new Set(paths.flatMap(namesIn))].filter((name) => adviceFor(name) !== undefined);
   expect(found.map((name) => `${name}: say ${adviceFor(name)}`)).toEqual([]);

@@ -40,7 +40,9 @@ export async function startAsynqPeer(options: BenchOptions, redisUrl: string): P
     options,
     drained: async (tasks) => {
       await redis.flushdb();
-      const output = await runCommand(program, [...args, '-tasks', String(tasks)], { timeoutMs: rowTimeoutMs(options) });
+      const output = await runCommand(program, [...args, '-tasks', String(tasks)], {
+        timeoutMs: rowTimeoutMs(options),
+      });
       return Number.parseFloat(output);
     },
     stop: async () => {

@@ -120,7 +120,9 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
     await queue.pause();
     const sendStartMs = performance.now();
     for (let sent = 0; sent < tasks; sent += ADD_BATCH_SIZE)
-      await queue.addBulk(Array.from({ length: Math.min(tasks - sent, ADD_BATCH_SIZE) }, (_each, at) => jobOf(sent + at)));
+      await queue.addBulk(
+        Array.from({ length: Math.min(tasks - sent, ADD_BATCH_SIZE) }, (_each, at) => jobOf(sent + at)),
+      );
     const sentMs = performance.now() - sendStartMs;
     return { sentMs, ranMs: 1000 * (await timed(runs, () => queue.resume().then(() => []))) };
   }

@@ -89,5 +89,7 @@ export async function deleteCanvasWorkflows({ api, namespace }: Bench): Promise<
   const path = collectionPath(resources.workflows, namespace.name);
   const { items } = (await api.expect('GET', path)) as { readonly items: readonly KubeObject[] };
   const promoted = items.filter(({ metadata }) => metadata.name.startsWith('canvas-'));
-  await forEachConcurrently(promoted, ({ metadata }) => api.expect('DELETE', `${path}/${metadata.name}`, undefined, [404]));
+  await forEachConcurrently(promoted, ({ metadata }) =>
+    api.expect('DELETE', `${path}/${metadata.name}`, undefined, [404]),
+  );
 }

@@ -30,7 +30,11 @@ export async function withCeleryPool<T>(target: BenchNamespace, use: (workerPid:
     readonly metadata: { readonly uid: string };
   };
   const worker = await startLaunched({
-    ...{ app: celeryApp, redisUrl, podUid, cluster: metadata.uid, queues: [poolQueueInRedis] },
+    app: celeryApp,
+    redisUrl,
+    podUid,
+    cluster: metadata.uid,
+    queues: [poolQueueInRedis],
     amqpUrl,
     launcher: await launcherOf(options),
     concurrency: celeryProcesses,
@@ -62,7 +66,11 @@ export async function withPeerLikePool<T>(
   { options, redisUrl, amqpUrl }: CeleryPeer,
   use: (peer: CeleryPeer) => Promise<T>,
 ): Promise<T> {
-  const peer = await startCeleryPeer(options, redisUrl, { queue: poolQueueInRedis, settings: poolWorkerSettings, amqpUrl });
+  const peer = await startCeleryPeer(options, redisUrl, {
+    queue: poolQueueInRedis,
+    settings: poolWorkerSettings,
+    amqpUrl,
+  });
   try {
     return await use(peer);
   } finally {

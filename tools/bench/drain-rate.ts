@@ -51,7 +51,9 @@ export async function timedDrain(workerQueue: WorkerQueue, calls: Calls): Promis
     const sendStartMs = performance.now();
     for (let sent = 0; sent < tasks; sent += BATCH_SIZE) {
       const some = ids.slice(sent, sent + BATCH_SIZE);
-      await queue.stage(some.map((id, at) => messageFor({ queue: workerQueue.name, task, id, kwargs: kwargsOf(sent + at) })));
+      await queue.stage(
+        some.map((id, at) => messageFor({ queue: workerQueue.name, task, id, kwargs: kwargsOf(sent + at) })),
+      );
     }
     const started = performance.now();
     await queue.open();

@@ -29,7 +29,8 @@ export async function measureNoisyTenant(bench: Bench, backlog: number): Promise
   const noisyMessage = (id: string): string =>
     messageFor({ queue: benchQueue, task: 'pause', id, args: [NOISY_TASK_MS, 'loud'], kwargs: {} });
   const before = await usedBytes(redis);
-  for (let sent = 0; sent < backlog; sent += BATCH_SIZE) await queue.stage(ids.slice(sent, sent + BATCH_SIZE).map(noisyMessage));
+  for (let sent = 0; sent < backlog; sent += BATCH_SIZE)
+    await queue.stage(ids.slice(sent, sent + BATCH_SIZE).map(noisyMessage));
   const listedBytes = ((await usedBytes(redis)) - before) / backlog;
   const started = performance.now();
   await queue.open();

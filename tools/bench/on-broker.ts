@@ -15,7 +15,11 @@ import { WorkflowClient } from './workflow-client.ts';
 export type BrokerName = 'Redis' | 'RabbitMQ';
 
 /** Arpeggio on one broker: the namespace for its Workflows, and the queue that its worker serves. */
-export type ArpeggioOnBroker = { readonly site: BenchNamespace; readonly feed: WorkflowClient; readonly queue: WorkerQueue };
+export type ArpeggioOnBroker = {
+  readonly site: BenchNamespace;
+  readonly feed: WorkflowClient;
+  readonly queue: WorkerQueue;
+};
 
 /** Celery on one broker. */
 export type CeleryOnBroker = { readonly peer: CeleryPeer; readonly queue: WorkerQueue };

@@ -133,7 +133,11 @@ function programOf(folder: 'dashboard' | 'operator' | 'worker', options: BenchOp
   return [process.execPath, ...imageFlags, ...profiled, join(bundlesOf(options), folder, 'main.mjs')];
 }
 
-export async function untilStarted(what: string, program: BoundProcess, isReady: () => Promise<boolean>): Promise<void> {
+export async function untilStarted(
+  what: string,
+  program: BoundProcess,
+  isReady: () => Promise<boolean>,
+): Promise<void> {
   try {
     await until(`${what} is ready`, READY_TIMEOUT_MS, async () => program.child.exitCode !== null || isReady());
     if (program.child.exitCode !== null) throw new Error(`${what} ended with code ${program.child.exitCode}`);

@@ -37,7 +37,9 @@ export type MeasureOptions = {
   readonly isWhole: boolean;
 };
 
-export type PeerSides = { readonly [Name in PeerName]?: (peer: Peers[Name], measureOptions: MeasureOptions) => Promise<Values> };
+export type PeerSides = {
+  readonly [Name in PeerName]?: (peer: Peers[Name], measureOptions: MeasureOptions) => Promise<Values>;
+};
 
 /**
  * A scenario and its figures. It must scale its amounts and waits with `size.ts`, because the tests run it at a tiny

@@ -62,7 +62,8 @@ export async function seedAttempts(options: SeedOptions): Promise<void> {
     const events = Array.from({ length: Math.min(eventLimits.inBatch, count - first) }, (_, at) =>
       endedEvent(first + at, { count, queue, nowMs }),
     );
-    for (const [worker, workerEvents] of Map.groupBy(events, (event) => event.worker)) await write(worker, workerEvents);
+    for (const [worker, workerEvents] of Map.groupBy(events, (event) => event.worker))
+      await write(worker, workerEvents);
     if (first % (10 * eventLimits.inBatch) === 0) await aggregate();
   }
   const running = { attempt: 'Begun', queue, worker: workerOf(1, 0), retries: 0 } as const;
@@ -94,7 +95,9 @@ function endedEvent(n: number, { count, queue, nowMs }: { count: number; queue: 
   const [task = '', typicalMs = 0, errorOf] = tasks[n % tasks.length] ?? [];
   const endedAtMs = Math.round(nowMs - (2 * dayMs * (count - 1 - n)) / count);
   const release = endedAtMs > nowMs - dayMs ? 1 : 0;
-  const ranMs = Math.round(typicalMs * (0.5 + hashFraction(`ran ${n}`)) * (release === 1 && task === slowerTask ? 3 : 1));
+  const ranMs = Math.round(
+    typicalMs * (0.5 + hashFraction(`ran ${n}`)) * (release === 1 && task === slowerTask ? 3 : 1),
+  );
   const event = {
     id: randomUUID(),
     task,

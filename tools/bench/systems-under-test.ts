@@ -61,7 +61,11 @@ export class SystemsUnderTest {
       ...clusterProcesses(cluster.folder).map(({ pid }) => pid),
     ]);
     const used = (): number => pids.reduce((sum, pid) => sum + cpuSeconds(pid), 0);
-    for (let leftMs = waitMs(this.#options, SETTLE_TIMEOUT_MS); leftMs > SAMPLE_INTERVAL_MS; leftMs -= SAMPLE_INTERVAL_MS) {
+    for (
+      let leftMs = waitMs(this.#options, SETTLE_TIMEOUT_MS);
+      leftMs > SAMPLE_INTERVAL_MS;
+      leftMs -= SAMPLE_INTERVAL_MS
+    ) {
       const before = used();
       await sleep(SAMPLE_INTERVAL_MS);
       if (used() - before < (benches.length * QUIET_CORE_FRACTION * SAMPLE_INTERVAL_MS) / 1000) return;

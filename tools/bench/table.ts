@@ -39,9 +39,15 @@ export function formatTable(measured: readonly Measured[], against?: string): st
 export function figureJson(measured: Measured): object {
   const { row, figure, ours, baseline, peers } = measured;
   return {
-    ...{ row, ...figure, target: targetOf(measured), ours, met: isMet(measured) },
-    ...{ peer: peers.Celery, ratio: ratioTo(measured, ['Celery']) },
-    ...{ peers, ratioToFastest: ratioTo(measured, peerNames) },
+    row,
+    ...figure,
+    target: targetOf(measured),
+    ours,
+    met: isMet(measured),
+    peer: peers.Celery,
+    ratio: ratioTo(measured, ['Celery']),
+    peers,
+    ratioToFastest: ratioTo(measured, peerNames),
     baseline,
     ratioToBaseline: timesBetter(measured, baseline),
   };

@@ -54,7 +54,12 @@ async function open({ api, client, options, ...bench }: Bench, undo: (() => unkn
   undo.push(() => worker.stop());
   const { metadata } = (await api.expect('GET', `/api/v1/namespaces/${namespace}`)) as { metadata: { uid: string } };
   const pod = await startLaunched({
-    ...{ app: celeryApp, redisUrl, concurrency, connection: keys, cluster: metadata.uid, args: ['-l', 'WARNING'] },
+    app: celeryApp,
+    redisUrl,
+    concurrency,
+    connection: keys,
+    cluster: metadata.uid,
+    args: ['-l', 'WARNING'],
     launcher: await launcherOf(options),
     podUid: await createPlaceholderPod({ api, namespace, pool: 'celery' }, 'celery-outside'),
     env: { ARPEGGIO_POOL: 'celery', ARPEGGIO_POD_NAMESPACE: namespace },

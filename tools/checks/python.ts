@@ -6,7 +6,6 @@ import { withPythonChecks } from '../../test/support/celery/celery.ts';
 import { NEWEST_PYTHON } from '../../test/support/python/interpreters.ts';
 import { pythonWith } from '../../test/support/python/venv.ts';
 
-
 const cache = join(ROOT, 'node_modules', '.cache', 'arpeggio');
 /** The oldest Python that mypy can target. ruff checks the syntax for the oldest version that we support. */
 const OLDEST_PYTHON_OF_MYPY = '3.10';

@@ -78,7 +78,9 @@ function moduleHash(): string {
 async function assertGo(): Promise<void> {
   const required = /^go (\S+)$/m.exec(readFileSync(join(MODULE, 'go.mod'), 'utf8'))?.[1] ?? '1.26.0';
   if (process.platform !== 'linux')
-    throw new Error(`the cluster needs Linux and this is ${process.platform}; use a Linux machine ${ALTERNATIVE_ADVICE}`);
+    throw new Error(
+      `the cluster needs Linux and this is ${process.platform}; use a Linux machine ${ALTERNATIVE_ADVICE}`,
+    );
   if (findProgram('go') === undefined)
     throw new Error(`Go is missing: install Go ${required} or newer from https://go.dev/dl ${ALTERNATIVE_ADVICE}`);
   // In the module's folder an older Go (1.21 or newer) downloads the version from go.mod, if it is allowed to.
@@ -86,7 +88,9 @@ async function assertGo(): Promise<void> {
   const installed = stdout.trim().replace(/^go/, '');
   if (code === 0 && !isOlder(installed, required)) return;
   const why = code === 0 ? `is ${installed}` : `said: ${stderr.trim().split('\n')[0] ?? ''}`;
-  throw new Error(`Go is too old (it ${why}): install Go ${required} or newer from https://go.dev/dl ${ALTERNATIVE_ADVICE}`);
+  throw new Error(
+    `Go is too old (it ${why}): install Go ${required} or newer from https://go.dev/dl ${ALTERNATIVE_ADVICE}`,
+  );
 }
 
 /** Whether version `a` is older than `b`. Both are dotted numbers; text after the numbers is ignored. */

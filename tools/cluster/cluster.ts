@@ -84,7 +84,9 @@ export function missingComponents(folder: string, level: ClusterState['level']):
  * exists, and its address may belong to something else.
  */
 export function hasApiServer(folder: string): boolean {
-  return existsSync(join(folder, 'kubeconfig')) && clusterProcesses(folder).some(({ name }) => name === 'kube-apiserver');
+  return (
+    existsSync(join(folder, 'kubeconfig')) && clusterProcesses(folder).some(({ name }) => name === 'kube-apiserver')
+  );
 }
 
 async function isApiReady(folder: string): Promise<boolean> {

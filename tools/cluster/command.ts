@@ -71,7 +71,9 @@ export async function runCommandWithLog(
       `${command} ${args.join(' ')} was stopped: its time limit of ${timeoutMs / 1_000} s passed${output}`,
     );
   }
-  throw new Error(`${command} ${args.join(' ')} ended with ${code === null ? 'a signal' : `code ${code}`}: ${outputTail}`);
+  throw new Error(
+    `${command} ${args.join(' ')} ended with ${code === null ? 'a signal' : `code ${code}`}: ${outputTail}`,
+  );
 }
 
 /** Quotes any text as one word of a shell command. */

@@ -96,7 +96,9 @@ export async function untilControllersWork(api: KubeApi): Promise<void> {
 function assertRunning(folder: string, parts: Readonly<Record<string, number>>): void {
   for (const [name, pid] of Object.entries(parts)) {
     if (!isRunning(pid))
-      throw new Error(`${name} ended; its log ${join(folder, 'logs', `${name}.log`)} says:\n${logTailOf(folder, name)}`);
+      throw new Error(
+        `${name} ended; its log ${join(folder, 'logs', `${name}.log`)} says:\n${logTailOf(folder, name)}`,
+      );
   }
 }
 

@@ -24,6 +24,7 @@ export function clusterFolder(): string {
  */
 export function clusterCommand(command: string): string {
   const configured = process.env['ARPEGGIO_CLUSTER_DIR'];
-  const envPrefix = configured === undefined || configured === '' ? '' : `ARPEGGIO_CLUSTER_DIR=${shellQuote(clusterFolder())} `;
+  const envPrefix =
+    configured === undefined || configured === '' ? '' : `ARPEGGIO_CLUSTER_DIR=${shellQuote(clusterFolder())} `;
   return `${envPrefix}npm run cluster -- ${command}`;
 }

@@ -69,7 +69,12 @@ async function start(folder: string, slot: ClusterSlot, binary: string, pause: s
   return controlPlane;
 }
 
-async function joinNodes(launcher: ProcessLauncher, binary: string, slot: ClusterSlot, controlPlane: ControlPlane): Promise<void> {
+async function joinNodes(
+  launcher: ProcessLauncher,
+  binary: string,
+  slot: ClusterSlot,
+  controlPlane: ControlPlane,
+): Promise<void> {
   const kubelets = await Promise.all(NODES.map((node) => startKubelet({ launcher, binary, slot, controlPlane }, node)));
   await startKubeProxy({ launcher, binary, slot, controlPlane });
   await startDns({ launcher, binary, slot, controlPlane });

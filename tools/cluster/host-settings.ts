@@ -7,7 +7,10 @@ import { mountsBelow } from './mounts.ts';
  * The host's state before the first cluster. Its file is in /run, so a reboot deletes it, just as it undoes the
  * changes.
  */
-type SavedHostState = { readonly sysctls: Readonly<Record<string, string>>; readonly missingFolders: readonly string[] };
+type SavedHostState = {
+  readonly sysctls: Readonly<Record<string, string>>;
+  readonly missingFolders: readonly string[];
+};
 
 const STATE_FILE = '/run/arpeggio-machine.json';
 

@@ -38,7 +38,9 @@ async function tokenOfAdmin(cluster: ApiCluster): Promise<string> {
   const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'admin' } };
   await api.expect('POST', `/api/v1/namespaces/${NAMESPACE}/serviceaccounts`, account);
   await api.expect('POST', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
-    ...{ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRoleBinding', metadata: { name: 'sample-admin' } },
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'ClusterRoleBinding',
+    metadata: { name: 'sample-admin' },
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' },
     subjects: [{ kind: 'ServiceAccount', name: 'admin', namespace: NAMESPACE }],
   });
@@ -61,7 +63,9 @@ async function main(): Promise<void> {
   const config = { podName: 'sample', watchNamespaces: [], port: Number(values.port), host: '127.0.0.1' } as const;
   const log = openLog({ logLevel: 'warn', podName: 'sample' });
   const dashboard = await startDashboard({
-    ...{ kubeConfig, pageFolder, log },
+    kubeConfig,
+    pageFolder,
+    log,
     config: { ...config, healthPort: 0, logLevel: 'warn', version: 'sample' },
   });
   console.log(`http://127.0.0.1:${dashboard.port}/#token=${token}`);

@@ -64,7 +64,16 @@ export interface SiteRun {
 }
 
 export async function runCanvasOfSite(kubectl: Kubectl): Promise<SiteRun> {
-  const output = await kubectl.run(['exec', '-n', CELERY_NAMESPACE, 'deployment/site', '--', 'python', '-c', SUBMIT_AND_POLL_SCRIPT]);
+  const output = await kubectl.run([
+    'exec',
+    '-n',
+    CELERY_NAMESPACE,
+    'deployment/site',
+    '--',
+    'python',
+    '-c',
+    SUBMIT_AND_POLL_SCRIPT,
+  ]);
   return JSON.parse(output) as SiteRun;
 }
 

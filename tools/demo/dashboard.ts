@@ -33,7 +33,9 @@ function visitorManifests(accountNamespace: string, namespaces: readonly string[
   const rbac = 'rbac.authorization.k8s.io';
   const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: USER, namespace: accountNamespace } };
   const bindings = namespaces.map((namespace) => ({
-    ...{ apiVersion: `${rbac}/v1`, kind: 'RoleBinding', metadata: { name: USER, namespace } },
+    apiVersion: `${rbac}/v1`,
+    kind: 'RoleBinding',
+    metadata: { name: USER, namespace },
     roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'admin' },
     subjects: [{ kind: 'ServiceAccount', name: USER, namespace: accountNamespace }],
   }));

@@ -76,7 +76,10 @@ async function runCeleryApp(cluster: Cluster, kubectl: Kubectl): Promise<Verdict
   console.log(`  ${run.workflow ?? 'natively'}: ${run.state} ${JSON.stringify(run.result)}`);
   await printObjects(kubectl, CELERY_NAMESPACE);
   const kept = run.workflow !== null && run.state === 'SUCCESS';
-  return [...checkExpectations(celeryAppExpectations, seen), { workflow: 'site', says: 'its canvas ran through Arpeggio', kept }];
+  return [
+    ...checkExpectations(celeryAppExpectations, seen),
+    { workflow: 'site', says: 'its canvas ran through Arpeggio', kept },
+  ];
 }
 
 /** Returns a function that prints lines with the time elapsed since this call. */

@@ -18,7 +18,9 @@ export async function runPipelineAgain(
   namespace: string,
   print: (line: string) => void,
 ): Promise<Verdict> {
-  await until('every pool at zero', TIMEOUT_MS, async () => isAllAtZero(await observe(kubectl, namespace, emptyObservation)));
+  await until('every pool at zero', TIMEOUT_MS, async () =>
+    isAllAtZero(await observe(kubectl, namespace, emptyObservation)),
+  );
   const first = readFileSync(join(ROOT, 'examples/ml-pipeline/workflow.yaml'), 'utf8');
   await kubectl.run(['apply', '-n', namespace, '-f', '-'], first.replace('name: ml-pipeline', `name: ${workflow}`));
   const seen = await watchWorkflows(kubectl, namespace, {

@@ -26,7 +26,10 @@ export interface AwaitPodsOptions {
  * Resolves when all Deployments and StatefulSets are rolled out. Rejects as soon as a pod cannot pull its image or
  * start. A problem that may be transient, such as the lack of a node, is printed immediately and waited out.
  */
-export async function awaitPods(client: KubeClient, { namespace, objects, timeoutMs, say }: AwaitPodsOptions): Promise<void> {
+export async function awaitPods(
+  client: KubeClient,
+  { namespace, objects, timeoutMs, say }: AwaitPodsOptions,
+): Promise<void> {
   const untilMs = Date.now() + timeoutMs;
   const readRollouts = (): Promise<Rollout[]> =>
     Promise.all(objects.filter(isWorkload).map((each) => readRollout(client, each)));
@@ -84,9 +87,16 @@ interface KubeEvent extends KubeObject {
  * The warning Events about pods that cannot be created, scheduled or given a volume. `Failed` is left to `podFailureOf`.
  * `Unhealthy` is ignored, because a probe that fails while its pod is still pending has only run too early.
  */
-async function warningsOf(client: KubeClient, namespace: string, unfinished: readonly Rollout[]): Promise<readonly string[]> {
+async function warningsOf(
+  client: KubeClient,
+  namespace: string,
+  unfinished: readonly Rollout[],
+): Promise<readonly string[]> {
   const pods = unfinished.flatMap(({ newPods }) => newPods).filter(({ status }) => status?.phase === 'Pending');
-  const uids = new Set([...unfinished.flatMap(({ ownerUids: makers }) => makers), ...pods.map(({ metadata }) => metadata.uid)]);
+  const uids = new Set([
+    ...unfinished.flatMap(({ ownerUids: makers }) => makers),
+    ...pods.map(({ metadata }) => metadata.uid),
+  ]);
   const claims = new Set(pods.map(({ metadata }) => `data-${metadata.name}`));
   const listed = await listObjects<KubeEvent>(client, { resource: resources.events, namespace }).catch(() => undefined);
   const lines = (listed?.objects ?? []).flatMap(({ type, reason, note = '', regarding }) =>

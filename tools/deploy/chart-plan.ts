@@ -24,7 +24,10 @@ export interface InstalledRelease {
 export const noInstalledRelease: InstalledRelease = { isUpgrade: false, values: '{}' };
 
 /** Reads the state of the installed release. Rejects if it is pending, because Helm would refuse an upgrade. */
-export async function readInstalledRelease(helm: Helm, { release, namespace }: DeployRequest): Promise<InstalledRelease> {
+export async function readInstalledRelease(
+  helm: Helm,
+  { release, namespace }: DeployRequest,
+): Promise<InstalledRelease> {
   const history = await helm.history();
   const last = history.at(-1);
   if (last === undefined || last.status === 'uninstalled') return noInstalledRelease;
@@ -44,7 +47,11 @@ export async function planChart(helm: Helm, request: DeployRequest, installed: I
 }
 
 /** Helm replaces a list as a whole, so the namespaces that already have a connection must be listed again. */
-async function redisValues(helm: Helm, { redis, helmValues }: DeployRequest, installed: InstalledRelease): Promise<readonly string[]> {
+async function redisValues(
+  helm: Helm,
+  { redis, helmValues }: DeployRequest,
+  installed: InstalledRelease,
+): Promise<readonly string[]> {
   if (redis === undefined) return [];
   const enabled = '--set=redis.enabled=true';
   const objects = await helm.render(installed.values, [...helmValues, enabled, '--set=crds.install=false']);
@@ -98,7 +105,11 @@ export interface Digests {
  * Refers to the images by their content, so that changed images of the same version replace the pods, and unchanged
  * ones do not.
  */
-export function imageValues({ registry }: DeployRequest, digests: Digests, { customWorkerImage }: ChartPlan): readonly string[] {
+export function imageValues(
+  { registry }: DeployRequest,
+  digests: Digests,
+  { customWorkerImage }: ChartPlan,
+): readonly string[] {
   const repository = registry ?? LOCAL_REPOSITORY;
   const [host = '', ...path] = repository.split('/');
   const isLocal = registry === undefined;

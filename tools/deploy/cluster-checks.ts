@@ -88,12 +88,17 @@ export async function storageProblems(client: KubeClient, objects: readonly Kube
     if (template === undefined || (await unlessForbidden(readObject(client, claims, claim))) !== undefined) continue;
     const listed = await unlessForbidden(listObjects(client, { resource: classes }));
     const server = metadata.labels?.['app.kubernetes.io/component'] ?? '';
-    if (listed !== undefined) problems.push(...storageClassProblems(server, template.spec.storageClassName, listed.objects));
+    if (listed !== undefined)
+      problems.push(...storageClassProblems(server, template.spec.storageClassName, listed.objects));
   }
   return problems;
 }
 
-function storageClassProblems(server: string, named: string | undefined, all: readonly KubeObject[]): readonly string[] {
+function storageClassProblems(
+  server: string,
+  named: string | undefined,
+  all: readonly KubeObject[],
+): readonly string[] {
   const fits = ({ metadata: { name, annotations = {} } }: KubeObject): boolean =>
     named === undefined ? annotations['storageclass.kubernetes.io/is-default-class'] === 'true' : name === named;
   if (all.some(fits)) return [];

@@ -72,7 +72,8 @@ export async function findAppImage(
   const name = sameName ?? tags.find((tag) => tag.endsWith(`/${requestedName}`));
   if (name === undefined)
     throw new Error(`${engine} knows ${requestedName} only as ${tags.join(', ')}; give --load-image the full name`);
-  if (sameName === undefined) say(`Warning:    ${requestedName} is loaded as ${name}; use that name with init and in pools`);
+  if (sameName === undefined)
+    say(`Warning:    ${requestedName} is loaded as ${name}; use that name with init and in pools`);
   if (architecture === nodes || architecture === '') return { name, architectures: [nodes] };
   say(
     `Warning:    ${name} is for ${architecture} and the nodes are ${nodes}; if its pods fail, build it with --platform linux/${nodes}`,

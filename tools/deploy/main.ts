@@ -16,7 +16,10 @@ import { LOCAL_REPOSITORY } from './local-images.ts';
 import { preflight, type DeployPlan } from './preflight.ts';
 import { parseDeployRequest, type DeployRequest } from './request.ts';
 
-function formatPlan({ registry = LOCAL_REPOSITORY, release, namespace, redis }: DeployRequest, plan: DeployPlan): string {
+function formatPlan(
+  { registry = LOCAL_REPOSITORY, release, namespace, redis }: DeployRequest,
+  plan: DeployPlan,
+): string {
   const { architectures, chart, helm, local, pluginFolder } = plan;
   const how = chart.isUpgrade ? 'is upgraded and keeps its values' : 'is new';
   const appImages = local?.appImages.map(({ name }) => name).join(', ');

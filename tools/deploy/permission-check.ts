@@ -20,7 +20,9 @@ export interface PlannedInstall {
 
 /** One message that lists all the permissions that the user lacks, or no message. */
 export async function permissionProblems(client: KubeClient, install: PlannedInstall): Promise<readonly string[]> {
-  const permissions = [...new Map(permissionsFor(install).map((permission) => [JSON.stringify(permission), permission])).values()];
+  const permissions = [
+    ...new Map(permissionsFor(install).map((permission) => [JSON.stringify(permission), permission])).values(),
+  ];
   const allowed = await Promise.all(permissions.map((permission) => isAllowed(client, permission)));
   const refused = permissions.filter((_, at) => allowed[at] === false);
   if (refused.length === 0) return [];

@@ -20,7 +20,8 @@ export function pluginFolderOf(named: string | undefined, path = process.env['PA
   const isBesideKubectl = (folder: string): boolean =>
     existsSync(join(folder, 'kubectl')) && !/shims|^(\/usr)?\/bin$/.test(folder);
   const fits = (folder: string): boolean =>
-    existsSync(join(folder, PLUGIN)) || ((conventional.includes(folder) || isBesideKubectl(folder)) && isWritable(folder));
+    existsSync(join(folder, PLUGIN)) ||
+    ((conventional.includes(folder) || isBesideKubectl(folder)) && isWritable(folder));
   const folder = named === undefined ? folders.map((each) => resolve(each)).find(fits) : resolve(named);
   if (folder !== undefined && isWritable(folder)) return folder;
   const problem =

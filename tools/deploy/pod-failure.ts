@@ -41,7 +41,9 @@ function containerFailureOf(pod: string, container: Container): PodFailure | und
     const advice = container.image.startsWith(`${LOCAL_REPOSITORY}/`)
       ? 'The node does not have the loaded image. Its disk may be full: the kubelet then deletes unused images'
       : `The nodes must reach the registry by that name. If it asks for a login, make a Secret of type docker-registry beside the pod, and add --set 'imagePullSecrets[0].name=SECRET'`;
-    return { sentence: `${pod} cannot pull ${container.image}: ${message.replaceAll(container.image, '…')}\n${advice}` };
+    return {
+      sentence: `${pod} cannot pull ${container.image}: ${message.replaceAll(container.image, '…')}\n${advice}`,
+    };
   }
   if (!START_ERRORS.test(reason)) return crashOf(pod, container);
   return TRANSIENT_ERRORS.test(message) ? undefined : { sentence: `${pod} cannot start: ${message}` };

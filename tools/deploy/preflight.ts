@@ -10,7 +10,13 @@ import { checkPush } from '../../scripts/images/push-image.ts';
 import { nodeForSingleFile } from '../../scripts/single-file-node.ts';
 import { findProgram } from '../cluster/command.ts';
 import { findImageLoader } from '../cluster/image-loader.ts';
-import { noInstalledRelease, operatorContainerOf, planChart, readInstalledRelease, type ChartPlan } from './chart-plan.ts';
+import {
+  noInstalledRelease,
+  operatorContainerOf,
+  planChart,
+  readInstalledRelease,
+  type ChartPlan,
+} from './chart-plan.ts';
 import {
   absentNamespaces,
   architecturesOfNodes,
@@ -73,7 +79,9 @@ export async function preflight(request: DeployRequest, say: (line: string) => v
     ...repositories.map((name) => localProblems.attempt(() => checkPush(name, defined({ plainHttp })))),
   ]);
   if (request.plugin && findProgram('kubectl') === undefined)
-    localProblems.messages.push('the program kubectl is not on the PATH; install it: https://kubernetes.io/docs/tasks/tools');
+    localProblems.messages.push(
+      'the program kubectl is not on the PATH; install it: https://kubernetes.io/docs/tasks/tools',
+    );
   const problems = [...new Set([...clusterProblems.messages, ...localProblems.messages])];
   if (clusterPlan !== undefined && problems.length === 0) return { ...clusterPlan, pluginFolder };
   const list = problems.map((problem) => `  - ${problem.replaceAll('\n', '\n      ')}`);
@@ -147,7 +155,9 @@ async function checkChart(
   problems: Problems,
 ): Promise<Pick<ClusterPlan, 'helm' | 'chart'> | undefined> {
   const { release: name, namespace, kubeconfig } = request;
-  const helm = await problems.attempt(() => Helm.open({ name, namespace, kubeconfig, context: cluster?.context ?? '' }));
+  const helm = await problems.attempt(() =>
+    Helm.open({ name, namespace, kubeconfig, context: cluster?.context ?? '' }),
+  );
   if (helm === undefined) return undefined;
   const installed = cluster && (await problems.attempt(() => readInstalledRelease(helm, request)));
   const chart = await problems.attempt(() => planChart(helm, request, installed ?? noInstalledRelease));
@@ -193,7 +203,11 @@ async function checkClusterResources(
 }
 
 /** Runs the upgrade as a dry run, because only Helm knows which existing objects belong to something else. */
-async function helmDryRunProblems(helm: Helm, chart: ChartPlan, { takeOwnership }: DeployRequest): Promise<readonly string[]> {
+async function helmDryRunProblems(
+  helm: Helm,
+  chart: ChartPlan,
+  { takeOwnership }: DeployRequest,
+): Promise<readonly string[]> {
   const newerHelm = `install Helm 3.17 or newer (this is ${helm.version})`;
   if (takeOwnership && !helm.canTakeOwnership) return [`for --take-ownership, ${newerHelm}`];
   try {

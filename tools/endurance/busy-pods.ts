@@ -31,7 +31,10 @@ const PRECISION_MS = 1_000;
  * Counts the outcomes, by reason, of the pods that were running tasks when they were terminated. Each of `lines` is
  * `began STEP/ITEM POD MS`, or the same with `ended`.
  */
-export function drainOutcomesOf(lines: readonly string[], terminated: readonly TerminatedPod[]): ReadonlyMap<string, DrainOutcomes> {
+export function drainOutcomesOf(
+  lines: readonly string[],
+  terminated: readonly TerminatedPod[],
+): ReadonlyMap<string, DrainOutcomes> {
   const spans = spansByPod(lines);
   const outcomes = new Map<string, DrainOutcomes>();
   for (const { name, atMs, why } of terminated) {
@@ -72,7 +75,12 @@ function spansByPod(lines: readonly string[]): ReadonlyMap<string, readonly Span
 
 /** The counts as a table. */
 export function formatDrainTable(outcomes: ReadonlyMap<string, DrainOutcomes>): readonly string[] {
-  const rows = [...outcomes].map(([why, { finished, handedBack }]) => [why, finished + handedBack, finished, handedBack]);
+  const rows = [...outcomes].map(([why, { finished, handedBack }]) => [
+    why,
+    finished + handedBack,
+    finished,
+    handedBack,
+  ]);
   const sums = [1, 2, 3].map((at) => rows.reduce((sum, row) => sum + Number(row[at]), 0));
   const head = ['busy pods', 'had to go', 'finished their tasks', 'handed tasks back'];
   return [head, ...rows, ['all', ...sums]].map(([why, ...counts]) =>

@@ -29,8 +29,16 @@ async function runCeleryTest(options: EndureOptions): Promise<boolean> {
   const began = performance.now();
   const tell = (text: string): void => console.log(`${durationText(performance.now() - began).padStart(10)}  ${text}`);
   const ended = await endureCelery({
-    ...{ tasks, seed, broker, evidence, tell, lengthMs: minutes * 60_000, faultIntervalMs: FAULT_INTERVAL_MS },
-    ...{ interruptions: 1, interrupted: interrupt, pods: { prefork: 2, threads: 1, node: 2 } },
+    tasks,
+    seed,
+    broker,
+    evidence,
+    tell,
+    lengthMs: minutes * 60_000,
+    faultIntervalMs: FAULT_INTERVAL_MS,
+    interruptions: 1,
+    interrupted: interrupt,
+    pods: { prefork: 2, threads: 1, node: 2 },
   });
   for (const line of reportOf(ended)) console.log(line);
   return ended.faults.length === 0;

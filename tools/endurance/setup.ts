@@ -47,7 +47,10 @@ export function poolOf(image: string, maxReplicas: number) {
     kind: 'WorkerPool',
     metadata: { name: POOL },
     spec: {
-      ...{ queues: ['default'], image, concurrency: 2, drainTimeout: '30s' },
+      queues: ['default'],
+      image,
+      concurrency: 2,
+      drainTimeout: '30s',
       autoscaling: { minReplicas: 0, maxReplicas, scaleDownDelay: '10s' },
       resources: { requests: { cpu: '10m', memory: '64Mi' }, limits: { memory: '300Mi' } },
     },

@@ -13,7 +13,11 @@ const USAGE = `usage: npm run board -- URL
 const STEP_SECONDS = 10;
 const STEPS = 180;
 
-async function queryRange(prometheus: string, expression: string, times: readonly number[]): Promise<readonly Series[]> {
+async function queryRange(
+  prometheus: string,
+  expression: string,
+  times: readonly number[],
+): Promise<readonly Series[]> {
   const query = withoutVariables(expression);
   const range = { start: String(times[0]), end: String(times.at(-1)), step: String(STEP_SECONDS) };
   const response = await fetch(`${prometheus.replace(/\/$/, '')}/api/v1/query_range`, {

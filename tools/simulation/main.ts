@@ -72,9 +72,19 @@ const worldFlags = [
 if (values.help) console.log(usage);
 else if (values.properties) await checkProperties();
 else if (values.years !== undefined)
-  process.exitCode = (await runScheduleYears(positiveInteger('from', values.from), positiveInteger('years', values.years))) ? 0 : 1;
+  process.exitCode = (await runScheduleYears(
+    positiveInteger('from', values.from),
+    positiveInteger('years', values.years),
+  ))
+    ? 0
+    : 1;
 else if (values.seed !== undefined) await showSeed(positiveInteger('seed', values.seed), values.trace, values.only);
-else await runMany(positiveInteger('seeds', values.seeds), positiveInteger('from', values.from), positiveInteger('threads', values.threads));
+else
+  await runMany(
+    positiveInteger('seeds', values.seeds),
+    positiveInteger('from', values.from),
+    positiveInteger('threads', values.threads),
+  );
 if (process.argv.length === 2) await checkProperties();
 
 async function checkProperties(): Promise<void> {
@@ -213,7 +223,8 @@ async function showSeed(seed: number, isTraced: boolean, only: string | undefine
   const script = only === undefined ? undefined : new Set(only.split(',').filter((key) => key !== ''));
   const tell = (atMs: number, who: string, what: string): void =>
     console.log(`${(atMs / 1_000).toFixed(4).padStart(10)} s  ${who.padEnd(11)} ${what}`);
-  const varied = values.variant === undefined ? planted : { ...planted, variant: positiveInteger('variant', values.variant) };
+  const varied =
+    values.variant === undefined ? planted : { ...planted, variant: positiveInteger('variant', values.variant) };
   const result = await withTraps(() => runSeed(seed, { ...varied, only: script, tell: isTraced ? tell : undefined }));
   for (const { key, atMs } of result.struck) console.log(`fault ${key} at ${(atMs / 1_000).toFixed(4)} s`);
   console.log(`hash ${result.hash.toString(16)}, ${result.eventCount} happenings`);

@@ -23,6 +23,8 @@ setTraps();
 Error.stackTraceLimit = 4;
 for await (const [job] of on(port, 'message') as AsyncIterable<[Job]>) {
   const found =
-    'canvas' in job ? await tryInterleavings(job) : await runSeedJob(job, (part) => post({ found: part, isDone: false }));
+    'canvas' in job
+      ? await tryInterleavings(job)
+      : await runSeedJob(job, (part) => post({ found: part, isDone: false }));
   post({ found, isDone: true });
 }

@@ -209,7 +209,14 @@ export class World implements WorldContext {
     // A restarted process must not draw the UIDs that its predecessor gave to CanvasRuns.
     const stream = swarm.sent !== undefined && timeline.nowMs > 0 ? `${name} at ${timeline.nowMs}` : name;
     const operator: SimulatedOperator = new SimulatedOperator(name, {
-      ...{ timeline, faults, namespace, home, broker, hints, api, apiServer },
+      timeline,
+      faults,
+      namespace,
+      home,
+      broker,
+      hints,
+      api,
+      apiServer,
       chance: chance.split(stream + String(this.options.variant ?? '')),
       latencyMs: swarm.latencyMs,
       showResults: swarm.showResults,
@@ -300,7 +307,9 @@ export class World implements WorldContext {
     const runs = this.swarm.sent?.canvases ?? this.cases.length;
     const { plain, parked } = this.keys?.checker.countExemptFromBackpressure(message) ?? { plain: 0, parked: 0 };
     this.oracle.waiting(queue, this.broker.data.broker.count(queue) - plain, {
-      ...{ ...known, runs, parked },
+      ...known,
+      runs,
+      parked,
       driven: this.client === undefined ? 0 : this.broker.data.broker.drivenIn(queue),
     });
     this.fleet.pushed(message, queue);
@@ -366,7 +375,8 @@ export class World implements WorldContext {
     if (this.faults.windows.some(({ kind }) => kind === 'PoolHomeless')) findings.checked.add('P25');
     for (const workflow of this.cases) {
       if (workflow.isDeleted) continue;
-      const why = (): string => `${workflow.key} has not ended within ${completionTimeoutMs / 1000} s after the last fault`;
+      const why = (): string =>
+        `${workflow.key} has not ended within ${completionTimeoutMs / 1000} s after the last fault`;
       findings.assert('P1', workflow.finished !== undefined, why);
       await new EndChecker(this).check(workflow);
       const writes = this.oracle.writes.of(workflow.uid);

@@ -19,7 +19,7 @@ const IMPLICIT_DEPENDENCIES: Readonly<Record<string, readonly string[]>> = {
   'test/integration/install/documented-installs.ts': ['README.md', 'docs', 'cli/README.md', 'python/README.md'],
   'test/integration/install/users-shell.ts': ['scripts', 'charts', 'crds', 'python', 'examples'],
   'test/integration/install/install-wheel.test.ts': ['cli'],
-  'test/integration/install/install-images.test.ts': ['operator', 'worker-image', 'dashboard'],
+  'test/integration/install/install-images.test.ts': ['operator', 'data-api', 'worker-image', 'dashboard'],
   // It follows the links of the pages.
   'tools/site/site-pages.ts': ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'docs'],
   'tools/cluster/images.ts': ['operator/Dockerfile', 'worker-image/Dockerfile', 'dashboard/Dockerfile'],
@@ -37,7 +37,10 @@ export interface AffectedTests {
 }
 
 /** Builds the dependency graph, and returns a function from changed paths to the tests that they can affect. */
-export function affectedTestsFinder(tests: readonly TestFile[], sources: Sources): (changed: readonly string[]) => AffectedTests {
+export function affectedTestsFinder(
+  tests: readonly TestFile[],
+  sources: Sources,
+): (changed: readonly string[]) => AffectedTests {
   const dependentsOf = dependentsByPath(sources);
   const isUnknown = (path: string, users: ReadonlySet<string>): boolean => {
     if (path.endsWith('.md')) return false;

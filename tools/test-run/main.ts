@@ -47,7 +47,8 @@ function printSummary(request: Request, results: readonly BatchResult[]): void {
   const times = results.flatMap((result) => result.times);
   const existing = testFilesOf(SUITES).map(({ path }) => path);
   if (request.keepTimes) saveTypicalSeconds(times, existing);
-  if (times.length > 0) console.log(['', ...formatCostliestFiles(times, 20), `  all times are in ${LAST_RUNS}`].join('\n'));
+  if (times.length > 0)
+    console.log(['', ...formatCostliestFiles(times, 20), `  all times are in ${LAST_RUNS}`].join('\n'));
   console.log(`\nin ${durationText(performance.now())}${skipped === 0 ? '' : `, ${skipped} skipped`}`);
   for (const line of [...results.map(formatBatch), ...formatOmittedSuites(request.suites)]) console.log(line);
   if (failed > 0) console.log("'npm test -- --failed' runs what was red again");

@@ -29,7 +29,9 @@ export function pathsNamedIn(file: string, source: string): string[] {
   const joined = [...code.matchAll(JOINED)].map(([, segments = '']) => segments.replaceAll(/[\s']/g, '').slice(1));
   const texts = [...code.replaceAll(JOINED, '').matchAll(PATH_LIKE)].map(([, text, folder]) => text ?? folder ?? '');
   // A string of only dots and slashes is a separator, or the path to the root.
-  const named = [...joined.map((segments) => segments.replaceAll(',', '/')), ...texts].filter((text) => /\w/.test(text));
+  const named = [...joined.map((segments) => segments.replaceAll(',', '/')), ...texts].filter((text) =>
+    /\w/.test(text),
+  );
   return [...new Set(named.flatMap((text) => candidatePathsOf(text, posix.dirname(file))))];
 }
 

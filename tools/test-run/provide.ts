@@ -5,7 +5,6 @@ import { errorText } from '#core/base/error-text.ts';
 import { durationText, exitOnSignals } from '../../scripts/command.ts';
 import type { ProvisionName } from './provisions.ts';
 
-
 const celery = () => import('../../test/support/celery/celery.ts');
 const pythonWith = async (requirements: readonly string[]): Promise<string> =>
   (await import('../../test/support/python/venv.ts')).pythonWith(requirements);
@@ -23,7 +22,8 @@ const providers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
   "Redis's image": async () =>
     (await (await import('../../test/support/servers/docker-engine.ts')).isDockerAvailable()) &&
     (await import('../../test/support/redis/container.ts')).provideRedisImage(),
-  "a server of S3's protocol": async () => (await import('../../test/support/servers/object-store.ts')).provideObjectStore(),
+  "a server of S3's protocol": async () =>
+    (await import('../../test/support/servers/object-store.ts')).provideObjectStore(),
   'the image of the Celery app': async () => (await import('../demo/celery-app.ts')).buildCeleryImage(),
   'the programs of a release': async () => {
     await (await import('../../test/support/release/release-programs.ts')).releasePrograms();

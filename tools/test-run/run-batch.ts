@@ -33,7 +33,12 @@ export async function runBatch(batch: Batch, files: readonly string[], isAlone: 
   const [started, idleBefore] = [performance.now(), idleMs()];
   const result = batch.suites.includes('static') ? await runStatic() : await runVitest(batch, files, isAlone);
   const durationMs = performance.now() - started;
-  return { ...result, name: batch.suites.join(', '), durationMs, busyFraction: 1 - (idleMs() - idleBefore) / durationMs };
+  return {
+    ...result,
+    name: batch.suites.join(', '),
+    durationMs,
+    busyFraction: 1 - (idleMs() - idleBefore) / durationMs,
+  };
 }
 
 /** How long a core has been idle, on average. */

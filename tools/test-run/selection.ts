@@ -20,7 +20,10 @@ type Filter = { readonly hasStatic: boolean; readonly files: readonly TestFile[]
 /** With both `--changed` and `--failed`, the selection is the union of the two. */
 export function select({ suites, changed, failed }: Request): Selection {
   const all = testFilesOf(SUITES);
-  const filters = [...(changed === undefined ? [] : [changedFilter(changed.since, all)]), ...(failed ? [failedFilter(all)] : [])];
+  const filters = [
+    ...(changed === undefined ? [] : [changedFilter(changed.since, all)]),
+    ...(failed ? [failedFilter(all)] : []),
+  ];
   const isIn = (has: (filter: Filter) => boolean): boolean => filters.length === 0 || filters.some(has);
   const files = all.filter((file) => suites.includes(file.suite) && isIn((filter) => filter.files.includes(file)));
   const hasWork = (name: SuiteName): boolean =>

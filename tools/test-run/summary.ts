@@ -26,5 +26,7 @@ export function formatOmittedSuites(suites: readonly SuiteName[]): string[] {
   if (omitted.length === 0) return [];
   const args = omitted.join(' ').replace(QUICK_SUITES.join(' '), '--quick').replace(OTHER_SUITES.join(' '), '--rest');
   const needs = omitted.some((name) => OTHER_SUITES.includes(name)) ? ' (with Go, micromamba and root)' : '';
-  return [`left out: ${omitted.join(', ')}. 'npm test -- ${args}' runs them${needs}, and 'npm test -- --all' everything`];
+  return [
+    `left out: ${omitted.join(', ')}. 'npm test -- ${args}' runs them${needs}, and 'npm test -- --all' everything`,
+  ];
 }

@@ -10,7 +10,9 @@ export const addConsumer: ControlCommand = ({ arguments: args }, { queues }) => 
   // A client that does not set them sends null.
   if ([exchange, routingKey].some((name) => typeof name === 'string' && name !== queue))
     return {
-      error: `this worker supports only queue names, not exchanges or routing keys: bind ${queue} in the broker, and ` + 'leave out the exchange',
+      error:
+        `this worker supports only queue names, not exchanges or routing keys: bind ${queue} in the broker, and ` +
+        'leave out the exchange',
     };
   queues.add(queue);
   return { ok: `add consumer ${queue}` };

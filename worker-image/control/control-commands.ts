@@ -65,5 +65,7 @@ export const shutdown: ControlCommand = (_request, _worker, { onShutDown }) => {
  * instead.
  */
 export function poolManagedCommand(field: string): ControlCommand {
-  return () => ({ error: `the WorkerPool controls this setting for all of its workers: change ${field} in the WorkerPool` });
+  return () => ({
+    error: `the WorkerPool controls this setting for all of its workers: change ${field} in the WorkerPool`,
+  });
 }

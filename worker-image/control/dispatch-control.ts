@@ -71,6 +71,9 @@ export async function serveRemoteControl(worker: ControlledWorker, ports: Contro
       return command === undefined ? { error: unknownMethodError(request.method) } : command(request, worker, ports);
     });
   } catch (error) {
-    log.warn({ error: (error as Error).message }, 'this worker cannot receive remote control commands, so it will not be notified of revoked tasks');
+    log.warn(
+      { error: (error as Error).message },
+      'this worker cannot receive remote control commands, so it will not be notified of revoked tasks',
+    );
   }
 }

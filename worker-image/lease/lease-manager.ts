@@ -79,7 +79,7 @@ export class LeaseManager implements LeaseTracker, Heartbeat {
   }
 
   reportCapacity(capacity: number | undefined): void {
-    this.#post({ kind: 'Room', capacity: capacity });
+    this.#post({ kind: 'Room', capacity });
   }
 
   goOnline(): void {

@@ -142,8 +142,16 @@ function attemptOf({ message: { id, task, retries }, startedMs }: LoggedCall): L
 }
 
 const states: Readonly<Record<Outcome['kind'], LogState>> = {
-  ...{ Succeeded: 'Succeeded', Ignored: 'Succeeded', Retried: 'Retried', Requeued: 'Requeued', Revoked: 'Revoked' },
-  ...{ Failed: 'Failed', NotRegistered: 'Failed', TimedOut: 'Failed', Lost: 'Lost', Poisonous: 'Lost' },
+  Succeeded: 'Succeeded',
+  Ignored: 'Succeeded',
+  Retried: 'Retried',
+  Requeued: 'Requeued',
+  Revoked: 'Revoked',
+  Failed: 'Failed',
+  NotRegistered: 'Failed',
+  TimedOut: 'Failed',
+  Lost: 'Lost',
+  Poisonous: 'Lost',
 };
 
 function stateOf(outcome: Outcome, retries: number): LogState {

@@ -30,7 +30,11 @@ export function openLogs(config: Config, log: WorkerLog, write: LogSenderPorts['
   try {
     openJournal(path);
   } catch (error) {
-    log.warn({ error: errorText(error) }, 'the log journal file could not be opened; if this process is killed, the last log lines of its tasks will ' + 'be lost');
+    log.warn(
+      { error: errorText(error) },
+      'the log journal file could not be opened; if this process is killed, the last log lines of its tasks will ' +
+        'be lost',
+    );
   }
   capturePrints();
   return {

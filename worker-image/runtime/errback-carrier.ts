@@ -69,7 +69,10 @@ async function storedErrorOf(
   const stored = text === undefined ? undefined : decodeResultMeta(text);
   if (stored?.ok === true && stored.value.status === 'SUCCESS') return 'Succeeded';
   if (stored?.ok !== true || stored.value.excType === undefined) {
-    return { exception: celeryException('ChordError', `no failure is stored for the task ${failed.id}`), traceback: null };
+    return {
+      exception: celeryException('ChordError', `no failure is stored for the task ${failed.id}`),
+      traceback: null,
+    };
   }
   const {
     excType: type,

@@ -159,7 +159,8 @@ export class LargeValues {
   async #fetch(ownRun: string, { url, bytes }: ValueReference): Promise<Buffer> {
     const { values } = this.#ports;
     const what = `an argument of ${bytes} bytes is in ${url}`;
-    if (values === undefined) throw new Error(`${what}, but this worker's connection Secret has no value store (the key values)`);
+    if (values === undefined)
+      throw new Error(`${what}, but this worker's connection Secret has no value store (the key values)`);
     const digest = url.slice(-64);
     const run = isCacheFolder(folderOf(url)) ? folderOf(url) : ownRun;
     if (url !== `${values.url}/${run}/${digest}` || !/^[0-9a-f]{64}$/.test(digest))
@@ -204,7 +205,10 @@ function hasSuccessors({ embed }: TaskMessage): boolean {
 
 function tooLargeMessage(bytes: number): string {
   const limitText = `the limit for a task is ${limits.largeValueBytes / 1024 ** 2} MiB`;
-  return `the result is at least ${bytes} bytes, but ${limitText}; store larger data yourself, and return a reference ` + 'to it';
+  return (
+    `the result is at least ${bytes} bytes, but ${limitText}; store larger data yourself, and return a reference ` +
+    'to it'
+  );
 }
 
 function runOf({ headers }: TaskMessage): string {

@@ -108,7 +108,7 @@ export class PrimaryWatcher {
   }
 
   async #poll(watch: Watch): Promise<void> {
-    const { primaries: primaries, results, terminate, nowMs } = this.#ports;
+    const { primaries, results, terminate, nowMs } = this.#ports;
     const { call, running } = watch;
     const isActive = watch.wasActive || running.size > 0;
     watch.wasActive = false;
@@ -138,6 +138,9 @@ export class PrimaryWatcher {
     const text = errorText(error);
     if (text === this.#lastError) return;
     this.#lastError = text;
-    this.#ports.log.warn({ taskId: call.id, error: text }, 'the state of a deduplicated (unique) task could not be copied to its duplicates');
+    this.#ports.log.warn(
+      { taskId: call.id, error: text },
+      'the state of a deduplicated (unique) task could not be copied to its duplicates',
+    );
   }
 }

@@ -57,7 +57,11 @@ async function report(call: AwaitingCall, makeOutcome: MakeOutcome, ports: Repor
   const error = await Promise.race([errorOfReport(call, makeOutcome, ports), timeout.promise]);
   stop();
   if (error === undefined) return;
-  ports.log.warn({ taskId: call.id, error }, 'the outcome of a deduplicated (unique) task could not be reported to the broker; a duplicate call may run ' + 'again');
+  ports.log.warn(
+    { taskId: call.id, error },
+    'the outcome of a deduplicated (unique) task could not be reported to the broker; a duplicate call may run ' +
+      'again',
+  );
 }
 
 async function errorOfReport(

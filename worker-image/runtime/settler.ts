@@ -84,12 +84,20 @@ export class Settler {
     const onlySent = { publications, results: [], deadLetters: [], tag: undefined };
     const wasSent = publications.length === 0 || (await tryUntilStored(this.#ports, () => this.#trySettle([onlySent])));
     if (!wasSent)
-      log.warn({}, 'a callback or next step could not be published, because the Redis key of its queue is not a list; it is ' + 'stored as a dead letter');
+      log.warn(
+        {},
+        'a callback or next step could not be published, because the Redis key of its queue is not a list; it is ' +
+          'stored as a dead letter',
+      );
     const remainder = wasSent ? { ...settlement, publications: [] } : withoutPublications(settlement);
     const wasAccepted = await tryUntilStored(this.#ports, () => this.#trySettle([remainder]));
     if (!wasAccepted) {
       const fields = { keys: keysOf(remainder) };
-      log.error(fields, 'Redis rejects the writes for a finished task, because one of these keys has the wrong type; delete that ' + 'key');
+      log.error(
+        fields,
+        'Redis rejects the writes for a finished task, because one of these keys has the wrong type; delete that ' +
+          'key',
+      );
       await tryUntilStored(this.#ports, () => consumer.settle([remainder]));
     }
     done();
@@ -122,7 +130,8 @@ function keysOf({ results, deadLetters }: Settlement): readonly string[] {
 
 /** The same settlement, with its publications as dead letters, for people to inspect. */
 function withoutPublications(settlement: Settlement): Settlement {
-  const message = "the queue's key in Redis holds a value that is not a list: delete or rename that key, or rename the queue";
+  const message =
+    "the queue's key in Redis holds a value that is not a list: delete or rename that key, or rename the queue";
   const unsent = settlement.publications.map(({ queue, text }) => ({ queue, reason: 'NotSent', message, text }));
   return { ...settlement, publications: [], deadLetters: [...settlement.deadLetters, ...unsent] };
 }

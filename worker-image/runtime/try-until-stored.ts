@@ -6,7 +6,8 @@ import type { WorkerLog } from './worker-ports.ts';
 const RETRY_MS = 500;
 const serverDownMessage = 'a write to the broker or the result store failed; retrying until it succeeds';
 const redisFullMessage =
-  "Redis is full, so a task's result cannot be stored yet and its message stays unacknowledged. Raise " + "maxmemory, delete stored results or purge a queue";
+  "Redis is full, so a task's result cannot be stored yet and its message stays unacknowledged. Raise " +
+  'maxmemory, delete stored results or purge a queue';
 
 export type RetryPorts = Pick<WorkerClock, 'after'> & { readonly log: WorkerLog };
 
@@ -19,7 +20,8 @@ export async function tryUntilStored<T>(ports: RetryPorts, call: () => Promise<T
   for (;;) {
     try {
       const result = await call();
-      if (loggedErrors.size > 0) ports.log.info({}, 'the write to the broker or the result store succeeded after retrying');
+      if (loggedErrors.size > 0)
+        ports.log.info({}, 'the write to the broker or the result store succeeded after retrying');
       return result;
     } catch (error) {
       const { message } = error as Error;

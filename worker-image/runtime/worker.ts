@@ -72,7 +72,7 @@ export class TaskWorker implements ControlledWorker {
       requeue: (deliveries) => void requeue(deliveries, ports),
       isAlone: settings.isAlone === true,
     });
-    const { locateTask: locateTask, log, nowMs } = ports;
+    const { locateTask, log, nowMs } = ports;
     this.#unknownTasks = locateTask === undefined ? undefined : new UnknownTasks({ locateTask, log, nowMs });
     const { logicalClock, runs } = this;
     const source = { hostname: settings.hostname, pid: process.pid, logicalClock, nowMs, log };
@@ -158,7 +158,10 @@ export class TaskWorker implements ControlledWorker {
     const isClean = await this.#processor.drain(graceMs);
     if (!isClean) {
       const ids = this.runs.running.map(({ message }) => message.id);
-      this.#ports.log.warn({ taskIds: ids }, 'the drain timeout has expired; tasks that are still running will be requeued');
+      this.#ports.log.warn(
+        { taskIds: ids },
+        'the drain timeout has expired; tasks that are still running will be requeued',
+      );
     }
     return isClean;
   }

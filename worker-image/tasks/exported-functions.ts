@@ -45,7 +45,10 @@ function defaultExportFunctionsOf(defaultExport: unknown, module: string): reado
   const common = { module, isFromDefaultExport: true };
   if (typeof defaultExport === 'function')
     return [taskMetadataOf(defaultExport as TaskFunction).call.name || 'default', 'default'].map((name) => ({
-      ...{ ...common, name, value: defaultExport, holder: undefined },
+      ...common,
+      name,
+      value: defaultExport,
+      holder: undefined,
     }));
   if (!isObject(defaultExport)) return [];
   const members = Object.entries(defaultExport).map(([name, value]) => ({

@@ -48,7 +48,11 @@ function sourceLocationIn({ stack = '' }: Error): string | undefined {
 
 function adviceFor({ code }: NodeJS.ErrnoException): string {
   if (code === 'ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX')
-    return '; Node only strips types, and does not compile TypeScript syntax: write a constant object in place of an ' + 'enum, assign parameter properties yourself, or use compiled JavaScript';
-  if (code === 'ERR_UNKNOWN_FILE_EXTENSION') return `; Node ${process.version} cannot run TypeScript: use 22.18 or newer`;
+    return (
+      '; Node only strips types, and does not compile TypeScript syntax: write a constant object in place of an ' +
+      'enum, assign parameter properties yourself, or use compiled JavaScript'
+    );
+  if (code === 'ERR_UNKNOWN_FILE_EXTENSION')
+    return `; Node ${process.version} cannot run TypeScript: use 22.18 or newer`;
   return '';
 }

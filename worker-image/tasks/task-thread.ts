@@ -16,7 +16,7 @@ import { routeUncaughtErrors } from './uncaught.ts';
 import { openThreadLink } from './threads/worker-link.ts';
 
 const worker = parentPort === null ? (await import('./process-link.ts')).openProcessLink() : openThreadLink(parentPort);
-const { tasksPath, reportsMemory, send: send, gate, results } = worker;
+const { tasksPath, reportsMemory, send, gate, results } = worker;
 const withinTrace = traceContextFor(tasksPath);
 
 let current: { readonly n: number; readonly link: ThreadHost } | undefined;

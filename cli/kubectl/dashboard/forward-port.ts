@@ -18,8 +18,10 @@ function formatForwardError({ namespace, name }: ObjectName, errorOutput: string
   if (!/forbidden/i.test(errorOutput)) return failed;
   return [
     failed,
-    `you need permission to create pods/portforward in namespace ${namespace}, and to get and list its ` + 'services and pods',
-    "ask an administrator for these permissions (docs/watch/access.md has the commands), or for the URL of the " + "dashboard (the chart's dashboard.ingress)",
+    `you need permission to create pods/portforward in namespace ${namespace}, and to get and list its ` +
+      'services and pods',
+    'ask an administrator for these permissions (docs/watch/access.md has the commands), or for the URL of the ' +
+      "dashboard (the chart's dashboard.ingress)",
     installNamespaceHint,
   ].join('; ');
 }
@@ -41,7 +43,9 @@ export function forwardPort(call: Invocation, { namespace, name }: ObjectName): 
   return new Promise((resolve, reject) => {
     // Waits for `close`, because at `exit` the end of stderr may not have been read yet.
     const ended = new Promise<string>((resolveEnded) => child.once('close', () => resolveEnded(errorOutput)));
-    child.once('error', () => reject(new Unusable('kubectl is not in the PATH; it is needed to forward a port to the dashboard')));
+    child.once('error', () =>
+      reject(new Unusable('kubectl is not in the PATH; it is needed to forward a port to the dashboard')),
+    );
     void ended.then(() => reject(new Unusable(formatForwardError({ namespace, name }, errorOutput))));
     child.stdout.on('data', (chunk: Buffer) => {
       const port = /127\.0\.0\.1:(\d+) ->/.exec(chunk.toString())?.[1];

@@ -51,7 +51,8 @@ async function tokenOf(call: Invocation): Promise<string> {
     call.terminal.err(`warning: a browser cannot impersonate ${actsAs}, so the dashboard uses your own permissions\n`);
   if (userToken !== undefined) return userToken;
   throw new Unusable(
-    'your kubeconfig uses a client certificate, but the dashboard needs a token: pass --serviceaccount NAME to ' + 'sign in as a ServiceAccount of the namespace',
+    'your kubeconfig uses a client certificate, but the dashboard needs a token: pass --serviceaccount NAME to ' +
+      'sign in as a ServiceAccount of the namespace',
   );
 }
 

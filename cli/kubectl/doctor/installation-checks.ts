@@ -26,7 +26,8 @@ export async function checkCrds({ cluster }: Invocation): Promise<CheckOutcome> 
     return { state: 'Good', sentence: 'the CRDs for Workflow, TaskQueue and WorkerPool are installed' };
   } catch (error) {
     if (!isKubeError(error, 'NotFound')) throw error;
-    const sentence = 'the cluster has no Workflow CRD: Arpeggio is not installed; install it from a clone of its repository';
+    const sentence =
+      'the cluster has no Workflow CRD: Arpeggio is not installed; install it from a clone of its repository';
     return { state: 'Bad', sentence, command: 'npm run deploy -- REGISTRY' };
   }
 }
@@ -82,7 +83,8 @@ export async function checkPermissions({ cluster }: Invocation): Promise<CheckOu
   const deniedPurposes = await Promise.all(
     requiredPermissions.map(async ({ for: purpose, ...attributes }) => {
       const review = {
-        ...{ apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview' },
+        apiVersion: 'authorization.k8s.io/v1',
+        kind: 'SelfSubjectAccessReview',
         spec: { resourceAttributes: { namespace, ...attributes } },
       };
       const path = '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews';
@@ -97,6 +99,8 @@ export async function checkPermissions({ cluster }: Invocation): Promise<CheckOu
       state: 'Good',
       sentence: `you may submit and control runs, and read their logs and results, in namespace ${namespace}`,
     };
-  const sentence = `in namespace ${namespace} you may not ${missing.join(', nor ')}; the ClusterRole "edit" grants these ` + 'permissions';
+  const sentence =
+    `in namespace ${namespace} you may not ${missing.join(', nor ')}; the ClusterRole "edit" grants these ` +
+    'permissions';
   return { state: 'Unknown', sentence };
 }

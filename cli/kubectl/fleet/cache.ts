@@ -75,7 +75,9 @@ async function clear(call: Invocation): Promise<void> {
   if (isSet(call, 'allNamespaces')) throw new Unusable('-A is only for cache list; name one namespace with -n');
   if (textOption(call, 'output') !== undefined) throw new Unusable('-o is only for cache list');
   if (isSet(call, 'all') === (fieldSelector !== ''))
-    throw new Unusable('select the entries to clear with --task or --workflow, or pass --all; cache list shows the entries');
+    throw new Unusable(
+      'select the entries to clear with --task or --workflow, or pass --all; cache list shows the entries',
+    );
   let [count, after] = [0, ''];
   do {
     const [path, query] = [collectionPath(resource, namespace), { fieldSelector, continue: after }];

@@ -110,9 +110,15 @@ async function selectDeadLetters(call: Invocation, names: readonly string[]): Pr
   const hasFilter =
     isSet(call, 'all') || ['queue', ...filterFields].some((option) => textOption(call, option) !== undefined);
   if (names.length > 0 && hasFilter)
-    throw new Unusable('specify either the names of dead letters or a filter (--queue, --task, --task-id, --reason or --all), not ' + 'both');
+    throw new Unusable(
+      'specify either the names of dead letters or a filter (--queue, --task, --task-id, --reason or --all), not ' +
+        'both',
+    );
   if (names.length > 0) return names.map((name) => ({ namespace, name }));
-  if (!hasFilter) throw new Unusable('specify the names of dead letters, or --queue, --task, --task-id, --reason or --all; dead list shows them');
+  if (!hasFilter)
+    throw new Unusable(
+      'specify the names of dead letters, or --queue, --task, --task-id, --reason or --all; dead list shows them',
+    );
   const letters = await readDeadLetters(call, []);
   return letters.map(({ metadata }) => ({ namespace, name: metadata.name }));
 }

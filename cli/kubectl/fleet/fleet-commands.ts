@@ -36,7 +36,9 @@ export const fleetCommands: readonly Subcommand[] = [
   },
   {
     usage: 'dead [action] [names...]',
-    summary: 'manage dead letters (failed or unreadable messages): dead list [queues], dead send [names], dead drop ' + '[names]',
+    summary:
+      'manage dead letters (failed or unreadable messages): dead list [queues], dead send [names], dead drop ' +
+      '[names]',
     options: [
       ['--queue <name>', 'only dead letters of this queue'],
       ['--task <name>', 'only dead letters of this task'],
@@ -50,7 +52,8 @@ export const fleetCommands: readonly Subcommand[] = [
   {
     usage: 'unschedule [queues...]',
     summary:
-      'prepare to uninstall Arpeggio: return scheduled messages and those in per-key queues to their broker ' + 'queues, and remove perKey and unique; default: all queues',
+      'prepare to uninstall Arpeggio: return scheduled messages and those in per-key queues to their broker ' +
+      'queues, and remove perKey and unique; default: all queues',
     options: [],
     names: 'queue',
     load: async () => (await import('./unschedule.ts')).unschedule,
@@ -64,7 +67,8 @@ export const fleetCommands: readonly Subcommand[] = [
   {
     usage: 'doctor',
     summary:
-      'check the installation, your permissions, and the queues, pools, schedules, templates and waiting runs ' + 'of the namespace',
+      'check the installation, your permissions, and the queues, pools, schedules, templates and waiting runs ' +
+      'of the namespace',
     options: [installNamespaceFlag, outputFlag],
     load: async () => (await import('../doctor/doctor.ts')).runDoctor,
   },

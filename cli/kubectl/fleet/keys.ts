@@ -28,7 +28,10 @@ export async function showKeys(call: Invocation): Promise<number> {
   for (const queue of await keyedQueues(call)) shown.push([queue, await keysOf(call, queue)]);
   const objects = shown.map(([, keys]) => keys);
   if (objects.some(({ busiestKeys }) => busiestKeys?.some(({ line, key }) => line === 'Key' && key === undefined)))
-    terminal.err('the keys are hidden because they are task arguments: to see them, you need the ClusterRole "edit", or ' + 'permission to get keybacklogs\n');
+    terminal.err(
+      'the keys are hidden because they are task arguments: to see them, you need the ClusterRole "edit", or ' +
+        'permission to get keybacklogs\n',
+    );
   if (printObjects(call, keyBacklogs, { objects, isOne: words.length === 1 })) return pluginExitCodes.Succeeded;
   if (shown.length === 0) terminal.err('no TaskQueue here has perKey or unique\n');
   for (const [at, [queue, keys]] of shown.entries()) {
@@ -45,7 +48,9 @@ async function keyedQueues(call: Invocation): Promise<readonly TaskQueue[]> {
   const queues = await selectQueues(call);
   const plain = queues.find((queue) => !isKeyed(queue));
   if (plain === undefined || call.words.length === 0) return queues.filter(isKeyed);
-  throw new Unusable(`TaskQueue ${plain.metadata.name} has neither spec.perKey nor spec.unique, so it has no keys to show`);
+  throw new Unusable(
+    `TaskQueue ${plain.metadata.name} has neither spec.perKey nor spec.unique, so it has no keys to show`,
+  );
 }
 
 async function keysOf(call: Invocation, { metadata }: TaskQueue): Promise<QueueKeys> {
@@ -59,9 +64,13 @@ async function keysOf(call: Invocation, { metadata }: TaskQueue): Promise<QueueK
 function formatHeading(call: Invocation, { metadata, spec }: TaskQueue, keys: QueueKeys): string {
   const parts = [
     `${numberText(keys.waiting)} waiting`,
-    keys.parked === undefined ? 'its perKey or unique settings are not in effect yet' : `${numberText(keys.parked)} parked in per-key queues`,
+    keys.parked === undefined
+      ? 'its perKey or unique settings are not in effect yet'
+      : `${numberText(keys.parked)} parked in per-key queues`,
     ...(spec.perKey === undefined ? [] : [`${keysText(keys)} (read from ${spec.perKey.key})`]),
-    ...(spec.unique === undefined || keys.merged === undefined ? [] : [`${numberText(keys.merged)} merged as duplicates so far`]),
+    ...(spec.unique === undefined || keys.merged === undefined
+      ? []
+      : [`${numberText(keys.merged)} merged as duplicates so far`]),
   ];
   return `queue ${isSet(call, 'allNamespaces') ? `${metadata.namespace}/` : ''}${metadata.name}: ${parts.join(', ')}`;
 }

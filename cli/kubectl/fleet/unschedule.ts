@@ -28,9 +28,15 @@ export async function unschedule(call: Invocation): Promise<number> {
   let isComplete = true;
   for (const queue of queues) {
     const remaining = describeRemaining(await waitUntilEmpty(call, queue));
-    const [name, also] = [nameOf(queue), rulesOf(queue) === undefined ? '' : '. No messages are left in per-key queues'];
+    const [name, also] = [
+      nameOf(queue),
+      rulesOf(queue) === undefined ? '' : '. No messages are left in per-key queues',
+    ];
     if (remaining === '')
-      call.terminal.out(`${name} has no messages left in Arpeggio's eta schedule; from now on, workers hold messages with an eta ` + `or countdown until they are due${also}\n`);
+      call.terminal.out(
+        `${name} has no messages left in Arpeggio's eta schedule; from now on, workers hold messages with an eta ` +
+          `or countdown until they are due${also}\n`,
+      );
     else call.terminal.err(`${name} still has ${remaining}; kubectl arpeggio doctor may show why\n`);
     isComplete &&= remaining === '';
   }
@@ -59,7 +65,8 @@ async function disableSchedulingAndKeys(call: Invocation, queue: Queue): Promise
  * force and more messages may be parked.
  */
 function describeRemaining({ scheduled, parked }: BacklogFields): string {
-  const ofKeys = parked === 0 ? 'its perKey or unique settings in effect' : `${parked} messages parked in per-key queues`;
+  const ofKeys =
+    parked === 0 ? 'its perKey or unique settings in effect' : `${parked} messages parked in per-key queues`;
   const parts = [
     ...(scheduled === 0 ? [] : [`${scheduled} scheduled messages`]),
     ...(parked === undefined ? [] : [ofKeys]),
@@ -75,7 +82,9 @@ async function waitUntilEmpty(
   for (let [fewest, polls] = [Infinity, 0]; ;) {
     const backlog = await readObject<BacklogFields & KubeObject>(cluster.client, backlogs, { name, namespace });
     if (backlog === undefined)
-      throw new Unusable(`the data API has no message counts for queue ${name}; run kubectl arpeggio doctor to find out why`);
+      throw new Unusable(
+        `the data API has no message counts for queue ${name}; run kubectl arpeggio doctor to find out why`,
+      );
     const remaining = backlog.scheduled + (backlog.parked ?? 0);
     polls = remaining < fewest ? 0 : polls + 1;
     fewest = Math.min(fewest, remaining);

@@ -100,7 +100,8 @@ function queueComments({
   readonly isServed: boolean;
 }): string[] {
   const dead =
-    'CHOOSE: this queue receives the dead letters of another queue, so no pool consumes it. To run them, add ' + 'it to a pool.';
+    'CHOOSE: this queue receives the dead letters of another queue, so no pool consumes it. To run them, add ' +
+    'it to a pool.';
   const transient =
     'CHOOSE: the app declares this queue as transient, and the operator creates a durable one. On RabbitMQ, make it durable in the app.';
   return [...(isServed ? [] : [dead]), ...(queue?.isTransient === true ? [transient] : [])];
@@ -123,7 +124,8 @@ function headComments(app: AppDescription, options: Options): readonly string[] 
   const doubts = Map.groupBy(Object.entries(app.tasks), ([, { doubt }]) => doubt);
   return [
     `The Celery app ${options.app} of ${options.pod.image}. Tasks: ${Object.keys(app.tasks).length}. Queues: ${app.queues.length}.`,
-    'init cannot detect queues that are named only in calls, as in apply_async(queue=…). Add a TaskQueue for ' + 'each.',
+    'init cannot detect queues that are named only in calls, as in apply_async(queue=…). Add a TaskQueue for ' +
+      'each.',
     ...connectionComments(app, options),
     ...[...describeUnsafeSettings(app.settings), ...noticesOf(app.settings)].map(
       ({ sentence }) => `NOTE: ${sentence}.`,
@@ -145,12 +147,17 @@ function connectionComments(app: AppDescription, { connection, namespace, isAppl
   return [
     isApplied
       ? `The queues use the connection in the Secret ${connection}. The app's clients must send to its broker.`
-      : `The queues need the Secret ${connection} in namespace ${namespace}, of type arpeggio.dev/connection. ` + `Its key "broker" is the URL to which the app's clients send tasks, and its key "results" is the URL of ` + `a Redis: the app's result backend, if that is a Redis.`,
+      : `The queues need the Secret ${connection} in namespace ${namespace}, of type arpeggio.dev/connection. ` +
+        `Its key "broker" is the URL to which the app's clients send tasks, and its key "results" is the URL of ` +
+        `a Redis: the app's result backend, if that is a Redis.`,
     ...prefixes.map(
       (key) => `CHOOSE: the app has a global_keyprefix, so that Secret needs the key ${key}: ${app[key]}`,
     ),
     ...(isKnown
       ? []
-      : [`CHOOSE: the app's broker is ${app.broker}, but pools need Redis or RabbitMQ. Point the app's clients to ` + 'one of those.']),
+      : [
+          `CHOOSE: the app's broker is ${app.broker}, but pools need Redis or RabbitMQ. Point the app's clients to ` +
+            'one of those.',
+        ]),
   ];
 }

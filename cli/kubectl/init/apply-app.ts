@@ -40,7 +40,8 @@ export async function assertCanApply({ cluster }: Invocation, { connection }: In
   );
   if (!isAbsent) return;
   throw new Unusable(
-    `nothing was applied: namespace ${namespace} has no connection (the Secret ${connection}); select a ` + 'namespace that has one with -n, or create one: docs/operate/connections.md',
+    `nothing was applied: namespace ${namespace} has no connection (the Secret ${connection}); select a ` +
+      'namespace that has one with -n, or create one: docs/operate/connections.md',
   );
 }
 
@@ -76,7 +77,9 @@ async function assertNoConflicts({ cluster }: Invocation, objects: readonly Kube
   }
   if (conflicts.length === 0) return;
   throw new Unusable(
-    `nothing was applied: namespace ${namespace} already has ${conflicts.join(', ')}, which init --apply did ` + `not create for pool ${pool}; select another namespace with -n, or omit --apply and edit the printed ` + 'manifests',
+    `nothing was applied: namespace ${namespace} already has ${conflicts.join(', ')}, which init --apply did ` +
+      `not create for pool ${pool}; select another namespace with -n, or omit --apply and edit the printed ` +
+      'manifests',
   );
 }
 
@@ -101,7 +104,10 @@ function sampleCallText({ task, parameters, args, kwargs }: NonNullable<Inspecte
   const named = Object.keys(kwargs).length === 0 ? [] : ['--kwargs', JSON.stringify(kwargs)];
   return {
     words: [task, '--args', JSON.stringify(args), ...named].map(shellQuote).join(' '),
-    hint: parameters.length === 0 ? '' : ` ${task} requires ${parameters.join(', ')}: replace the sample values with your own.`,
+    hint:
+      parameters.length === 0
+        ? ''
+        : ` ${task} requires ${parameters.join(', ')}: replace the sample values with your own.`,
   };
 }
 

@@ -9,11 +9,14 @@ export interface BeatSection {
 }
 
 const singleBeatComment =
-  'CHOOSE: the app has a beat schedule, so the pool runs Celery beat in an extra pod. Stop your existing ' + 'celery beat, or each periodic task is sent twice.';
+  'CHOOSE: the app has a beat schedule, so the pool runs Celery beat in an extra pod. Stop your existing ' +
+  'celery beat, or each periodic task is sent twice.';
 const djangoBeatComment =
-  'CHOOSE: the app has django-celery-beat and sets no beat_scheduler. Remove the scheduler field if you ' + 'currently start beat without -S django.';
+  'CHOOSE: the app has django-celery-beat and sets no beat_scheduler. Remove the scheduler field if you ' +
+  'currently start beat without -S django.';
 const redBeatComment =
-  'CHOOSE: the app has a beat schedule, but a pool cannot run RedBeat. Keep running your own beat, or let the ' + 'pool run beat_schedule with beat: { scheduler: "celery.beat:PersistentScheduler" }.';
+  'CHOOSE: the app has a beat schedule, but a pool cannot run RedBeat. Keep running your own beat, or let the ' +
+  'pool run beat_schedule with beat: { scheduler: "celery.beat:PersistentScheduler" }.';
 
 /** Returns no `beat` if the app has no periodic schedule, or uses RedBeat, which a pool cannot run. */
 export function beatSection({ hasSchedule, beatScheduler, hasDjangoBeat }: AppDescription): BeatSection {

@@ -34,9 +34,13 @@ export function readInitOptions(call: Arguments): InitOptions {
   const [image, ...others] = call.words;
   const app = textOption(call, 'app');
   if (image === undefined || others.length > 0 || app === undefined)
-    throw new Unusable('specify one image, and its Celery app as passed to celery -A: kubectl arpeggio init shop:1 --app shop');
+    throw new Unusable(
+      'specify one image, and its Celery app as passed to celery -A: kubectl arpeggio init shop:1 --app shop',
+    );
   if (!/^[^ /-][^ /]*$/.test(app) || app.endsWith('.py'))
-    throw new Unusable(`--app ${app} is not a valid Celery app name; write it as for celery -A: proj, or proj.celery:app`);
+    throw new Unusable(
+      `--app ${app} is not a valid Celery app name; write it as for celery -A: proj, or proj.celery:app`,
+    );
   return {
     app,
     name: poolNameOf(textOption(call, 'name'), app),
@@ -80,7 +84,9 @@ function podFieldsOf(call: Arguments, image: string): PodFields {
   };
   const [issue] = workerPoolSpecSchema.safeParse({ queues: ['default'], ...fields }).error?.issues ?? [];
   if (issue === undefined) return fields;
-  throw new Unusable(`these options would produce a WorkerPool with an invalid spec.${issue.path.join('.')}: ${issue.message}`);
+  throw new Unusable(
+    `these options would produce a WorkerPool with an invalid spec.${issue.path.join('.')}: ${issue.message}`,
+  );
 }
 
 function variableOf(text: string): { name: string; value: string } {

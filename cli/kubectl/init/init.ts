@@ -56,7 +56,8 @@ async function describeApp(call: Invocation, options: InitOptions): Promise<Insp
   const names = [...new Set(tried.map(({ python }) => python.join(' ')))].join(' or ');
   showLog(call, tried.at(-1)?.log ?? []);
   throw new Unusable(
-    `${options.pod.image} cannot start ${names} (${tried.at(-1)?.says}); specify the image's Python ` + 'interpreter with --python, such as /app/.venv/bin/python',
+    `${options.pod.image} cannot start ${names} (${tried.at(-1)?.says}); specify the image's Python ` +
+      'interpreter with --python, such as /app/.venv/bin/python',
   );
 }
 

@@ -64,7 +64,10 @@ function resultOfWaiting({ reason = '', message = reason }: StateDetail): Inspec
     return { is: 'Failed', says: `the cluster cannot pull the image (${message}); ${advice}` };
   }
   if (reason === 'CreateContainerConfigError')
-    return { is: 'Failed', says: `the pod cannot start: ${message}; check --env-from, and the namespace selected with -n` };
+    return {
+      is: 'Failed',
+      says: `the pod cannot start: ${message}; check --env-from, and the namespace selected with -n`,
+    };
   const isUnstartable = reason === 'CreateContainerError' || reason === 'RunContainerError';
   return isUnstartable ? { is: 'NotBegun', says: message } : undefined;
 }
@@ -78,7 +81,8 @@ function resultOfTerminated(
     return { is: 'Failed', says: rewordForFlags(why, sentence) };
   const likelyCause = exitCode === 137 ? ', probably for lack of memory' : '';
   const end = `exit code ${String(exitCode)}${reason === 'OOMKilled' ? ', out of memory' : likelyCause}`;
-  if (hasLauncherStarted(log)) return { is: 'Failed', says: `Python exited before it finished inspecting the Celery app (${end})` };
+  if (hasLauncherStarted(log))
+    return { is: 'Failed', says: `Python exited before it finished inspecting the Celery app (${end})` };
   return { is: 'NotBegun', says: message.trim() === '' ? `the container terminated with ${end}` : message.trim() };
 }
 

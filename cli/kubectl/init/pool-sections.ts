@@ -31,10 +31,13 @@ const defaultMaxReplicas = 4;
 // These comments ask the user about what the image does not reveal: how its worker is started, and what the app's
 // clients do.
 const workerOptionsComment =
-  'CHOOSE: init cannot detect the options of your celery worker command. If it uses -P gevent, eventlet, ' + 'threads or solo, set celery.pool to that value. The default is prefork.';
+  'CHOOSE: init cannot detect the options of your celery worker command. If it uses -P gevent, eventlet, ' +
+  'threads or solo, set celery.pool to that value. The default is prefork.';
 const customStartComment =
-  'CHOOSE: a pool imports the app as celery -A does. If you start your worker with another command, such as ' + 'nautobot-server, set celery.app to a module that does the same initialization.';
-const workerPingComment = 'If the app checks that a worker is running before it sends a task (inspect, ping), add minReplicas: 1.';
+  'CHOOSE: a pool imports the app as celery -A does. If you start your worker with another command, such as ' +
+  'nautobot-server, set celery.app to a module that does the same initialization.';
+const workerPingComment =
+  'If the app checks that a worker is running before it sends a task (inspect, ping), add minReplicas: 1.';
 
 /** Returns the spec of a pool that serves these TaskQueues. */
 export function poolSections(
@@ -66,7 +69,8 @@ export function poolSections(
     envSection(options, kept.includes('ResultBackend')),
     {
       comments: [
-        'CHOOSE: how many tasks one pod runs at once, and the maximum number of pods. An idle pool scales to ' + 'zero.',
+        'CHOOSE: how many tasks one pod runs at once, and the maximum number of pods. An idle pool scales to ' +
+          'zero.',
         workerPingComment,
       ],
       fields: {
@@ -74,7 +78,12 @@ export function poolSections(
         autoscaling: { maxReplicas: defaultMaxReplicas },
       },
     },
-    { comments: ['CHOOSE: the resources that one pod needs, such as', 'resources: { requests: { cpu: 500m, memory: 512Mi } }'] },
+    {
+      comments: [
+        'CHOOSE: the resources that one pod needs, such as',
+        'resources: { requests: { cpu: 500m, memory: 512Mi } }',
+      ],
+    },
     {
       comments:
         app.gpuModules.length === 0
@@ -108,7 +117,9 @@ export function keepValuesOf({ app, usesEntrypoint }: InspectedApp): readonly (k
 function entrypointComments({ entrypointFailure }: InspectedApp): readonly string[] {
   if (entrypointFailure === undefined) return [];
   return [
-    `CHOOSE: the image's ENTRYPOINT did not start Python (${entrypointFailure}), so the pool skips it. If the ` + 'workers need the ENTRYPOINT, provide the settings that it is missing or end it with exec "$@", and run ' + 'init again.',
+    `CHOOSE: the image's ENTRYPOINT did not start Python (${entrypointFailure}), so the pool skips it. If the ` +
+      'workers need the ENTRYPOINT, provide the settings that it is missing or end it with exec "$@", and run ' +
+      'init again.',
   ];
 }
 

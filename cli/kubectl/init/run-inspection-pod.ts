@@ -46,7 +46,10 @@ export async function runInspectionPod(
   const name = { namespace, name: `arpeggio-init-${randomBytes(4).toString('hex')}` };
   const remove = (): Promise<unknown> =>
     deleteObject(client, resources.pods, name).catch(() => {
-      call.terminal.err(`warning: the temporary pod may still exist; delete it with: kubectl delete pod -n ${namespace} ` + `${name.name}\n`);
+      call.terminal.err(
+        `warning: the temporary pod may still exist; delete it with: kubectl delete pod -n ${namespace} ` +
+          `${name.name}\n`,
+      );
     });
   try {
     await createObject(client, resources.pods, buildInspectionPod(options, start, name));
@@ -78,7 +81,9 @@ async function waitForResult(
     if (Date.now() >= entrypointDeadlineMs && !hasLauncherStarted(log))
       return { is: 'NotBegun', says: 'Python did not start in time', log };
     if (Date.now() >= deadlineMs) {
-      const says = `the app could not be inspected within ${formatDuration(timeoutMs)}: ${explainDelay(pod)}; increase ` + '--timeout to wait longer';
+      const says =
+        `the app could not be inspected within ${formatDuration(timeoutMs)}: ${explainDelay(pod)}; increase ` +
+        '--timeout to wait longer';
       return { is: 'Failed', says, log };
     }
     await wait(checkIntervalMs, undefined, { signal: call.signal });
@@ -90,7 +95,8 @@ function stateOf(pod: Pod | undefined): ContainerState {
 }
 
 function podFailureOf(pod: Pod | undefined): InspectionResult | undefined {
-  if (pod === undefined) return { is: 'Failed', says: 'the temporary pod that inspects the app was deleted; try again' };
+  if (pod === undefined)
+    return { is: 'Failed', says: 'the temporary pod that inspects the app was deleted; try again' };
   const { phase, message = 'no reason is given' } = pod.status ?? {};
   return phase === 'Failed' ? { is: 'Failed', says: `the pod failed: ${message}` } : undefined;
 }

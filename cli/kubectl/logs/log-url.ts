@@ -13,7 +13,9 @@ import { readWhyContext } from '../find-objects.ts';
 /** This environment variable overrides the annotations of pools. */
 const urlVariable = 'ARPEGGIO_LOG_URL';
 
-export const logUrlHint = `to get links to older logs in your log store, set ${urlVariable}, or the annotation ${logUrlAnnotation} of a ` + 'WorkerPool';
+export const logUrlHint =
+  `to get links to older logs in your log store, set ${urlVariable}, or the annotation ${logUrlAnnotation} of a ` +
+  'WorkerPool';
 
 /** Resolves to a function that returns the URL of an attempt's log, or undefined if no template is configured. */
 export async function createLogUrlResolver(

@@ -28,7 +28,7 @@ export async function showLogs(call: Invocation): Promise<number> {
   const lines = await readLogs(call.cluster, pods, scope);
   const printed = new PrintedTasks();
   for (const line of lines) print(call, choice, line, printed);
-  await printMissingLogs(call, { workflow, choice, pods: pods.map(({ name: pod }) => pod), printed: printed });
+  await printMissingLogs(call, { workflow, choice, pods: pods.map(({ name: pod }) => pod), printed });
   return pluginExitCodes.Succeeded;
 }
 
@@ -68,7 +68,7 @@ async function followFailed(call: Invocation, workflow: Workflow, first: LogSele
     call.terminal.err('warning: early lines may be missing; logs --failed without -f reads them all\n');
   if (call.signal.aborted) return finishWatching(call, last);
   const pods = await listWorkerPods(call.cluster, workflow.metadata.namespace);
-  await printMissingLogs(call, { workflow: last, choice, pods: pods.map(({ name }) => name), printed: printed });
+  await printMissingLogs(call, { workflow: last, choice, pods: pods.map(({ name }) => name), printed });
   return finishWatching(call, last);
 }
 
@@ -80,7 +80,8 @@ function failureFingerprintOf({ status = {} }: Workflow): string {
 function warnIfPartial({ terminal }: Invocation, { isPartial }: LogSelection): void {
   if (isPartial)
     terminal.err(
-      "warning: some tasks may be missing: the data API did not list them all, and the Workflow's status lists " + "only some\n",
+      "warning: some tasks may be missing: the data API did not list them all, and the Workflow's status lists " +
+        'only some\n',
     );
 }
 
@@ -95,7 +96,7 @@ interface FollowOptions {
 async function followUntilEnded(
   call: Invocation,
   workflow: Workflow,
-  { wanted, onLine: onLine, see }: FollowOptions,
+  { wanted, onLine, see }: FollowOptions,
 ): Promise<Workflow> {
   const stopping = new AbortController();
   const signal = AbortSignal.any([call.signal, stopping.signal]);

@@ -31,14 +31,18 @@ export interface PrintedLogs {
 
 export async function printMissingLogs(call: Invocation, seen: PrintedLogs): Promise<void> {
   const { terminal } = call;
-  const { workflow, choice, printed: printed } = seen;
+  const { workflow, choice, printed } = seen;
   const stored = await storedLogsOf(call, workflow.metadata.namespace, choice);
   for (const log of stored.logs.filter((each) => printed.lacks(each)))
     printStoredLog(call, log, choice.pathOf(log.taskId));
   const failed = choice.tasks.filter(({ hasFailed, taskId }) => hasFailed && taskId !== undefined);
   for (const task of failed.slice(0, maxTracebacks)) await printTraceback(call, workflow, task);
   const more = failed.length - maxTracebacks;
-  if (more > 0) terminal.err(`${more} more failed; to see the traceback of one step, run: kubectl arpeggio logs ${workflow.metadata.name} ` + 'STEP\n');
+  if (more > 0)
+    terminal.err(
+      `${more} more failed; to see the traceback of one step, run: kubectl arpeggio logs ${workflow.metadata.name} ` +
+        'STEP\n',
+    );
   const hasDeletedPods = await printDeletedPods(call, seen, stored);
   if (stored.trouble !== undefined && (hasDeletedPods || printed.isEmpty))
     terminal.err(`${formatStoredLogsError(stored.trouble)}\n`);
@@ -63,13 +67,16 @@ async function printDeletedPods(
   const addressOf = await createLogUrlResolver(call, namespace);
   const urls = new Map(deleted.map((location) => [location.pod, addressOf(location)]));
   for (const [pod, url] of urls) {
-    const location = pod.includes('@') ? `worker ${pod} does not belong to a WorkerPool` : `pod ${pod} no longer exists`;
+    const location = pod.includes('@')
+      ? `worker ${pod} does not belong to a WorkerPool`
+      : `pod ${pod} no longer exists`;
     terminal.err(`${plainLine(location)}${url === undefined ? '' : `; its log: ${plainLine(url)}`}\n`);
   }
   const lacking = deleted.filter(({ taskId }) => !stored.logs.some((log) => log.taskId === taskId));
   if (lacking.length > 0 && stored.trouble === undefined)
     terminal.err(
-      `no log is stored for ${lacking.length === 1 ? 'one task' : `${lacking.length} tasks`}. ` + `${logRetentionHint}\n`,
+      `no log is stored for ${lacking.length === 1 ? 'one task' : `${lacking.length} tasks`}. ` +
+        `${logRetentionHint}\n`,
     );
   if (lacking.some(({ pod }) => urls.get(pod) === undefined)) terminal.err(`${logUrlHint}\n`);
   return true;
@@ -82,7 +89,10 @@ function explainEmptyLog(
 ): string {
   const [, whose = name] = call.words;
   if (isSet(call, 'failed') && tasks.length === 0) return `no task of ${whose} has failed`;
-  return `no log lines of ${whose} were found in the existing pods or in the stored logs; --all also shows lines ` + `without a task id (-n ${namespace})`;
+  return (
+    `no log lines of ${whose} were found in the existing pods or in the stored logs; --all also shows lines ` +
+    `without a task id (-n ${namespace})`
+  );
 }
 
 /** The traceback stays in the result store for a day, even if the worker's pod is deleted. */

@@ -82,7 +82,10 @@ export async function storedLogsOf(
     .slice(maxIdsPerRequest)
     .filter((id) => failed !== undefined || decodeTaskId(id) === undefined).length;
   if (omitted > 0)
-    call.terminal.err(`warning: the stored logs of ${omitted} more tasks are omitted; kubectl arpeggio tasks show ID prints the ` + 'log of one task\n');
+    call.terminal.err(
+      `warning: the stored logs of ${omitted} more tasks are omitted; kubectl arpeggio tasks show ID prints the ` +
+        'log of one task\n',
+    );
   const found = await readStoredLogs(call, namespace, selectors);
   return { ...found, logs: found.logs.filter(({ taskId }) => isSelected(taskId)) };
 }

@@ -15,7 +15,10 @@ import { formatCommandError } from '../format-error.ts';
 export type Run = Workflow & KubeObject;
 
 export const canvasRuns: Resource = {
-  ...{ group: dataApiGroup, version: dataApiVersion, plural: 'canvasruns', kind: 'CanvasRun' },
+  group: dataApiGroup,
+  version: dataApiVersion,
+  plural: 'canvasruns',
+  kind: 'CanvasRun',
   keepsNumberText: true,
 };
 
@@ -47,7 +50,10 @@ export interface RunList {
 const pageSize = 500;
 
 /** Lists the newest CanvasRuns. If the data API fails, returns those read so far and may print a warning. */
-export async function listCanvasRuns(call: Invocation, { namespace, maxRuns: maxRuns, fieldSelector }: RunQuery): Promise<RunList> {
+export async function listCanvasRuns(
+  call: Invocation,
+  { namespace, maxRuns, fieldSelector }: RunQuery,
+): Promise<RunList> {
   const runs: Run[] = [];
   const path = collectionPath(canvasRuns, namespace);
   let after: string | undefined;

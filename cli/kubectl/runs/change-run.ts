@@ -60,6 +60,7 @@ async function requestChange(
   }
   const what = 'promote' in spec ? 'created its Workflow' : 'applied the change';
   throw new Unusable(
-    `${run.metadata.name}: the operator has not ${what} yet, but may still do so; check the operator with ` + 'kubectl arpeggio doctor, and its log for requests that the API server rejected',
+    `${run.metadata.name}: the operator has not ${what} yet, but may still do so; check the operator with ` +
+      'kubectl arpeggio doctor, and its log for requests that the API server rejected',
   );
 }

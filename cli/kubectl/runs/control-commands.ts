@@ -38,7 +38,8 @@ export async function retryRuns(call: Invocation): Promise<number> {
     );
     if (next.deadline === null)
       throw new Unusable(
-        `the deadline of ${name} is measured from its first start and has passed, so a retry would end ` + 'immediately; remove it with --deadline none, or pass a longer --deadline',
+        `the deadline of ${name} is measured from its first start and has passed, so a retry would end ` +
+          'immediately; remove it with --deadline none, or pass a longer --deadline',
       );
     const said = withItems ? 'is retrying its failed items, and the steps after them' : 'is retrying its failed tasks';
     return { said, spec: { ...next, ...deadlinePatch } };
@@ -50,7 +51,10 @@ function assertRetryable(workflow: Workflow, withItems: boolean): void {
   const { state = '', failed = 0 } = workflow.status ?? {};
   const hasAllowedFailures = state === 'Succeeded' && failed > 0;
   if (hasAllowedFailures && !withItems)
-    throw new Unusable(`${name} has succeeded, although some tasks failed (their failure was allowed); pass --items to retry the ` + 'failed items of its maps');
+    throw new Unusable(
+      `${name} has succeeded, although some tasks failed (their failure was allowed); pass --items to retry the ` +
+        'failed items of its maps',
+    );
   const again = `kubectl arpeggio resubmit ${name} -n ${namespace} runs all of it again`;
   if (nonRetryableStates.has(state) && !hasAllowedFailures)
     throw new Unusable(`${name} is ${state}, so it has no tasks to retry; ${again}`);
@@ -60,7 +64,10 @@ function assertRetryable(workflow: Workflow, withItems: boolean): void {
 export async function cancelRuns(call: Invocation): Promise<number> {
   return changeRuns(call, (workflow) => {
     assertNotEnded(workflow);
-    return { said: 'is being cancelled: running tasks are asked to stop, and its finally steps still run', spec: { cancel: true } };
+    return {
+      said: 'is being cancelled: running tasks are asked to stop, and its finally steps still run',
+      spec: { cancel: true },
+    };
   });
 }
 
@@ -123,7 +130,10 @@ async function setSuspended(call: Invocation, isSuspended: boolean): Promise<num
   const found: { readonly kind: Kind; readonly object: KubeObject }[] = [];
   for (const word of requireNames(call)) {
     const { kind, name } = parseObjectReference(word);
-    if (kind === 'template') throw new Unusable(`${word}: a template cannot be suspended or resumed; specify a run or a schedule that uses it`);
+    if (kind === 'template')
+      throw new Unusable(
+        `${word}: a template cannot be suspended or resumed; specify a run or a schedule that uses it`,
+      );
     const object = await findObject<KubeObject>(call, kind, name);
     if (kind === 'workflow') assertNotEnded(object as Workflow & KubeObject);
     found.push({ kind, object });
@@ -147,7 +157,8 @@ async function setRunSuspended(call: Invocation, run: Workflow, isSuspended: boo
 export async function promoteRuns(call: Invocation): Promise<number> {
   const runs: Workflow[] = [];
   for (const name of requireNames(call)) runs.push(await findWorkflow(call, name));
-  for (const run of runs) call.terminal.out(`${(await ensurePromoted(call, run)).metadata.name} now has a Workflow object\n`);
+  for (const run of runs)
+    call.terminal.out(`${(await ensurePromoted(call, run)).metadata.name} now has a Workflow object\n`);
   return pluginExitCodes.Succeeded;
 }
 
@@ -176,7 +187,8 @@ export function parseObjectReference(word: string): { readonly kind: Kind; reado
   const kind = prefixes.get(word.slice(0, slash).split('.')[0]?.replace(/s$/, '').toLowerCase() ?? '');
   if (kind === undefined)
     throw new Unusable(
-      `${word}: unknown kind; specify the name of a Workflow, or queue/NAME, pool/NAME, schedule/NAME or ` + 'template/NAME',
+      `${word}: unknown kind; specify the name of a Workflow, or queue/NAME, pool/NAME, schedule/NAME or ` +
+        'template/NAME',
     );
   return { kind, name: word.slice(slash + 1) };
 }

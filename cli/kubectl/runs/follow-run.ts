@@ -43,7 +43,8 @@ export async function refreshRun(call: Invocation, run: Workflow): Promise<Workf
     const found = await readCanvasRun(call, name, namespace);
     if (found === undefined)
       throw new Unusable(
-        `run ${name} is no longer in Redis; kubectl get pastworkflow ${name} -n ${namespace} shows it if it ` + 'has ended',
+        `run ${name} is no longer in Redis; kubectl get pastworkflow ${name} -n ${namespace} shows it if it ` +
+          'has ended',
       );
     return found;
   }

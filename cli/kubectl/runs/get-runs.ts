@@ -43,7 +43,8 @@ async function showRuns(call: Invocation): Promise<number> {
   const code = await printObjectList<Workflow & KubeObject>(call, resources.workflows, runs, runColumns);
   if (hasMore)
     call.terminal.err(
-      `only ${maxCanvasRunsInTable} of the CanvasRuns (runs without a Workflow object) are shown; kubectl get ` + 'canvasruns lists all\n',
+      `only ${maxCanvasRunsInTable} of the CanvasRuns (runs without a Workflow object) are shown; kubectl get ` +
+        'canvasruns lists all\n',
     );
   return code;
 }

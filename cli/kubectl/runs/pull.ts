@@ -38,9 +38,13 @@ export async function pullRun(call: Invocation): Promise<number> {
   const text = serializePulledRun({ workflow: { apiVersion, kind: 'Workflow', metadata, spec }, results });
   const path = textOption(call, 'filename') ?? `${name}.run.json`;
   write(call, path, text);
-  const again = absent === 0 ? '' : `; ${absent} more tasks will run again, because their results have expired or are too large`;
+  const again =
+    absent === 0 ? '' : `; ${absent} more tasks will run again, because their results have expired or are too large`;
   call.terminal.err(`saved the spec of ${name} and ${pluralize(results.length, 'result')} to ${path}${again}\n`);
-  if (isTruncated) call.terminal.err('only the first results were saved; the remaining tasks will run again, even if they succeeded\n');
+  if (isTruncated)
+    call.terminal.err(
+      'only the first results were saved; the remaining tasks will run again, even if they succeeded\n',
+    );
   call.terminal.err(`to continue the run locally: arpeggio run --from ${path} --tasks MODULE\n`);
   return pluginExitCodes.Succeeded;
 }

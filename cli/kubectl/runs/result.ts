@@ -37,7 +37,8 @@ async function resultOfRun(call: Invocation, workflow: Workflow): Promise<unknow
   if (status.result !== undefined) return status.result;
   if (status.resultTaskId === undefined)
     throw new Unusable(
-      `the result of ${name} consists of the results of several tasks; name a step: kubectl arpeggio result ` + `${name} STEP`,
+      `the result of ${name} consists of the results of several tasks; name a step: kubectl arpeggio result ` +
+        `${name} STEP`,
     );
   return storedResult(call, namespace, status.resultTaskId);
 }
@@ -66,7 +67,8 @@ async function tasksInOrder(call: Invocation, workflow: Workflow, step: string):
     tasks.push(task);
     if (tasks.length > maxResults)
       throw new Unusable(
-        `${step} has more than ${maxResults} results, too many to print; name a later step, or use Celery's ` + 'AsyncResult',
+        `${step} has more than ${maxResults} results, too many to print; name a later step, or use Celery's ` +
+          'AsyncResult',
       );
   }
   return tasks.sort((a, b) => a.step - b.step || byItems(a, b));
@@ -112,7 +114,9 @@ async function storedResult({ cluster }: Invocation, namespace: string, taskId: 
     case 'Unfinished':
       throw new Unusable(`task ${taskId} has no result: its state in the result backend is ${found.stored}`);
     case 'Gone':
-      throw new Unusable(`the result of task ${taskId} is no longer in the result backend, which keeps results for a day`);
+      throw new Unusable(
+        `the result of task ${taskId} is no longer in the result backend, which keeps results for a day`,
+      );
     case 'TooLong':
       throw new Unusable(
         `the result of task ${taskId} has ${found.bytes} bytes, which is too long to be shown; read it with Celery's AsyncResult`,

@@ -46,7 +46,8 @@ async function rowsOfTasks(call: Invocation, workflow: Workflow): Promise<readon
   const { metadata, status } = workflow;
   if (isListed || status?.failures?.some(({ task }) => task !== undefined) !== true) return pages.flat();
   throw new Unusable(
-    `the data API lists no tasks for ${metadata.name} (Redis keeps them for seven days); the first failures ` + `are in the Workflow's status.failures`,
+    `the data API lists no tasks for ${metadata.name} (Redis keeps them for seven days); the first failures ` +
+      `are in the Workflow's status.failures`,
   );
 }
 

@@ -59,12 +59,15 @@ async function draftOfFile(call: Invocation, file: string): Promise<WorkflowDraf
   const others = manifests.length - checked.workflows.length - checked.calls.length;
   if (others > 0)
     call.terminal.err(
-      `only the Workflow is submitted; kubectl apply -f ${file} also creates ` + `${pluralize(others, 'other object')}\n`,
+      `only the Workflow is submitted; kubectl apply -f ${file} also creates ` +
+        `${pluralize(others, 'other object')}\n`,
     );
   const { metadata, spec } = fieldsOf(manifest.value);
   const { namespace } = manifest;
   if (namespace !== '' && textOption(call, 'namespace') !== undefined && namespace !== call.cluster.namespace)
-    throw new Unusable(`${file} specifies namespace ${namespace}, but -n specifies ${call.cluster.namespace}; remove one of the two`);
+    throw new Unusable(
+      `${file} specifies namespace ${namespace}, but -n specifies ${call.cluster.namespace}; remove one of the two`,
+    );
   const targetNamespace = namespace === '' ? call.cluster.namespace : namespace;
   // A template that is defined in the file takes precedence over one with the same name in the cluster.
   const usesTemplateInFile =
@@ -122,7 +125,8 @@ async function create(call: Invocation, draft: WorkflowDraft): Promise<Workflow 
     if (!isKubeError(error, 'AlreadyExists')) throw error;
     const { name = '' } = draft.metadata;
     throw new Unusable(
-      `Workflow ${name} already exists, and a Workflow runs only once: add --generate-name for a new name, or ` + 'delete the existing Workflow',
+      `Workflow ${name} already exists, and a Workflow runs only once: add --generate-name for a new name, or ` +
+        'delete the existing Workflow',
     );
   }
 }

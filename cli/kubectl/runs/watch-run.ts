@@ -72,6 +72,9 @@ export async function waitForRun(call: Invocation, workflow: Workflow): Promise<
 export function finishWatching({ terminal }: Invocation, workflow: Workflow): number {
   if (hasEnded(workflow)) return exitCodeOfState(workflow.status?.state ?? '');
   const { name, namespace } = workflow.metadata;
-  terminal.err(`\n${name} continues to run. Watch it again with kubectl arpeggio watch ${name} -n ${namespace}, or stop it ` + 'with kubectl arpeggio cancel.\n');
+  terminal.err(
+    `\n${name} continues to run. Watch it again with kubectl arpeggio watch ${name} -n ${namespace}, or stop it ` +
+      'with kubectl arpeggio cancel.\n',
+  );
   return pluginExitCodes.Cancelled;
 }

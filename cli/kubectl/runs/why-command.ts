@@ -111,5 +111,7 @@ async function readIfAllowed<T extends KubeObject>(
 function withCanvasLimitHint(error: unknown, { queues = [] }: WhyContext): unknown {
   const limitMessages = queues.flatMap((queue) => canvasLimitCause(queue)?.sentence ?? []);
   if (!(error instanceof Unusable) || limitMessages.length === 0) return error;
-  return new Unusable(`${error.message}; the canvas may still be waiting in its queue: ${plainLine(limitMessages.join('; '))}`);
+  return new Unusable(
+    `${error.message}; the canvas may still be waiting in its queue: ${plainLine(limitMessages.join('; '))}`,
+  );
 }

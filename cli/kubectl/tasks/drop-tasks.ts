@@ -41,7 +41,10 @@ export async function dropTasks(call: Invocation, ids: readonly string[]): Promi
     if (count > 0) terminal.out(`${plainLine(namesText(names.topNames(), count))}: ${done}\n`);
   }
   for (const id of missing)
-    terminal.err(`${plainLine(id)} was not dropped: it was not found in a TaskQueue; check its state with kubectl arpeggio ` + 'tasks show\n');
+    terminal.err(
+      `${plainLine(id)} was not dropped: it was not found in a TaskQueue; check its state with kubectl arpeggio ` +
+        'tasks show\n',
+    );
   if (count === 0 && ids.length === 0) terminal.err('no matching task is waiting in a TaskQueue\n');
   return missing.size === 0 ? pluginExitCodes.Succeeded : pluginExitCodes.Failed;
 }

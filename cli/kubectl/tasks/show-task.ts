@@ -39,9 +39,20 @@ function attemptDetails(attempt: TaskAttempt): Readonly<Record<string, string | 
   const { task, taskId, state, error, workflow, queue, pod, image, retries, startTime, endTime, dueTime } = attempt;
   const waited = secondsText(attempt.waitSeconds);
   return {
-    ...{ Task: task, Id: taskId, State: state, Into: attempt.mergedInto, Error: error, Advice: adviceFor(attempt) },
-    ...{ Workflow: workflow, Queue: queue, Pod: pod, Image: image },
-    ...{ Retries: retries, Began: startTime, Ended: endTime, Due: dueTime },
+    Task: task,
+    Id: taskId,
+    State: state,
+    Into: attempt.mergedInto,
+    Error: error,
+    Advice: adviceFor(attempt),
+    Workflow: workflow,
+    Queue: queue,
+    Pod: pod,
+    Image: image,
+    Retries: retries,
+    Began: startTime,
+    Ended: endTime,
+    Due: dueTime,
     Waited: waited && `${waited}${attempt.waitEstimated === true ? ', estimated from the depth of the queue' : ''}`,
     Ran: secondsText(attempt.runSeconds),
   };

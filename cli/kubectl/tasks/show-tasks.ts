@@ -45,7 +45,8 @@ async function showView(call: Invocation, name: string, id: string | undefined):
     throw new Unusable(
       `unknown command "tasks ${name}"; use tasks list, waiting, failures, summary, workers, show ID or drop`,
     );
-  if (id !== undefined) throw new Unusable(`tasks ${name} does not accept the argument ${id}; filter with --${view.options.join(', --')}`);
+  if (id !== undefined)
+    throw new Unusable(`tasks ${name} does not accept the argument ${id}; filter with --${view.options.join(', --')}`);
   rejectUnsupportedOptions(call, name, view.options);
   const { items, hasMore } = await readItems(call, view);
   const sorted = items.toSorted((one, other) => view.compare?.(one, other) ?? 0);
@@ -154,7 +155,9 @@ function printAll(
   const [isAllNamespaces, nowMs] = [isSet(call, 'allNamespaces'), Date.now()];
   if (items.length === 0) {
     const scope = isAllNamespaces ? 'in this cluster' : `in namespace ${cluster.namespace}`;
-    terminal.err(`${none ?? `no such ${what} are recorded ${scope}; only workers in WorkerPools record their tasks`}\n`);
+    terminal.err(
+      `${none ?? `no such ${what} are recorded ${scope}; only workers in WorkerPools record their tasks`}\n`,
+    );
     return;
   }
   const shown = columns.map((column) => ({

@@ -84,25 +84,28 @@ export async function readTaskResultObject(
 function waitingTaskDetails(waiting: WaitingTask): Details {
   const { task, taskId, workflow, queue, scheduled, eta, expires, parked } = waiting;
   return {
-    ...{
-      Task: task,
-      Id: taskId,
-      State: scheduled === true ? 'Scheduled' : 'Waiting',
-      Workflow: workflow,
-      Queue: waiting.stray === undefined ? queue : `${queue}, which has no TaskQueue`,
-    },
+    Task: task,
+    Id: taskId,
+    State: scheduled === true ? 'Scheduled' : 'Waiting',
+    Workflow: workflow,
+    Queue: waiting.stray === undefined ? queue : `${queue}, which has no TaskQueue`,
     ...(parked === undefined ? positionDetails(waiting) : { Waits: parkedText(parked) }),
-    ...{ Eta: eta, Expires: expires, Args: waiting.args, Kwargs: waiting.kwargs },
+    Eta: eta,
+    Expires: expires,
+    Args: waiting.args,
+    Kwargs: waiting.kwargs,
   };
 }
 
 function positionDetails(waiting: WaitingTask): Details {
   const { taskId, queue, position, scheduled, expectedWaitSeconds: seconds } = waiting;
   return {
-    ...{ Position: scheduled === true ? undefined : numberText(position), Ahead: aheadText(waiting) },
+    Position: scheduled === true ? undefined : numberText(position),
+    Ahead: aheadText(waiting),
     Begins:
       seconds === undefined
-        ? `not known; kubectl arpeggio why ${waiting.stray === undefined ? `queue/${queue}` : `task/${taskId}`} ` + `-n ${waiting.metadata.namespace} explains what blocks the task`
+        ? `not known; kubectl arpeggio why ${waiting.stray === undefined ? `queue/${queue}` : `task/${taskId}`} ` +
+          `-n ${waiting.metadata.namespace} explains what blocks the task`
         : `in ${waitText(seconds)}, at the queue's rate over the last minute`,
   };
 }

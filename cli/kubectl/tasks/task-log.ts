@@ -55,7 +55,8 @@ async function readPodLog({ cluster, signal }: Invocation, attempt: TaskAttempt)
     const lines = await readLogs(cluster, pods, { namespace, since, wanted, isFollowing: false, signal });
     return {
       lines,
-      emptyReason: pods.length === 0 ? `pod ${shown} no longer exists` : `the log of pod ${shown} has no lines for this task`,
+      emptyReason:
+        pods.length === 0 ? `pod ${shown} no longer exists` : `the log of pod ${shown} has no lines for this task`,
     };
   } catch (error) {
     if (!isKubeError(error)) throw error;

@@ -6,7 +6,8 @@ import type { JobEnd } from './python-job.ts';
 
 const workerLostPattern = /^WorkerLostError\(.Worker exited prematurely: (.*)\..\)$/;
 const notJsonAdvice =
-  "The task's result must be JSON-serializable: return lists, dictionaries, strings and numbers, such as " + "array.tolist().";
+  "The task's result must be JSON-serializable: return lists, dictionaries, strings and numbers, such as " +
+  'array.tolist().';
 
 /**
  * Returns the user's frames of a failed task's traceback, plus advice if they do not show the cause. Returns an empty
@@ -24,7 +25,10 @@ export function formatFailureDetails({ error, traceback }: JobEnd): string {
 
 function adviceForExit(how: string, frames: string): string {
   if (frames === '' && how.includes('SIGKILL'))
-    return 'SIGKILL usually means that the system ran out of memory: lower --concurrency, or make the task use less ' + 'memory.';
+    return (
+      'SIGKILL usually means that the system ran out of memory: lower --concurrency, or make the task use less ' +
+      'memory.'
+    );
   if (how.startsWith('signal'))
     return 'The process crashed in this call. Put breakpoint() before it to inspect its arguments.';
   return 'A task must not exit its process: raise an exception instead of calling sys.exit() or os._exit().';
@@ -43,5 +47,8 @@ export function logLineForJobEnd(end: JobEnd): Pick<LogEntry, 'level' | 'message
   if (error === 'NotRegistered')
     return { level: 'warn', message: 'was sent by another task, but did not run: the app has no task of this name' };
   if (!['Raised', 'Broken', 'Rejected'].includes(state)) return undefined;
-  return { level: 'error', message: `was sent by another task and failed: ${error}\n${formatFailureDetails(end)}`.trimEnd() };
+  return {
+    level: 'error',
+    message: `was sent by another task and failed: ${error}\n${formatFailureDetails(end)}`.trimEnd(),
+  };
 }

@@ -75,7 +75,12 @@ export class PythonProgram<Ready = unknown> {
     const program = new PythonProgram<Ready>(options, folder, closeLink);
     const { program: path } = options.choice;
     void program.ended.then((how) =>
-      reject(new Unusable(`${path} exited with ${how} before it had imported the app; try importing the app in that Python ` + 'interpreter')),
+      reject(
+        new Unusable(
+          `${path} exited with ${how} before it had imported the app; try importing the app in that Python ` +
+            'interpreter',
+        ),
+      ),
     );
     try {
       program.#ready = await promise;

@@ -72,7 +72,8 @@ export class PythonTasks {
       },
       onFailure: (status) =>
         this.#fatalError.resolve(
-          `the Python worker processes exit as soon as they start (${status}); check the app's handlers of the ` + 'worker_process_init signal',
+          `the Python worker processes exit as soon as they start (${status}); check the app's handlers of the ` +
+            'worker_process_init signal',
         ),
     });
     const onEnd = (end: JobEnd, { ranMs }: { readonly ranMs: number }): void => this.#onJobEnd(end, ranMs);
@@ -90,9 +91,7 @@ export class PythonTasks {
     const settings = { concurrency, stopsAtExceptions, spawns };
     const answers = this.#createHandlers();
     this.#program = await PythonProgram.start({ choice, env, module: 'arpeggio_local.worker', settings, answers });
-    void this.#program.ended.then((how) =>
-      this.#fatalError.resolve(`the main Python process exited with ${how}`),
-    );
+    void this.#program.ended.then((how) => this.#fatalError.resolve(`the main Python process exited with ${how}`));
     return this.#program.ready.tasks;
   }
 

@@ -147,7 +147,13 @@ export class PythonWorker {
   #claim(maxMessages: number): void {
     if (maxMessages <= 0) return;
     const { local, queues } = this.#options;
-    const request = { incarnation: 'python.1', queues: queues.names, most: maxMessages, atWork: 0, firstTag: this.#claimed };
+    const request = {
+      incarnation: 'python.1',
+      queues: queues.names,
+      most: maxMessages,
+      atWork: 0,
+      firstTag: this.#claimed,
+    };
     const deliveries = claimMessages(local.broker.python, request);
     this.#claimed += deliveries.length;
     this.#due.push(...deliveries.map(({ tag, queue, text }) => ({ tag, queue, text, requeues: 0 })));

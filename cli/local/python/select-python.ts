@@ -33,11 +33,15 @@ export function splitTaskSources({ tasks, app, python }: TaskOptions, env = proc
   const files = tasks.flatMap((path) => pythonFileAt(path) ?? []);
   const modules = tasks.filter((path) => pythonFileAt(path) === undefined);
   if (app?.endsWith('.py') === true || app?.includes('/') === true)
-    throw new Unusable(`--app is ${app}; give a module name as for celery -A, such as shop.celery, or pass a file with --tasks`);
+    throw new Unusable(
+      `--app is ${app}; give a module name as for celery -A, such as shop.celery, or pass a file with --tasks`,
+    );
   if (app !== undefined || files.length > 0)
     return { modules, python: { program: findInterpreter(python, env), app, files } };
   if (python !== undefined)
-    throw new Unusable(`--python is ${python}, but no Python tasks were specified; add --app MODULE or --tasks FILE.py`);
+    throw new Unusable(
+      `--python is ${python}, but no Python tasks were specified; add --app MODULE or --tasks FILE.py`,
+    );
   return { modules, python: undefined };
 }
 
@@ -60,7 +64,9 @@ function findInterpreter(given: string | undefined, env: NodeJS.ProcessEnv): str
   if (given !== undefined) {
     const found = [given, join(given, 'bin/python'), ...(given.includes('/') ? [] : onPath([given]))].find(isFile);
     if (found !== undefined) return resolve(found);
-    throw new Unusable(`--python: there is no Python at ${given}; give the path of the interpreter, or the folder of a virtualenv`);
+    throw new Unusable(
+      `--python: there is no Python at ${given}; give the path of the interpreter, or the folder of a virtualenv`,
+    );
   }
   const within = (name: string): readonly string[] => (env[name] === undefined ? [] : [join(env[name], 'bin/python')]);
   const found =

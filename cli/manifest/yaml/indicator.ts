@@ -40,6 +40,7 @@ export function indicatorAt(cursor: Cursor, isInFlow: boolean): Indicator | unde
 /** The error message for a character that cannot start a token. */
 export function unknownStart(character: string): string {
   if (character === '\t') return 'a tab is used for indentation; use spaces';
-  if (character === '%') return 'kubectl does not accept YAML directives, or unquoted strings that start with %; quote the string';
+  if (character === '%')
+    return 'kubectl does not accept YAML directives, or unquoted strings that start with %; quote the string';
   return `an unquoted string cannot start with ${character}; put it in quotes`;
 }

@@ -45,8 +45,7 @@ class Parser {
     if (this.#next() === 'DocumentEnd') this.#scanner.take();
     const { kind, start } = this.#scanner.peek();
     if (kind === 'StreamEnd') return root;
-    const advice =
-      kind === 'DocumentStart' ? 'save the file with LF line endings' : 'put a line --- between objects';
+    const advice = kind === 'DocumentStart' ? 'save the file with LF line endings' : 'put a line --- between objects';
     throw new Refused(start, `unexpected content after the end of an object, which kubectl would not read; ${advice}`);
   }
 
@@ -110,7 +109,8 @@ class Parser {
 
   #alias({ text: name = '', start }: Token): SyntaxNode {
     const target = this.#anchors.get(name);
-    if (target === undefined) throw new Refused(start, `the alias *${name} is undefined: there is no anchor &${name} before it`);
+    if (target === undefined)
+      throw new Refused(start, `the alias *${name} is undefined: there is no anchor &${name} before it`);
     return { kind: 'Alias', start, name, target };
   }
 

@@ -12,7 +12,8 @@ export function anchorToken(cursor: Cursor, kind: 'Alias' | 'Anchor'): Token {
   if (name === undefined)
     throw new Refused(
       start,
-      `${kind === 'Anchor' ? '&' : '*'} must be followed by an anchor name of letters, digits, _ and -; if ` + 'this is a string, quote it',
+      `${kind === 'Anchor' ? '&' : '*'} must be followed by an anchor name of letters, digits, _ and -; if ` +
+        'this is a string, quote it',
     );
   return { kind, start, end: cursor.at, text: name };
 }
@@ -26,7 +27,10 @@ export function tagToken(cursor: Cursor): Token {
   const start = cursor.at;
   const found = cursor.take(tagPattern);
   if (found === undefined)
-    throw new Refused(start, '! starts a tag such as !!str, which must be followed by a space; if this is a string, quote it');
+    throw new Refused(
+      start,
+      '! starts a tag such as !!str, which must be followed by a space; if this is a string, quote it',
+    );
   const [, whole, short, own = ''] = found;
   const text = short === undefined ? (whole?.replace(standard, '!!') ?? `!${own}`) : `!!${short}`;
   return { kind: 'Tag', start, end: cursor.at, text };

@@ -144,5 +144,8 @@ function takeEscape(cursor: Cursor): string {
   const [, ...digits] = cursor.take(hexEscape) ?? [];
   const code = Number.parseInt(digits.find((each) => (each as string | undefined) !== undefined) ?? '', 16);
   if (code <= 0x10ffff && (code < 0xd800 || code > 0xdfff)) return String.fromCodePoint(code);
-  throw new Refused(at, `\\${letter} is not a valid YAML escape sequence here; write \\\\ for a backslash, or use single quotes`);
+  throw new Refused(
+    at,
+    `\\${letter} is not a valid YAML escape sequence here; write \\\\ for a backslash, or use single quotes`,
+  );
 }

@@ -252,4 +252,5 @@ export class Scanner {
 }
 
 const missingColonMessage =
-  'expected a key followed by a colon, or a continuation of the previous value; check the colon and the ' + 'indentation';
+  'expected a key followed by a colon, or a continuation of the previous value; check the colon and the ' +
+  'indentation';

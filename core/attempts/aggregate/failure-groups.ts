@@ -89,16 +89,18 @@ function createGroup(groups: FailureGroup[], attempt: EndedAttempt): FailureGrou
   const isFull =
     groups.filter((each) => each.task === task && each.type === type).length >= attemptRetention.groupsOfType;
   const group: FailureGroup = {
-    ...{
-      task,
-      type,
-      pattern: isFull ? catchAllPatternOf(type) : pattern,
-      error,
-      count: 0,
-      retried: 0,
-      firstImage: at.image,
-    },
-    ...{ firstAtMs: endedAtMs, lastAtMs: endedAtMs, byMinute: {}, byHour: {}, examples: '' },
+    task,
+    type,
+    pattern: isFull ? catchAllPatternOf(type) : pattern,
+    error,
+    count: 0,
+    retried: 0,
+    firstImage: at.image,
+    firstAtMs: endedAtMs,
+    lastAtMs: endedAtMs,
+    byMinute: {},
+    byHour: {},
+    examples: '',
   };
   groups.push(group);
   return group;

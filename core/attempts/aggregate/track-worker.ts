@@ -125,7 +125,12 @@ export const restartedText = 'the worker restarted';
 
 /** Builds the outcome of attempts that were lost with their worker. `what` says what happened to the worker. */
 export function lostOutcomeOf(what: string, atMs: number, cause: DeathCause = unknownCause): AttemptOutcome {
-  return { state: 'Lost', endedAtMs: atMs, error: `WorkerLost('${cause}: ${what} while the task was running')`, untilMs: undefined };
+  return {
+    state: 'Lost',
+    endedAtMs: atMs,
+    error: `WorkerLost('${cause}: ${what} while the task was running')`,
+    untilMs: undefined,
+  };
 }
 
 export function endedAttempt(begun: BegunAttempt, at: AttemptPod, end: AttemptOutcome): EndedAttempt {

@@ -66,7 +66,8 @@ function abandonUnresponsive(worker: TrackedWorker, liveness: WorkerLiveness): L
       endedAttempt(attempt, worker.at, lostOutcomeOf(what, nowMs, causeOf?.(worker.startedAtMs))),
     );
   const hadPod = worker.at.image !== '';
-  if (hadPod && !hasPod && isBusy !== true) return { worker: undefined, ended: lostAttempts('the worker pod terminated') };
+  if (hadPod && !hasPod && isBusy !== true)
+    return { worker: undefined, ended: lostAttempts('the worker pod terminated') };
   const isUnresponsive = nowMs - Math.max(worker.heardAtMs, listeningSinceMs) >= unresponsiveAfterMs;
   if (!isUnresponsive || isBusy !== false) return undefined;
   if (!hasPod) return { worker: undefined, ended: lostAttempts('the worker stopped reporting') };

@@ -48,7 +48,8 @@ export function recordWarnings(
   if (gaps.length > maxShownGaps) warnings.push(`the task history has ${gaps.length - maxShownGaps} earlier gaps`);
   if (progress !== undefined) warnings.push(...beginningWarnings(progress, requested));
   if (nowMs - unreadSinceMs > staleAfterMs) {
-    const advice = "no operator has read the workers' task events since then; run kubectl arpeggio doctor to find the cause";
+    const advice =
+      "no operator has read the workers' task events since then; run kubectl arpeggio doctor to find the cause";
     warnings.push(`this data was last updated at ${formatTimeToSecond(unreadSinceMs)}: ${advice}`);
   }
   return warnings;

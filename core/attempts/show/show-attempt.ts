@@ -32,7 +32,9 @@ export function showEndedAttempt(attempt: EndedAttempt, namespace: string): Task
   const isTimed = !['Lost', 'Unknown', 'Merged'].includes(state) && !failedWithoutRunning.test(error ?? '');
   const runSeconds = isTimed ? secondsOf(endedAtMs - beganAtMs) : undefined;
   return {
-    ...{ ...showBegun(attempt, at, namespace), state, endTime: timeOf(endedAtMs) },
+    ...showBegun(attempt, at, namespace),
+    state,
+    endTime: timeOf(endedAtMs),
     ...defined({ runSeconds, error, mergedInto, dueTime: untilMs === undefined ? undefined : timeOf(untilMs) }),
   };
 }
@@ -49,7 +51,12 @@ export function showScheduledAttempt(entry: ListEntry, queue: string, namespace:
   const retries = typeof retriesHeader === 'number' ? retriesHeader : 0;
   return {
     ...taskObject('TaskAttempt', namespace, attemptName({ id, retries, beganAtMs: dueAtMs })),
-    ...{ task, taskId: id, state: 'Scheduled', queue, retries, dueTime: timeOf(dueAtMs) },
+    task,
+    taskId: id,
+    state: 'Scheduled',
+    queue,
+    retries,
+    dueTime: timeOf(dueAtMs),
   };
 }
 
@@ -57,7 +64,13 @@ function showBegun(attempt: BegunAttempt, at: AttemptPod, namespace: string): Om
   const { task, id, queue, retries, beganAtMs, waitedMs, isWaitEstimated } = attempt;
   return {
     ...taskObject('TaskAttempt', namespace, attemptName(attempt)),
-    ...{ task, taskId: id, queue, retries, pod: at.pod, ...shownRelease(at), startTime: timeOf(beganAtMs) },
+    task,
+    taskId: id,
+    queue,
+    retries,
+    pod: at.pod,
+    ...shownRelease(at),
+    startTime: timeOf(beganAtMs),
     ...(waitedMs === undefined ? {} : { waitSeconds: secondsOf(waitedMs), waitEstimated: isWaitEstimated }),
   };
 }
@@ -98,13 +111,23 @@ function waitText({ waitSeconds, waitEstimated }: TaskAttempt): string | undefin
 
 export const taskAttemptColumns: readonly Column<TaskAttempt>[] = [
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
-  { name: 'State', description: 'The state of the attempt: scheduled, running, or how it ended.', cell: ({ state }) => state },
+  {
+    name: 'State',
+    description: 'The state of the attempt: scheduled, running, or how it ended.',
+    cell: ({ state }) => state,
+  },
   { name: 'When', description: 'When the attempt ended, started or is due.', cell: whenText },
   { name: 'Waited', description: 'How long the attempt waited in the queue. ~ marks an estimate.', cell: waitText },
   { name: 'Ran', description: 'How long the attempt ran.', cell: ({ runSeconds }) => secondsText(runSeconds) },
   { name: 'Queue', description: 'The TaskQueue.', cell: ({ queue }) => queue },
   { name: 'Pod', description: 'The pod that ran the attempt.', cell: ({ pod }) => pod },
   { name: 'Error', description: 'The exception.', cell: ({ error }) => error },
-  { name: 'Retries', priority: 1, type: 'integer', description: 'The number of retries before this attempt.', cell: ({ retries }) => retries },
+  {
+    name: 'Retries',
+    priority: 1,
+    type: 'integer',
+    description: 'The number of retries before this attempt.',
+    cell: ({ retries }) => retries,
+  },
   { name: 'Image', priority: 1, description: 'The image of the pod.', cell: ({ image }) => image },
 ];

@@ -24,12 +24,23 @@ export function showFailure(group: FailureGroup, options: ShowFailureOptions): T
   const traceback = withTraceback ? group.traceback : undefined;
   return {
     ...taskObject('TaskFailure', namespace, safeObjectName(task, `${connection}\n${errorType}\n${pattern}`)),
-    ...{ task, errorType, error, count, retried },
+    task,
+    errorType,
+    error,
+    count,
+    retried,
     ...defined({ recentCount: sinceMs === undefined ? undefined : countFailuresSince(group, sinceMs, nowMs) }),
-    ...{ firstSeenTime: timeOf(group.firstAtMs), lastSeenTime: timeOf(group.lastAtMs) },
+    firstSeenTime: timeOf(group.firstAtMs),
+    lastSeenTime: timeOf(group.lastAtMs),
     examples: unpackAttempts(group.examples).map((each) => ({
-      ...{ attempt: attemptName(each), taskId: each.id, state: each.state, queue: each.queue, pod: each.at.pod },
-      ...{ startTime: timeOf(each.beganAtMs), endTime: timeOf(each.endedAtMs), error: each.error ?? '' },
+      attempt: attemptName(each),
+      taskId: each.id,
+      state: each.state,
+      queue: each.queue,
+      pod: each.at.pod,
+      startTime: timeOf(each.beganAtMs),
+      endTime: timeOf(each.endedAtMs),
+      error: each.error ?? '',
     })),
     ...defined({ firstImage: firstImage || undefined, traceback: traceback?.text, tracebackOf: traceback?.id }),
   };
@@ -38,18 +49,41 @@ export function showFailure(group: FailureGroup, options: ShowFailureOptions): T
 export const taskFailureColumns: readonly Column<TaskFailure>[] = [
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
   {
-    ...{ name: 'Count', type: 'integer', description: 'The number of attempts with this error in the requested period.' },
+    name: 'Count',
+    type: 'integer',
+    description: 'The number of attempts with this error in the requested period.',
     cell: ({ recentCount, count }) => recentCount ?? count,
   },
-  { name: 'Total', type: 'integer', description: 'The number of attempts with this error since it was first seen.', cell: ({ count }) => count },
+  {
+    name: 'Total',
+    type: 'integer',
+    description: 'The number of attempts with this error since it was first seen.',
+    cell: ({ count }) => count,
+  },
   {
     name: 'Retried',
     type: 'integer',
     description: 'The number of attempts with this error that were retried, out of the total.',
     cell: (each) => each.retried,
   },
-  { name: 'First-Seen', description: 'Time since the error was first seen.', cell: (each, nowMs) => ageText(each.firstSeenTime, nowMs) },
-  { name: 'Last-Seen', description: 'Time since the error was last seen.', cell: (each, nowMs) => ageText(each.lastSeenTime, nowMs) },
-  { name: 'Latest-Id', description: 'The id of the latest task with this error.', cell: ({ examples }) => examples[0]?.taskId },
-  { name: 'Error', description: 'The error text that the attempts in this group have in common.', cell: ({ error }) => error },
+  {
+    name: 'First-Seen',
+    description: 'Time since the error was first seen.',
+    cell: (each, nowMs) => ageText(each.firstSeenTime, nowMs),
+  },
+  {
+    name: 'Last-Seen',
+    description: 'Time since the error was last seen.',
+    cell: (each, nowMs) => ageText(each.lastSeenTime, nowMs),
+  },
+  {
+    name: 'Latest-Id',
+    description: 'The id of the latest task with this error.',
+    cell: ({ examples }) => examples[0]?.taskId,
+  },
+  {
+    name: 'Error',
+    description: 'The error text that the attempts in this group have in common.',
+    cell: ({ error }) => error,
+  },
 ];

@@ -45,10 +45,16 @@ export function showSummary(
   const releases = facts.releases.toSorted((one, other) => other.firstAtMs - one.firstAtMs);
   return {
     ...taskObject('TaskSummary', namespace, safeObjectName(task)),
-    ...{ task, sinceTime: timeOf(first.startMs), stepSeconds: first.stepMs / 1_000, ...statistics, running },
+    task,
+    sinceTime: timeOf(first.startMs),
+    stepSeconds: first.stepMs / 1_000,
+    ...statistics,
+    running,
     perMinute: Number((statistics.ended / minutes).toPrecision(3)),
     releases: releases.map((each) => ({
-      ...{ ...shownRelease(each), firstSeenTime: timeOf(each.firstAtMs), lastSeenTime: timeOf(each.lastAtMs) },
+      ...shownRelease(each),
+      firstSeenTime: timeOf(each.firstAtMs),
+      lastSeenTime: timeOf(each.lastAtMs),
       ...statisticsOf(each.tally),
     })),
     ...defined({
@@ -65,7 +71,11 @@ function statisticsOf(tally: Tally): TaskStatistics {
   const { succeeded, failed, retried, lost } = tally;
   const ended = countedOutcomes.reduce((sum, outcome) => sum + tally[outcome], 0);
   return {
-    ...{ ended, succeeded, failed, retried, lost },
+    ended,
+    succeeded,
+    failed,
+    retried,
+    lost,
     ...defined({ runSeconds: distributionOf(tally.ran), waitSeconds: distributionOf(tally.waited) }),
   };
 }
@@ -105,8 +115,11 @@ function releaseChangeOf(releases: readonly ReleaseTally[]): TaskSummaryFields['
   return {
     // Workers measure whole milliseconds.
     runRatio: Number((Math.max(1, meanMs(after)) / Math.max(1, meanMs(before))).toPrecision(3)),
-    ...{ beforeSeconds: secondsOf(meanMs(before)), afterSeconds: secondsOf(meanMs(after)) },
-    ...{ before: label(before), after: label(after), time: timeOf(after.firstAtMs) },
+    beforeSeconds: secondsOf(meanMs(before)),
+    afterSeconds: secondsOf(meanMs(after)),
+    before: label(before),
+    after: label(after),
+    time: timeOf(after.firstAtMs),
   };
 }
 
@@ -126,12 +139,31 @@ export const taskSummaryColumns: readonly Column<TaskSummary>[] = [
   { name: 'Running', type: 'integer', description: 'Attempts that are running.', cell: ({ running }) => running },
   { name: 'Ended', type: 'integer', description: 'Attempts that ended.', cell: ({ ended }) => ended },
   { name: 'Per-Min', description: 'Attempts that ended, per minute.', cell: ({ perMinute }) => String(perMinute) },
-  { name: 'Failed', type: 'integer', description: 'Attempts that failed and were not retried.', cell: ({ failed }) => failed },
+  {
+    name: 'Failed',
+    type: 'integer',
+    description: 'Attempts that failed and were not retried.',
+    cell: ({ failed }) => failed,
+  },
   { name: 'Retried', type: 'integer', description: 'Attempts that were retried.', cell: ({ retried }) => retried },
-  { name: 'Lost', type: 'integer', description: 'Attempts whose worker died while they were running.', cell: ({ lost }) => lost },
+  {
+    name: 'Lost',
+    type: 'integer',
+    description: 'Attempts whose worker died while they were running.',
+    cell: ({ lost }) => lost,
+  },
   { name: 'Wait-P50', description: 'The median waiting time.', cell: (each) => secondsText(each.waitSeconds?.p50) },
   { name: 'Run-P50', description: 'The median running time.', cell: (each) => secondsText(each.runSeconds?.p50) },
-  { name: 'Run-P95', description: 'The 95th percentile of the running time.', cell: (each) => secondsText(each.runSeconds?.p95) },
+  {
+    name: 'Run-P95',
+    description: 'The 95th percentile of the running time.',
+    cell: (each) => secondsText(each.runSeconds?.p95),
+  },
   { name: 'Since-Release', description: 'How the last release changed the average running time.', cell: changeText },
-  { name: 'Release', priority: 1, description: 'The release that Since-Release refers to.', cell: ({ sinceRelease }) => sinceRelease?.after },
+  {
+    name: 'Release',
+    priority: 1,
+    description: 'The release that Since-Release refers to.',
+    cell: ({ sinceRelease }) => sinceRelease?.after,
+  },
 ];

@@ -14,10 +14,17 @@ export function showWorker(worker: TrackedWorker, namespace: string, nowMs: numb
   const running = worker.running.toSorted((one, other) => one.beganAtMs - other.beganAtMs);
   return {
     ...taskObject('TaskWorker', namespace, safeObjectName(at.pod)),
-    ...{ ...shownRelease(at), lastHeardTime: timeOf(heardAtMs), ended, failed },
+    ...shownRelease(at),
+    lastHeardTime: timeOf(heardAtMs),
+    ended,
+    failed,
     running: running.map((each) => ({
-      ...{ attempt: attemptName(each), task: each.task, taskId: each.id, queue: each.queue },
-      ...{ startTime: timeOf(each.beganAtMs), runSeconds: secondsOf(nowMs - each.beganAtMs) },
+      attempt: attemptName(each),
+      task: each.task,
+      taskId: each.id,
+      queue: each.queue,
+      startTime: timeOf(each.beganAtMs),
+      runSeconds: secondsOf(nowMs - each.beganAtMs),
     })),
   };
 }

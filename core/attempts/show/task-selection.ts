@@ -35,7 +35,8 @@ export function taskSelectionOf(
   const keys = [...known, 'metadata.name', 'metadata.namespace'];
   const all = requirements.map((each) => ({ ...each, values: each.values.map(decoded) }));
   const unknown = all.find(({ key }) => !keys.includes(key));
-  if (unknown !== undefined) return fail(`cannot select by field ${unknown.key}; the supported fields are ${keys.join(', ')}`);
+  if (unknown !== undefined)
+    return fail(`cannot select by field ${unknown.key}; the supported fields are ${keys.join(', ')}`);
   const requirementsOn = (key: string): readonly Requirement[] => all.filter((each) => each.key === key);
   const state = requirementsOn('state')
     .flatMap(({ values }) => values)
@@ -43,7 +44,10 @@ export function taskSelectionOf(
   if (state !== undefined) return fail(`there is no state "${state}"; the states are ${attemptStates.join(', ')}`);
   const [sinceMs, untilMs] = ['since', 'until'].map((key) => parseTime(requirementsOn(key)[0], nowMs));
   if (Number.isNaN(sinceMs) || Number.isNaN(untilMs))
-    return fail('since and until must be a timestamp or a duration before now: since=10m, since=48h, ' + 'until=2027-01-31T08:00:00Z');
+    return fail(
+      'since and until must be a timestamp or a duration before now: since=10m, since=48h, ' +
+        'until=2027-01-31T08:00:00Z',
+    );
   const plain = all.filter(({ key }) => !['since', 'until', 'text'].includes(key));
   const words = requirementsOn('text');
   return ok({

@@ -21,8 +21,13 @@ export interface CopyRequest {
 
 export function encodeCopyRequest({ id, queue, ids }: CopyRequest): string {
   return encodeTaskMessage({
-    ...{ id, queue, deliveryTag: id, task: copyResultsTask, ignoreResult: true },
-    ...{ argsText: stringifyJson(ids), kwargsText: '{}' as JsonText },
+    id,
+    queue,
+    deliveryTag: id,
+    task: copyResultsTask,
+    ignoreResult: true,
+    argsText: stringifyJson(ids),
+    kwargsText: '{}' as JsonText,
     headers: new Map([[copyResultsHeader, stringifyJson(true)]]),
   });
 }

@@ -8,7 +8,8 @@ const formats: readonly { readonly begins: RegExp; readonly says: (found: RegExp
   {
     begins: /^\0celery-compressed\0([^\0]*)/,
     says: ([, type = '']) =>
-      `compressed as ${type}, and cannot be decompressed: set result_compression to gzip, bzip2, lzma, brotli ` + `or zstd, or disable it, in the worker's Celery app`,
+      `compressed as ${type}, and cannot be decompressed: set result_compression to gzip, bzip2, lzma, brotli ` +
+      `or zstd, or disable it, in the worker's Celery app`,
   },
   // Pickle protocol 2 and later. A msgpack map can begin with the same byte only if it is empty.
   { begins: /^\x80[\x02-\x05]/, says: () => `written as pickle: ${useJsonAdvice}` },

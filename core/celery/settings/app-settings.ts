@@ -14,11 +14,16 @@ const replacedSettings: readonly SettingVerdict[] = [
     'broker_url broker_read_url broker_write_url broker_host broker_port broker_user broker_password broker_vhost',
     "the connection's broker",
   ),
-  replaced('broker_transport', "the connection's broker", "A subclass of kombu's transport for that broker is not replaced."),
+  replaced(
+    'broker_transport',
+    "the connection's broker",
+    "A subclass of kombu's transport for that broker is not replaced.",
+  ),
   replaced(
     'broker_use_ssl',
     "the connection's URL scheme and ca.crt",
-    'Not replaced with `amqp://` and port 5671, so that an app can use a client certificate. If the `amqp://` ' + 'URL has no credentials, `broker_user` and `broker_password` are not replaced either.',
+    'Not replaced with `amqp://` and port 5671, so that an app can use a client certificate. If the `amqp://` ' +
+      'URL has no credentials, `broker_user` and `broker_password` are not replaced either.',
   ),
   replaced(
     'result_backend redis_host redis_port redis_db redis_username redis_password',
@@ -26,7 +31,11 @@ const replacedSettings: readonly SettingVerdict[] = [
     unlessOwnBackend,
   ),
   replaced('redis_backend_use_ssl', "the connection's URL scheme and ca.crt", unlessOwnBackend),
-  replaced('result_backend_always_retry', 'True', `Storing a result is retried while Redis restarts. ${unlessOwnBackend}`),
+  replaced(
+    'result_backend_always_retry',
+    'True',
+    `Storing a result is retried while Redis restarts. ${unlessOwnBackend}`,
+  ),
   replaced('redis_socket_timeout', '15 seconds', 'Only with Redis Sentinel.'),
   replaced(
     'broker_connection_retry_on_startup broker_connection_max_retries',
@@ -38,7 +47,8 @@ const replacedSettings: readonly SettingVerdict[] = [
   replaced(
     'task_acks_late',
     'spec.acks',
-    "By default a task whose pod dies runs again. With `acks: Early` it is lost. A task's own `acks_late` " + "still applies.",
+    "By default a task whose pod dies runs again. With `acks: Early` it is lost. A task's own `acks_late` " +
+      'still applies.',
   ),
   replaced(
     'task_publish_retry_policy',
@@ -50,12 +60,14 @@ const replacedSettings: readonly SettingVerdict[] = [
   replaced(
     'worker_pool',
     'celery.pool',
-    'As in Celery, the setting overrides `prefork`. `SettingsSafe` then has the reason `PoolTypeDiffers`, or ' + '`SettingsUnknown` for a custom class.',
+    'As in Celery, the setting overrides `prefork`. `SettingsSafe` then has the reason `PoolTypeDiffers`, or ' +
+      '`SettingsUnknown` for a custom class.',
   ),
   replaced(
     'worker_prefetch_multiplier',
     'spec.prefetch',
-    'The setting still limits how many tasks may wait for their `rate_limit` in a worker. On RabbitMQ, a task ' + 'that [expires while it waits](../operate/rabbitmq.md#tasks-that-expire) stays `PENDING`.',
+    'The setting still limits how many tasks may wait for their `rate_limit` in a worker. On RabbitMQ, a task ' +
+      'that [expires while it waits](../operate/rabbitmq.md#tasks-that-expire) stays `PENDING`.',
   ),
   replaced(
     'worker_enable_prefetch_count_reduction',
@@ -83,11 +95,14 @@ const replacedSettings: readonly SettingVerdict[] = [
 const workingWithCaveats: readonly SettingVerdict[] = [
   works(
     'task_acks_on_failure_or_timeout task_acks_on_failure task_acks_on_timeout task_reject_on_worker_lost',
-    'These settings rerun a task only if the app itself enables late acknowledgement, and only [a limited ' + 'number of times](../look-up/guarantees.md#how-a-task-ends-in-a-celery-pool). Otherwise `SettingsSafe` has ' + 'the reason `SettingsDormant`.',
+    'These settings rerun a task only if the app itself enables late acknowledgement, and only [a limited ' +
+      'number of times](../look-up/guarantees.md#how-a-task-ends-in-a-celery-pool). Otherwise `SettingsSafe` has ' +
+      'the reason `SettingsDormant`.',
   ),
   works(
     'task_default_rate_limit worker_disable_rate_limits',
-    'A task that waits for its `rate_limit` uses no slot. A worker fetches other tasks until `concurrency` × ' + '`worker_prefetch_multiplier` tasks are waiting.',
+    'A task that waits for its `rate_limit` uses no slot. A worker fetches other tasks until `concurrency` × ' +
+      '`worker_prefetch_multiplier` tasks are waiting.',
   ),
   works('accept_content result_serializer', 'Workflows need `json`.'),
   works(
@@ -100,13 +115,18 @@ const workingWithCaveats: readonly SettingVerdict[] = [
   ),
   works(
     'result_expires result_failure_expires',
-    'These apply to results that workers store, and to canvases from `arpeggio_celery`. Other results that the ' + 'operator stores [expire after a day](../look-up/limits.md#how-long-things-are-kept).',
+    'These apply to results that workers store, and to canvases from `arpeggio_celery`. Other results that the ' +
+      'operator stores [expire after a day](../look-up/limits.md#how-long-things-are-kept).',
   ),
   works(
     'worker_enable_remote_control control_exchange',
-    'The operator terminates the running tasks of a cancelled Workflow through the exchange `celery`. Without ' + 'it, they run to completion.',
+    'The operator terminates the running tasks of a cancelled Workflow through the exchange `celery`. Without ' +
+      'it, they run to completion.',
   ),
-  works('worker_max_tasks_per_child worker_max_memory_per_child', "The pool's fields take precedence, as Celery's command-line options do."),
+  works(
+    'worker_max_tasks_per_child worker_max_memory_per_child',
+    "The pool's fields take precedence, as Celery's command-line options do.",
+  ),
   works('worker_direct', 'The queue is named after the pod, so it has no consumer once that pod is deleted.'),
   works('worker_state_db', 'The file is lost with the pod, unless it is on a volume.'),
   works('beat_scheduler', "A pool's beat [does not support RedBeat](beat.md)."),
@@ -123,7 +143,8 @@ const workingWithCaveats: readonly SettingVerdict[] = [
     cosmosdbsql_max_retry_wait_time elasticsearch_retry_on_timeout elasticsearch_max_retries elasticsearch_timeout
     elasticsearch_save_meta_as_text gcs_bucket gcs_project gcs_base_path gcs_ttl gcs_threadpool_maxsize
     firestore_project s3_access_key_id s3_secret_access_key s3_bucket s3_base_path s3_endpoint_url s3_region`,
-    'For result stores other than Redis, in an app that [keeps its ' + 'own](../operate/celery-pools.md#what-the-app-keeps).',
+    'For result stores other than Redis, in an app that [keeps its ' +
+      'own](../operate/celery-pools.md#what-the-app-keeps).',
   ),
 ];
 

@@ -16,31 +16,45 @@ type Concern = Exclude<SettingsSafeReason, 'AllSafe' | Notice>;
  */
 const messages: Readonly<Record<Concern, (what: string) => string>> = {
   ResultsElsewhere: (what) =>
-    `the workers store results with the backend ${what}, which Workflows cannot read: add ResultBackend to ` + 'spec.celery.keep, or remove the backend argument from the app and its tasks',
+    `the workers store results with the backend ${what}, which Workflows cannot read: add ResultBackend to ` +
+    'spec.celery.keep, or remove the backend argument from the app and its tasks',
   SettingOverruled: (what) =>
-    `the app changes ${what} after the operator has set it, so tasks may be lost or run twice: remove the ` + `change from the app's celeryd_init handler`,
+    `the app changes ${what} after the operator has set it, so tasks may be lost or run twice: remove the ` +
+    `change from the app's celeryd_init handler`,
   JsonRefused: (what) =>
     `the workers accept only ${what}, but Workflows send their tasks as JSON: add 'json' to accept_content`,
   ResultsNotJson: (what) =>
     `results are written as ${what}, which workflows cannot read: set result_serializer = 'json'`,
   ResultsIgnored: (what) =>
-    `results of ${what} are not stored, so a Workflow fails at these tasks: remove ignore_result and ` + 'task_ignore_result, or upgrade to Celery 5.6',
+    `results of ${what} are not stored, so a Workflow fails at these tasks: remove ignore_result and ` +
+    'task_ignore_result, or upgrade to Celery 5.6',
   AcknowledgedEarly: (what) =>
-    `${what} is acknowledged before it runs, and lost if its pod dies: remove acks_late=False from its ` + 'decorator, or set spec.acks: Early if that is intended',
+    `${what} is acknowledged before it runs, and lost if its pod dies: remove acks_late=False from its ` +
+    'decorator, or set spec.acks: Early if that is intended',
   ClientsLookElsewhere: (what) =>
-    `the app reads results from ${what}, but the workers store them in the Redis of the queues' connection ` + `Secret, so get() and the app's own chords never finish: add ResultBackend to spec.celery.keep, or set ` + `result_backend to the connection's address in all processes of the app`,
+    `the app reads results from ${what}, but the workers store them in the Redis of the queues' connection ` +
+    `Secret, so get() and the app's own chords never finish: add ResultBackend to spec.celery.keep, or set ` +
+    `result_backend to the connection's address in all processes of the app`,
   ClientsSendElsewhere: (what) =>
-    `the app's own broker is ${what}, but the workers consume from the broker in the connection Secret, so ` + `tasks that the app's clients send never run in this pool: set broker_url to the connection's address in ` + 'all processes of the app',
+    `the app's own broker is ${what}, but the workers consume from the broker in the connection Secret, so ` +
+    `tasks that the app's clients send never run in this pool: set broker_url to the connection's address in ` +
+    'all processes of the app',
   OwnStrategy: (what) =>
-    `${what} has a custom Strategy, so the messages that it buffers occupy worker slots, and a batch has at ` + 'most spec.concurrency messages: increase spec.prefetch',
+    `${what} has a custom Strategy, so the messages that it buffers occupy worker slots, and a batch has at ` +
+    'most spec.concurrency messages: increase spec.prefetch',
   PrefixDiffers: (what) =>
-    `the app uses the global_keyprefix ${what}, but the workers use the connection's prefix, so the app's ` + `clients wait forever: add the app's prefix to the connection Secret, under the key shown in parentheses`,
+    `the app uses the global_keyprefix ${what}, but the workers use the connection's prefix, so the app's ` +
+    `clients wait forever: add the app's prefix to the connection Secret, under the key shown in parentheses`,
   QueueArgumentsDiffer: (what) =>
-    `the broker rejects the app's declaration of ${what}, so the workers use the existing queue, and the app's ` + `clients cannot publish to it: copy the app's arguments to queueArguments, maxPriority and queueType of ` + 'the TaskQueue, then delete the queue in the broker when it is empty; or change the app',
+    `the broker rejects the app's declaration of ${what}, so the workers use the existing queue, and the app's ` +
+    `clients cannot publish to it: copy the app's arguments to queueArguments, maxPriority and queueType of ` +
+    'the TaskQueue, then delete the queue in the broker when it is empty; or change the app',
   OptionRefused: (what) =>
-    `the workers were started with the option ${what}, which conflicts with the pool: remove it from ` + 'spec.celery.args, or remove its CELERY_WORKER_… variable from the image and the pool',
+    `the workers were started with the option ${what}, which conflicts with the pool: remove it from ` +
+    'spec.celery.args, or remove its CELERY_WORKER_… variable from the image and the pool',
   QueueMissing: (what) =>
-    `the app sends tasks to the queue ${what}, where they wait forever unless another worker consumes them: ` + 'create a TaskQueue with this queueName, and list it in spec.queues of a pool',
+    `the app sends tasks to the queue ${what}, where they wait forever unless another worker consumes them: ` +
+    'create a TaskQueue with this queueName, and list it in spec.queues of a pool',
 };
 
 /** Describes settings that would lose, duplicate or hide work (`python/arpeggio_launcher/settings/`). */

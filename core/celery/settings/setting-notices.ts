@@ -6,13 +6,18 @@ import { replacedBy } from './app-settings.ts';
 
 const messages = {
   CeleryUntested: (releases) =>
-    `Celery ${releases.join(', ')} is newer than ${celeryReleases.newest}, the last release with which pools ` + `are tested: test your tasks, upgrade Arpeggio, or install Celery ${celeryReleases.newest}`,
+    `Celery ${releases.join(', ')} is newer than ${celeryReleases.newest}, the last release with which pools ` +
+    `are tested: test your tasks, upgrade Arpeggio, or install Celery ${celeryReleases.newest}`,
   PoolTypeDiffers: (types) =>
-    `the app's worker_pool overrides spec.celery.pool, as in Celery, so the workers run ${types.join(', ')}: ` + 'set spec.celery.pool to that value, or remove worker_pool from the app',
+    `the app's worker_pool overrides spec.celery.pool, as in Celery, so the workers run ${types.join(', ')}: ` +
+    'set spec.celery.pool to that value, or remove worker_pool from the app',
   SettingsDormant: (names) =>
-    `without task_acks_late in the app, ${names.join(', ')} will have no effect, even though the pool ` + `acknowledges late; a task that times out or loses its process runs once, as on the app's own workers: to ` + 'have it run again, set task_acks_late = True',
+    `without task_acks_late in the app, ${names.join(', ')} will have no effect, even though the pool ` +
+    `acknowledges late; a task that times out or loses its process runs once, as on the app's own workers: to ` +
+    'have it run again, set task_acks_late = True',
   SettingsUnknown: (names) =>
-    `the app sets ${names.join(', ')}, which Arpeggio does not recognize and leaves unchanged: if these are ` + 'meant as Celery settings, check the spelling',
+    `the app sets ${names.join(', ')}, which Arpeggio does not recognize and leaves unchanged: if these are ` +
+    'meant as Celery settings, check the spelling',
   SettingsReplaced: (names) => `the pool replaces settings of the app: ${replacements(names)}`,
 } as const satisfies Record<string, (names: readonly string[]) => string>;
 

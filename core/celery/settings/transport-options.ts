@@ -10,10 +10,18 @@ const brokerOptions: readonly SettingVerdict[] = [
   replaced(
     'visibility_timeout',
     'ten years',
-    'With Redis. A long task is not sent twice, and the operator [requeues the tasks of a dead ' + 'worker](../operate/workers.md#when-a-worker-dies).',
+    'With Redis. A long task is not sent twice, and the operator [requeues the tasks of a dead ' +
+      'worker](../operate/workers.md#when-a-worker-dies).',
   ),
-  replaced('ack_emulation unacked_key unacked_index_key unacked_mutex_key', 'a record of in-flight messages for each pod'),
-  replaced('global_keyprefix', "the connection's keyPrefix", 'If they differ, `SettingsSafe` has the reason `PrefixDiffers`.'),
+  replaced(
+    'ack_emulation unacked_key unacked_index_key unacked_mutex_key',
+    'a record of in-flight messages for each pod',
+  ),
+  replaced(
+    'global_keyprefix',
+    "the connection's keyPrefix",
+    'If they differ, `SettingsSafe` has the reason `PrefixDiffers`.',
+  ),
   replaced(
     'sep priority_steps',
     "the connection's prioritySeparator and prioritySteps",
@@ -25,7 +33,8 @@ const brokerOptions: readonly SettingVerdict[] = [
   replaced('confirm_publish', 'True', 'With RabbitMQ.'),
   works(
     'polling_interval unacked_mutex_expire unacked_restore_limit unacked_restore_interval unacked_restore_throttle',
-    'These have no effect: the worker is notified of a new message immediately, and the operator requeues ' + 'unacknowledged messages.',
+    'These have no effect: the worker is notified of a new message immediately, and the operator requeues ' +
+      'unacknowledged messages.',
   ),
   works(`queue_order_strategy fanout_patterns body_encoding deadletter_queue client_name max_connections
     health_check_interval retry_on_timeout socket_connect_timeout socket_keepalive socket_keepalive_options

@@ -19,13 +19,18 @@ export const workerOptions: readonly SettingVerdict[] = [
   refused('--beat -B', 'every pod would send the schedule again; set celery.beat'),
   refused('--purge --discard', 'every new pod would delete the waiting tasks'),
 
-  replaced('--without-gossip', 'nothing: this option is always set', "The app's bootsteps receive no gossip events from other workers."),
+  replaced(
+    '--without-gossip',
+    'nothing: this option is always set',
+    "The app's bootsteps receive no gossip events from other workers.",
+  ),
   replaced('--scheduler --schedule-filename --schedule -s', 'celery.beat', 'These apply only with `--beat`.'),
   replaced('--uid --gid', 'spec.runAsUser', 'A pod does not run as root, so it cannot switch to another user.'),
   replaced(
     '--config --loader --workdir --skip-checks --quiet -q --no-color -C',
     'variables in spec.env',
-    'These options must precede `worker`, but `celery.args` follow it. Set `CELERY_CONFIG_MODULE`, ' + '`CELERY_LOADER`, `CELERY_WORKDIR`, `CELERY_SKIP_CHECKS`, `CELERY_QUIET` or `CELERY_NO_COLOR`.',
+    'These options must precede `worker`, but `celery.args` follow it. Set `CELERY_CONFIG_MODULE`, ' +
+      '`CELERY_LOADER`, `CELERY_WORKDIR`, `CELERY_SKIP_CHECKS`, `CELERY_QUIET` or `CELERY_NO_COLOR`.',
   ),
 
   works('--statedb -S --logfile -f', 'The file is lost with the pod, unless it is on a volume.'),

@@ -22,8 +22,18 @@ export const defaultTensorKey = '$tensor';
 
 /** The safetensors types that both runtimes support, with the size of one item in bytes. */
 export const itemBytes = {
-  ...{ BOOL: 1, U8: 1, I8: 1, U16: 2, I16: 2, F16: 2 },
-  ...{ U32: 4, I32: 4, F32: 4, U64: 8, I64: 8, F64: 8 },
+  BOOL: 1,
+  U8: 1,
+  I8: 1,
+  U16: 2,
+  I16: 2,
+  F16: 2,
+  U32: 4,
+  I32: 4,
+  F32: 4,
+  U64: 8,
+  I64: 8,
+  F64: 8,
 } as const;
 
 export type TensorType = keyof typeof itemBytes;
@@ -97,7 +107,8 @@ export function decodeBinaryValue(content: Uint8Array): BinaryValue {
   const { key, value } = metadata as { readonly key: string; readonly value: JsonText };
   // JavaScript iterates over integer keys in ascending order.
   const tensors = (Object.values(entries) as Entry[]).map(({ dtype, shape, data_offsets: [from, to] }) => ({
-    ...{ dtype, shape },
+    dtype,
+    shape,
     data: content.subarray(start + from, start + to),
   }));
   return { valueText: value, key, tensors };

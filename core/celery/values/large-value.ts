@@ -202,8 +202,10 @@ export function storedReferences(text: JsonText): readonly FoundReference[] {
   const value = `"arpeggio\\.dev/value": ?"([^"\\\\]*)", ?"bytes": ?(\\d+)`;
   const all = text.matchAll(new RegExp(`\\{\t${value}${slicePattern}${fieldPattern}\\}`, 'g'));
   return [...all].map(({ 0: matched, 1: url = '', 2: bytes, 3: from, 4: count, 5: of, 6: field, index: start }) => ({
-    ...{ url, bytes: Number(bytes) },
-    ...{ start, end: start + matched.length },
+    url,
+    bytes: Number(bytes),
+    start,
+    end: start + matched.length,
     ...(from === undefined ? {} : { slice: { from: Number(from), count: Number(count), of: Number(of) } }),
     ...(field === undefined ? {} : { field: JSON.parse(field) as string[] }),
   }));

@@ -98,7 +98,10 @@ function entryIn(value: unknown, warnings: TranslationWarnings): readonly Entry[
     }
   }
   const text = excerpt(queueNameIn(value) ?? stringifyJson(value));
-  warnings.add(`entry ${text}`, `task_queues contains ${text}, which is not a queue that a pool can serve, and is skipped`);
+  warnings.add(
+    `entry ${text}`,
+    `task_queues contains ${text}, which is not a queue that a pool can serve, and is skipped`,
+  );
   return [];
 }
 

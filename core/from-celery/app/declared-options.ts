@@ -94,6 +94,7 @@ function routeBySettings(
       ? {}
       : { queue: found.value, ...(isDefault ? { isDefault } : {}) }),
     priority,
-    doubt: unread === undefined ? undefined : `only the workers of a pool can evaluate ${excerpt(unread)} in task_routes`,
+    doubt:
+      unread === undefined ? undefined : `only the workers of a pool can evaluate ${excerpt(unread)} in task_routes`,
   });
 }

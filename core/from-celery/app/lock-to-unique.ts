@@ -48,8 +48,12 @@ export function suggestUniqueForLock(task: string, lock: TaskLock): UniqueSugges
   const keep = lock.endsBeforeRun ? { keep: 'Last' as const } : {};
   // A lock is taken when the call is sent, whatever its countdown.
   const entry = { task, ...key, ...keep, includeScheduled: true as const };
-  if (!uniqueSchema.safeParse([entry]).success) return refused('the unique rules of a TaskQueue cannot express this task name or its key');
-  const keepLastRemark = `Among waiting calls of ${task}, the lock keeps the first, whereas keep: Last keeps the newest, with its ` + 'arguments and countdown. To batch a steady stream of calls, replace the countdown with debounce and ' + 'maxDelay. A call that arrives while the task is running waits until it finishes';
+  if (!uniqueSchema.safeParse([entry]).success)
+    return refused('the unique rules of a TaskQueue cannot express this task name or its key');
+  const keepLastRemark =
+    `Among waiting calls of ${task}, the lock keeps the first, whereas keep: Last keeps the newest, with its ` +
+    'arguments and countdown. To batch a steady stream of calls, replace the countdown with debounce and ' +
+    'maxDelay. A call that arrives while the task is running waits until it finishes';
   return { entry, remarks: [remark ?? [], lock.endsBeforeRun ? keepLastRemark : []].flat() };
 }
 
@@ -79,7 +83,11 @@ function keyOfSome(chosen: TaskLock['parameters'], parameters: TaskLock['paramet
   const [only] = chosen;
   if (only === undefined || chosen.length > 1 || only.kind.startsWith('VAR_')) {
     const names = chosen.map(({ name }) => name).join(', ');
-    return { obstacle: `the key of a unique rule must be one argument or all of them; pass ${names} as a single argument, such as ` + 'a list' };
+    return {
+      obstacle:
+        `the key of a unique rule must be one argument or all of them; pass ${names} as a single argument, such as ` +
+        'a list',
+    };
   }
   const [byPosition, byName] = [`args[${parameters.indexOf(only)}]`, `kwargs.${only.name}`];
   if (only.kind === 'KEYWORD_ONLY') return { key: byName };

@@ -43,7 +43,7 @@ export function readRoutes(value: unknown): CeleryRoutes {
 }
 
 /** The entry that applies to a task. Within one router, an exact name takes precedence over a glob. */
-export function routeEntryFor(task: string, { entries: entries }: CeleryRoutes): RouteEntry | undefined {
+export function routeEntryFor(task: string, { entries }: CeleryRoutes): RouteEntry | undefined {
   return entries.find(({ pattern }) => pattern === task) ?? entries.find(({ pattern }) => matchesGlob(pattern, task));
 }
 

@@ -62,7 +62,10 @@ function routesOf({ name, routes }: RoutedAppQueue, leftOut: (warning: string) =
   });
   if (accepted.length === 0) return {};
   if (isAccepted({ routes: accepted })) return { routes: accepted };
-  leftOut(`the queue ${excerpt(name)} has ${accepted.length} routes, which are too many for a TaskQueue; use glob ` + 'patterns');
+  leftOut(
+    `the queue ${excerpt(name)} has ${accepted.length} routes, which are too many for a TaskQueue; use glob ` +
+      'patterns',
+  );
   return {};
 }
 
@@ -73,7 +76,8 @@ function argumentFieldsOf(queue: RoutedAppQueue, leftOut: (warning: string) => v
     if (isAccepted({ ...fields, ...field })) Object.assign(fields, field);
     else
       leftOut(
-        `the queue ${excerpt(queue.name)} has the argument ${excerpt(name)}: ${excerpt(stringifyJson(value))}, ` + 'which a TaskQueue does not support; on RabbitMQ, let the app create the queue before you apply this',
+        `the queue ${excerpt(queue.name)} has the argument ${excerpt(name)}: ${excerpt(stringifyJson(value))}, ` +
+          'which a TaskQueue does not support; on RabbitMQ, let the app create the queue before you apply this',
       );
   }
   return fields;

@@ -29,7 +29,8 @@ export function translateRoutes(value: unknown): Result<TranslatedRoutes, string
   const settings = settingsIn(value, warnings);
   if (settings === undefined)
     return fail(
-      'is neither a canvas nor the settings of an app; use the output of json.dumps(canvas), or of celery -A ' + 'app inspect conf --json',
+      'is neither a canvas nor the settings of an app; use the output of json.dumps(canvas), or of celery -A ' +
+        'app inspect conf --json',
     );
   const app = readAppQueues(settings, warnings);
   const read = readRoutes(settingOf(settings, 'task_routes'));
@@ -76,7 +77,8 @@ function firstWorkerSettings(replies: readonly (readonly [string, Fields])[], wa
   if (other !== undefined)
     warnings.add(
       'workers',
-      `the worker ${excerpt(other)} has different routes than ${excerpt(worker)}, and is skipped; query it ` + 'separately with -d',
+      `the worker ${excerpt(other)} has different routes than ${excerpt(worker)}, and is skipped; query it ` +
+        'separately with -d',
     );
   return settings;
 }
@@ -114,7 +116,8 @@ function queuesOfUnsupportedRoutes(
   for (const router of functions)
     warnings.add(
       `router ${router}`,
-      `task_routes contains the router ${excerpt(router)}, which only Celery can evaluate, so its queues may ` + `be missing; ${useInitAdvice}`,
+      `task_routes contains the router ${excerpt(router)}, which only Celery can evaluate, so its queues may ` +
+        `be missing; ${useInitAdvice}`,
     );
   for (const { pattern } of expressions)
     warnings.add(
@@ -138,6 +141,8 @@ function warnAboutGlobOrder(routes: readonly CeleryRoute[], warnings: Translatio
       )
         warnings.add(
           `order ${later.pattern}`,
-          `Celery sends tasks that match both ${first.pattern} and ${later.pattern} to ` + `${excerpt(first.queue)}, because that route is listed first; TaskQueues prefer the longest literal ` + 'prefix, so list such tasks by their full names',
+          `Celery sends tasks that match both ${first.pattern} and ${later.pattern} to ` +
+            `${excerpt(first.queue)}, because that route is listed first; TaskQueues prefer the longest literal ` +
+            'prefix, so list such tasks by their full names',
         );
 }

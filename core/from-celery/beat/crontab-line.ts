@@ -25,7 +25,10 @@ export function crontabLine(printed: string): Result<string, string> {
   const line = Object.values(cronFields).map((field) => fields.get(field));
   return texts.length === 5 && line.every((text) => text !== undefined)
     ? ok(line.join(' '))
-    : fail('the values of its crontab cannot be read from the printed settings; pass numbers, strings or lists to ' + 'crontab()');
+    : fail(
+        'the values of its crontab cannot be read from the printed settings; pass numbers, strings or lists to ' +
+          'crontab()',
+      );
 }
 
 function fieldText(text: string, field: CronField): string | undefined {

@@ -35,16 +35,21 @@ export function translateBeat(value: unknown, servesHighestFirst: boolean): Resu
   const entries = settings && entriesIn(settings);
   if (settings === undefined || !isFields(entries) || Object.keys(entries).length === 0)
     return fail(
-      'has no beat_schedule entries; use the output of celery -A app inspect conf --json. For entries in a ' + 'database, set celery.beat in a WorkerPool',
+      'has no beat_schedule entries; use the output of celery -A app inspect conf --json. For entries in a ' +
+        'database, set celery.beat in a WorkerPool',
     );
   if (/django|redbeat/i.test(textSettingOf(settings, 'beat_scheduler') ?? ''))
-    warnings.add('stored', 'the app stores more schedule entries outside its settings; to run them, set celery.beat in a WorkerPool');
+    warnings.add(
+      'stored',
+      'the app stores more schedule entries outside its settings; to run them, set celery.beat in a WorkerPool',
+    );
   const names = new Set<string>();
   const each = Object.entries(entries).map(([key, entry]) => {
     const spec = specOf(key, isFields(entry) ? entry : {}, { settings, warnings, servesHighestFirst });
     if (spec.ok) return ok({ name: uniqueName(key, names), spec: spec.value });
     return fail(
-      `the entry ${excerpt(key)} is skipped, because ${spec.error}; to run it unchanged, set celery.beat in a ` + 'WorkerPool',
+      `the entry ${excerpt(key)} is skipped, because ${spec.error}; to run it unchanged, set celery.beat in a ` +
+        'WorkerPool',
     );
   });
   return ok({
@@ -72,7 +77,11 @@ function settingsIn(value: unknown, warnings: TranslationWarnings): Fields | und
   // Each worker's reply to `inspect conf` is under its own name.
   const replies = inner.filter((reply) => entriesIn(reply) !== undefined);
   if (new Set(replies.map((reply) => Object.keys(entriesIn(reply) ?? {}).join())).size > 1)
-    warnings.add('workers', "the workers have different schedule entries, and only the first worker's are used; query a single worker " + "with -d");
+    warnings.add(
+      'workers',
+      "the workers have different schedule entries, and only the first worker's are used; query a single worker " +
+        'with -d',
+    );
   return replies[0];
 }
 
@@ -82,20 +91,25 @@ function specOf(key: string, entry: Fields, context: BeatContext): Result<CronWo
   const workflow = workflowOf(key, entry, context);
   if (!workflow.ok) return workflow;
   const { timing, isRounded } = read.value;
-  const { warnings: warnings } = context;
+  const { warnings } = context;
   if (isRounded)
-    warnings.add(`round ${key}`, `Celery rounds the interval of ${excerpt(key)} when printing it; verify that every: ${timing.every} is ` + 'correct');
+    warnings.add(
+      `round ${key}`,
+      `Celery rounds the interval of ${excerpt(key)} when printing it; verify that every: ${timing.every} is ` +
+        'correct',
+    );
   if (timing.cron === undefined)
     warnings.add(
       'phase',
-      `Celery measures an interval, such as that of ${excerpt(key)}, from the start of beat, but spec.every ` + 'measures it from 1970 in UTC, so runs start equally often but at different times; set offset to shift them',
+      `Celery measures an interval, such as that of ${excerpt(key)}, from the start of beat, but spec.every ` +
+        'measures it from 1970 in UTC, so runs start equally often but at different times; set offset to shift them',
     );
   const spec = { ...timing, ...(timing.cron && cronSettings(context)), workflow: workflow.value };
   const { problems } = validateSchedule(spec);
   return problems.length === 0 ? ok(spec) : fail(summariseProblems(problems));
 }
 
-function cronSettings({ settings, warnings: warnings }: BeatContext): Pick<CronWorkflowSpec, 'timeZone' | 'startingDeadline'> {
+function cronSettings({ settings, warnings }: BeatContext): Pick<CronWorkflowSpec, 'timeZone' | 'startingDeadline'> {
   const zone = textSettingOf(settings, 'timezone') ?? textSettingOf(settings, 'time_zone');
   if (zone === undefined && hasSetting(settings, 'enable_utc') && settingOf(settings, 'enable_utc') === false)
     warnings.add(
@@ -115,7 +129,7 @@ function workflowOf(
   { task, args, kwargs, options }: Fields,
   context: BeatContext,
 ): Result<Fields, string> {
-  const { settings, warnings: warnings, servesHighestFirst } = context;
+  const { settings, warnings, servesHighestFirst } = context;
   const call = stringifyJson({ task, args: args ?? [], kwargs: kwargs ?? {}, options: options ?? {} });
   if (call.includes(`"${hiddenValue}"`)) return fail('celery inspect conf has hidden one of its values');
   if (/"<[^"]*(BeatLazyFunc| at 0x)[^"]*>"/.test(call) || call.includes(`"${scheduleKey}":`))

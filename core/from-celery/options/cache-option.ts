@@ -19,7 +19,8 @@ export function cachePolicyOf(value: unknown, path: string): CachePolicy | undef
     return sameImage ? { ttlMs, version, sameImage } : { ttlMs, version };
   throw new Untranslatable(
     `${path}.options.${cacheOption}`,
-    `is ${excerpt(stringifyJson(value))}; ttl must be a number of seconds or a string such as 24h, the ` + 'optional version a string, and sameImage true or false',
+    `is ${excerpt(stringifyJson(value))}; ttl must be a number of seconds or a string such as 24h, the ` +
+      'optional version a string, and sameImage true or false',
   );
 }
 

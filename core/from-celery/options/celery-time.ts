@@ -31,7 +31,7 @@ interface ParseContext {
  * Parses a datetime as kombu writes it into milliseconds since 1970. kombu before 5.3 writes a bare string, and `str()`
  * puts a space before the time. A datetime without a time zone counts as UTC, Celery's default.
  */
-export function parseKombuDatetime(value: unknown, { path: path, warnings: warnings }: ParseContext): number {
+export function parseKombuDatetime(value: unknown, { path, warnings }: ParseContext): number {
   const raw = isFields(value) && value['__type__'] === 'datetime' ? value['__value__'] : value;
   const text = typeof raw === 'string' ? raw.replace(/^(\d{4}-\d\d-\d\d) /, '$1T') : '';
   if (Number.isNaN(msOf(text)))

@@ -56,7 +56,7 @@ export function headerSizeCheck(
 export function readMessageOptions(
   options: RawFields,
   path: string,
-  { warnings: warnings, checkHeaders }: MessageOptionsContext,
+  { warnings, checkHeaders }: MessageOptionsContext,
 ): SentMessage {
   const headers = new Map<string, JsonText>();
   for (const [option, header] of asHeaders) {
@@ -73,7 +73,11 @@ export function readMessageOptions(
   checkHeaders(headers, path);
   const id = idIn(options, 'task_id', path);
   if (id !== undefined && decodeTaskId(id) !== undefined)
-    warnings.add('foreign id', `${path} has a task_id that belongs to a task of a Workflow, so it runs with a different id; give it a new ` + 'task_id');
+    warnings.add(
+      'foreign id',
+      `${path} has a task_id that belongs to a task of a Workflow, so it runs with a different id; give it a new ` +
+        'task_id',
+    );
   return defined({
     id,
     rootId: idIn(options, 'root_id', path),

@@ -18,7 +18,9 @@ export function readRunArguments(kwargs: Fields, other?: string): Fields {
       if (!runArguments.some((known) => known === name))
         throw new Untranslatable(
           'arpeggio.run',
-          `has no argument ${excerpt(key)}; besides ` + `${other === undefined ? 'the canvas, it accepts' : `the template, it accepts ${other},`} ` + runArguments.join(', '),
+          `has no argument ${excerpt(key)}; besides ` +
+            `${other === undefined ? 'the canvas, it accepts' : `the template, it accepts ${other},`} ` +
+            runArguments.join(', '),
         );
       const seconds = durationFields.has(name) ? numberOf(value) : undefined;
       return [name, seconds === undefined ? value : secondsToDuration(seconds)];

@@ -74,7 +74,8 @@ export function translateSignatureOptions(
 function retryIn(options: Fields, path: string, context: OptionContext): TaskOptions['retry'] {
   if (options[retryOption] === undefined) return undefined;
   const read = readRetry(options[retryOption]);
-  if (!read.ok) throw new Untranslatable(`${path}.options.${retryOption}`, `is not a valid retry policy: ${read.error}`);
+  if (!read.ok)
+    throw new Untranslatable(`${path}.options.${retryOption}`, `is not a valid retry policy: ${read.error}`);
   return { ...read.value, ...defined({ escalateTo: queueOf({ queue: read.value.escalateTo }, path, context) }) };
 }
 
@@ -93,7 +94,8 @@ function cacheOf(
   if (reprHeader === undefined) return policy;
   warnings.add(
     'hidden cache',
-    `${path} runs without caching, because the cache key would let viewers guess the arguments that ` + `${reprHeader} hides; remove ${reprHeader} or ${cacheOption}`,
+    `${path} runs without caching, because the cache key would let viewers guess the arguments that ` +
+      `${reprHeader} hides; remove ${reprHeader} or ${cacheOption}`,
   );
   return undefined;
 }

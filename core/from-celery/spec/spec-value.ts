@@ -45,7 +45,8 @@ function nearest(value: unknown, onLoss: OnLossyConversion | undefined): unknown
   if (Object.hasOwn(value, namedResultKey))
     onLoss?.(
       'key',
-      `the key ${namedResultKey}, which refers to the result of a step in a YAML Workflow and is therefore ` + `escaped as $${namedResultKey}`,
+      `the key ${namedResultKey}, which refers to the result of a step in a YAML Workflow and is therefore ` +
+        `escaped as $${namedResultKey}`,
     );
   return Object.fromEntries(
     Object.entries(value).map(([key, item]) => [

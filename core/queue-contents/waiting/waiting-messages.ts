@@ -36,19 +36,23 @@ export function keyCell({ line, key }: Pick<Parked, 'line' | 'key'>): string {
 }
 
 const keyPositionText = (parked: Parked): string =>
-  `it is ${parked.ahead === 0 ? 'the next task' : `behind ${numberText(parked.ahead ?? 0)} task${parked.ahead === 1 ? '' : 's'}`} ` + `with ${keyText(parked)}`;
+  `it is ${parked.ahead === 0 ? 'the next task' : `behind ${numberText(parked.ahead ?? 0)} task${parked.ahead === 1 ? '' : 's'}`} ` +
+  `with ${keyText(parked)}`;
 const soonest = ({ soonestSeconds = 0 }: Parked): string => `${waitText(soonestSeconds)} at the earliest`;
 
 const parkedReasonTexts: Readonly<Record<Parked['reason'], (parked: Parked) => string>> = {
   Turn: (parked) => `for its round-robin turn among the keys; ${keyPositionText(parked)}`,
   MaxInFlight: (parked) =>
-    `because its key is at the concurrency limit (perKey.maxInFlight is ${parked.limit ?? 'reached'}, with ` + `${parked.running ?? 0} in flight); ${keyPositionText(parked)}`,
+    `because its key is at the concurrency limit (perKey.maxInFlight is ${parked.limit ?? 'reached'}, with ` +
+    `${parked.running ?? 0} in flight); ${keyPositionText(parked)}`,
   RateLimit: (parked) =>
-    `because its key is at the rate limit (perKey.rateLimit is ${parked.limit ?? 'reached'}); ` + `${keyPositionText(parked)}, and starts in ${soonest(parked)}`,
+    `because its key is at the rate limit (perKey.rateLimit is ${parked.limit ?? 'reached'}); ` +
+    `${keyPositionText(parked)}, and starts in ${soonest(parked)}`,
   Debounce: (parked) => `for its debounce period, which ends in ${soonest(parked)}`,
   Eta: (parked) => `for its eta, which is in ${waitText(parked.soonestSeconds ?? 0)}`,
   StrictOrder: (parked) =>
-    `for the retry of task ${parked.survivor ?? ''}, because perKey.strictOrder runs the tasks of a key in ` + `order; ${keyPositionText(parked)}`,
+    `for the retry of task ${parked.survivor ?? ''}, because perKey.strictOrder runs the tasks of a key in ` +
+    `order; ${keyPositionText(parked)}`,
   EqualTask: ({ survivor = '' }) => `for task ${survivor} to finish, because it is a duplicate of that call`,
   Merged: ({ survivor = '' }) => `for the result of task ${survivor}, into which it was merged as a duplicate`,
   Suspended: () => 'until its Workflow is resumed',
@@ -58,7 +62,9 @@ const parkedReasonTexts: Readonly<Record<Parked['reason'], (parked: Parked) => s
 /** Describes what a parked task waits for: `for its eta, which is in about 5m`. */
 export function parkedText(parked: Parked): string {
   const text = parkedReasonTexts[parked.reason](parked);
-  return parked.ahead === undefined && parked.line === 'Key' ? `${text}${parked.key === undefined ? '' : ` (${keyText(parked)})`}` : text;
+  return parked.ahead === undefined && parked.line === 'Key'
+    ? `${text}${parked.key === undefined ? '' : ` (${keyText(parked)})`}`
+    : text;
 }
 
 function aheadOfParked(parked: Parked): string {
@@ -66,7 +72,9 @@ function aheadOfParked(parked: Parked): string {
   if (parked.reason === 'Suspended') return 'its Workflow is suspended';
   if (parked.reason === 'Debounce') return 'its debounce period';
   if (parked.reason === 'Eta') return 'its eta';
-  return `${parked.reason === 'EqualTask' ? 'duplicate of' : 'merged into'} ` + parked.survivor ?? 'a task that has ended';
+  return (
+    `${parked.reason === 'EqualTask' ? 'duplicate of' : 'merged into'} ` + parked.survivor ?? 'a task that has ended'
+  );
 }
 
 export function aheadText({ ahead = [], position, scheduled, parked }: QueuedTaskFields): string | undefined {
@@ -90,7 +98,8 @@ function fifoPositionText(task: QueuedTaskFields): string {
   const where =
     scheduled === true
       ? `is scheduled in TaskQueue ${queue} and waits until ${eta ?? 'its eta'}`
-      : `waits at position ${numberText(position)} in TaskQueue ` + `${queue}${ahead === undefined ? '' : `; tasks ahead of it: ${ahead}`}`;
+      : `waits at position ${numberText(position)} in TaskQueue ` +
+        `${queue}${ahead === undefined ? '' : `; tasks ahead of it: ${ahead}`}`;
   const notBefore = scheduled !== true && eta !== undefined ? `; its eta is ${eta}` : '';
   const when = seconds === undefined ? 'its start time cannot be estimated' : `it starts in ${waitText(seconds)}`;
   return `${where}${notBefore}; ${when}`;

@@ -53,14 +53,16 @@ interface KindDefinition {
 const kindDefinitions: Readonly<Record<ResourceKind, KindDefinition>> = {
   TaskQueue: {
     description:
-      'A TaskQueue is a queue of Celery tasks. It defines which broker holds the queue and which tasks are ' + 'routed to it.',
+      'A TaskQueue is a queue of Celery tasks. It defines which broker holds the queue and which tasks are ' +
+      'routed to it.',
     // Every field has a default, so a TaskQueue needs nothing but a name.
     spec: () => ({ ...withPatternMessages(toOpenApiSchema(taskQueueSpecSchema)), default: {} }),
     status: () => toOpenApiSchema(taskQueueStatusSchema),
   },
   WorkerPool: {
     description:
-      'A WorkerPool runs identical worker pods for one or more TaskQueues. It selects their nodes, and can ' + 'scale them with the load.',
+      'A WorkerPool runs identical worker pods for one or more TaskQueues. It selects their nodes, and can ' +
+      'scale them with the load.',
     spec: () => withPatternMessages(toOpenApiSchema(workerPoolSpecSchema)),
     status: () => toOpenApiSchema(workerPoolStatusSchema),
     rules: [workerPoolNameRule],
@@ -85,7 +87,8 @@ const kindDefinitions: Readonly<Record<ResourceKind, KindDefinition>> = {
     repeatsFields: true,
   },
   WorkflowTemplate: {
-    description: 'A WorkflowTemplate is the spec of a Workflow with typed parameters. Each run supplies its own values.',
+    description:
+      'A WorkflowTemplate is the spec of a Workflow with typed parameters. Each run supplies its own values.',
     spec: buildTemplateSpecSchema,
     status: () => ({ ...toOpenApiSchema(workflowTemplateStatusSchema), default: { observedGeneration: 0 } }),
     repeatsFields: true,

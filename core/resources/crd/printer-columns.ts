@@ -135,14 +135,20 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
       jsonPath: '.status.readyReplicas',
       description: 'Pods whose worker has started.',
     },
-    { name: 'Busy', type: 'integer', jsonPath: '.status.slots.busy', description: 'Worker slots that are running a task.' },
+    {
+      name: 'Busy',
+      type: 'integer',
+      jsonPath: '.status.slots.busy',
+      description: 'Worker slots that are running a task.',
+    },
     { name: 'Free', type: 'integer', jsonPath: '.status.slots.free', description: 'Worker slots that are idle.' },
     {
       name: 'Why',
       type: 'string',
       jsonPath: '.status.why',
       description:
-        'Why the pool is missing pods, what is wrong with its beat, or else the reason for the latest scaling ' + 'decision.',
+        'Why the pool is missing pods, what is wrong with its beat, or else the reason for the latest scaling ' +
+        'decision.',
     },
     age,
     { name: 'Queues', type: 'string', jsonPath: '.spec.queues', description: 'The TaskQueues it serves.', priority: 1 },

@@ -9,17 +9,22 @@ import { straySchema } from './stray.ts';
 export const backlogSchema = z
   .strictObject({
     queueName: z.string().describe('The name of the queue in the broker, as Celery clients use it.'),
-    waiting: z.int().min(0).describe('Due tasks that no worker has received yet, whether in the broker or held in the operator.'),
+    waiting: z
+      .int()
+      .min(0)
+      .describe('Due tasks that no worker has received yet, whether in the broker or held in the operator.'),
     held: z
       .int()
       .min(0)
       .describe(
-        'The waiting tasks of Workflows that the operator holds back, from the latest status of the TaskQueue. ' + 'Absent while it is not known.',
+        'The waiting tasks of Workflows that the operator holds back, from the latest status of the TaskQueue. ' +
+          'Absent while it is not known.',
       )
       .exactOptional(),
     scheduled: z.int().min(0).describe('Messages that are waiting for their eta or countdown.'),
     tasks: nameCounts(
-      'The five most common task names among the next messages in the broker. Absent in lists, and if none was ' + 'counted.',
+      'The five most common task names among the next messages in the broker. Absent in lists, and if none was ' +
+        'counted.',
     ),
     counted: z
       .int()
@@ -37,7 +42,9 @@ export const backlogSchema = z
 export const keyBacklogSchema = backlogSchema
   .omit({ tasks: true, counted: true, stray: true })
   .describe(
-    'The current counts of the TaskQueue with the same name, with the names of its busiest keys. Keys are task ' + 'arguments, so reading this needs more permissions than a Backlog. Lists include only TaskQueues with ' + 'perKey or unique.',
+    'The current counts of the TaskQueue with the same name, with the names of its busiest keys. Keys are task ' +
+      'arguments, so reading this needs more permissions than a Backlog. Lists include only TaskQueues with ' +
+      'perKey or unique.',
   );
 
 export type BacklogFields = z.output<typeof backlogSchema>;

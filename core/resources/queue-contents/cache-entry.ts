@@ -16,7 +16,8 @@ export const cacheEntrySchema = z
       .describe("The size of the entry's large value, if it has one. The items of a batch share one large value."),
   })
   .describe(
-    'A cached task result, which equal calls reuse instead of running. Its name is the cache key of the call, ' + 'or of one item of a chunk or batch. Delete it to make the next such call run again.',
+    'A cached task result, which equal calls reuse instead of running. Its name is the cache key of the call, ' +
+      'or of one item of a chunk or batch. Delete it to make the next such call run again.',
   );
 
 export type CacheEntryFields = z.output<typeof cacheEntrySchema>;

@@ -11,7 +11,8 @@ export const canvasRunSchema = z
     taskId: z.string().describe('The id under which the Celery client sent the canvas.'),
     queue: z.string().describe('The TaskQueue to which the canvas was sent.'),
     spec: anyFields(
-      'The same as the spec of a Workflow. Lists omit the canvas. You can set cancel and increase retryFailed. ' + 'To change other fields, set promote: true, which creates the Workflow.',
+      'The same as the spec of a Workflow. Lists omit the canvas. You can set cancel and increase retryFailed. ' +
+        'To change other fields, set promote: true, which creates the Workflow.',
     ),
     status: anyFields('The same as the status of a Workflow. Lists omit the result.').exactOptional(),
   })

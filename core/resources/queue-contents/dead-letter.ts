@@ -16,7 +16,8 @@ export const messageFields = {
   kwargs: text('The keyword arguments as JSON text, shown like args.').exactOptional(),
   bytes: z.int().min(0).describe('The size of the message.'),
   workflow: text(
-    'The name of the Workflow that sent the task, or its UID if the Workflow was deleted. Absent for tasks ' + 'from other Celery clients.',
+    'The name of the Workflow that sent the task, or its UID if the Workflow was deleted. Absent for tasks ' +
+      'from other Celery clients.',
   ).exactOptional(),
 };
 
@@ -25,20 +26,23 @@ export const deadLetterSchema = z
   .strictObject({
     ...messageFields,
     reason: text(
-      'Why the message was dead-lettered: Poison if the task killed its workers, or Failed if the task is not ' + 'registered on its worker, or if it failed and its TaskQueue has keepFailed.',
+      'Why the message was dead-lettered: Poison if the task killed its workers, or Failed if the task is not ' +
+        'registered on its worker, or if it failed and its TaskQueue has keepFailed.',
     ),
     message: text('Why the message was dead-lettered, in a sentence.'),
     count: z
       .int()
       .min(1)
       .describe(
-        'How many times the message was dead-lettered. It starts at 1, and increases when the message is ' + 'resent and dead-lettered again.',
+        'How many times the message was dead-lettered. It starts at 1, and increases when the message is ' +
+          'resent and dead-lettered again.',
       ),
     firstTime: time('When the message was first dead-lettered. Absent if not recorded.').exactOptional(),
     lastTime: time('When the message was last dead-lettered. Absent if not recorded.').exactOptional(),
   })
   .describe(
-    'A message that no worker can handle, or whose task failed, kept with the reason. Delete it to drop it. ' + 'Label it with send=again to requeue it.',
+    'A message that no worker can handle, or whose task failed, kept with the reason. Delete it to drop it. ' +
+      'Label it with send=again to requeue it.',
   );
 
 export type DeadLetterFields = z.output<typeof deadLetterSchema>;

@@ -8,7 +8,8 @@ const keyFields = {
   line: z
     .enum(['Key', 'NoKey', 'Unreadable'])
     .describe(
-      'Key: the messages have a key. NoKey: they have no value at the path perKey.key. Unreadable: their ' + 'arguments cannot be read, and they count as one key.',
+      'Key: the messages have a key. NoKey: they have no value at the path perKey.key. Unreadable: their ' +
+        'arguments cannot be read, and they count as one key.',
     ),
   key: z
     .string()
@@ -32,14 +33,20 @@ export const parkedSchema = z
         'StrictOrder',
       ])
       .describe(
-        'Why the task is waiting. Turn: no per-key limit blocks it. MaxInFlight and RateLimit: that limit of ' + 'perKey blocks it. Debounce: its debounce period has not passed. EqualTask: it starts after an equal ' + 'call (see survivor). Merged: it gets the outcome of that call. Outcome: that call has ended, and a ' + 'worker must still store its outcome for this task. Suspended: its Workflow is suspended. Eta: it is a ' + 'unique call that is not due yet. StrictOrder: an earlier task of its key is waiting for a retry.',
+        'Why the task is waiting. Turn: no per-key limit blocks it. MaxInFlight and RateLimit: that limit of ' +
+          'perKey blocks it. Debounce: its debounce period has not passed. EqualTask: it starts after an equal ' +
+          'call (see survivor). Merged: it gets the outcome of that call. Outcome: that call has ended, and a ' +
+          'worker must still store its outcome for this task. Suspended: its Workflow is suspended. Eta: it is a ' +
+          'unique call that is not due yet. StrictOrder: an earlier task of its key is waiting for a retry.',
       ),
     ...keyFields,
     ahead: count().describe('How many tasks with the same key start before this one.').exactOptional(),
     running: count().describe('How many tasks with the same key are in flight.').exactOptional(),
     limit: z.string().describe('The value of the limit that blocks the task.').exactOptional(),
     survivor: z.string().describe('The id of the task that this task is waiting for.').exactOptional(),
-    soonestSeconds: count().describe('The minimum remaining delay from the rate limit, debounce or eta.').exactOptional(),
+    soonestSeconds: count()
+      .describe('The minimum remaining delay from the rate limit, debounce or eta.')
+      .exactOptional(),
   })
   .describe('Why the task is waiting. Present if it is in a per-key queue of a TaskQueue with perKey or unique.');
 
@@ -73,9 +80,13 @@ export const keyedFields = {
   parked: count()
     .describe('How many of the waiting tasks are in per-key queues. Absent if the queue has neither perKey nor unique.')
     .exactOptional(),
-  merged: count().describe('How many duplicate calls were merged since the rules of the queue were set.').exactOptional(),
+  merged: count()
+    .describe('How many duplicate calls were merged since the rules of the queue were set.')
+    .exactOptional(),
   beyondMaxParked: count()
-    .describe('Tasks that stay in RabbitMQ, outside the per-key queues, because maxParked is reached. Absent otherwise.')
+    .describe(
+      'Tasks that stay in RabbitMQ, outside the per-key queues, because maxParked is reached. Absent otherwise.',
+    )
     .exactOptional(),
   keys: count()
     .describe('How many keys have waiting or running tasks. Absent without perKey, and in lists of backlogs.')
@@ -84,11 +95,14 @@ export const keyedFields = {
   cycles: z
     .array(cycleSchema)
     .describe(
-      'Up to five running tasks that block a task that they sent themselves. This is a deadlock if the sender ' + 'waits for that task. Absent if none is found, and in lists of backlogs.',
+      'Up to five running tasks that block a task that they sent themselves. This is a deadlock if the sender ' +
+        'waits for that task. Absent if none is found, and in lists of backlogs.',
     )
     .exactOptional(),
   busiestKeys: z
     .array(busyKeySchema)
-    .describe('The 20 keys with the most tasks. The entries for tasks with a missing or unreadable key are always included.')
+    .describe(
+      'The 20 keys with the most tasks. The entries for tasks with a missing or unreadable key are always included.',
+    )
     .exactOptional(),
 };

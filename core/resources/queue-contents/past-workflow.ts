@@ -43,7 +43,8 @@ export const pastWorkflowSchema = z
     queues: z.array(z.string()).describe('The TaskQueues to which its tasks were sent.'),
     cost: costSchema
       .describe(
-        'The worker slot and GPU seconds that the Workflow used. Absent if no worker has recorded its tasks. ' + 'Lists omit the steps.',
+        'The worker slot and GPU seconds that the Workflow used. Absent if no worker has recorded its tasks. ' +
+          'Lists omit the steps.',
       )
       .exactOptional(),
     failures: z

@@ -25,20 +25,21 @@ export const queuedTaskSchema = z
       .int()
       .min(1)
       .describe(
-        'The position of the task in the queue. Position 1 is delivered next, unless keys are served ' + 'round-robin. Scheduled tasks come last, ordered by due time.',
+        'The position of the task in the queue. Position 1 is delivered next, unless keys are served ' +
+          'round-robin. Scheduled tasks come last, ordered by due time.',
       ),
-    scheduled: z
-      .literal(true)
-      .describe('Present if the task is waiting for its eta.')
-      .exactOptional(),
+    scheduled: z.literal(true).describe('Present if the task is waiting for its eta.').exactOptional(),
     ahead: nameCounts(
-      'The five most common task names ahead of this task. Absent if it is scheduled, in a per-key queue, or ' + 'first.',
+      'The five most common task names ahead of this task. Absent if it is scheduled, in a per-key queue, or ' +
+        'first.',
     ),
     expectedWaitSeconds: z
       .int()
       .min(1)
       .describe(
-        'The estimated remaining wait, based on the throughput of the last minute. Absent if workers consumed ' + 'no task in that time, if the queue is paused or has perKey or unique, or if workers outside ' + 'WorkerPools serve it.',
+        'The estimated remaining wait, based on the throughput of the last minute. Absent if workers consumed ' +
+          'no task in that time, if the queue is paused or has perKey or unique, or if workers outside ' +
+          'WorkerPools serve it.',
       )
       .exactOptional(),
     parked: parkedSchema.exactOptional(),
@@ -52,8 +53,6 @@ export const queuedTaskSchema = z
       .describe('When the task expires, as its sender wrote it. Absent if it never expires.')
       .exactOptional(),
   })
-  .describe(
-    'A task that is waiting in its queue, or for its eta. Delete it to drop it: it ends as REVOKED.',
-  );
+  .describe('A task that is waiting in its queue, or for its eta. Delete it to drop it: it ends as REVOKED.');
 
 export type QueuedTaskFields = z.output<typeof queuedTaskSchema>;

@@ -6,7 +6,10 @@ export const straySchema = z
   .strictObject({
     connection: z.string().describe('The connection whose broker has the queue.'),
     waiting: z.int().min(1).describe('How many messages wait in the queue.'),
-    nearest: z.string().describe('The most similar queue name that has a TaskQueue, in case of a typo.').exactOptional(),
+    nearest: z
+      .string()
+      .describe('The most similar queue name that has a TaskQueue, in case of a typo.')
+      .exactOptional(),
   })
   .describe('Present if the queue has no TaskQueue. Arpeggio only reads such a queue, and drops nothing from it.');
 

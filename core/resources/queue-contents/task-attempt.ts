@@ -34,7 +34,9 @@ export const taskAttemptSchema = z
     state: z
       .enum(attemptStates)
       .describe(
-        'The state of the attempt. Retried: it failed and was sent again. Lost: its worker was lost while it ' + 'ran. Unknown: it is no longer running, but its end was not recorded. Merged: it did not run, and got ' + 'the outcome of an equal call.',
+        'The state of the attempt. Retried: it failed and was sent again. Lost: its worker was lost while it ' +
+          'ran. Unknown: it is no longer running, but its end was not recorded. Merged: it did not run, and got ' +
+          'the outcome of an equal call.',
       ),
     queue: z.string().describe("The TaskQueue, or the queue's name in the broker if it has no TaskQueue."),
     retries: z.int().min(0).describe('How often the task was retried before this attempt.'),
@@ -46,14 +48,29 @@ export const taskAttemptSchema = z
       .describe('When the attempt ended. For Lost or Unknown, when that was detected.')
       .exactOptional(),
     dueTime: z.iso.datetime().describe('When a scheduled task, or the retry of this attempt, is due.').exactOptional(),
-    runSeconds: z.number().describe('How long the attempt ran, or has run so far. Absent if it is unknown.').exactOptional(),
-    waitSeconds: z.number().describe('How long the task waited between becoming due and starting. Absent if it is unknown.').exactOptional(),
+    runSeconds: z
+      .number()
+      .describe('How long the attempt ran, or has run so far. Absent if it is unknown.')
+      .exactOptional(),
+    waitSeconds: z
+      .number()
+      .describe('How long the task waited between becoming due and starting. Absent if it is unknown.')
+      .exactOptional(),
     waitEstimated: z
       .boolean()
-      .describe("True if waitSeconds is estimated from the age of the queue's oldest message, because messages have no " + "timestamp.")
+      .describe(
+        "True if waitSeconds is estimated from the age of the queue's oldest message, because messages have no " +
+          'timestamp.',
+      )
       .exactOptional(),
-    error: z.string().describe('The exception and the start of its message, or why the task was revoked.').exactOptional(),
-    mergedInto: z.string().describe('For a Merged attempt: the id of the task whose outcome it received.').exactOptional(),
+    error: z
+      .string()
+      .describe('The exception and the start of its message, or why the task was revoked.')
+      .exactOptional(),
+    mergedInto: z
+      .string()
+      .describe('For a Merged attempt: the id of the task whose outcome it received.')
+      .exactOptional(),
     traceback: z
       .string()
       .describe('The end of the traceback, if it is still stored. Lists omit this field.')
@@ -65,7 +82,8 @@ export const taskAttemptSchema = z
     workflow: z.string().describe('The Workflow that sent the task. Lists omit this field.').exactOptional(),
   })
   .describe(
-    'One delivery of a task, from any client, to a worker of a pool. A task id is also accepted as the name, ' + 'and returns its latest attempt.',
+    'One delivery of a task, from any client, to a worker of a pool. A task id is also accepted as the name, ' +
+      'and returns its latest attempt.',
   );
 
 export type TaskAttemptFields = z.output<typeof taskAttemptSchema>;

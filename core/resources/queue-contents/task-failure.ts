@@ -24,7 +24,10 @@ export const taskFailureSchema = z
     recentCount: z
       .int()
       .min(0)
-      .describe('How many of these attempts ended after the selector `since`, rounded down to the minute, or to the hour ' + 'if over an hour ago.')
+      .describe(
+        'How many of these attempts ended after the selector `since`, rounded down to the minute, or to the hour ' +
+          'if over an hour ago.',
+      )
       .exactOptional(),
     firstSeenTime: z.iso.datetime().describe('When the first of these attempts ended.'),
     lastSeenTime: z.iso.datetime().describe('When the last of these attempts ended.'),

@@ -21,7 +21,8 @@ export const taskLogSchema = z
     text: z.string().describe('The last 16 KiB that the attempt logged and printed.'),
   })
   .describe(
-    'The end of the log of one attempt, which outlives its pod. Reading it also needs permission to get ' + 'pods/log. A task id is accepted as the name, and returns its latest log.',
+    'The end of the log of one attempt, which outlives its pod. Reading it also needs permission to get ' +
+      'pods/log. A task id is accepted as the name, and returns its latest log.',
   );
 
 export type TaskLogFields = z.output<typeof taskLogSchema>;

@@ -36,13 +36,19 @@ const point = z.strictObject({ time: z.iso.datetime().describe('The start of the
 export const taskSummarySchema = z
   .strictObject({
     task: z.string().describe('The name of the task. `(other)` combines all names beyond the limit on tracked names.'),
-    sinceTime: z.iso.datetime().describe('The start of the counted period: the selector `since`, rounded down to stepSeconds.'),
+    sinceTime: z.iso
+      .datetime()
+      .describe('The start of the counted period: the selector `since`, rounded down to stepSeconds.'),
     stepSeconds: z.int().describe('The length of an interval: a minute for the last two hours, otherwise an hour.'),
     ...statisticsFields,
-    perMinute: z.number().describe('The average number of attempts that ended per minute, while attempts were being recorded.'),
+    perMinute: z
+      .number()
+      .describe('The average number of attempts that ended per minute, while attempts were being recorded.'),
     running: z.int().min(0).describe('Attempts that are running now.'),
     lastSeenTime: z.iso.datetime().describe('When the last attempt ended. Absent if none has.').exactOptional(),
-    releases: z.array(release).describe('The statistics of each release (pod template of a pool) over its lifetime, newest first.'),
+    releases: z
+      .array(release)
+      .describe('The statistics of each release (pod template of a pool) over its lifetime, newest first.'),
     sinceRelease: z
       .strictObject({
         runRatio: z.number().describe('afterSeconds divided by beforeSeconds. Above 1 the task got slower.'),

@@ -15,7 +15,9 @@ const running = z.strictObject({
 export const taskWorkerSchema = z
   .strictObject({
     ...releaseFields,
-    lastHeardTime: z.iso.datetime().describe('When the operator last read an attempt event from this worker. An idle worker writes none.'),
+    lastHeardTime: z.iso
+      .datetime()
+      .describe('When the operator last read an attempt event from this worker. An idle worker writes none.'),
     ended: z.int().min(0).describe('Attempts that ended in this pod.'),
     failed: z.int().min(0).describe('Attempts in this pod that failed permanently or were rejected.'),
     running: z.array(running).describe('The attempts that the worker is running now, oldest first.'),

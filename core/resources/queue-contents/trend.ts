@@ -5,7 +5,8 @@ import { z } from 'zod';
 const at = z.string().describe('The beginning of the minute.');
 const number = (description: string) => z.number().min(0).exactOptional().describe(description);
 const pointsDescription =
-  'One point for each minute of the last day, the oldest first. A minute is missing if no operator recorded ' + 'it. A number is absent if it was not known.';
+  'One point for each minute of the last day, the oldest first. A minute is missing if no operator recorded ' +
+  'it. A number is absent if it was not known.';
 
 const queuePointSchema = z.strictObject({
   at,

@@ -38,7 +38,8 @@ export const workflowTaskSchema = z
     taskId: text("Celery's id of the latest attempt. Absent for a task that was never sent.").exactOptional(),
     dueAt: timestamp()
       .describe(
-        'When the task became due or will become due. A task is due when the steps that it depends on have ' + 'ended and any delay has passed.',
+        'When the task became due or will become due. A task is due when the steps that it depends on have ' +
+          'ended and any delay has passed.',
       )
       .exactOptional(),
     startedAt: timestamp()

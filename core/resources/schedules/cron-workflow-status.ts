@@ -28,8 +28,12 @@ const skipSchema = z.strictObject({
 });
 
 const backfillSchema = z.strictObject({
-  state: shortText().describe('Running, Done, or Restored: the backfill was restored from a backup and does not run again.'),
-  generation: total().describe('The metadata.generation that requested the backfill. The names of its Workflows end with this number.'),
+  state: shortText().describe(
+    'Running, Done, or Restored: the backfill was restored from a backup and does not run again.',
+  ),
+  generation: total().describe(
+    'The metadata.generation that requested the backfill. The names of its Workflows end with this number.',
+  ),
   from: z.string().max(64).describe('The start of the time range, as in spec.'),
   to: z.string().max(64).describe('The end of the time range, as in spec.'),
   through: timestamp().describe('The end of the time range, or the time at which the regular schedule takes over.'),
@@ -43,15 +47,17 @@ export const cronWorkflowStatusSchema = z
     observedGeneration: observedGeneration(),
     conditions: conditionsSchema.exactOptional().describe('Ready: runs can begin, unless spec.suspend is true.'),
     state: shortText().exactOptional().describe('The reason of the condition Ready, repeated for the STATE column.'),
-    schedule: z.string().max(128).exactOptional().describe('The cron expressions or the interval, for the SCHEDULE column.'),
+    schedule: z
+      .string()
+      .max(128)
+      .exactOptional()
+      .describe('The cron expressions or the interval, for the SCHEDULE column.'),
     nextRun: timestamp()
       .exactOptional()
       .describe('When the next run is due, with its jitter, in the time zone of the schedule. Absent while suspended.'),
     timeZoneEdition: shortText()
       .exactOptional()
-      .describe(
-        'With spec.timeZone: the version of the time zone database used to compute the times, such as 2026c.',
-      ),
+      .describe('With spec.timeZone: the version of the time zone database used to compute the times, such as 2026c.'),
     lastRun: z.strictObject(runFields).exactOptional().describe('The latest run. Runs of a backfill do not count.'),
     lastOutcome: z
       .strictObject({

@@ -37,7 +37,8 @@ export const cronWorkflowSpecSchema = z
     jitter: limitedDuration()
       .exactOptional()
       .describe(
-        'Delays each run by less than this, to spread the load of many schedules. A run is never delayed until ' + 'the next one is due.',
+        'Delays each run by less than this, to spread the load of many schedules. A run is never delayed until ' +
+          'the next one is due.',
       ),
     overlap: z
       .enum(['Allow', 'Skip', 'Wait', 'Replace'])
@@ -49,7 +50,9 @@ export const cronWorkflowSpecSchema = z
       .enum(['Latest', 'All', 'None'])
       .exactOptional()
       .describe(
-        'Which missed runs are started late, for example after the operator was down. Latest, the default: ' + `only the latest. All: the latest ${scheduleLimits.madeUp}, in order. None: no run that is more than a ` + 'minute late.',
+        'Which missed runs are started late, for example after the operator was down. Latest, the default: ' +
+          `only the latest. All: the latest ${scheduleLimits.madeUp}, in order. None: no run that is more than a ` +
+          'minute late.',
       ),
     startingDeadline: positiveDuration()
       .exactOptional()
@@ -58,7 +61,8 @@ export const cronWorkflowSpecSchema = z
       .boolean()
       .exactOptional()
       .describe(
-        'If true, no run begins, and a backfill pauses. Running Workflows continue. Runs that come due are ' + 'skipped, and not started later.',
+        'If true, no run begins, and a backfill pauses. Running Workflows continue. Runs that come due are ' +
+          'skipped, and not started later.',
       ),
     history: historySchema
       .exactOptional()
@@ -66,7 +70,8 @@ export const cronWorkflowSpecSchema = z
     backfill: backfillSchema
       .exactOptional()
       .describe(
-        'Starts one run for each scheduled time in a past time range, in order, alongside the regular runs. ' + 'Times that have run before run again. Changing from or to starts a new backfill.',
+        'Starts one run for each scheduled time in a past time range, in order, alongside the regular runs. ' +
+          'Times that have run before run again. Changing from or to starts a new backfill.',
       ),
     workflowLabels: z
       .record(z.string().max(317), z.string().max(63))
@@ -75,7 +80,9 @@ export const cronWorkflowSpecSchema = z
     workflow: z
       .record(z.string(), z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields': true }))
       .describe(
-        'The spec of each Workflow: its tasks, or a template with parameters. In it, {$schedule: time} is ' + 'replaced by the time of the run, and {$schedule: previousTime} by that of the previous run. The ' + 'operator checks it and reports mistakes in the condition Ready.',
+        'The spec of each Workflow: its tasks, or a template with parameters. In it, {$schedule: time} is ' +
+          'replaced by the time of the run, and {$schedule: previousTime} by that of the previous run. The ' +
+          'operator checks it and reports mistakes in the condition Ready.',
       ),
   })
   .meta({
@@ -84,10 +91,15 @@ export const cronWorkflowSpecSchema = z
         rule: 'has(self.cron) != has(self.every)',
         message: 'give exactly one of cron and every, such as cron: ["0 3 * * *"] or every: 10m',
       },
-      { rule: '!has(self.offset) || has(self.every)', message: 'offset is valid only with the field every; with cron, set the minute in the cron expression' },
+      {
+        rule: '!has(self.offset) || has(self.every)',
+        message: 'offset is valid only with the field every; with cron, set the minute in the cron expression',
+      },
       {
         rule: 'has(self.cron) || !(has(self.timeZone) || has(self.days) || has(self.clockChanges))',
-        message: 'timeZone, days and clockChanges are valid only with cron; the field every is a fixed interval, which ' + 'offset can shift',
+        message:
+          'timeZone, days and clockChanges are valid only with cron; the field every is a fixed interval, which ' +
+          'offset can shift',
       },
       {
         rule: "!has(self.missed) || self.missed != 'All' || !has(self.overlap) || self.overlap in ['Allow', 'Wait']",
@@ -99,7 +111,8 @@ export const cronWorkflowSpecSchema = z
 
 export const cronWorkflowNameRule = {
   rule: 'self.metadata.name.size() <= 63',
-  message: 'the name of a CronWorkflow must be at most 63 characters, because it is used as a label value on its Workflows',
+  message:
+    'the name of a CronWorkflow must be at most 63 characters, because it is used as a label value on its Workflows',
 } as const;
 
 export type CronWorkflowSpec = z.output<typeof cronWorkflowSpecSchema>;

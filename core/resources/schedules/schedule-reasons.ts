@@ -6,19 +6,22 @@ export const cronWorkflowReasons = {
   Waiting: 'A run is due, and waits until an earlier one has ended.',
   Skipping: 'Runs are being skipped, because an earlier run has not ended; the message names it.',
   Stuck:
-    'Runs are being skipped or delayed by a run that has taken at least 30 s, and over twice as long as the ' + 'retained successful runs; the message names it.',
-  Failing:
-    'Runs start on schedule, but the latest two or more did not succeed; the message has the last error.',
+    'Runs are being skipped or delayed by a run that has taken at least 30 s, and over twice as long as the ' +
+    'retained successful runs; the message names it.',
+  Failing: 'Runs start on schedule, but the latest two or more did not succeed; the message has the last error.',
   Suspended: 'spec.suspend is true: no run begins.',
   Invalid: 'The spec is invalid, so no runs start; the message names the field.',
-  TemplateNotReady: 'The template is missing, is invalid, or does not accept the parameter values. A run that is due waits.',
+  TemplateNotReady:
+    'The template is missing, is invalid, or does not accept the parameter values. A run that is due waits.',
   Refused: 'The API server refused the Workflow of a run, for example because of a quota. The operator tries again.',
   TooManyRunning: 'A run is due, and waits because 100 earlier ones have not ended.',
 } as const;
 
 /** Reasons why a scheduled time of a CronWorkflow was skipped. */
 export const skipReasons = {
-  Missed: 'The operator missed the scheduled time, usually because it was down, and spec.missed did not allow a late ' + 'start.',
+  Missed:
+    'The operator missed the scheduled time, usually because it was down, and spec.missed did not allow a late ' +
+    'start.',
   TooLate: 'The run could not start within spec.startingDeadline.',
   Overlap: 'An earlier run had not ended.',
   Suspended: 'spec.suspend was true.',

@@ -12,7 +12,8 @@ export const timingFields = {
     .max(32)
     .exactOptional()
     .describe(
-      'Cron expressions of five fields: minute, hour, day of the month, month, weekday. Shorthands such as ' + '@daily work, too. A time that matches several expressions runs once.',
+      'Cron expressions of five fields: minute, hour, day of the month, month, weekday. Shorthands such as ' +
+        '@daily work, too. A time that matches several expressions runs once.',
     ),
   every: positiveDuration()
     .exactOptional()
@@ -22,7 +23,8 @@ export const timingFields = {
   offset: limitedDuration()
     .exactOptional()
     .describe(
-      'Shifts the start times of the interval. With every: 1h and offset: 5m, runs begin five minutes past ' + 'each hour of UTC.',
+      'Shifts the start times of the interval. With every: 1h and offset: 5m, runs begin five minutes past ' +
+        'each hour of UTC.',
     ),
   timeZone: z
     .string()
@@ -34,13 +36,16 @@ export const timingFields = {
     .enum(['Both', 'Either'])
     .exactOptional()
     .describe(
-      'Required if a cron expression restricts both the day of the month and the weekday. Both: a day must ' + 'match both, as in Celery. Either: one is enough, as in cron.',
+      'Required if a cron expression restricts both the day of the month and the weekday. Both: a day must ' +
+        'match both, as in Celery. Either: one is enough, as in cron.',
     ),
   clockChanges: z
     .enum(['Once', 'Follow'])
     .exactOptional()
     .describe(
-      'How cron expressions handle daylight saving time changes. Once: a repeated time runs at its first ' + 'occurrence, and a skipped time when the gap ends. Follow: a time runs as often as the clocks show it. ' + 'The default is Follow if the minute or hour begins with *, and otherwise Once.',
+      'How cron expressions handle daylight saving time changes. Once: a repeated time runs at its first ' +
+        'occurrence, and a skipped time when the gap ends. Follow: a time runs as often as the clocks show it. ' +
+        'The default is Follow if the minute or hour begins with *, and otherwise Once.',
     ),
 } as const;
 

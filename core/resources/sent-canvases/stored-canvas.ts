@@ -16,8 +16,11 @@ const optionalInteger = z.int().optional();
 const maxFailures = maxFailuresSchema();
 
 const commonFields = () => ({
-  ...{ name: z.string().optional(), dependsOn: z.array(z.string()).min(1).optional() },
-  ...{ onFailure: z.literal('Fail'), link: z.array(element), linkError: z.array(element) },
+  name: z.string().optional(),
+  dependsOn: z.array(z.string()).min(1).optional(),
+  onFailure: z.literal('Fail'),
+  link: z.array(element),
+  linkError: z.array(element),
 });
 
 const bodyCall = z.strictObject({
@@ -35,18 +38,22 @@ const taskFields = {
   kwargs: jsonFrom('{'),
   immutable: z.boolean(),
   queue: z.string().optional(),
-  ...{
-    priority: optionalInteger,
-    countdownMs: optionalInteger,
-    etaMs: optionalInteger,
-    timeLimitMs: optionalInteger,
-    softTimeLimitMs: optionalInteger,
-  },
+
+  priority: optionalInteger,
+  countdownMs: optionalInteger,
+  etaMs: optionalInteger,
+  timeLimitMs: optionalInteger,
+  softTimeLimitMs: optionalInteger,
   cache: z.strictObject({ ttlMs: z.int(), version: z.string(), sameImage: z.literal(true).optional() }).optional(),
   retry: z
     .strictObject({
-      ...{ maxRetries: z.int(), backoffMs: z.int(), maxBackoffMs: z.int(), jitter: z.boolean() },
-      ...{ for: z.array(z.string()).optional(), when: z.string().optional(), escalateTo: z.string().optional() },
+      maxRetries: z.int(),
+      backoffMs: z.int(),
+      maxBackoffMs: z.int(),
+      jitter: z.boolean(),
+      for: z.array(z.string()).optional(),
+      when: z.string().optional(),
+      escalateTo: z.string().optional(),
       onLost: z.enum(['Retry', 'Fail']),
     })
     .optional(),
@@ -64,7 +71,9 @@ const taskFields = {
     .strictObject({
       args: z.array(jsonFrom('[')).optional(),
       kwargs: z.array(jsonFrom('{')).optional(),
-      ...{ ids, rootIds: ids, parentIds: ids },
+      ids,
+      rootIds: ids,
+      parentIds: ids,
       headers: z.record(z.string(), z.array(json.nullable())).optional(),
     })
     .optional(),
@@ -91,12 +100,11 @@ const element: z.ZodType = z.lazy(() =>
         z.strictObject({ from: z.literal('Range'), start: z.literal(0), stop: z.int().min(0), step: z.literal(1) }),
       ]),
       unpack: z.boolean(),
-      ...{
-        chunk: optionalInteger,
-        batch: optionalInteger,
-        maxParallel: optionalInteger,
-        maxFailures: mapFailuresSchema(),
-      },
+
+      chunk: optionalInteger,
+      batch: optionalInteger,
+      maxParallel: optionalInteger,
+      maxFailures: mapFailuresSchema(),
       isFolded: z.literal(true).optional(),
     }),
   ]),

@@ -9,7 +9,8 @@ export const deadLettersSchema = z
       .boolean()
       .exactOptional()
       .describe(
-        'If true, the message of a task that fails permanently becomes a dead letter with the reason Failed, ' + 'so that it can be sent again. Tasks of Workflows are excluded, because retryFailed runs them again.',
+        'If true, the message of a task that fails permanently becomes a dead letter with the reason Failed, ' +
+          'so that it can be sent again. Tasks of Workflows are excluded, because retryFailed runs them again.',
       ),
     maxKept: z
       .int()
@@ -19,10 +20,9 @@ export const deadLettersSchema = z
       .describe(`How many of the newest dead letters are kept. The default is ${limits.deadLetters}.`),
     ttl: positiveDuration()
       .exactOptional()
-      .describe(
-        'How long a dead letter is kept, such as 7d. Without this field, only maxKept limits retention.',
-      ),
+      .describe('How long a dead letter is kept, such as 7d. Without this field, only maxKept limits retention.'),
   })
   .describe(
-    'Which messages are kept as dead letters, besides those that no worker could handle, and their retention ' + 'limits. Dead letters over a limit are deleted within a minute.',
+    'Which messages are kept as dead letters, besides those that no worker could handle, and their retention ' +
+      'limits. Dead letters over a limit are deleted within a minute.',
   );

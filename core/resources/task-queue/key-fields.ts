@@ -13,7 +13,8 @@ const keyPath = () =>
     .max(255)
     .regex(
       new RegExp(String.raw`^${onePath}( +\| +${onePath})*$`),
-      'is not a valid key path; write kwargs.tenant, args[0], args[0].user.id, headers.tenant or task, or ' + 'alternatives such as kwargs.tenant | args[0]',
+      'is not a valid key path; write kwargs.tenant, args[0], args[0].user.id, headers.tenant or task, or ' +
+        'alternatives such as kwargs.tenant | args[0]',
     );
 
 const headerPattern = () =>
@@ -34,7 +35,10 @@ export const rateLimit = () =>
 export const perKeySchema = z
   .strictObject({
     key: keyPath().describe(
-      'The path of the key in a message: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for ' + 'the name of the task. With alternatives such as kwargs.tenant | args[0], the first that has a value is ' + 'used. Messages without the key share one key that has no limits. Those whose arguments cannot be read, ' + 'such as pickled ones, count as one key with limits.',
+      'The path of the key in a message: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for ' +
+        'the name of the task. With alternatives such as kwargs.tenant | args[0], the first that has a value is ' +
+        'used. Messages without the key share one key that has no limits. Those whose arguments cannot be read, ' +
+        'such as pickled ones, count as one key with limits.',
     ),
     maxInFlight: z
       .int()
@@ -49,7 +53,8 @@ export const perKeySchema = z
       .boolean()
       .exactOptional()
       .describe(
-        'The next task of a key waits until the previous one has finished, including its retries and their ' + 'countdowns. Needs maxInFlight: 1.',
+        'The next task of a key waits until the previous one has finished, including its retries and their ' +
+          'countdowns. Needs maxInFlight: 1.',
       ),
   })
   .meta({
@@ -61,7 +66,8 @@ export const perKeySchema = z
     ],
   })
   .describe(
-    "Serves the keys of this queue, such as tenants, round-robin, and limits each key. Order is preserved " + "within a key. The queue's own limits also apply.",
+    'Serves the keys of this queue, such as tenants, round-robin, and limits each key. Order is preserved ' +
+      "within a key. The queue's own limits also apply.",
   );
 
 export const uniqueSchema = z
@@ -72,7 +78,8 @@ export const uniqueSchema = z
         key: keyPath()
           .exactOptional()
           .describe(
-            'The value that identifies equal calls, as a path like perKey.key. The default is all arguments. ' + 'Calls without this key are never merged, nor are calls with different perKey keys.',
+            'The value that identifies equal calls, as a path like perKey.key. The default is all arguments. ' +
+              'Calls without this key are never merged, nor are calls with different perKey keys.',
           ),
         ignoreHeaders: z
           .array(headerPattern())
@@ -85,13 +92,15 @@ export const uniqueSchema = z
           .boolean()
           .exactOptional()
           .describe(
-            'If true, a call with a countdown or eta is deduplicated from the moment it is sent. By default ' + 'that starts once it is due.',
+            'If true, a call with a countdown or eta is deduplicated from the moment it is sent. By default ' +
+              'that starts once it is due.',
           ),
         keep: z
           .enum(['First', 'Last'])
           .exactOptional()
           .describe(
-            'First, the default: a new call is merged into an equal call that is waiting or running. Last: a ' + 'new call replaces a waiting one, and runs after a running one.',
+            'First, the default: a new call is merged into an equal call that is waiting or running. Last: a ' +
+              'new call replaces a waiting one, and runs after a running one.',
           ),
         debounce: positiveDuration()
           .exactOptional()
@@ -99,38 +108,49 @@ export const uniqueSchema = z
         maxDelay: positiveDuration()
           .exactOptional()
           .describe(
-            `The maximum total time that debounce may delay a call. The default is ${DEFAULT_MAX_DELAY_FACTOR} ` + 'times debounce.',
+            `The maximum total time that debounce may delay a call. The default is ${DEFAULT_MAX_DELAY_FACTOR} ` +
+              'times debounce.',
           ),
       })
       .meta({
         'x-kubernetes-validations': [
-          { rule: '!has(self.maxDelay) || has(self.debounce)', message: 'maxDelay requires debounce; set debounce too, or remove maxDelay' },
+          {
+            rule: '!has(self.maxDelay) || has(self.debounce)',
+            message: 'maxDelay requires debounce; set debounce too, or remove maxDelay',
+          },
         ],
       })
       .describe('A task whose equal calls are merged.'),
   )
   .max(100)
   .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['task'] })
-  .describe('Deduplicated tasks: equal calls are merged and run once. The caller of a merged call gets the outcome of ' + 'the one that runs.');
+  .describe(
+    'Deduplicated tasks: equal calls are merged and run once. The caller of a merged call gets the outcome of ' +
+      'the one that runs.',
+  );
 
 export const maxParkedSchema = z
   .string()
   .max(8)
   .regex(/^[1-9][0-9]{0,5}(Ki|Mi|Gi)$/, 'is not a valid size; write 64Mi or 1Gi')
   .describe(
-    'With perKey or unique: the maximum total size of parked messages (those in per-key queues in Redis). ' + 'Further messages stay in RabbitMQ, in order. At this limit, on both brokers, Workflows send no more than ' + `to any other queue. The default is ${DEFAULT_MAX_PARKED}.`,
+    'With perKey or unique: the maximum total size of parked messages (those in per-key queues in Redis). ' +
+      'Further messages stay in RabbitMQ, in order. At this limit, on both brokers, Workflows send no more than ' +
+      `to any other queue. The default is ${DEFAULT_MAX_PARKED}.`,
   );
 
 export const keyedStatusFields = {
   parked: count()
     .exactOptional()
     .describe(
-      'With perKey or unique: how many of the waiting messages are in per-key queues in Redis, merged ones ' + 'included. Absent while it is not known.',
+      'With perKey or unique: how many of the waiting messages are in per-key queues in Redis, merged ones ' +
+        'included. Absent while it is not known.',
     ),
   startable: count()
     .exactOptional()
     .describe(
-      'How many of the parked tasks could start within 10 s under the limits of their keys. With more than 100 ' + 'keys it is an estimate.',
+      'How many of the parked tasks could start within 10 s under the limits of their keys. With more than 100 ' +
+        'keys it is an estimate.',
     ),
   merged: count()
     .exactOptional()
@@ -143,7 +163,8 @@ export const keyedStatusFields = {
   keyed: count()
     .exactOptional()
     .describe(
-      'Present with missingKey: how many messages were checked for a key in the same period, whether they had ' + 'one or not.',
+      'Present with missingKey: how many messages were checked for a key in the same period, whether they had ' +
+        'one or not.',
     ),
   separatedByHeader: z
     .array(

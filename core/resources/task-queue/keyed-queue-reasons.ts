@@ -4,13 +4,20 @@
  */
 export const keyedQueueReasons = {
   KeyRulesNotKept:
-    'The queue can be used, but perKey and unique are not enforced: only workers of a WorkerPool enforce them, ' + 'and no pool serves the queue.',
-  KeyNotFound: 'The queue can be used, but many tasks are waiting and none of them has the key that perKey.key specifies.',
+    'The queue can be used, but perKey and unique are not enforced: only workers of a WorkerPool enforce them, ' +
+    'and no pool serves the queue.',
+  KeyNotFound:
+    'The queue can be used, but many tasks are waiting and none of them has the key that perKey.key specifies.',
   WorkersIgnoreHeaders:
-    'The queue can be used and has unique, but a pool runs workers of version 0.4.0, which merge calls even if ' + 'their headers differ.',
+    'The queue can be used and has unique, but a pool runs workers of version 0.4.0, which merge calls even if ' +
+    'their headers differ.',
   HeaderPreventsMerging:
-    'The queue can be used, but equal calls of a unique task are not merged, because a header differs each ' + 'time. The message names the header.',
+    'The queue can be used, but equal calls of a unique task are not merged, because a header differs each ' +
+    'time. The message names the header.',
   ParkedWithoutPool:
-    'Tasks are waiting in per-key queues in Redis (perKey or unique), but no WorkerPool serves the queue any ' + 'more. Other workers cannot read them there.',
-  SortingFails: "The operator repeatedly fails to move tasks into the per-key queues of perKey or unique, or back out of " + "them. See the operator's log.",
+    'Tasks are waiting in per-key queues in Redis (perKey or unique), but no WorkerPool serves the queue any ' +
+    'more. Other workers cannot read them there.',
+  SortingFails:
+    'The operator repeatedly fails to move tasks into the per-key queues of perKey or unique, or back out of ' +
+    "them. See the operator's log.",
 } as const;

@@ -19,7 +19,11 @@ export const canvasesSchema = z.strictObject({
     .max(limits.runningCanvases)
     .exactOptional()
     .describe(
-      'How many canvases from this queue may run at once. Further messages wait in the queue. A run shares its ' + 'permit with one canvas at a time that its tasks send. Runs that only wait for a countdown or an eta do ' + `not count. Without this field canvases start immediately, and at most ${canvasDefaults.maxRunning} ` + `unfinished runs have a Workflow, or ${canvasDefaults.maxRunningWithWorkflowAfter} with workflowAfter. The ` + 'others get a Workflow later.',
+      'How many canvases from this queue may run at once. Further messages wait in the queue. A run shares its ' +
+        'permit with one canvas at a time that its tasks send. Runs that only wait for a countdown or an eta do ' +
+        `not count. Without this field canvases start immediately, and at most ${canvasDefaults.maxRunning} ` +
+        `unfinished runs have a Workflow, or ${canvasDefaults.maxRunningWithWorkflowAfter} with workflowAfter. The ` +
+        'others get a Workflow later.',
     ),
   maxFinished: z
     .int()
@@ -27,22 +31,29 @@ export const canvasesSchema = z.strictObject({
     .max(limits.runningCanvases)
     .exactOptional()
     .describe(
-      `How many finished Workflows of this queue's canvases are kept. If there are more, the oldest are ` + `deleted early. The default is ${canvasDefaults.maxFinished}.`,
+      `How many finished Workflows of this queue's canvases are kept. If there are more, the oldest are ` +
+        `deleted early. The default is ${canvasDefaults.maxFinished}.`,
     ),
   ttlAfterFinished: limitedDuration()
     .exactOptional()
     .describe(
-      'How long the Workflow of a canvas is kept after it has ended, unless the client sets another time. The ' + `default is ${canvasDefaults.ttlAfterFinished}.`,
+      'How long the Workflow of a canvas is kept after it has ended, unless the client sets another time. The ' +
+        `default is ${canvasDefaults.ttlAfterFinished}.`,
     ),
   driver: z
     .enum(['Workers', 'Operator'])
     .exactOptional()
     .describe(
-      'Who sends the steps of a small canvas that has no Workflow. With Workers, the default, each worker ' + 'sends the next step as in Celery, so runs continue while the operator is down. With Operator, the ' + 'operator sends every step: it restores runs after a loss of Redis data, serves teams round-robin, and ' + 'records every run in the history. A queue with maxRunning always uses Operator.',
+      'Who sends the steps of a small canvas that has no Workflow. With Workers, the default, each worker ' +
+        'sends the next step as in Celery, so runs continue while the operator is down. With Operator, the ' +
+        'operator sends every step: it restores runs after a loss of Redis data, serves teams round-robin, and ' +
+        'records every run in the history. A queue with maxRunning always uses Operator.',
     ),
   workflowAfter: limitedDuration()
     .exactOptional()
     .describe(
-      'If set, a run is stored only in Redis at first. A Workflow is created for it when its tasks have run ' + 'for this long, such as 10s, when it fails, or on request. Time in a queue does not count. Without this ' + 'field, each canvas gets a Workflow.',
+      'If set, a run is stored only in Redis at first. A Workflow is created for it when its tasks have run ' +
+        'for this long, such as 10s, when it fails, or on request. Time in a queue does not count. Without this ' +
+        'field, each canvas gets a Workflow.',
     ),
 });

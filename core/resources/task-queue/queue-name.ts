@@ -12,7 +12,8 @@ const namePattern = new RegExp(`^[^${forbiddenCharacters}-]( *[^${forbiddenChara
 /** On Redis a queue is a key, so its name must not collide with the keys of Arpeggio and kombu. */
 const reservedPrefix = /^(arp|unacked|unacked_index|unacked_mutex):/;
 const reservedPrefixMessage =
-  "must not start with a prefix of the workers' Redis keys (arp:, unacked:, unacked_index:, unacked_mutex:); " + "choose another name";
+  "must not start with a prefix of the workers' Redis keys (arp:, unacked:, unacked_index:, unacked_mutex:); " +
+  'choose another name';
 
 /** The name of a queue in the broker. */
 export const queueName = () =>
@@ -22,7 +23,8 @@ export const queueName = () =>
     .max(200)
     .regex(
       namePattern,
-      'is not a valid queue name: it must not contain any of , * ? $ " \\, start or end with whitespace, or ' + 'start with -',
+      'is not a valid queue name: it must not contain any of , * ? $ " \\, start or end with whitespace, or ' +
+        'start with -',
     )
     .refine((name) => !reservedPrefix.test(name), reservedPrefixMessage)
     .meta({

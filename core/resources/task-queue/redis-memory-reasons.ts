@@ -5,9 +5,11 @@
 export const redisMemoryReasons = {
   MemoryAvailable: 'Each Redis of the connection uses less than 80 % of its maxmemory.',
   RedisNearlyFull:
-    'A Redis of the connection has reached 80 % of its maxmemory. The message gives the time left at the ' + 'current growth, and what is using the memory.',
+    'A Redis of the connection has reached 80 % of its maxmemory. The message gives the time left at the ' +
+    'current growth, and what is using the memory.',
   RedisFull:
-    'A Redis of the connection refuses writes for lack of memory, or has done so within the last 30 s. The ' + 'message says what is using the memory.',
+    'A Redis of the connection refuses writes for lack of memory, or has done so within the last 30 s. The ' +
+    'message says what is using the memory.',
   NoMemoryLimit:
     'Unknown: a Redis of the connection has no maxmemory, so it grows until its host or container kills it.',
   MemoryLimitUnknown: 'Unknown: a Redis of the connection does not report its maxmemory.',

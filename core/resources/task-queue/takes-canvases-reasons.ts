@@ -7,9 +7,11 @@ export const takesCanvasesReasons = {
   Paused: 'spec.paused is true.',
   MaxRunning: 'Canvases are waiting in the queue, because canvases.maxRunning is reached.',
   TooManyRuns: 'Canvases are waiting, because the queue has reached the maximum number of unfinished runs.',
-  TooManyBytes: "Canvases are waiting, because the canvases of the queue's unfinished runs have reached the total size limit.",
+  TooManyBytes:
+    "Canvases are waiting, because the canvases of the queue's unfinished runs have reached the total size limit.",
   OperatorFull: 'Runs of the queue are waiting until the operator has enough free memory.',
-  WorkflowsForbidden: 'Canvases are waiting in the queue, because a quota or a missing permission prevents creating their Workflows.',
+  WorkflowsForbidden:
+    'Canvases are waiting in the queue, because a quota or a missing permission prevents creating their Workflows.',
 } as const;
 
 export type TakesCanvasesReason = keyof typeof takesCanvasesReasons;

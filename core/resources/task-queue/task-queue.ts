@@ -28,12 +28,14 @@ export const taskQueueSpecSchema = z
     connection: objectName()
       .default(defaultConnectionName)
       .describe(
-        'The name of a Secret of type arpeggio.dev/connection in this namespace. The Secret has the addresses ' + 'of the broker and the result store.',
+        'The name of a Secret of type arpeggio.dev/connection in this namespace. The Secret has the addresses ' +
+          'of the broker and the result store.',
       ),
     queueName: queueName()
       .exactOptional()
       .describe(
-        'The name of the queue in the broker, as Celery clients use it. The default is the name of this ' + 'object. It may contain any characters except , * ? $ " and the backslash.',
+        'The name of the queue in the broker, as Celery clients use it. The default is the name of this ' +
+          'object. It may contain any characters except , * ? $ " and the backslash.',
       ),
     queueType: z
       .enum(['classic', 'quorum'])
@@ -56,7 +58,9 @@ export const taskQueueSpecSchema = z
       .meta({ 'x-kubernetes-list-type': 'set' })
       .exactOptional()
       .describe(
-        'The names of the tasks that are routed to this queue, as in Celery task_routes. A name can be a glob: ' + '* matches any characters, and ? matches one. An exact name wins over a glob. Among globs, the longer ' + 'literal prefix wins. Two queues that match a task equally get the condition reason RouteConflict.',
+        'The names of the tasks that are routed to this queue, as in Celery task_routes. A name can be a glob: ' +
+          '* matches any characters, and ? matches one. An exact name wins over a glob. Among globs, the longer ' +
+          'literal prefix wins. Two queues that match a task equally get the condition reason RouteConflict.',
       ),
     tasks: z
       .array(taskOrGlob())
@@ -76,7 +80,8 @@ export const taskQueueSpecSchema = z
       .boolean()
       .exactOptional()
       .describe(
-        'If true, workers do not consume from this queue. Running tasks continue, and new tasks wait. Pods ' + 'that have no other work may be removed.',
+        'If true, workers do not consume from this queue. Running tasks continue, and new tasks wait. Pods ' +
+          'that have no other work may be removed.',
       ),
     maxInFlight: z
       .int()
@@ -84,7 +89,8 @@ export const taskQueueSpecSchema = z
       .max(10_000)
       .exactOptional()
       .describe(
-        'The maximum number of tasks of this queue that are in flight at once, across all pods. Other tasks ' + 'wait in the queue, and no pods are started for them.',
+        'The maximum number of tasks of this queue that are in flight at once, across all pods. Other tasks ' +
+          'wait in the queue, and no pods are started for them.',
       ),
     rateLimit: rateLimit()
       .exactOptional()
@@ -98,13 +104,18 @@ export const taskQueueSpecSchema = z
       .enum(['Redis', 'Worker'])
       .exactOptional()
       .describe(
-        'Where a message waits for its eta or countdown. Redis, the default: in Redis, where it needs no pod. ' + 'Worker: in the memory of a worker, as in Celery, where it bypasses paused and rateLimit. A change to ' + 'Worker returns all scheduled messages to the queue.',
+        'Where a message waits for its eta or countdown. Redis, the default: in Redis, where it needs no pod. ' +
+          'Worker: in the memory of a worker, as in Celery, where it bypasses paused and rateLimit. A change to ' +
+          'Worker returns all scheduled messages to the queue.',
       ),
     inFlightRecord: z
       .enum(['Batched', 'Synchronous'])
       .exactOptional()
       .describe(
-        'Only for Celery pools on RabbitMQ: when a worker records in Redis that it runs a task. Batched, the ' + 'default: a busy worker writes every 50 ms, so a worker crash or a duplicate delivery in that time may ' + 'go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces the ' + 'pods of the Celery pools that serve the queue.',
+        'Only for Celery pools on RabbitMQ: when a worker records in Redis that it runs a task. Batched, the ' +
+          'default: a busy worker writes every 50 ms, so a worker crash or a duplicate delivery in that time may ' +
+          'go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces the ' +
+          'pods of the Celery pools that serve the queue.',
       ),
     largeValues: largeValuesSchema.exactOptional(),
     deadLetters: deadLettersSchema.exactOptional(),
@@ -119,7 +130,9 @@ export const taskQueueSpecSchema = z
     canvases: canvasesSchema
       .exactOptional()
       .describe(
-        "Makes this a queue of canvases; {} is enough. Celery clients send canvases with " + "send_task('arpeggio.run', [canvas]), and the operator creates a Workflow for each. No worker may " + "consume from this queue. To set this field, you need permission to create Workflows.",
+        'Makes this a queue of canvases; {} is enough. Celery clients send canvases with ' +
+          "send_task('arpeggio.run', [canvas]), and the operator creates a Workflow for each. No worker may " +
+          'consume from this queue. To set this field, you need permission to create Workflows.',
       ),
   })
   .meta({
@@ -127,19 +140,26 @@ export const taskQueueSpecSchema = z
       {
         rule: "!has(self.maxPriority) || !has(self.queueType) || self.queueType == 'classic'",
         message:
-          'maxPriority is valid only for classic queues: RabbitMQ refuses it for a quorum queue, which has ' + 'built-in priorities',
+          'maxPriority is valid only for classic queues: RabbitMQ refuses it for a quorum queue, which has ' +
+          'built-in priorities',
       },
       {
         rule: '!has(self.canvases) || (!has(self.maxInFlight) && !has(self.rateLimit))',
-        message: 'maxInFlight and rateLimit cannot be combined with canvases; use canvases.maxRunning to limit the ' + 'running Workflows',
+        message:
+          'maxInFlight and rateLimit cannot be combined with canvases; use canvases.maxRunning to limit the ' +
+          'running Workflows',
       },
       {
         rule: '!has(self.canvases) || (!has(self.perKey) && !has(self.unique))',
-        message: 'perKey and unique cannot be combined with canvases; set them on the queues to which the tasks of the ' + 'canvases are sent',
+        message:
+          'perKey and unique cannot be combined with canvases; set them on the queues to which the tasks of the ' +
+          'canvases are sent',
       },
       {
         rule: '!has(self.canvases) || !has(self.weight)',
-        message: 'weight cannot be combined with canvases: it applies to queues of WorkerPools, and no pool serves a ' + 'queue of canvases',
+        message:
+          'weight cannot be combined with canvases: it applies to queues of WorkerPools, and no pool serves a ' +
+          'queue of canvases',
       },
     ],
   })
@@ -157,7 +177,10 @@ export const taskQueueStatusSchema = z
     conditions: conditionsSchema
       .exactOptional()
       .describe(
-        'Ready: the queue can be used, because its connection works and its routes conflict with no other ' + 'queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker consumes them. ' + 'TakesCanvases, only with canvases: no limit delays new canvases. RedisMemoryAvailable: each Redis of ' + 'the connection uses less than 80 % of its maxmemory.',
+        'Ready: the queue can be used, because its connection works and its routes conflict with no other ' +
+          'queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker consumes them. ' +
+          'TakesCanvases, only with canvases: no limit delays new canvases. RedisMemoryAvailable: each Redis of ' +
+          'the connection uses less than 80 % of its maxmemory.',
       ),
     queueName: z.string().max(253).exactOptional().describe('The name that the queue has in the broker.'),
     connection: z.string().max(253).exactOptional().describe('The connection that the queue uses.'),
@@ -170,14 +193,17 @@ export const taskQueueStatusSchema = z
             at: timestamp().describe('When the operator saw the change.'),
             waiting: count()
               .exactOptional()
-              .describe('Tasks still waiting in the old queue, including scheduled ones. Absent while it is not known.'),
+              .describe(
+                'Tasks still waiting in the old queue, including scheduled ones. Absent while it is not known.',
+              ),
           })
           .describe('A former location of the queue.'),
       )
       .max(maxFormerLocations)
       .exactOptional()
       .describe(
-        'The locations of the queue before connection or queueName changed. No pool serves them. An empty ' + 'location is listed for an hour after the change.',
+        'The locations of the queue before connection or queueName changed. No pool serves them. An empty ' +
+          'location is listed for an hour after the change.',
       ),
     waiting: count()
       .exactOptional()
@@ -186,7 +212,8 @@ export const taskQueueStatusSchema = z
     held: count()
       .exactOptional()
       .describe(
-        'Due tasks of Workflows that the operator holds back until a worker can start them soon. They count ' + 'towards scaling. Absent while it is not known.',
+        'Due tasks of Workflows that the operator holds back until a worker can start them soon. They count ' +
+          'towards scaling. Absent while it is not known.',
       ),
     dead: count()
       .exactOptional()
@@ -196,7 +223,8 @@ export const taskQueueStatusSchema = z
     inFlight: count()
       .exactOptional()
       .describe(
-        'Messages that workers have received and not finished. Absent while it is not known. With RabbitMQ, ' + 'workers outside WorkerPools count only if the connection Secret has a management key.',
+        'Messages that workers have received and not finished. Absent while it is not known. With RabbitMQ, ' +
+          'workers outside WorkerPools count only if the connection Secret has a management key.',
       ),
     scheduled: count()
       .exactOptional()
@@ -206,14 +234,19 @@ export const taskQueueStatusSchema = z
     oldestSince: timestamp()
       .exactOptional()
       .describe(
-        'The oldest waiting or held task has waited since this time or longer: an operator that has just ' + 'started has no earlier data. Absent if no task waits. Also absent if workers outside WorkerPools ' + 'serve the queue, because the tasks that they consume are not counted.',
+        'The oldest waiting or held task has waited since this time or longer: an operator that has just ' +
+          'started has no earlier data. Absent if no task waits. Also absent if workers outside WorkerPools ' +
+          'serve the queue, because the tasks that they consume are not counted.',
       ),
     rateIn: rate().exactOptional().describe(`How many tasks arrived, ${rateDescription}`),
-    rateOut: rate().exactOptional().describe(`How many tasks were consumed by workers or withdrawn, ${rateDescription}`),
+    rateOut: rate()
+      .exactOptional()
+      .describe(`How many tasks were consumed by workers or withdrawn, ${rateDescription}`),
     rateTaken: rate()
       .exactOptional()
       .describe(
-        'The part of rateOut that workers consumed. Present only if other tasks were withdrawn or dropped in ' + 'that minute.',
+        'The part of rateOut that workers consumed. Present only if other tasks were withdrawn or dropped in ' +
+          'that minute.',
       ),
     workers: count()
       .exactOptional()

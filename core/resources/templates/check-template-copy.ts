@@ -14,6 +14,7 @@ export function checkTemplateCopy(spec: Fields, walk: SpecWalk): void {
     'spec.template',
     copied === undefined
       ? 'cannot be combined with task, chain, group, chord or map; give either a template or an element'
-      : 'was changed after the template was copied into the spec, so the steps still have the old values; remove ' + `template.resolved and ${copied.join(', ')}`,
+      : 'was changed after the template was copied into the spec, so the steps still have the old values; remove ' +
+          `template.resolved and ${copied.join(', ')}`,
   );
 }

@@ -5,7 +5,14 @@ import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { parseWorkflowSpec } from '../validation/parse-workflow-spec.ts';
 import type { SpecProblem } from '../validation/spec-problem.ts';
-import { asFields, addProblem, startSpecWalk, unknownField, type Fields, type SpecWalk } from '../validation/spec-walk.ts';
+import {
+  asFields,
+  addProblem,
+  startSpecWalk,
+  unknownField,
+  type Fields,
+  type SpecWalk,
+} from '../validation/spec-walk.ts';
 import type { WorkflowSpec } from '../workflow/workflow.ts';
 import { fillParameters, type ParameterUse } from './fill-parameters.ts';
 import { parameterFields } from './parameter-fields.ts';
@@ -32,13 +39,18 @@ export function parseTemplate(spec: unknown): Parsed {
     const { parameters: listed, ...fields } = asFields(spec, 'spec', walk) ?? {};
     const body = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
     for (const key of perRunKeys.filter((each) => each in body))
-      addProblem(walk, `spec.${key}`, 'applies to a single run and is not allowed in a template; set it on the Workflow');
+      addProblem(
+        walk,
+        `spec.${key}`,
+        'applies to a single run and is not allowed in a template; set it on the Workflow',
+      );
     // Nothing would substitute `$schedule` in a template, so the task would receive the placeholder itself.
     if (stringifyJson(body).includes('"$schedule":'))
       addProblem(
         walk,
         'spec',
-        'contains {"$schedule": …}, which is not allowed in a template; use a parameter here, and set it to ' + 'that value in the CronWorkflow',
+        'contains {"$schedule": …}, which is not allowed in a template; use a parameter here, and set it to ' +
+          'that value in the CronWorkflow',
       );
     const parameters = readParameters(listed ?? [], walk);
     return walk.problems.length > 0 ? fail(walk.problems) : checkBody(body, parameters);
@@ -123,13 +135,20 @@ function problemOfUse(
   parameter: Parameter | undefined,
   parameters: readonly Parameter[],
 ): string | undefined {
-  if (name === undefined) return 'contains an invalid {"$parameter": …}; its value must be the name of a parameter, and the object must have ' + 'no other keys';
+  if (name === undefined)
+    return (
+      'contains an invalid {"$parameter": …}; its value must be the name of a parameter, and the object must have ' +
+      'no other keys'
+    );
   if (parameter === undefined)
     return `uses ${JSON.stringify(name.slice(0, 64))}, which ${unknownParameter(name, parameters)}`;
   if (field === undefined) return undefined;
   const { type: wanted, orType } = parameterFields.get(field) ?? {};
   if (wanted === undefined)
-    return 'cannot be a parameter, because the tasks of a template and their order are fixed; use when: {$parameter: ' + '…} to choose among steps';
+    return (
+      'cannot be a parameter, because the tasks of a template and their order are fixed; use when: {$parameter: ' +
+      '…} to choose among steps'
+    );
   if ([wanted, orType].includes(parameter.type)) return undefined;
   const noCode = path.endsWith('.when') ? '; a parameter value is never evaluated as an expression' : '';
   return `must be ${typeDescriptions[wanted]}, but parameter ${name} has the type ${parameter.type}${noCode}`;
@@ -147,5 +166,6 @@ export function problemOfSize(
   for (const [name, times] of uses) length += times * stringifyJson(valueOf(name)).length;
   return length <= limits.specBytes
     ? undefined
-    : 'produces a Workflow larger than the Kubernetes limit of about 1.5 MiB; pass references to large data ' + 'instead of the data itself';
+    : 'produces a Workflow larger than the Kubernetes limit of about 1.5 MiB; pass references to large data ' +
+        'instead of the data itself';
 }

@@ -60,7 +60,9 @@ export function problemsOfCall(call: TemplateCall): readonly SpecProblem[] {
     .filter((key) => call[key] !== undefined)
     .map((key) => ({
       path: `spec.${key}`,
-      message: 'cannot be combined with template, which defines what runs; remove it, or make it a parameter of the ' + 'template',
+      message:
+        'cannot be combined with template, which defines what runs; remove it, or make it a parameter of the ' +
+        'template',
     }));
   return [...walk.problems, ...conflicts];
 }

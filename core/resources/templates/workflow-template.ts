@@ -13,7 +13,9 @@ const anyJson = () => z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields':
 
 export const parameterSchema = z.strictObject(
   {
-    name: elementName().describe('The name of the parameter. In the other fields of spec, {$parameter: name} is replaced by its value.'),
+    name: elementName().describe(
+      'The name of the parameter. In the other fields of spec, {$parameter: name} is replaced by its value.',
+    ),
     type: z
       .enum(parameterTypes, `must be one of ${parameterTypes.join(', ')}`)
       .describe('The type of the value, as in JSON Schema. An integer is also a number.'),
@@ -54,7 +56,9 @@ export const perRunKeys: readonly string[] = [
 export const workflowTemplateStatusSchema = z
   .strictObject({
     observedGeneration: observedGeneration(),
-    conditions: conditionsSchema.exactOptional().describe('Ready is True if Workflows can be created from the template.'),
+    conditions: conditionsSchema
+      .exactOptional()
+      .describe('Ready is True if Workflows can be created from the template.'),
     parameters: z
       .string()
       .max(maxParameters * 66)

@@ -14,7 +14,8 @@ export function checkBinaryResults(spec: WorkflowSpec, walk: SpecWalk): void {
     [tasksReadByConditions(plan), 'a condition reads'],
     [tasksSplitByOperator(plan), 'a map reads for its items'],
   ] as const;
-  const remedy = 'only tasks can read a binary result; remove binary, or have a separate task return the value that is needed';
+  const remedy =
+    'only tasks can read a binary result; remove binary, or have a separate task return the value that is needed';
   for (const step of plan.steps) {
     const reader = step.kind === 'Task' && step.binary === true && readers.find(([read]) => read.has(step.index));
     if (reader) addProblem(walk, `${step.path}.binary`, `is set on a task whose result ${reader[1]}, but ${remedy}`);

@@ -43,7 +43,8 @@ export function checkDependsOn(members: readonly Sibling[], walk: SpecWalk): voi
   addProblem(
     walk,
     `${cycle[0]?.path}.dependsOn`,
-    `creates a dependency cycle: ${[...shown, names[0]].join(' → ')}; remove one of these dependencies from ` + 'dependsOn',
+    `creates a dependency cycle: ${[...shown, names[0]].join(' → ')}; remove one of these dependencies from ` +
+      'dependsOn',
   );
 }
 
@@ -73,13 +74,17 @@ function parentsOf({ fields, path }: Sibling, group: Group): readonly number[] {
 function suggestFix(name: string, { members, byName, walk }: Group): string {
   const elsewhere = walk.names.get(name)?.path;
   const ancestor = members.find(({ path }) => elsewhere?.startsWith(`${path}.`));
-  if (ancestor !== undefined) return `that element is nested in ${ancestor.path}, so give that member a name and depend on it instead`;
+  if (ancestor !== undefined)
+    return `that element is nested in ${ancestor.path}, so give that member a name and depend on it instead`;
   if (elsewhere !== undefined)
     return `that element is at ${elsewhere}, so remove it from dependsOn, and use {$result: ${name}} for its result`;
   const ofTask = members.find(({ fields }) => fields['task'] === name);
-  if (ofTask !== undefined) return `that is the task name of ${ofTask.path}, so set name on that member and use it here`;
+  if (ofTask !== undefined)
+    return `that is the task name of ${ofTask.path}, so set name on that member and use it here`;
   const known = [...byName.keys()];
   if (known.length === 0) return 'set name on the member that this one depends on';
   const near = nearestWord(name, known);
-  return near === undefined ? `the known names are ${known.slice(0, maxListedNames).join(', ')}` : `did you mean ${near}?`;
+  return near === undefined
+    ? `the known names are ${known.slice(0, maxListedNames).join(', ')}`
+    : `did you mean ${near}?`;
 }

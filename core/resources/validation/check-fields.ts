@@ -62,7 +62,11 @@ export function checkTask(fields: Fields, path: string, { walk, spot }: CheckCon
   walk.hasBinary ||= fields['binary'] === true;
   const { kwargs } = fields;
   if (typeof kwargs === 'object' && kwargs !== null && Object.hasOwn(kwargs, namedResultKey))
-    addProblem(walk, `${path}.kwargs`, 'cannot itself be {"$result": …}; use {"$result": …} as the value of a keyword argument');
+    addProblem(
+      walk,
+      `${path}.kwargs`,
+      'cannot itself be {"$result": …}; use {"$result": …} as the value of a keyword argument',
+    );
   for (const key of ['args', 'kwargs']) collectResultReferences(fields[key], `${path}.${key}`, { walk, spot });
 }
 
@@ -147,12 +151,18 @@ export function collectResultReferences(value: unknown, path: string, { walk, sp
   for (const holder of findNamedResults(value)) {
     const name = nameOfResult(holder);
     if (name === undefined)
-      addProblem(walk, path, 'contains an invalid {"$result": …}; its value must be the name of a step, and the object must have no ' + 'other keys');
+      addProblem(
+        walk,
+        path,
+        'contains an invalid {"$result": …}; its value must be the name of a step, and the object must have no ' +
+          'other keys',
+      );
     else if (!resultReferencePattern.test(name))
       addProblem(
         walk,
         path,
-        `has the invalid $result reference ${JSON.stringify(name.slice(0, 127))}; write name, or name.key for ` + 'a field of an object',
+        `has the invalid $result reference ${JSON.stringify(name.slice(0, 127))}; write name, or name.key for ` +
+          'a field of an object',
       );
     else walk.references.push({ name: resultReferenceOf(name).name, path, spot });
   }

@@ -24,7 +24,8 @@ export function checkMap(fields: Fields, path: string, at: CheckContext): number
     addProblem(
       walk,
       `${path}.immutable`,
-      'is not allowed in a map, because the task would not receive its item; remove it, or use range to repeat ' + 'a task',
+      'is not allowed in a map, because the task would not receive its item; remove it, or use range to repeat ' +
+        'a task',
     );
   checkKeys(known, path, { walk, keys: mapKeys });
   checkLeaves(fields, path, { walk, keys: ['over', 'unpack', 'chunk', 'batch', 'maxParallel'] });
@@ -71,7 +72,11 @@ function checkTaskOrEach(fields: Fields, path: string, at: CheckContext): void {
 
 function checkChunk(fields: Fields, path: string, walk: SpecWalk): void {
   if (fields['stream'] === true)
-    addProblem(walk, `${path}.stream`, 'cannot be combined with chunk, because the items of a chunk are read together; remove one of them');
+    addProblem(
+      walk,
+      `${path}.stream`,
+      'cannot be combined with chunk, because the items of a chunk are read together; remove one of them',
+    );
   for (const key of excludedByChunk)
     if (fields[key] !== undefined)
       addProblem(
@@ -85,7 +90,11 @@ function countItems({ over, range, chunk, unpack }: Fields, path: string, walk: 
   if (over !== undefined && range !== undefined)
     addProblem(walk, path, 'has both over and range; set only one of them');
   if (range !== undefined && unpack === true)
-    addProblem(walk, `${path}.unpack`, 'cannot be combined with range, because an integer is not a list of arguments; remove unpack');
+    addProblem(
+      walk,
+      `${path}.unpack`,
+      'cannot be combined with range, because an integer is not a list of arguments; remove unpack',
+    );
   if (Array.isArray(over)) checkItems(over, path, { walk, unpack });
   const items = Array.isArray(over) ? over.length : countRange(range, `${path}.range`, walk);
   return items === undefined || typeof chunk !== 'number' || !(chunk >= 1) ? items : Math.ceil(items / chunk);
@@ -98,12 +107,14 @@ interface Items {
 
 function checkItems(over: readonly unknown[], path: string, { walk, unpack }: Items): void {
   const flat = unpack === true ? over.findIndex((item) => !Array.isArray(item)) : -1;
-  if (flat !== -1) addProblem(walk, `${path}.over[${flat}]`, 'must be a list, because unpack passes each item as a list of arguments');
+  if (flat !== -1)
+    addProblem(walk, `${path}.over[${flat}]`, 'must be a list, because unpack passes each item as a list of arguments');
   if (findNamedResults(over).length > 0)
     addProblem(
       walk,
       `${path}.over`,
-      'contains {"$result": …} inside the list; use it instead of the whole list, or in args or kwargs of the ' + 'task',
+      'contains {"$result": …} inside the list; use it instead of the whole list, or in args or kwargs of the ' +
+        'task',
     );
 }
 
@@ -111,7 +122,11 @@ function countRange(range: unknown, path: string, walk: SpecWalk): number | unde
   if (range === undefined) return undefined;
   const parsed = rangeSchema.safeParse(isRawNumber(range) ? Number.NaN : withoutEmptyKeys(range));
   if (!parsed.success) {
-    addProblem(walk, path, 'must be an integer, or an object with the integers start, stop and step; only stop is required');
+    addProblem(
+      walk,
+      path,
+      'must be an integer, or an object with the integers start, stop and step; only stop is required',
+    );
     return undefined;
   }
   const { start = 0, stop, step = 1 } = typeof parsed.data === 'number' ? { stop: parsed.data } : parsed.data;

@@ -5,7 +5,9 @@ import { addProblem, type Fields, type SpecWalk } from './spec-walk.ts';
 
 const misplacedMessages: Readonly<Record<Exclude<ElementKind, 'group'>, string>> = {
   task: 'is valid only for a map, group or chord; on a task, use retry or onFailure: Continue',
-  chain: 'is valid only for a map, group or chord; in a chain, set onFailure: Continue on the steps that are allowed ' + 'to fail',
+  chain:
+    'is valid only for a map, group or chord; in a chain, set onFailure: Continue on the steps that are allowed ' +
+    'to fail',
   chord: 'belongs within chord, beside header; move it one level down',
   map: 'belongs within map; move it one level down',
 };

@@ -24,14 +24,22 @@ function problemOf({ name, spot }: Reference, { names }: SpecWalk): string | und
     case 'Before':
       return undefined;
     case 'InMap':
-      return `refers to ${shown}, which runs for every item of a map (${step.path}); from outside the map, give the ` + 'map a name and refer to that instead';
+      return (
+        `refers to ${shown}, which runs for every item of a map (${step.path}); from outside the map, give the ` +
+        'map a name and refer to that instead'
+      );
     case 'Uncertain':
-      return `refers to ${shown} (${step.path}), which may not have finished when this step starts; move this step ` + 'after it in a chain, into the body of its chord, or into a handler; in a group, wait for it with dependsOn';
+      return (
+        `refers to ${shown} (${step.path}), which may not have finished when this step starts; move this step ` +
+        'after it in a chain, into the body of its chord, or into a handler; in a group, wait for it with dependsOn'
+      );
   }
 }
 
 function suggestFix(name: string, known: readonly string[]): string {
   if (known.length === 0) return 'set name on the element that you want to refer to';
   const near = nearestWord(name, known);
-  return near === undefined ? `the known names are ${known.slice(0, maxListedNames).join(', ')}` : `did you mean ${near}?`;
+  return near === undefined
+    ? `the known names are ${known.slice(0, maxListedNames).join(', ')}`
+    : `did you mean ${near}?`;
 }

@@ -22,7 +22,8 @@ export function refuseStepFields(fields: Fields, path: string, walk: SpecWalk): 
 }
 
 export const misplacedDependsOn =
-  "is valid only on a member of a group or of a chord's header; move it to the member that contains this " + "element, or remove it";
+  "is valid only on a member of a group or of a chord's header; move it to the member that contains this " +
+  'element, or remove it';
 
 interface StepContext extends CheckContext {
   readonly hasInput: boolean;
@@ -66,7 +67,11 @@ function checkWhen(text: string, path: string, { walk, spot, hasInput }: StepCon
   }
   const { stepNames, usesResult } = parsed.value;
   if (usesResult && !hasInput)
-    addProblem(walk, path, 'uses result, but this element receives no result from a previous step; use steps.NAME.result instead');
+    addProblem(
+      walk,
+      path,
+      'uses result, but this element receives no result from a previous step; use steps.NAME.result instead',
+    );
   for (const name of stepNames) walk.references.push({ name, path, spot });
 }
 

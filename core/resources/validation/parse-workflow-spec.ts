@@ -88,7 +88,8 @@ function checkRoot(fields: Fields, walk: SpecWalk): void {
       addProblem(
         walk,
         `spec.${key}`,
-        'is not valid at the top level of spec; wrap the element in a chain with one step, and set this field ' + 'on that step',
+        'is not valid at the top level of spec; wrap the element in a chain with one step, and set this field ' +
+          'on that step',
       );
   checkKeys(known, 'spec', { walk, keys: rootKeys });
 }
@@ -142,7 +143,8 @@ function kindOf(fields: Fields, path: string, walk: SpecWalk): ElementKind | und
     path,
     found.length === 0
       ? `does not specify what to run; give exactly one of ${choice}`
-      : `has ${found.join(' and ')} in the same element; give exactly one of ${choice}, and nest one in the ` + 'other or put both into a chain or group',
+      : `has ${found.join(' and ')} in the same element; give exactly one of ${choice}, and nest one in the ` +
+          'other or put both into a chain or group',
   );
   return undefined;
 }
@@ -155,7 +157,11 @@ function checkTaskFieldsAbsent(
   const target = kind === 'map' ? 'into the map, next to its task' : 'to the tasks inside it';
   for (const key of taskFieldNames)
     if (fields[key] !== undefined)
-      addProblem(walk, `${path}.${key}`, `is valid only on a task; this element is a ${kind}, so move the field ${target}`);
+      addProblem(
+        walk,
+        `${path}.${key}`,
+        `is valid only on a task; this element is a ${kind}, so move the field ${target}`,
+      );
 }
 
 type CheckComposite = (value: unknown, path: string, context: ElementContext) => void;
@@ -209,7 +215,11 @@ function checkMapElement(value: unknown, path: string, context: ElementContext):
  */
 function refuseNamedListInHandler({ over }: Fields, path: string, { walk, isInHandler }: ElementContext): void {
   if (isInHandler && isNamedResult(over))
-    addProblem(walk, `${path}.over`, 'must be a literal list within link and linkError; to use {$result: name}, pass it to a task in args');
+    addProblem(
+      walk,
+      `${path}.over`,
+      'must be a literal list within link and linkError; to use {$result: name}, pass it to a task in args',
+    );
 }
 
 function checkMapOverInput(path: string, { walk, hasInput, isInHandler }: ElementContext): void {
@@ -218,7 +228,8 @@ function checkMapOverInput(path: string, { walk, hasInput, isInHandler }: Elemen
     addProblem(
       walk,
       path,
-      'has no items, because it receives no result from a previous step; give over or range, or put a task ' + 'that returns a list before it',
+      'has no items, because it receives no result from a previous step; give over or range, or put a task ' +
+        'that returns a list before it',
     );
 }
 

@@ -3,13 +3,20 @@
  * condition, which says whether its beat pod is sending the periodic tasks.
  */
 export const beatSendingReasons = {
-  Sending: 'The beat pod is sending the periodic tasks. The message names any entry that cannot be sent or whose task ' + 'keeps failing.',
-  OldPodSends: 'The old beat pod is still sending the periodic tasks, because its replacement cannot run. The message gives ' + 'the cause.',
+  Sending:
+    'The beat pod is sending the periodic tasks. The message names any entry that cannot be sent or whose task ' +
+    'keeps failing.',
+  OldPodSends:
+    'The old beat pod is still sending the periodic tasks, because its replacement cannot run. The message gives ' +
+    'the cause.',
   BeatStarting: 'The beat pod is starting. Periodic tasks that are due are delayed until it runs.',
   BeatCannotRun: 'No periodic tasks are being sent, because the beat pod cannot start. The message gives the cause.',
   BrokerRefuses: 'A periodic task is due but has not been sent, because the broker is unreachable or rejects it.',
-  SentByOtherPool: 'Another pool on the connection has the same celery.app and celery.beat, and its beat pod sends the periodic ' + 'tasks.',
-  BeatUnknown: 'The state of beat is unknown, because the Redis that stores the state of the schedule is not responding.',
+  SentByOtherPool:
+    'Another pool on the connection has the same celery.app and celery.beat, and its beat pod sends the periodic ' +
+    'tasks.',
+  BeatUnknown:
+    'The state of beat is unknown, because the Redis that stores the state of the schedule is not responding.',
 } as const;
 
 export type BeatSendingReason = keyof typeof beatSendingReasons;

@@ -13,30 +13,43 @@ const maxCharacters = 300;
 const text = () => z.string().max(maxCharacters);
 
 const failingSchema = z.strictObject({
-  runs: count().describe('The number of consecutive failed runs. For an entry that is sent every few seconds, not all are counted.'),
+  runs: count().describe(
+    'The number of consecutive failed runs. For an entry that is sent every few seconds, not all are counted.',
+  ),
   taskId: text().describe('The task id of the latest failed run.'),
-  error: text().describe("The error of the latest failed run. With the chart's showResults: false, only the exception class."),
+  error: text().describe(
+    "The error of the latest failed run. With the chart's showResults: false, only the exception class.",
+  ),
 });
 
 const beatEntrySchema = z.strictObject({
   name: text().describe('The key in beat_schedule, or the name of the periodic task in the database.'),
   task: text().describe('The task that the entry sends.'),
-  schedule: text().describe('When the entry is due: an interval such as every 5m, or cron fields (minute, hour, day, month, weekday) and ' + 'the time zone.'),
+  schedule: text().describe(
+    'When the entry is due: an interval such as every 5m, or cron fields (minute, hour, day, month, weekday) and ' +
+      'the time zone.',
+  ),
   lastRunAt: timestamp().exactOptional().describe('When the entry was last sent. Absent before its first run.'),
   lastTaskId: text().exactOptional().describe('The id of the task that was last sent.'),
   lastQueue: text().exactOptional().describe('The queue to which the task was last sent, by its name in the broker.'),
   nextRunAt: timestamp()
     .exactOptional()
-    .describe('When the entry is due next. Absent after a one-off entry has run, and if a custom schedule class of the ' + 'app decides the time.'),
+    .describe(
+      'When the entry is due next. Absent after a one-off entry has run, and if a custom schedule class of the ' +
+        'app decides the time.',
+    ),
   sent: count().describe('How many runs were sent.'),
   missed: count().describe(
-    'How many scheduled runs were missed, because several came due while beat was unavailable, or the task ' + 'could not be sent.',
+    'How many scheduled runs were missed, because several came due while beat was unavailable, or the task ' +
+      'could not be sent.',
   ),
   lastMissedAt: timestamp().exactOptional().describe('The scheduled time of the latest missed run.'),
   error: text().exactOptional().describe('Why the latest run could not be sent. Cleared when a run is sent.'),
   failing: failingSchema
     .exactOptional()
-    .describe('The latest consecutive runs whose task failed in a WorkerPool. Cleared by the next run that does not fail.'),
+    .describe(
+      'The latest consecutive runs whose task failed in a WorkerPool. Cleared by the next run that does not fail.',
+    ),
 });
 
 export const beatStatusSchema = z.strictObject({
@@ -46,7 +59,8 @@ export const beatStatusSchema = z.strictObject({
     .max(maxBeatEntries)
     .meta({ 'x-kubernetes-list-type': 'atomic' })
     .describe(
-      `The schedule entries, sorted by name. If there are more than ${maxBeatEntries}, those with errors, ` + 'failures or missed runs take priority, then those that are due soonest.',
+      `The schedule entries, sorted by name. If there are more than ${maxBeatEntries}, those with errors, ` +
+        'failures or missed runs take priority, then those that are due soonest.',
     ),
 });
 

@@ -7,25 +7,34 @@ export const celeryBeatSchema = z.strictObject({
     .string()
     .min(1)
     .max(255)
-    .regex(/^[A-Za-z_][\w.:-]*$/, 'is not a valid scheduler; use the same value as for celery beat -S, such as django or proj.beat:Scheduler')
+    .regex(
+      /^[A-Za-z_][\w.:-]*$/,
+      'is not a valid scheduler; use the same value as for celery beat -S, such as django or proj.beat:Scheduler',
+    )
     .exactOptional()
     .describe(
-      'The scheduler, as passed to celery beat -S. Use django for django-celery-beat. The default is ' + 'beat_scheduler of the app.',
+      'The scheduler, as passed to celery beat -S. Use django for django-celery-beat. The default is ' +
+        'beat_scheduler of the app.',
     ),
   resources: podSettings.resources
     .unwrap()
     .exactOptional()
     .describe(
-      'CPU and memory of the beat pod. By default it requests 10m and 64Mi, and has the same limits as the ' + 'workers.',
+      'CPU and memory of the beat pod. By default it requests 10m and 64Mi, and has the same limits as the ' +
+        'workers.',
     ),
   nodeSelector: podSettings.nodeSelector
     .unwrap()
     .exactOptional()
     .describe(
-      "The node selector of the beat pod. The default is the workers' selector, unless they use devices such " + "as GPUs.",
+      "The node selector of the beat pod. The default is the workers' selector, unless they use devices such " +
+        'as GPUs.',
     ),
   tolerations: podSettings.tolerations
     .unwrap()
     .exactOptional()
-    .describe("The tolerations of the beat pod. The default is the workers' tolerations, unless they use devices such as " + "GPUs."),
+    .describe(
+      "The tolerations of the beat pod. The default is the workers' tolerations, unless they use devices such as " +
+        'GPUs.',
+    ),
 });

@@ -33,7 +33,8 @@ export const celeryWorkerSchema = z
         ],
       })
       .describe(
-        'The Celery app in the image, as passed to celery -A, such as proj or proj.celery:app. It is imported ' + 'from the working directory of the image.',
+        'The Celery app in the image, as passed to celery -A, such as proj or proj.celery:app. It is imported ' +
+          'from the working directory of the image.',
       ),
     pool: z
       .enum(['prefork', 'threads', 'gevent', 'eventlet', 'solo'])
@@ -54,7 +55,10 @@ export const celeryWorkerSchema = z
       .max(3)
       .exactOptional()
       .describe(
-        "Settings of the app and its image that the operator must not override. ResultBackend: the app keeps " + "its result_backend, such as django-db, and tasks of Workflows also store their results in the " + "connection. Entrypoint: the image's ENTRYPOINT runs once, with the worker's command as its arguments. " + "Home: HOME is that of the image instead of /tmp, which Poetry and pip --user require.",
+        'Settings of the app and its image that the operator must not override. ResultBackend: the app keeps ' +
+          'its result_backend, such as django-db, and tasks of Workflows also store their results in the ' +
+          "connection. Entrypoint: the image's ENTRYPOINT runs once, with the worker's command as its arguments. " +
+          'Home: HOME is that of the image instead of /tmp, which Poetry and pip --user require.',
       ),
     canvasQueue: z
       .string()
@@ -62,12 +66,16 @@ export const celeryWorkerSchema = z
       .max(255)
       .exactOptional()
       .describe(
-        "The queue through which canvases started by tasks are sent to Arpeggio. Use the broker's name of a " + "TaskQueue with spec.canvases, such as workflows. The workers install arpeggio_celery in the app; the " + "image does not need that package.",
+        "The queue through which canvases started by tasks are sent to Arpeggio. Use the broker's name of a " +
+          'TaskQueue with spec.canvases, such as workflows. The workers install arpeggio_celery in the app; the ' +
+          'image does not need that package.',
       ),
     beat: celeryBeatSchema
       .exactOptional()
       .describe(
-        "Runs the app's celery beat in a separate pod, which has no GPU and keeps running when the pool scales " + "to zero. Each due entry is sent once, even across rollouts and killed pods. Write beat: {} for the " + "defaults.",
+        "Runs the app's celery beat in a separate pod, which has no GPU and keeps running when the pool scales " +
+          'to zero. Each due entry is sent once, even across rollouts and killed pods. Write beat: {} for the ' +
+          'defaults.',
       ),
     maxTasksPerChild: maxTasks()
       .exactOptional()
@@ -89,7 +97,8 @@ export const celeryWorkerSchema = z
       {
         rule: "self.pool == 'prefork' || !(has(self.maxTasksPerChild) || has(self.maxMemoryPerChild))",
         message:
-          'maxTasksPerChild and maxMemoryPerChild need pool: prefork, because the other pool types have no ' + 'child processes to replace',
+          'maxTasksPerChild and maxMemoryPerChild need pool: prefork, because the other pool types have no ' +
+          'child processes to replace',
       },
     ],
   });
@@ -120,26 +129,34 @@ export const celeryRules = [
   },
   {
     rule: "self.runtime != 'Celery' || !(has(self.maxTasksPerChild) || has(self.maxMemoryPerChild))",
-    message: 'with runtime: Celery, use celery.maxTasksPerChild and celery.maxMemoryPerChild instead of the top-level ' + 'fields',
+    message:
+      'with runtime: Celery, use celery.maxTasksPerChild and celery.maxMemoryPerChild instead of the top-level ' +
+      'fields',
   },
   {
     rule: "self.runtime != 'Celery' || !has(self.ownProcess)",
-    message: 'ownProcess applies only to runtime: TypeScript; with runtime: Celery, set celery.pool: prefork to run ' + 'tasks in processes',
+    message:
+      'ownProcess applies only to runtime: TypeScript; with runtime: Celery, set celery.pool: prefork to run ' +
+      'tasks in processes',
   },
   {
     rule: "self.runtime == 'Celery' || !(has(self.prefetch) || has(self.acks))",
     message:
-      'prefetch and acks need runtime: Celery; a TypeScript worker fetches a task when it has a free slot, and ' + 'acknowledges it when its result is stored',
+      'prefetch and acks need runtime: Celery; a TypeScript worker fetches a task when it has a free slot, and ' +
+      'acknowledges it when its result is stored',
   },
   {
     rule: "!has(self.accelerator) || !has(self.accelerator.perTask) || (has(self.celery) && self.celery.pool == 'prefork')",
     message:
-      'accelerator.perTask needs runtime: Celery with celery.pool: prefork; otherwise all tasks of a pod run ' + 'in one process, which sees all its devices: remove perTask, set accelerator.count: 1 and give the pool ' + 'more pods',
+      'accelerator.perTask needs runtime: Celery with celery.pool: prefork; otherwise all tasks of a pod run ' +
+      'in one process, which sees all its devices: remove perTask, set accelerator.count: 1 and give the pool ' +
+      'more pods',
   },
   {
     rule: '!has(self.accelerator) || !has(self.accelerator.perTask) || self.concurrency * self.accelerator.perTask == self.accelerator.count',
     message:
-      'with accelerator.perTask, concurrency x perTask must equal accelerator.count, so that each device is ' + 'used by one task',
+      'with accelerator.perTask, concurrency x perTask must equal accelerator.count, so that each device is ' +
+      'used by one task',
   },
   {
     rule: "!has(self.accelerator) || !has(self.accelerator.perTask) || self.accelerator.resource.startsWith('nvidia.com/') || self.accelerator.resource.startsWith('amd.com/')",

@@ -14,7 +14,9 @@ export const maxMemory = () =>
       'x-kubernetes-validations': [
         {
           rule: "self.matches('^[1-9][0-9]*(Ki|Mi|Gi)$')",
-          message: "is not a valid size; write 500Mi or 2Gi. Celery's own option is in KiB, so 12000 in Celery is " + "12000Ki here",
+          message:
+            "is not a valid size; write 500Mi or 2Gi. Celery's own option is in KiB, so 12000 in Celery is " +
+            '12000Ki here',
         },
       ],
     });
@@ -32,7 +34,9 @@ export const threadLimits = {
     .boolean()
     .exactOptional()
     .describe(
-      'If true, a TypeScript worker runs each task in a process instead of a thread. A crash of native code ' + 'then fails only that task, and a time limit also kills its child processes. The task options inline and ' + 'ownProcess override this.',
+      'If true, a TypeScript worker runs each task in a process instead of a thread. A crash of native code ' +
+        'then fails only that task, and a time limit also kills its child processes. The task options inline and ' +
+        'ownProcess override this.',
     ),
   maxTasksPerChild: maxTasks()
     .exactOptional()

@@ -11,7 +11,8 @@ export const deviceTimeSchema = z.strictObject({
     'Seconds in which devices were reserved and no task ran. A starting pod counts as idle.',
   ),
   unknownSeconds: count().describe(
-    'Seconds in which devices were reserved but usage is unknown, because no operator was watching or the ' + 'broker did not respond.',
+    'Seconds in which devices were reserved but usage is unknown, because no operator was watching or the ' +
+      'broker did not respond.',
   ),
   since: timestamp().describe('The start of the counted period.'),
   until: timestamp().describe(

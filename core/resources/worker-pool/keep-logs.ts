@@ -7,5 +7,7 @@ export const keepLogsSchema = z
   .enum(keepLogsModes)
   .exactOptional()
   .describe(
-    'Which task logs are stored to outlive the pod. Failures, the default, stores the last 16 KiB of each ' + 'unsuccessful attempt in the results Redis. All also stores those of successful attempts. None stores no ' + 'logs.',
+    'Which task logs are stored to outlive the pod. Failures, the default, stores the last 16 KiB of each ' +
+      'unsuccessful attempt in the results Redis. All also stores those of successful attempts. None stores no ' +
+      'logs.',
   );

@@ -73,7 +73,9 @@ const environmentVariableSchema = z
   });
 
 const rootNotAllowedMessage =
-  'pools never run as root (0). If the image has files that only root can access, end the Dockerfile with "RUN ' + 'chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which works for Celery pools, or mount a volume at a folder that ' + 'needs to be writable and contains no code';
+  'pools never run as root (0). If the image has files that only root can access, end the Dockerfile with "RUN ' +
+  'chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which works for Celery pools, or mount a volume at a folder that ' +
+  'needs to be writable and contains no code';
 
 /** The fields that the worker has in common with the other containers. */
 export const containerSettings = {

@@ -76,7 +76,12 @@ const spreadSchema = z.strictObject({
   whenUnsatisfiable: z
     .enum(['DoNotSchedule', 'ScheduleAnyway'])
     .describe('Whether a pod stays pending or is scheduled anyway if maxSkew cannot be met.'),
-  minDomains: z.number().int().min(1).exactOptional().describe('The minimum number of topology domains to spread over.'),
+  minDomains: z
+    .number()
+    .int()
+    .min(1)
+    .exactOptional()
+    .describe('The minimum number of topology domains to spread over.'),
   labelSelector: podSelector.exactOptional().describe('The pods to count. The default is those of this pool.'),
 });
 

@@ -17,7 +17,9 @@ const portSchema = z.strictObject({
       'x-kubernetes-validations': [
         {
           rule: "self.matches('^[a-z0-9]+(-[a-z0-9]+)*$') && self.matches('[a-z]')",
-          message: 'is not a valid port name: use lowercase letters, digits and single - between them, with at least ' + 'one letter',
+          message:
+            'is not a valid port name: use lowercase letters, digits and single - between them, with at least ' +
+            'one letter',
         },
       ],
     })
@@ -46,7 +48,10 @@ const probedPort = () =>
     .meta({
       'x-kubernetes-int-or-string': true,
       'x-kubernetes-validations': [
-        { rule: 'type(self) == string || (self >= 1 && self <= 65535)', message: 'is not a valid port: use a number from 1 to 65535' },
+        {
+          rule: 'type(self) == string || (self >= 1 && self <= 65535)',
+          message: 'is not a valid port: use a number from 1 to 65535',
+        },
       ],
     })
     .describe('The number of the port, or its name in spec.ports.');
@@ -93,9 +98,16 @@ export const livenessProbeSchema = z
       .max(2_147_483_647)
       .exactOptional()
       .describe('The number of consecutive failed probes after which the worker is stopped. The default is 3.'),
-    successThreshold: z.number().int().min(1).max(1).exactOptional().describe('Consecutive successes required. Kubernetes allows only 1.'),
+    successThreshold: z
+      .number()
+      .int()
+      .min(1)
+      .max(1)
+      .exactOptional()
+      .describe('Consecutive successes required. Kubernetes allows only 1.'),
     terminationGracePeriodSeconds: seconds(1).describe(
-      'How long the worker may finish its tasks after the probe fails, before it is killed. The default is ' + 'drainTimeout.',
+      'How long the worker may finish its tasks after the probe fails, before it is killed. The default is ' +
+        'drainTimeout.',
     ),
   })
   .meta({
@@ -117,7 +129,9 @@ function namedPortRule(probeKind: string): { readonly rule: string; readonly mes
   const isHealthPort = `self.runtime != 'Celery' && ${port} == '${healthPort.name}'`;
   return {
     rule: `!(${isNamed}) || (${isHealthPort}) || (has(self.ports) && self.ports.exists(each, each.name == ${port}))`,
-    message: `livenessProbe.${probeKind}.port does not match a name in ports: add the port there, or write its number ` + 'without quotes',
+    message:
+      `livenessProbe.${probeKind}.port does not match a name in ports: add the port there, or write its number ` +
+      'without quotes',
   };
 }
 
@@ -125,7 +139,9 @@ function namedPortRule(probeKind: string): { readonly rule: string; readonly mes
 export const portRules = [
   {
     rule: `self.runtime == 'Celery' || !has(self.ports) || self.ports.all(each, each.name != '${healthPort.name}' && (each.containerPort != ${healthPort.containerPort} || each.protocol != 'TCP'))`,
-    message: `a TypeScript worker already uses port ${healthPort.containerPort} with the name ${healthPort.name}: ` + 'choose another number and another name in ports',
+    message:
+      `a TypeScript worker already uses port ${healthPort.containerPort} with the name ${healthPort.name}: ` +
+      'choose another number and another name in ports',
   },
   namedPortRule('httpGet'),
   namedPortRule('tcpSocket'),

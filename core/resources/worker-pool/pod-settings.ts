@@ -33,12 +33,16 @@ const acceleratorSchema = z.strictObject({
     .meta({ 'x-kubernetes-list-type': 'set' })
     .exactOptional()
     .describe(
-      'The acceptable device models, as values of the node label. The label is nvidia.com/gpu.product, ' + 'nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other vendors it ' + 'is <resource>.product. The default is any model.',
+      'The acceptable device models, as values of the node label. The label is nvidia.com/gpu.product, ' +
+        'nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other vendors it ' +
+        'is <resource>.product. The default is any model.',
     ),
   productLabel: labelKey()
     .exactOptional()
     .describe(
-      "The node label that products is compared with, instead of the vendor's. An autoscaler starts a node " + "only for a label that it recognizes, such as karpenter.k8s.aws/instance-gpu-name or " + "cloud.google.com/gke-accelerator.",
+      "The node label that products is compared with, instead of the vendor's. An autoscaler starts a node " +
+        'only for a label that it recognizes, such as karpenter.k8s.aws/instance-gpu-name or ' +
+        'cloud.google.com/gke-accelerator.',
     ),
 });
 
@@ -149,7 +153,9 @@ export const podSettings = {
   livenessProbe: livenessProbeSchema
     .exactOptional()
     .describe(
-      "A liveness probe for the worker container. If it fails, the worker finishes its tasks and restarts. It " + "must also pass while the worker is not consuming tasks. With runtime Celery it begins when the worker " + "is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.",
+      'A liveness probe for the worker container. If it fails, the worker finishes its tasks and restarts. It ' +
+        'must also pass while the worker is not consuming tasks. With runtime Celery it begins when the worker ' +
+        "is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.",
     ),
   sidecars: sideContainersSchema
     .exactOptional()

@@ -41,7 +41,12 @@ const keysOf = (what: string) =>
 const podFieldsSchema = z
   .strictObject({
     items: z
-      .array(z.strictObject({ path: filePath(), fieldRef: fieldReferenceSchema.describe('The pod field that the file contains.') }))
+      .array(
+        z.strictObject({
+          path: filePath(),
+          fieldRef: fieldReferenceSchema.describe('The pod field that the file contains.'),
+        }),
+      )
       .min(1)
       .max(64)
       .describe('The files.'),

@@ -16,7 +16,9 @@ const volumeSchema = z
         'x-kubernetes-validations': [
           {
             rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
-            message: 'is not a valid volume name: use only lowercase letters, digits and -, with a letter or digit at ' + 'both ends',
+            message:
+              'is not a valid volume name: use only lowercase letters, digits and -, with a letter or digit at ' +
+              'both ends',
           },
           {
             rule: "!(self in ['tmp', 'connection']) && !self.startsWith('arpeggio-')",
@@ -42,7 +44,8 @@ const volumeSchema = z
         ],
       })
       .describe(
-        'The path at which the worker mounts the volume, such as /models. A volume at /tmp or /dev/shm ' + 'replaces the one that the operator adds.',
+        'The path at which the worker mounts the volume, such as /models. A volume at /tmp or /dev/shm ' +
+          'replaces the one that the operator adds.',
       ),
     subPath: z
       .string()

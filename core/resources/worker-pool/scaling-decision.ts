@@ -20,9 +20,12 @@ export const scalingDecisionSchema = z.strictObject({
       held: count()
         .exactOptional()
         .describe(
-          'Due tasks of Workflows that the operator held back until a worker could start them soon. Absent ' + 'when it was not known.',
+          'Due tasks of Workflows that the operator held back until a worker could start them soon. Absent ' +
+            'when it was not known.',
         ),
-      inFlight: count().exactOptional().describe('Messages that workers had received and not finished. Absent when it was not known.'),
+      inFlight: count()
+        .exactOptional()
+        .describe('Messages that workers had received and not finished. Absent when it was not known.'),
       slotsPerReplica: count().exactOptional().describe('The number of task slots of one pod.'),
       tasksPerSlot: count()
         .exactOptional()

@@ -12,7 +12,11 @@ export const maxPredictionTextLength = 400;
 export const startAheadSchema = duration()
   .exactOptional()
   .describe(
-    'Starts pods early so that they are ready for expected work, and keeps a pod that will be needed again ' + 'shortly. The value, such as 10m, is the maximum time, including startup, that a pod waits for work that ' + 'does not arrive. Use at least twice status.podStart.usual. Work is predicted from timers, delayed ' + 'messages, schedules, and the step times of earlier Workflow runs. By default pods start only for work ' + 'that is due.',
+    'Starts pods early so that they are ready for expected work, and keeps a pod that will be needed again ' +
+      'shortly. The value, such as 10m, is the maximum time, including startup, that a pod waits for work that ' +
+      'does not arrive. Use at least twice status.podStart.usual. Work is predicted from timers, delayed ' +
+      'messages, schedules, and the step times of earlier Workflow runs. By default pods start only for work ' +
+      'that is due.',
   )
   .meta(maxHoursRule('startAhead', 24));
 
@@ -29,14 +33,25 @@ export const podStartSchema = z.strictObject({
 
 const predictionSchema = z.strictObject({
   id: z.string().max(maxPredictionTextLength).describe('The unique id of this prediction.'),
-  work: z.string().max(maxPredictionTextLength).describe('A description of the expected work, such as train of Workflow nightly-1.'),
+  work: z
+    .string()
+    .max(maxPredictionTextLength)
+    .describe('A description of the expected work, such as train of Workflow nightly-1.'),
   workflow: z.string().max(253).exactOptional().describe('The Workflow whose step is expected, if there is one.'),
-  source: z.string().max(64).describe('The source of the prediction: Timer, DelayedMessage, Schedule, Beat or History.'),
+  source: z
+    .string()
+    .max(64)
+    .describe('The source of the prediction: Timer, DelayedMessage, Schedule, Beat or History.'),
   expectedAt: timestamp().describe('When the work was expected, as predicted at the time in the field since.'),
   pods: count().describe('How many pods are reserved for this work now.'),
   since: timestamp().exactOptional().describe('When these pods were reserved. Absent while there are none.'),
-  kept: z.boolean().exactOptional().describe('True if these pods already existed, and would otherwise have been removed.'),
-  spent: time().exactOptional().describe('How long pods were reserved for this work earlier. This counts towards startAhead.'),
+  kept: z
+    .boolean()
+    .exactOptional()
+    .describe('True if these pods already existed, and would otherwise have been removed.'),
+  spent: time()
+    .exactOptional()
+    .describe('How long pods were reserved for this work earlier. This counts towards startAhead.'),
 });
 
 export const aheadStatusSchema = z.strictObject({

@@ -49,7 +49,8 @@ const autoscalingSchema = z
     scaleDownDelay: duration()
       .default('60s')
       .describe(
-        'How long the load must stay low before pods are removed, such as 30s or 10m. The delay is at least a ' + 'second. Idle pods are removed then, and busy pods when they have finished. Scaling up never waits.',
+        'How long the load must stay low before pods are removed, such as 30s or 10m. The delay is at least a ' +
+          'second. Idle pods are removed then, and busy pods when they have finished. Scaling up never waits.',
       )
       .meta(maxHoursRule('scaleDownDelay', 24)),
     idleTimeout: duration()
@@ -105,7 +106,10 @@ export const workerPoolSpecSchema = z
       .max(1000)
       .exactOptional()
       .describe(
-        "Celery's worker_prefetch_multiplier: how many tasks a Celery worker reserves for each slot, including " + "the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait " + "behind long ones. The default is the smallest value that works well with the Celery version of the " + "image.",
+        "Celery's worker_prefetch_multiplier: how many tasks a Celery worker reserves for each slot, including " +
+          'the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait ' +
+          'behind long ones. The default is the smallest value that works well with the Celery version of the ' +
+          'image.',
       ),
     acks: z
       .enum(['Late', 'Early'])
@@ -147,7 +151,8 @@ export const workerPoolSpecSchema = z
     drainTimeout: duration()
       .default('1h')
       .describe(
-        'How long a stopping pod may take to finish its running tasks, such as 30s or 2h. After that, ' + 'unfinished tasks are requeued.',
+        'How long a stopping pod may take to finish its running tasks, such as 30s or 2h. After that, ' +
+          'unfinished tasks are requeued.',
       )
       .meta(maxHoursRule('drainTimeout', 168)),
   })
@@ -177,32 +182,39 @@ export const workerPoolStatusSchema = z
       .min(0)
       .exactOptional()
       .describe(
-        "Present while the pool's workers are too old for some options of perKey and unique. 0: they are older " + "than version 0.4.0 and support none. 1: they are version 0.4.0.",
+        "Present while the pool's workers are too old for some options of perKey and unique. 0: they are older " +
+          'than version 0.4.0 and support none. 1: they are version 0.4.0.',
       ),
     continuesCanvases: z
       .boolean()
       .exactOptional()
       .describe(
-        "Whether the pool's workers send the next steps of small canvases themselves, which needs version " + "0.5.0. Absent until a worker has run with the pool's image. Unless it is true, the operator sends " + "every step of a canvas that uses one of the pool's queues.",
+        "Whether the pool's workers send the next steps of small canvases themselves, which needs version " +
+          "0.5.0. Absent until a worker has run with the pool's image. Unless it is true, the operator sends " +
+          "every step of a canvas that uses one of the pool's queues.",
       ),
     rolledOutGeneration: z
       .int()
       .min(0)
       .exactOptional()
       .describe(
-        'The latest metadata.generation that was fully rolled out: the pool was ready and had no older pods. ' + 'While it is the current generation, starting pods are due to scaling, not to a rollout.',
+        'The latest metadata.generation that was fully rolled out: the pool was ready and had no older pods. ' +
+          'While it is the current generation, starting pods are due to scaling, not to a rollout.',
       ),
     why: z
       .string()
       .max(64)
       .exactOptional()
       .describe(
-        'For the WHY column: the reason why the pool is missing pods, what is wrong with its beat, or else the ' + 'reason for its latest scaling decision.',
+        'For the WHY column: the reason why the pool is missing pods, what is wrong with its beat, or else the ' +
+          'reason for its latest scaling decision.',
       ),
     conditions: conditionsSchema
       .exactOptional()
       .describe(
-        'Ready: the pool matches its spec. ScalingLimited: the load needs more pods than maxReplicas allows. ' + 'PodsSchedulable: every pod is scheduled. SettingsSafe, with runtime Celery: no setting of the app ' + 'loses, duplicates or hides tasks. BeatSending, with celery.beat: a pod is sending the periodic tasks.',
+        'Ready: the pool matches its spec. ScalingLimited: the load needs more pods than maxReplicas allows. ' +
+          'PodsSchedulable: every pod is scheduled. SettingsSafe, with runtime Celery: no setting of the app ' +
+          'loses, duplicates or hides tasks. BeatSending, with celery.beat: a pod is sending the periodic tasks.',
       ),
     selector: z
       .string()

@@ -12,14 +12,13 @@ export const cacheSchema = z.strictObject(
       .max(255, 'is longer than 255 characters')
       .exactOptional()
       .describe(
-        'Only cached results of the same version are used. Change it when the code or data of the task change. ' + 'The default is an empty string.',
+        'Only cached results of the same version are used. Change it when the code or data of the task change. ' +
+          'The default is an empty string.',
       ),
     sameImage: z
       .boolean('must be true or false')
       .exactOptional()
-      .describe(
-        "Ignore cached results from other images. Compares the image names in the queue's WorkerPools.",
-      ),
+      .describe("Ignore cached results from other images. Compares the image names in the queue's WorkerPools."),
   },
   'must be an object, such as {ttl: 24h}',
 );

@@ -36,7 +36,8 @@ export const costSchema = z.strictObject({
     .meta({ 'x-kubernetes-list-type': 'atomic' })
     .exactOptional()
     .describe(
-      `The usage of each of the ${costLimits.shownSteps} costliest steps. A step is missing if no worker has ` + 'recorded an attempt of it.',
+      `The usage of each of the ${costLimits.shownSteps} costliest steps. A step is missing if no worker has ` +
+        'recorded an attempt of it.',
     ),
 });
 

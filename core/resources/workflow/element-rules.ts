@@ -23,7 +23,8 @@ const taskFieldRules: readonly ValidationRule[] = [
   {
     rule: `has(self.task) || !(${any(visibleTaskFields)})`,
     message:
-      'args, kwargs, queue, retry and the other task fields are valid only on a task; set them on the nested ' + 'tasks',
+      'args, kwargs, queue, retry and the other task fields are valid only on a task; set them on the nested ' +
+      'tasks',
   },
   oneStartRule,
 ];
@@ -50,7 +51,8 @@ export const mapRules: readonly ValidationRule[] = [
   {
     rule: `has(self.task) || !(has(self.chunk) || ${any(visibleTaskFields.filter((key) => key !== 'immutable'))})`,
     message:
-      'args, kwargs, queue, chunk and the other task fields require task; in a map with each, set them on its ' + 'tasks',
+      'args, kwargs, queue, chunk and the other task fields require task; in a map with each, set them on its ' +
+      'tasks',
   },
   oneStartRule,
 ];

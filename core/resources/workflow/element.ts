@@ -72,7 +72,8 @@ export const stepFields = {
   name: elementName()
     .exactOptional()
     .describe(
-      'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} refers to the ' + 'result of this element, and {$result: name.key} to a field of it. A when condition can use steps.name.',
+      'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} refers to the ' +
+        'result of this element, and {$result: name.key} to a field of it. A when condition can use steps.name.',
     ),
   when: z
     .string('must be text')
@@ -86,14 +87,20 @@ export const stepFields = {
     .enum(failurePolicies, 'must be Fail or Continue')
     .exactOptional()
     .describe(
-      'What happens if this element fails. With Continue, the Workflow proceeds as if the element returned ' + 'null. The default is Fail.',
+      'What happens if this element fails. With Continue, the Workflow proceeds as if the element returned ' +
+        'null. The default is Fail.',
     ),
   dependsOn: z
-    .array(z.string('must be the name of a member').max(63, 'is longer than 63 characters, the limit for a name'), 'must be a list of names')
+    .array(
+      z.string('must be the name of a member').max(63, 'is longer than 63 characters, the limit for a name'),
+      'must be a list of names',
+    )
     .max(maxDependencies, `has more than ${maxDependencies} entries; put these members into a group with a name`)
     .exactOptional()
     .describe(
-      'The names of the members of its group that this member waits for. It receives the result of one, or a ' + 'list of the results of several. It is skipped if one fails. Valid only on a member of a group or of a ' + 'chord header.',
+      'The names of the members of its group that this member waits for. It receives the result of one, or a ' +
+        'list of the results of several. It is skipped if one fails. Valid only on a member of a group or of a ' +
+        'chord header.',
     ),
 } as const;
 
@@ -128,7 +135,8 @@ export const elementLeaves = {
   task: taskName()
     .exactOptional()
     .describe(
-      'The name of a single task. Write it exactly as the workers registered it. Set the other task fields ' + 'next to this field.',
+      'The name of a single task. Write it exactly as the workers registered it. Set the other task fields ' +
+        'next to this field.',
     ),
   ...taskFields,
   cache: cacheField,

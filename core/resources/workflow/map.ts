@@ -41,7 +41,8 @@ export const mapLeaves = {
   task: taskName()
     .exactOptional()
     .describe(
-      'The task to call for every item. It gets the item first, then args. Set the other task fields next to ' + 'this field.',
+      'The task to call for every item. It gets the item first, then args. Set the other task fields next to ' +
+        'this field.',
     ),
   ...itemTaskFields,
   args: itemTaskFields.args.describe('Positional arguments after the item: any JSON.'),
@@ -72,10 +73,12 @@ export const mapLeaves = {
     'The number of items in one message. One worker runs them one after the other. It needs task, and cannot be combined with args or kwargs.',
   ),
   batch: itemCount().describe(
-    'The maximum items per call. The task gets them as one list, and must return a list with one result for ' + 'each. The map joins these lists. It needs task, and cannot be combined with chunk or unpack.',
+    'The maximum items per call. The task gets them as one list, and must return a list with one result for ' +
+      'each. The map joins these lists. It needs task, and cannot be combined with chunk or unpack.',
   ),
   maxParallel: itemCount().describe(
-    'The maximum number of members in progress. A member is an item, a chunk or a batch. The others wait in ' + 'order, and no pod starts for them. The default is no limit.',
+    'The maximum number of members in progress. A member is an item, a chunk or a batch. The others wait in ' +
+      'order, and no pod starts for them. The default is no limit.',
   ),
   maxFailures: mapFailuresSchema().describe(
     `${describeMaxFailures('items, chunks or batches', 'map')} To count the items of failed chunks or batches, write 100 items or 2% of items.`,

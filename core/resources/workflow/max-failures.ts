@@ -8,7 +8,9 @@ export type MaxFailures = number | string;
 const percentage = '(100|\\d\\d?(\\.\\d{1,3})?)%';
 const percentagePattern = `^${percentage}$`;
 const mapPattern = `^(${percentage}( of items)?|\\d{1,6} items?)$`;
-const invalidMessage = `must be a count from 0 to ${limits.canvasMembers}, or a percentage from 0% to 100% with up to three decimals, ` + 'such as 2% or 0.5%';
+const invalidMessage =
+  `must be a count from 0 to ${limits.canvasMembers}, or a percentage from 0% to 100% with up to three decimals, ` +
+  'such as 2% or 0.5%';
 
 export function isMaxFailures(value: unknown): value is MaxFailures {
   if (typeof value === 'string') return new RegExp(percentagePattern).test(value);
@@ -39,7 +41,11 @@ export function countsItems(maxFailures: MaxFailures | undefined): boolean {
 
 /** Builds the CRD description of the field. `members` names what it counts. */
 export function describeMaxFailures(members: string, kind: string): string {
-  return `How many ${members} may fail: a count, or a percentage like 2%. Their results are null. Above that, no more ` + `tasks are sent, running ones are stopped, and the ${kind} fails with TooManyFailures. If unset, all run, ` + `and one failure fails the ${kind}.`;
+  return (
+    `How many ${members} may fail: a count, or a percentage like 2%. Their results are null. Above that, no more ` +
+    `tasks are sent, running ones are stopped, and the ${kind} fails with TooManyFailures. If unset, all run, ` +
+    `and one failure fails the ${kind}.`
+  );
 }
 
 /** Returns how many of `members` (members or items) may fail. A percentage is rounded down. */

@@ -55,5 +55,8 @@ function stateIn(marker: string, metadata: Workflow['metadata']): string | undef
 
 export function describeRestore(state: string, name: string): string {
   const was = state === '' ? 'may already have run' : state === runningState ? 'was running' : `had ended as ${state}`;
-  return `the workflow was restored from a backup and ${was} at the time of the backup, so it does not run again; to ` + `run it: kubectl arpeggio resubmit ${name}`;
+  return (
+    `the workflow was restored from a backup and ${was} at the time of the backup, so it does not run again; to ` +
+    `run it: kubectl arpeggio resubmit ${name}`
+  );
 }

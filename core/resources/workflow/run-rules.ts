@@ -12,11 +12,14 @@ export const runRules: readonly ValidationRule[] = [
   },
   {
     rule: `!${cancelled('oldSelf')} || ${cancelled('self')} || ${retries('self')} > ${retries('oldSelf')}`,
-    message: 'cancel cannot be undone on its own; to resume, set cancel to false and increase retryFailed in the same ' + 'update',
+    message:
+      'cancel cannot be undone on its own; to resume, set cancel to false and increase retryFailed in the same ' +
+      'update',
   },
   {
     rule: `!${cancelled('self')} || ${retries('self')} == ${retries('oldSelf')}`,
     message:
-      'retryFailed cannot be changed while cancel is true, because no retry would start; set cancel to false ' + 'and increase retryFailed in the same update',
+      'retryFailed cannot be changed while cancel is true, because no retry would start; set cancel to false ' +
+      'and increase retryFailed in the same update',
   },
 ];

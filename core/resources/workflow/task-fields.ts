@@ -36,7 +36,8 @@ const executionFields = {
     .max(9, 'must be at most 9')
     .exactOptional()
     .describe(
-      'From 0 to 9, where 9 is the most urgent. This applies to every broker. If unset, the task is sent as ' + 'Celery sends a task without a priority.',
+      'From 0 to 9, where 9 is the most urgent. This applies to every broker. If unset, the task is sent as ' +
+        'Celery sends a task without a priority.',
     ),
   countdown: limitedDuration()
     .exactOptional()
@@ -47,7 +48,8 @@ const executionFields = {
   expires: durationOrInstant()
     .exactOptional()
     .describe(
-      'The latest time the task may start. Write a timestamp, or a duration that counts from when the task ' + 'becomes due. If no worker has started the task by then, it fails with Expired.',
+      'The latest time the task may start. Write a timestamp, or a duration that counts from when the task ' +
+        'becomes due. If no worker has started the task by then, it fails with Expired.',
     ),
   retry: retrySchema
     .exactOptional()
@@ -60,7 +62,8 @@ const executionFields = {
   softTimeLimit: positiveDuration()
     .exactOptional()
     .describe(
-      "Celery's soft_time_limit. The worker signals an attempt that runs longer to stop. It must be below " + "timeLimit.",
+      "Celery's soft_time_limit. The worker signals an attempt that runs longer to stop. It must be below " +
+        'timeLimit.',
     ),
   waitLimit: positiveDuration()
     .exactOptional()
@@ -87,13 +90,16 @@ export const dataFields = {
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, the task gets lists item by item. This applies to the result of the previous step and to each ' + 'argument that is a $result. In place of a list the task gets an iterator in Python, and an async ' + 'iterator in TypeScript.',
+      'If true, the task gets lists item by item. This applies to the result of the previous step and to each ' +
+        'argument that is a $result. In place of a list the task gets an iterator in Python, and an async ' +
+        'iterator in TypeScript.',
     ),
   binary: z
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, bytes and arrays in the result are kept binary. This applies to NumPy arrays and typed arrays, ' + 'which the next task gets with their types. The connection needs a value store.',
+      'If true, bytes and arrays in the result are kept binary. This applies to NumPy arrays and typed arrays, ' +
+        'which the next task gets with their types. The connection needs a value store.',
     ),
 } as const;
 

@@ -13,6 +13,7 @@ export const unresponsiveWorkerSchema = z.strictObject({
   againAt: timestamp()
     .exactOptional()
     .describe(
-      "When the worker's tasks are requeued, unless the worker or its node responds before then. Absent while " + "the node is responding.",
+      "When the worker's tasks are requeued, unless the worker or its node responds before then. Absent while " +
+        'the node is responding.',
     ),
 });

@@ -32,7 +32,12 @@ export const stepStatusSchema = z.strictObject({
   name: elementNameField(),
   task: taskNameField().exactOptional().describe("The task's name. Absent if the element is not a task."),
   state: stateNameSchema().describe(
-    'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is due ' + 'and not sent yet. Queued: it was sent and not seen to start. Running: a worker runs it. Retrying: its ' + 'worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or ' + 'maxFailures allows that. Lost: it was lost with its worker. PassedOver: its condition was false, or a ' + 'task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or ' + 'an enclosing element was passed over or had no items. Cancelled: it was cancelled.',
+    'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is due ' +
+      'and not sent yet. Queued: it was sent and not seen to start. Running: a worker runs it. Retrying: its ' +
+      'worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or ' +
+      'maxFailures allows that. Lost: it was lost with its worker. PassedOver: its condition was false, or a ' +
+      'task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or ' +
+      'an enclosing element was passed over or had no items. Cancelled: it was cancelled.',
   ),
   member: member().describe(
     'For a map with only one unfinished task: the member of that task. The field worker then refers to this task.',
@@ -74,9 +79,12 @@ export const stepStatusSchema = z.strictObject({
     .max(253)
     .exactOptional()
     .describe(
-      'The Workflow that produced the cached result. For a map: that of the latest hit. Absent if it is not ' + 'known.',
+      'The Workflow that produced the cached result. For a map: that of the latest hit. Absent if it is not ' +
+        'known.',
     ),
-  cachedItems: count().exactOptional().describe('For a map with chunk or batch: the number of items in the cached tasks.'),
+  cachedItems: count()
+    .exactOptional()
+    .describe('For a map with chunk or batch: the number of items in the cached tasks.'),
   cachedByOtherImage: count()
     .exactOptional()
     .describe("How many of the cached results came from an image that the queue's pools do not use."),

@@ -58,7 +58,8 @@ export const workflowStatusSchema = z
     held: count()
       .exactOptional()
       .describe(
-        'Tasks that are due and not sent, because no worker can start them soon, maxParallel or suspend holds ' + 'them back, no queue accepts them, or they are waiting for the cache.',
+        'Tasks that are due and not sent, because no worker can start them soon, maxParallel or suspend holds ' +
+          'them back, no queue accepts them, or they are waiting for the cache.',
       ),
     nextDueAt: timestamp()
       .exactOptional()
@@ -72,21 +73,22 @@ export const workflowStatusSchema = z
       ),
     silentWorker: unresponsiveWorkerSchema
       .exactOptional()
-      .describe(
-        'An unresponsive worker that holds a task of this Workflow. If there are several, this is the first.',
-      ),
+      .describe('An unresponsive worker that holds a task of this Workflow. If there are several, this is the first.'),
     pausedQueue: objectName()
       .exactOptional()
       .describe('A TaskQueue in which tasks of this Workflow wait because its spec.paused is true.'),
     unservedQueue: objectName()
       .exactOptional()
       .describe(
-        'A TaskQueue in which tasks of this Workflow wait for a worker. No WorkerPool serves the queue, and no ' + 'worker has consumed from it for 10 s.',
+        'A TaskQueue in which tasks of this Workflow wait for a worker. No WorkerPool serves the queue, and no ' +
+          'worker has consumed from it for 10 s.',
       ),
     stuckPool: objectName()
       .exactOptional()
       .describe(
-        'A WorkerPool whose pods are needed by waiting tasks of this Workflow. No worker has consumed from ' + 'their queue for 10 s, and no WorkerPool that serves it can run its pods. The condition Succeeded says ' + 'why.',
+        'A WorkerPool whose pods are needed by waiting tasks of this Workflow. No worker has consumed from ' +
+          'their queue for 10 s, and no WorkerPool that serves it can run its pods. The condition Succeeded says ' +
+          'why.',
       ),
     step: z
       .string()
@@ -112,7 +114,9 @@ export const workflowStatusSchema = z
     cost: statusCostSchema
       .exactOptional()
       .describe(
-        'The worker slot and GPU seconds that the run has used, including retries. Only the field settled is ' + 'present if no worker has recorded its tasks, or if it took or used less than a second; the ' + 'PastWorkflow then has the numbers.',
+        'The worker slot and GPU seconds that the run has used, including retries. Only the field settled is ' +
+          'present if no worker has recorded its tasks, or if it took or used less than a second; the ' +
+          'PastWorkflow then has the numbers.',
       ),
     result: z
       .unknown()
@@ -133,16 +137,21 @@ export const workflowStatusSchema = z
       .string()
       .max(36)
       .exactOptional()
-      .describe("The UID of the run, if it began before this Workflow was created. Otherwise the run has the Workflow's " + "UID."),
+      .describe(
+        "The UID of the run, if it began before this Workflow was created. Otherwise the run has the Workflow's " +
+          'UID.',
+      ),
     round: count()
       .exactOptional()
       .describe(
-        'How often the run was restarted, by retryFailed or after a loss of data. This number is part of the ' + 'task ids.',
+        'How often the run was restarted, by retryFailed or after a loss of data. This number is part of the ' +
+          'task ids.',
       ),
     retried: count()
       .exactOptional()
       .describe(
-        'The value of spec.retryFailed that the operator last acted on. A greater value in spec requests ' + 'another retry.',
+        'The value of spec.retryFailed that the operator last acted on. A greater value in spec requests ' +
+          'another retry.',
       ),
     rev: z
       .number()

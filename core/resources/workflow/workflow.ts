@@ -49,7 +49,8 @@ export const runFields = {
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, waiting tasks are withdrawn and running tasks are asked to stop. linkError and finally still ' + 'run. May be changed, but reset to false only if retryFailed is increased at the same time.',
+      'If true, waiting tasks are withdrawn and running tasks are asked to stop. linkError and finally still ' +
+        'run. May be changed, but reset to false only if retryFailed is increased at the same time.',
     ),
   retryFailed: z
     .int('must be an integer')
@@ -57,13 +58,15 @@ export const runFields = {
     .max(maxRetryFailed, `must be at most ${maxRetryFailed}`)
     .exactOptional()
     .describe(
-      'Increase this number after the run has ended to run its failed, lost and cancelled tasks again. May be ' + 'changed, but never lowered.',
+      'Increase this number after the run has ended to run its failed, lost and cancelled tasks again. May be ' +
+        'changed, but never lowered.',
     ),
   retryItems: z
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, increasing retryFailed also reruns map items whose failure was tolerated, and then all steps ' + 'after them. That also works after Succeeded. May be changed.',
+      'If true, increasing retryFailed also reruns map items whose failure was tolerated, and then all steps ' +
+        'after them. That also works after Succeeded. May be changed.',
     ),
   maxParallel: z
     .int('must be an integer')
@@ -90,12 +93,15 @@ export const runFields = {
     .max(1_500_000, 'is longer than 1500000 characters')
     .exactOptional()
     .describe(
-      'The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ' + 'ids and headers from it; the other fields are only for display. Remove it from a copy in which you ' + 'change tasks.',
+      'The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ' +
+        'ids and headers from it; the other fields are only for display. Remove it from a copy in which you ' +
+        'change tasks.',
     ),
   template: usedTemplateSchema
     .exactOptional()
     .describe(
-      'Instead of an element: the WorkflowTemplate to run, and values for its parameters. Fields of the whole ' + 'run may also be set, and override those of the template.',
+      'Instead of an element: the WorkflowTemplate to run, and values for its parameters. Fields of the whole ' +
+        'run may also be set, and override those of the template.',
     ),
 } as const;
 

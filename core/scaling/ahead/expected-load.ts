@@ -41,9 +41,9 @@ export class ExpectedLoad {
    * it.
    */
   add(work: ExpectedWork): number {
-    const { capacities: capacities, taskMs = Infinity } = this.#current;
+    const { capacities, taskMs = Infinity } = this.#current;
     const { queue, atMs, tasks, untilMs = atMs + Math.max(minTaskMs, taskMs) } = work;
-    const { elsewhere, maxStarts: maxStarts } = capacities.get(queue) ?? unlimitedCapacity;
+    const { elsewhere, maxStarts } = capacities.get(queue) ?? unlimitedCapacity;
     const forThisPool = (count: number): number => Math.max(0, Math.min(count, maxStarts) - elsewhere);
     let peak = 0;
     for (const moment of this.#moments) {

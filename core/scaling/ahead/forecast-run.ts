@@ -150,8 +150,15 @@ class ForecastBuilder {
     if (queue === undefined || tasks === 0 || begin.atMs >= beginsAtMs + deadlineMs) return;
     const key = `${begin.atMs} ${queue}`;
     const known = this.#expected.get(key) ?? {
-      ...{ id: `${workflow}/${index}${mark}`, work: `step ${name} of Workflow ${workflow}`, workflow, queue },
-      ...{ source: this.#sourceOf(begin), atMs: begin.atMs, isLate: begin.isLate, tasks: 0, untilMs: begin.atMs + 1 },
+      id: `${workflow}/${index}${mark}`,
+      work: `step ${name} of Workflow ${workflow}`,
+      workflow,
+      queue,
+      source: this.#sourceOf(begin),
+      atMs: begin.atMs,
+      isLate: begin.isLate,
+      tasks: 0,
+      untilMs: begin.atMs + 1,
       ...(run48 === undefined ? {} : { step: { run: run48, step: index, task } }),
     };
     const untilMs = laterOf(known.untilMs, end);

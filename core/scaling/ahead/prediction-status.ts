@@ -13,13 +13,11 @@ import type { Prediction } from './prediction.ts';
 export function predictionToStatus(prediction: Prediction): PredictionStatus {
   const { id, work, workflow, source, expectedAtMs, pods, sinceMs, isKept, spentMs } = prediction;
   return {
-    ...{
-      id,
-      work: truncateText(plainLine(work), maxPredictionTextLength),
-      source,
-      expectedAt: utcText(expectedAtMs),
-      pods,
-    },
+    id,
+    work: truncateText(plainLine(work), maxPredictionTextLength),
+    source,
+    expectedAt: utcText(expectedAtMs),
+    pods,
     ...defined({ workflow, since: sinceMs === undefined ? undefined : utcText(sinceMs) }),
     ...(isKept ? { kept: true } : {}),
     ...(spentMs > 0 ? { spent: `${Math.ceil(spentMs / 1_000)}s` } : {}),
@@ -33,7 +31,12 @@ export function predictionToStatus(prediction: Prediction): PredictionStatus {
 export function predictionFromStatus(shown: PredictionStatus, nowMs: number): Prediction {
   const { id, work, workflow, source, expectedAt, pods, since = '', kept = false, spent = '' } = shown;
   return {
-    ...{ id, work, source, pods, isKept: kept, ...defined({ workflow }) },
+    id,
+    work,
+    source,
+    pods,
+    isKept: kept,
+    ...defined({ workflow }),
     expectedAtMs: msOf(expectedAt) || nowMs,
     sinceMs: pods === 0 ? undefined : Math.min(nowMs, msOf(since) || nowMs),
     spentMs: parseDurationMs(spent) ?? 0,

@@ -31,7 +31,8 @@ export function describePredictions(predictions: readonly PredictionStatus[], no
  */
 export function describePrediction({ pods, kept, work, source, expectedAt }: PredictionStatus, nowMs?: number): string {
   const podCount = pods === 1 ? '1 pod' : `${pods} pods`;
-  const verb = kept === true ? `${pods === 1 ? 'is' : 'are'} kept running` : `${pods === 1 ? 'was' : 'were'} started in advance`;
+  const verb =
+    kept === true ? `${pods === 1 ? 'is' : 'are'} kept running` : `${pods === 1 ? 'was' : 'were'} started in advance`;
   const [fact, how] = [`${podCount} ${verb} for ${work}`, sourceTexts[source] ?? 'expected'];
   if (nowMs === undefined) return source === 'History' ? `${fact}, ${how}` : fact;
   return `${fact}, ${how} at ${msOf(expectedAt) > nowMs ? expectedAt : 'any moment'}`;

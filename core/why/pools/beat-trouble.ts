@@ -60,7 +60,11 @@ export function beatTroubles(pool: ObservedPool): readonly Trouble[] {
   const { status, reason, message = '' } = conditionOf(pool, 'BeatSending') ?? {};
   if (reason === 'OldPodSends')
     return [
-      troubleOf({ cause: 'BeatNotReplaced', sentence: `${subject} is still running with its old settings: ${message}`, command }),
+      troubleOf({
+        cause: 'BeatNotReplaced',
+        sentence: `${subject} is still running with its old settings: ${message}`,
+        command,
+      }),
       ...ofEntries,
     ];
   if (status === undefined || status === 'True' || reason === 'BeatStarting') return ofEntries;
@@ -77,6 +81,8 @@ export function missedRuns({ metadata, status }: ObservedPool): readonly Trouble
     missed.reduce((sum, entry) => sum + entry.missed, 0),
     'run',
   );
-  const sentence = `the Celery beat of WorkerPool ${metadata.name} has missed ${runs}, most recently for entry ${latest.name} ` + `at ${latest.lastMissedAt}`;
+  const sentence =
+    `the Celery beat of WorkerPool ${metadata.name} has missed ${runs}, most recently for entry ${latest.name} ` +
+    `at ${latest.lastMissedAt}`;
   return [{ ...troubleOf({ sentence, command: pluginCommand('beat', metadata) }), level: 'Warning' }];
 }

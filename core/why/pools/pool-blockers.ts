@@ -5,7 +5,13 @@ import { defined } from '#core/base/defined.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import { keyRulesOf } from '#core/resources/task-queue/key-rules-of.ts';
 import { keyRulesVersions, requiredKeyRulesVersion } from '#core/resources/task-queue/key-rules-version.ts';
-import { createQueueCommand, describeCommand, pluginCommand, podsCommand, scaleCommand } from '../suggested-commands.ts';
+import {
+  createQueueCommand,
+  describeCommand,
+  pluginCommand,
+  podsCommand,
+  scaleCommand,
+} from '../suggested-commands.ts';
 import { rootCauseInMessage } from '../doctor/root-cause.ts';
 import {
   conditionOf,

@@ -62,7 +62,9 @@ function tooSmallCause(pool: ObservedPool): Cause {
   return {
     cause: 'PoolTooSmall',
     pool: metadata.name,
-    sentence: `WorkerPool ${metadata.name} is too small: it is limited to ${pluralize(maxPods, 'pod')}, and the load ` + 'needs more',
+    sentence:
+      `WorkerPool ${metadata.name} is too small: it is limited to ${pluralize(maxPods, 'pod')}, and the load ` +
+      'needs more',
     command:
       spec.autoscaling === undefined
         ? scaleCommand(metadata, maxPods * 2)
@@ -81,11 +83,19 @@ function busySlotsCause({ metadata, spec: { autoscaling } }: ObservedPool): Caus
   const { targetWait, tasksPerSlot = 1 } = autoscaling ?? {};
   if (targetWait !== undefined) {
     const command = patchCommand('workerpools', metadata, { autoscaling: { targetWait: null } });
-    return { ...busy, sentence: `${fact}, and its autoscaling.targetWait allows tasks to wait for ${targetWait} before pods are added`, command };
+    return {
+      ...busy,
+      sentence: `${fact}, and its autoscaling.targetWait allows tasks to wait for ${targetWait} before pods are added`,
+      command,
+    };
   }
   if (tasksPerSlot === 1) return { ...busy, sentence: fact };
   const command = patchCommand('workerpools', metadata, { autoscaling: { tasksPerSlot: 1 } });
-  return { ...busy, sentence: `${fact}, and its autoscaling.tasksPerSlot allows ${tasksPerSlot} tasks per slot before pods are added`, command };
+  return {
+    ...busy,
+    sentence: `${fact}, and its autoscaling.tasksPerSlot allows ${tasksPerSlot} tasks per slot before pods are added`,
+    command,
+  };
 }
 
 /** Formats the slots of a pool: `2 of 6 slots busy`. */

@@ -54,7 +54,10 @@ function blockedByQueue(pool: ObservedPool, context: WhyContext): Why | undefine
   if (held === undefined) return undefined;
   const hasPods = (pool.status?.replicas ?? 0) > 0;
   const pods = hasPods ? describeWorkingPool(pool, context).sentence : `WorkerPool ${pool.metadata.name} has no pods`;
-  return withCause(`${pods}; ${held.waiting === 0 ? 'no tasks are being consumed' : tasksWait(held.waiting)}`, held.cause);
+  return withCause(
+    `${pods}; ${held.waiting === 0 ? 'no tasks are being consumed' : tasksWait(held.waiting)}`,
+    held.cause,
+  );
 }
 
 /** Returns the pool's queues that have waiting tasks or are paused, with their causes. */

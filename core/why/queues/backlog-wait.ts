@@ -9,5 +9,7 @@ export function withBacklogWait(why: Why, queue: ObservedQueue): Why {
   // Under per-key limits there is no estimate, because each key advances at its own rate.
   const isOpenEnded = isBlockingCause(why) || why.cause === 'KeyLimit' || why.cause === 'EqualCall';
   const seconds = isOpenEnded ? undefined : secondsToDrain(waitingIn(queue) ?? 0, queue);
-  return seconds === undefined ? why : { ...why, sentence: `${why.sentence}; the last waiting task starts in ${waitText(seconds)}` };
+  return seconds === undefined
+    ? why
+    : { ...why, sentence: `${why.sentence}; the last waiting task starts in ${waitText(seconds)}` };
 }

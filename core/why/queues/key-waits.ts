@@ -26,7 +26,9 @@ function limitsOf(perKey: ObservedQueue['spec']['perKey']): readonly string[] {
   const { maxInFlight, rateLimit, strictOrder } = perKey ?? {};
   const order = strictOrder === true ? ', in strict order even across retries' : '';
   return [
-    ...(maxInFlight === undefined ? [] : [`${pluralize(maxInFlight, 'running task')} at a time${order} (perKey.maxInFlight)`]),
+    ...(maxInFlight === undefined
+      ? []
+      : [`${pluralize(maxInFlight, 'running task')} at a time${order} (perKey.maxInFlight)`]),
     ...(rateLimit === undefined ? [] : [`a rate of ${rateLimit} (perKey.rateLimit)`]),
   ];
 }
@@ -35,14 +37,24 @@ function rulesOf({ metadata, spec: { perKey, unique = [] } }: ObservedQueue): Ca
   const limits = limitsOf(perKey);
   const debounces = unique.some(({ debounce }) => debounce !== undefined);
   const schedules = unique.some(({ includeScheduled }) => includeScheduled === true);
-  const equal = 'calls wait for an equal call to ' + `finish${debounces ? ' or for their debounce period' : ''}${schedules ? ' or for their eta' : ''}`;
+  const equal =
+    'calls wait for an equal call to ' +
+    `finish${debounces ? ' or for their debounce period' : ''}${schedules ? ' or for their eta' : ''}`;
   const command = pluginCommand('keys', metadata);
   if (limits.length > 0) {
     const sentence = `TaskQueue ${metadata.name} limits each key to ${limits.join(' and ')}`;
-    return { cause: 'KeyLimit', sentence: unique.length > 0 ? `${sentence}, and because of deduplication (unique), ${equal}` : sentence, command };
+    return {
+      cause: 'KeyLimit',
+      sentence: unique.length > 0 ? `${sentence}, and because of deduplication (unique), ${equal}` : sentence,
+      command,
+    };
   }
   if (unique.length === 0) return undefined;
-  return { cause: 'EqualCall', sentence: `TaskQueue ${metadata.name} deduplicates calls (unique), so ${equal}`, command };
+  return {
+    cause: 'EqualCall',
+    sentence: `TaskQueue ${metadata.name} deduplicates calls (unique), so ${equal}`,
+    command,
+  };
 }
 
 /** Returns the rule that blocks one parked task, or undefined if none does. */
@@ -58,7 +70,8 @@ export function parkedCauseOf(
 }
 
 export const unreadableKeyAdvice =
-  'a key cannot be read from arguments that are pickled, compressed or very large, so all such tasks share one ' + 'key: send the key in a header, and set perKey.key to that header, such as headers.tenant';
+  'a key cannot be read from arguments that are pickled, compressed or very large, so all such tasks share one ' +
+  'key: send the key in a header, and set perKey.key to that header, such as headers.tenant';
 
 /** Returns advice if the task's key cannot be read, otherwise undefined. */
 export function adviceForParked(parked: Parked | undefined): Why | undefined {

@@ -8,5 +8,9 @@ type FormerLocation = NonNullable<NonNullable<TaskQueue['status']>['movedFrom']>
 /** Says how many tasks wait in the queue's former location, and how to get them run. */
 export function leftBehindText({ connection, queueName, waiting = 0 }: FormerLocation): string {
   const wait = `${pluralize(waiting, 'task')} ${waiting === 1 ? 'waits' : 'wait'}`;
-  return `${wait} in the TaskQueue's previous location, queue ${queueName} of connection ${connection}, which no pool ` + `serves: set spec.connection back to ${connection} and spec.queueName back to ${queueName} until those tasks ` + 'have run';
+  return (
+    `${wait} in the TaskQueue's previous location, queue ${queueName} of connection ${connection}, which no pool ` +
+    `serves: set spec.connection back to ${connection} and spec.queueName back to ${queueName} until those tasks ` +
+    'have run'
+  );
 }

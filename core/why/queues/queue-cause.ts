@@ -81,7 +81,8 @@ function pausesOf(queue: ObservedQueue, context: WhyContext): readonly Cause[] {
 }
 
 /** The advice for a queue that no worker serves. */
-export const unservedQueueAdvice = 'create a WorkerPool that lists the queue in spec.queues, or start a Celery worker for the queue';
+export const unservedQueueAdvice =
+  'create a WorkerPool that lists the queue in spec.queues, or start a Celery worker for the queue';
 
 /** Celery workers outside pools may serve a queue, so only a stalled queue counts as unserved. */
 function withoutPools(queue: ObservedQueue, context: WhyContext): Cause {
@@ -98,7 +99,11 @@ function withoutPools(queue: ObservedQueue, context: WhyContext): Cause {
     };
   }
   if (context.pools === undefined)
-    return keyLimitCause(queue, false) ?? inFlightLimitCause(queue) ?? unknownCauseOf('no information about the WorkerPools is available');
+    return (
+      keyLimitCause(queue, false) ??
+      inFlightLimitCause(queue) ??
+      unknownCauseOf('no information about the WorkerPools is available')
+    );
   return unknownCauseOf(`no WorkerPool serves TaskQueue ${name}, but an external Celery worker may be consuming it`);
 }
 
@@ -123,7 +128,11 @@ function throughputCauseOf(queue: ObservedQueue, working: readonly ObservedPool[
   const full = working.flatMap((pool) => fullPoolCause(pool, context) ?? []);
   // A worker's slot stays busy while it tries to store a result.
   const busy = full.length === 0 ? undefined : (valueStoreProblem(queue) ?? full[0]);
-  return starting ?? busy ?? unknownCauseOf('the WorkerPools of the queue have not reported how many of their slots are busy');
+  return (
+    starting ??
+    busy ??
+    unknownCauseOf('the WorkerPools of the queue have not reported how many of their slots are busy')
+  );
 }
 
 function causeDespiteFreeSlot(queue: ObservedQueue, pool: ObservedPool): Cause {

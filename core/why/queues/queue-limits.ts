@@ -23,7 +23,8 @@ export function inFlightLimitCause({ metadata, spec: { maxInFlight }, status }: 
  */
 export function etaPermitsCause({ metadata, spec: { maxInFlight, etaWaitsIn } }: ObservedQueue): Cause | undefined {
   if (maxInFlight === undefined || etaWaitsIn !== 'Worker') return undefined;
-  const early = 'with etaWaitsIn: Worker, tasks that are waiting for a countdown or a retry also count towards that limit';
+  const early =
+    'with etaWaitsIn: Worker, tasks that are waiting for a countdown or a retry also count towards that limit';
   // Workers keep the messages that they already have, so the limit must be raised as well.
   const spec = { etaWaitsIn: 'Redis', maxInFlight: Math.min(maxInFlightCeiling, maxInFlight * 2) };
   return {
@@ -57,7 +58,9 @@ export function rateLimitCause(
   if (!isAtRate(rateOut, intervalMs) && !hasFreeSlot && !pools.some(seesNoNeedToScale)) return undefined;
   return {
     cause: 'RateLimit',
-    sentence: `TaskQueue ${metadata.name} is limited to a rate of ${spec.rateLimit} (rateLimit); remove the limit only ` + 'if it is safe to run the tasks faster',
+    sentence:
+      `TaskQueue ${metadata.name} is limited to a rate of ${spec.rateLimit} (rateLimit); remove the limit only ` +
+      'if it is safe to run the tasks faster',
     command: patchCommand('taskqueues', metadata, { rateLimit: null }),
   };
 }

@@ -24,8 +24,13 @@ export function keysText({ keys = 0, hasMoreKeys }: BacklogFields): string {
 export function busiestText(backlog: BacklogFields): string | undefined {
   const first = backlog.busiestKeys?.find(({ line }) => line === 'Key');
   if (first === undefined) return undefined;
-  const counts = `${numberText(first.waiting)} task${first.waiting === 1 ? '' : 's'} waiting and ${numberText(first.running)} ` + 'running';
-  return `${backlog.keys === 1 ? 'the only key with tasks' : `the busiest of ${keysText(backlog)}`} ` + `${first.key === undefined ? 'has' : `is ${keyCell(first)}, with`} ${counts}`;
+  const counts =
+    `${numberText(first.waiting)} task${first.waiting === 1 ? '' : 's'} waiting and ${numberText(first.running)} ` +
+    'running';
+  return (
+    `${backlog.keys === 1 ? 'the only key with tasks' : `the busiest of ${keysText(backlog)}`} ` +
+    `${first.key === undefined ? 'has' : `is ${keyCell(first)}, with`} ${counts}`
+  );
 }
 
 /**
@@ -40,7 +45,10 @@ export function keyRuleWarnings(queue: ObservedQueue, backlog: BacklogFields): r
     busiestKeys.reduce((sum, { line, waiting, running }) => sum + (line === wanted ? waiting + running : 0), 0);
   const warnings = (backlog.cycles ?? []).map((cycle) => whyCycle(cycle, metadata));
   if (beyondMaxParked !== undefined) {
-    const sentence = `${name} has reached maxParked, its limit on tasks in per-key queues in Redis, so ` + `${tasksWait(beyondMaxParked)} in RabbitMQ without fairness between keys; raise maxParked if Redis has ` + 'enough memory';
+    const sentence =
+      `${name} has reached maxParked, its limit on tasks in per-key queues in Redis, so ` +
+      `${tasksWait(beyondMaxParked)} in RabbitMQ without fairness between keys; raise maxParked if Redis has ` +
+      'enough memory';
     warnings.push({ cause: 'MaxParked', sentence, command });
   }
   if (tasksIn('Unreadable') > 0) {
@@ -60,7 +68,10 @@ export function whyCycle({ rule, running, waiting }: KeyCycle, queue: ObservedQu
     rule === 'PerKey'
       ? `has the same key in TaskQueue ${queue.name}, so it needs the concurrency permit that ${running} holds`
       : `is a duplicate of it in TaskQueue ${queue.name}, so it cannot end before ${running} does`;
-  const sentence = `possible deadlock: task ${running} is running, and its subtask ${waiting} ${block}. If ${running} waits for ` + 'that result, neither will end: use a chain or self.replace instead of waiting, or send the subtask to ' + 'another queue';
+  const sentence =
+    `possible deadlock: task ${running} is running, and its subtask ${waiting} ${block}. If ${running} waits for ` +
+    'that result, neither will end: use a chain or self.replace instead of waiting, or send the subtask to ' +
+    'another queue';
   return { sentence };
 }
 
@@ -68,7 +79,9 @@ function wrongKeyPathWarnings(queue: ObservedQueue): readonly Why[] {
   const { metadata, spec } = queue;
   // With many such tasks, the status already says so.
   if (isKeyNotFound(queue) || missingKeyWarning(queue) !== undefined) return [];
-  const sentence = `no task in TaskQueue ${metadata.name} has a key at ${spec.perKey?.key ?? ''}, so the perKey limits have no ` + 'effect; check the path in perKey.key, and whether callers pass that argument by name or by position';
+  const sentence =
+    `no task in TaskQueue ${metadata.name} has a key at ${spec.perKey?.key ?? ''}, so the perKey limits have no ` +
+    'effect; check the path in perKey.key, and whether callers pass that argument by name or by position';
   return [{ sentence, command: editCommand('taskqueues', metadata) }];
 }
 
@@ -83,7 +96,9 @@ export function missingKeyWarning(queue: ObservedQueue): Why | undefined {
   const areMany = missingKey >= Math.max(MIN_MISSING_KEYS, keyed * MIN_MISSING_FRACTION);
   if (!areMany || effects.length === 0 || isKeyNotFound(queue)) return undefined;
   const counts = `${numberText(missingKey)} of ${numberText(keyed)} messages in TaskQueue ${metadata.name}`;
-  const sentence = `${counts} had no value at the key path, and so ${effects.join(' or ')}; if callers pass the argument both ` + 'by name and by position, write alternatives such as kwargs.tenant | args[0]';
+  const sentence =
+    `${counts} had no value at the key path, and so ${effects.join(' or ')}; if callers pass the argument both ` +
+    'by name and by position, write alternatives such as kwargs.tenant | args[0]';
   return { sentence, command: editCommand('taskqueues', metadata) };
 }
 

@@ -33,7 +33,8 @@ function describeHealthyQueue(queue: ObservedQueue, context: WhyContext): Why {
       command: doctorCommand(metadata),
     };
   const waiting = waitingIn(queue);
-  if (waiting === undefined) return { sentence: `the number of waiting tasks in TaskQueue ${metadata.name} is not known yet` };
+  if (waiting === undefined)
+    return { sentence: `the number of waiting tasks in TaskQueue ${metadata.name} is not known yet` };
   return waiting === 0
     ? describeEmptyQueue(queue)
     : withBacklogWait(withCause(tasksWait(waiting), queueCauseOf(queue, context)), queue);

@@ -9,9 +9,13 @@ import type { Why } from '../why.ts';
 export function whyStray(queue: string, { connection, waiting, nearest }: Stray, namespace: string): Why {
   const tasks = waiting === 1 ? '1 task waits' : `${numberText(waiting)} tasks wait`;
   const meant = nearest === undefined ? '' : ` (did the sender mean ${nearest}?)`;
-  const advice = `correct the queue name in the sender, or create a TaskQueue with queueName ${queue} and add it to ` + 'spec.queues of a WorkerPool; that pool then also runs the tasks that are already waiting';
+  const advice =
+    `correct the queue name in the sender, or create a TaskQueue with queueName ${queue} and add it to ` +
+    'spec.queues of a WorkerPool; that pool then also runs the tasks that are already waiting';
   return {
-    sentence: `${tasks} in queue ${queue} of connection ${connection}, which has no TaskQueue${meant}; unless workers ` + `outside Arpeggio consume that queue, ${advice}`,
+    sentence:
+      `${tasks} in queue ${queue} of connection ${connection}, which has no TaskQueue${meant}; unless workers ` +
+      `outside Arpeggio consume that queue, ${advice}`,
     command: `kubectl get queuedtasks -n ${namespace} --field-selector ${shellQuote(`queue=${queue}`)} -o wide`,
   };
 }

@@ -46,4 +46,6 @@ export function whyResult(id: string, { state, error }: TaskResultFields): Why {
  * The explanation for a task that was not found. Stray queues are searched only in Redis, and not always all of them.
  */
 export const taskNotFoundText =
-  'the task is not waiting in any TaskQueue and has no stored result: it may be in a queue that has no ' + 'TaskQueue and could not be searched, a worker may have prefetched it, it may be running on a worker outside ' + 'the pools, or it may have ended too long ago';
+  'the task is not waiting in any TaskQueue and has no stored result: it may be in a queue that has no ' +
+  'TaskQueue and could not be searched, a worker may have prefetched it, it may be running on a worker outside ' +
+  'the pools, or it may have ended too long ago';

@@ -23,7 +23,7 @@ export function whyWaitingTask(task: QueuedTaskFields, context: WhyContext, name
 
 function withQueue(
   { parked, scheduled, queue }: QueuedTaskFields,
-  { position: position, namespace }: { readonly position: string; readonly namespace: string },
+  { position, namespace }: { readonly position: string; readonly namespace: string },
   why: Why | undefined,
 ): Why {
   if (why !== undefined && isBlockingCause(why)) return { ...why, sentence: `${position}; ${why.sentence}` };

@@ -7,5 +7,8 @@ import { describeNotRegistered } from '../../workflow/status/failure-text.ts';
 export function adviceFor({ task, error = '' }: Pick<TaskAttemptFields, 'task' | 'error'>): string | undefined {
   // A task that looks up another, unregistered task raises the same error, but with the other task's name.
   if (error !== `NotRegistered('${task}')` && error !== 'NotRegistered()') return undefined;
-  return `${describeNotRegistered(task).replace(/[^?]$/, '$&.')} If the module is in the image, check that the app ` + 'imports it, and that the task is sent to the right queue';
+  return (
+    `${describeNotRegistered(task).replace(/[^?]$/, '$&.')} If the module is in the image, check that the app ` +
+    'imports it, and that the task is sent to the right queue'
+  );
 }

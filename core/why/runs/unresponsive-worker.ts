@@ -8,8 +8,14 @@ type UnresponsiveWorker = NonNullable<WorkflowStatus['silentWorker']>;
 export function describeUnresponsiveWorker({ path, pod, node, since, againAt }: UnresponsiveWorker): string {
   const who = `${path} is held by the worker in pod ${pod} on node ${node}, which has not responded since ${since}`;
   if (againAt === undefined)
-    return `${who}; the node is still reported as ready: if the worker does not recover, delete the pod to run the ` + 'task again';
-  return `${who}; the node is not responding either: unless one of them recovers by ${againAt}, the task is requeued ` + 'at that time';
+    return (
+      `${who}; the node is still reported as ready: if the worker does not recover, delete the pod to run the ` +
+      'task again'
+    );
+  return (
+    `${who}; the node is not responding either: unless one of them recovers by ${againAt}, the task is requeued ` +
+    'at that time'
+  );
 }
 
 /**

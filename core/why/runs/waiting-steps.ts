@@ -54,7 +54,10 @@ function isMap({ taskId, progress, worker }: StepSummary): boolean {
 }
 
 export function sameCallCause(workflow: string): Cause {
-  return { cause: 'SameCall', sentence: `Workflow ${workflow} is already running the same call, and its cached result will be reused` };
+  return {
+    cause: 'SameCall',
+    sentence: `Workflow ${workflow} is already running the same call, and its cached result will be reused`,
+  };
 }
 
 function waitOf(row: StepSummary, context: WhyContext): Cause | undefined {

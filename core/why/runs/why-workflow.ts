@@ -49,7 +49,8 @@ function withCanvasLimit(why: Why, { workflow, status, around }: ExplainInput): 
 }
 
 /** The status still shows the earlier outcome, so only an Event can say that the new round is waiting. */
-const retryRequestedText = 'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory';
+const retryRequestedText =
+  'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory';
 
 /** Whether the run has ended, and another round has been requested but has not begun. */
 export function isRetryRequested({ spec, status = {} }: Workflow): boolean {
@@ -150,8 +151,12 @@ function explainQueueMoved({ message, around, workflow: { metadata } }: ExplainI
 /** Handlers wait for workers as steps do. */
 function explainFinalizing({ workflow, status, message, around }: ExplainInput): Why {
   const { cause } = stepActivitiesOf(status, around).find((each) => each.cause !== undefined) ?? {};
-  if (cause === undefined || cause.cause === 'Unknown') return { sentence: `the outcome of the run is already decided: ${message}` };
-  return withCause('the outcome of the run is already decided, and only its handlers remain', whyRunning({ workflow, status, message }, around));
+  if (cause === undefined || cause.cause === 'Unknown')
+    return { sentence: `the outcome of the run is already decided: ${message}` };
+  return withCause(
+    'the outcome of the run is already decided, and only its handlers remain',
+    whyRunning({ workflow, status, message }, around),
+  );
 }
 
 function describeRun(workflow: Workflow): string {

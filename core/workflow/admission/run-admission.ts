@@ -65,9 +65,9 @@ export class RunAdmission {
 
   /** Charges a run at its current size, even if that exceeds the budget. It stays in the queue that admitted it. */
   hold(key: string, request: AdmissionRequest): void {
-    const { queue: queue } = (this.isAdmitted(key) ? this.#requests.get(key) : undefined) ?? request;
+    const { queue } = (this.isAdmitted(key) ? this.#requests.get(key) : undefined) ?? request;
     this.release(key);
-    this.#requests.set(key, { queue: queue, bytes: request.bytes });
+    this.#requests.set(key, { queue, bytes: request.bytes });
     this.#charge(queue, request.bytes);
   }
 

@@ -76,7 +76,7 @@ const maxUnsortedMessages = 500;
  */
 export function keyedPublishCapacityOf(
   facts: BackpressureFacts,
-  { isRoundRobin: isRoundRobin, isFull, unsorted }: KeyedQueueLoad,
+  { isRoundRobin, isFull, unsorted }: KeyedQueueLoad,
 ): number {
   if (isFull) return 0;
   const capacity = Math.max(

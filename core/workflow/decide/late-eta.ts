@@ -12,7 +12,10 @@ export function lateEtaError({ steps }: Plan, createdAtMs: number): string | und
   for (const step of steps) {
     if (step.kind !== 'Task' || step.etaMs === undefined || step.etaMs - createdAtMs <= maxRunMs) continue;
     const eta = `${isoOf(step.etaMs).slice(0, 19)}Z`;
-    return `${step.path}.eta: ${eta} is more than ${maxRunDays} days after the Workflow was created, which is the ` + 'maximum duration of a run; create the Workflow later';
+    return (
+      `${step.path}.eta: ${eta} is more than ${maxRunDays} days after the Workflow was created, which is the ` +
+      'maximum duration of a run; create the Workflow later'
+    );
   }
   return undefined;
 }

@@ -93,7 +93,9 @@ export function overflowRecord(view: View, { join, member, at }: LongList, nowTi
   const [length, capacity] = [lengthWithin(plan, state, join, element), maxJoinBytes(join, listLimitOf(state))];
   talliesOf(state).set(at, length);
   if (length <= capacity) return undefined;
-  const size = `its results already total ${length} bytes, but ${stepAt(plan, join.taker).path} can receive at most ` + `${capacity}`;
+  const size =
+    `its results already total ${length} bytes, but ${stepAt(plan, join.taker).path} can receive at most ` +
+    `${capacity}`;
   const remedy = join.isWhole ? `${valueStoreHint}, or ${raiseLimitHint('listBytes')}` : valueStoreHint;
   const keep = encodeFailure(engineFailure('ResultTooLarge', `${list.path}: ${size}; ${remedy}`));
   return { at, slot: abortedSlot(failedAs(list), nowTicks), keep };

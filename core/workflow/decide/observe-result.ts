@@ -123,10 +123,13 @@ function failureOf(stored: StoredResult): Failure {
 }
 
 const largeValuesUnsupportedMessage =
-  "the task's arguments include large values passed by reference, which only workers of a WorkerPool can read; " + "serve its queue with a pool whose image supports largeValues, or remove largeValues from the queue of the " + "tasks that return them";
+  "the task's arguments include large values passed by reference, which only workers of a WorkerPool can read; " +
+  'serve its queue with a pool whose image supports largeValues, or remove largeValues from the queue of the ' +
+  'tasks that return them';
 
 const longListsUnsupportedMessage =
-  'the task receives a list that is too long for a message, or uses stream or binary, and its worker cannot ' + 'read such values; serve its queue with a WorkerPool whose image has Arpeggio 0.4.0 or later';
+  'the task receives a list that is too long for a message, or uses stream or binary, and its worker cannot ' +
+  'read such values; serve its queue with a WorkerPool whose image has Arpeggio 0.4.0 or later';
 
 /**
  * Returns the worker that stored a result. With `STARTED`, every worker includes its name. Otherwise Arpeggio's workers

@@ -137,7 +137,8 @@ function tooLarge({ plan, step }: Attempt, bytes: number, payloadLimits: RecordC
   const remedy =
     step.batch === undefined
       ? `set largeValues of its TaskQueue, or store it elsewhere and return a reference to it; ${raiseLimitHint(plan.sent === undefined ? 'resultBytes' : 'listBytes')}`
-      : `a batch's results are written to a value store only if a later step uses them; use a smaller batch, or ` + `return references; ${raiseLimitHint(limit === payloadLimits.listBytes ? 'listBytes' : 'resultBytes')}`;
+      : `a batch's results are written to a value store only if a later step uses them; use a smaller batch, or ` +
+        `return references; ${raiseLimitHint(limit === payloadLimits.listBytes ? 'listBytes' : 'resultBytes')}`;
   return ended(step, 'Failed', engineFailure('ResultTooLarge', `${step.path}: ${size}${remedy}`));
 }
 

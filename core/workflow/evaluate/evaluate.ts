@@ -38,16 +38,15 @@ export function evaluate(plan: Plan, state: RunState, context: EvaluationContext
   const count = slotCount(plan, state.maps);
   const walk: EvaluationWalk = {
     ...context,
-    ...{
-      plan,
-      state,
-      alike: routingRepresentativesOf(plan),
-      due: new DueTasks(),
-      changes: [],
-      toExpand: [],
-      runAgain: [],
-      fetch: [],
-    },
+
+    plan,
+    state,
+    alike: routingRepresentativesOf(plan),
+    due: new DueTasks(),
+    changes: [],
+    toExpand: [],
+    runAgain: [],
+    fetch: [],
     states: context.blocks?.statesOf(count) ?? new Array<ElementState>(count),
     nextDueTicks: undefined,
     openHandlers: 0,
@@ -79,7 +78,7 @@ function visit(walk: EvaluationWalk, index: number, spot: MemberPosition, admiss
 
 /** Handlers run even within an element that aborted, as they do after a cancel. */
 function visitHandlers(walk: EvaluationWalk, step: PlanStep, spot: MemberPosition, state: ElementState): void {
-  const { abortedStep: abortedStep } = walk;
+  const { abortedStep } = walk;
   walk.abortedStep = undefined;
   for (const link of step.links) visit(walk, link, spot, readinessOfCallbacks(state));
   if (step.linkErrors.length > 0) {

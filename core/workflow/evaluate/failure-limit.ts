@@ -78,7 +78,7 @@ export function visitAborted(walk: EvaluationWalk, step: PlanStep, visitMembers:
 }
 
 /** The failure of a member that counts towards `maxFailures` is no longer tolerated once its element has aborted. */
-export function countedState({ abortedStep: abortedStep }: EvaluationWalk, step: PlanStep, state: ElementState): ElementState {
+export function countedState({ abortedStep }: EvaluationWalk, step: PlanStep, state: ElementState): ElementState {
   return abortedStep === step.parent && state === 'Continued' && step.isCounted === true ? 'Failed' : state;
 }
 
@@ -108,7 +108,7 @@ export function stoppedState(
 
 /** Like `stoppedState`, from the summary of a map's members. */
 export function stoppedMapState(
-  { abortedStep: abortedStep }: EvaluationWalk,
+  { abortedStep }: EvaluationWalk,
   { skipped, members }: MemberSummary,
   state: ElementState,
 ): ElementState {

@@ -58,7 +58,7 @@ interface BlockRequest {
 function blockAt(
   walk: EvaluationWalk,
   blocks: EvaluationCache,
-  { row, first, admission, permits: permits }: BlockRequest,
+  { row, first, admission, permits }: BlockRequest,
 ): EvaluatedBlock {
   const end = Math.min(row.count, first + blocks.members);
   const [from, to] = [row.slotOf(first), row.slotOf(end)];
@@ -74,9 +74,15 @@ function blockAt(
   const unfinished = pendingWorkOf(walk);
   const summary = row.evaluateRange(blockWalk, first, end, permits);
   const block: EvaluatedBlock = {
-    ...{ summary, admission, isCancelled: walk.state.cancelled !== '', sinceTicks: walk.nowTicks },
-    ...{ openHandlers: blockWalk.openHandlers, nextDueTicks: blockWalk.nextDueTicks },
-    ...{ abortedStep: walk.abortedStep, stopping: blockWalk.stopping, permits: permits },
+    summary,
+    admission,
+    isCancelled: walk.state.cancelled !== '',
+    sinceTicks: walk.nowTicks,
+    openHandlers: blockWalk.openHandlers,
+    nextDueTicks: blockWalk.nextDueTicks,
+    abortedStep: walk.abortedStep,
+    stopping: blockWalk.stopping,
+    permits,
     ...(blockWalk.due.slots.length === 0 ? {} : { due: blockWalk.due }),
   };
   if (pendingWorkOf(walk) === unfinished && !hasReachedLimit(walk)) blocks.evaluated.store(from, to, block);
@@ -103,7 +109,7 @@ function admitsSameMembers(block: EvaluatedBlock, permits: number): boolean {
 }
 
 function isBlockValid(
-  { state, nowTicks, abortedStep: abortedStep }: EvaluationWalk,
+  { state, nowTicks, abortedStep }: EvaluationWalk,
   block: EvaluatedBlock,
   admission: Readiness,
 ): boolean {

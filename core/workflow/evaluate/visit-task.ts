@@ -104,7 +104,7 @@ export function visitPlainMembers(
 }
 
 /** Whether every waiting member is due now, and all have the same routing class. */
-function isDueImmediately({ state, abortedStep: abortedStep }: EvaluationWalk, step: TaskStep, admission: Readiness): boolean {
+function isDueImmediately({ state, abortedStep }: EvaluationWalk, step: TaskStep, admission: Readiness): boolean {
   if (admission !== 'Open' || state.cancelled !== '' || abortedStep !== undefined || countsFromDue(step)) return false;
   return step.countdownMs === undefined && step.etaMs === undefined && step.retry?.escalateTo === undefined;
 }

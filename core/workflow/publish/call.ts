@@ -144,7 +144,8 @@ function argumentText(view: RunView, step: TaskStep, argument: Argument, member:
     parts.push(text);
     length += text.length;
     // Checked before the parts are joined: many large results may together exceed the longest possible string.
-    if (length > messageBytes) throw tooLarge(view, step, `an argument with $result references is at least ${length} bytes`);
+    if (length > messageBytes)
+      throw tooLarge(view, step, `an argument with $result references is at least ${length} bytes`);
   }
   return checkSize(view, step, parts.join('') as JsonText, 'an argument with $result references');
 }

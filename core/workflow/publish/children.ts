@@ -104,16 +104,16 @@ function membersOf(steps: readonly number[], context: MemberContext): readonly M
 }
 
 function groupOf(members: readonly Member[], parent: ResultTuple | null): ResultTuple | undefined {
-  const results = allOrNone(members.map(({ step, context: context }) => resultOf(step, context)));
+  const results = allOrNone(members.map(({ step, context }) => resultOf(step, context)));
   const [first] = members;
   return results && first && [[groupIdOf(first), parent], results];
 }
 
 /** The last task of a member has the id of the group as a header. */
-function groupIdOf({ step, context: context }: Member): string | null {
+function groupIdOf({ step, context }: Member): string | null {
   const { plan, member } = context;
   const last = step.kind === 'Chain' ? step.members.at(-1) : step.kind === 'Chord' ? step.body : undefined;
-  if (last !== undefined) return groupIdOf({ step: stepAt(plan, last), context: context });
+  if (last !== undefined) return groupIdOf({ step: stepAt(plan, last), context });
   const text = sentMessageOf(plan, { step: step.index, member })?.headers?.['group'];
   return text?.startsWith('"') === true ? (JSON.parse(text) as string) : null;
 }

@@ -59,7 +59,9 @@ export function carriedErrback(errback: Errback, { storedId, handlerId, queue }:
     handlerId,
     errbacks: [
       signature(step.task, {
-        ...{ argsText: listText(own.args), kwargsText: own.kwargs, immutable: step.immutable },
+        argsText: listText(own.args),
+        kwargsText: own.kwargs,
+        immutable: step.immutable,
         options: new Map([['queue', stringifyJson(queue)], ...sentOptions(errback)]),
       }),
     ],

@@ -183,7 +183,9 @@ function commonFieldsOf(
       rootIdOf(run),
     parentId: parentOf(run, { plan, state }, step, member),
     ...headersOf({ uid: run.uid, plan }, due, {
-      ...{ slot, valuesAbove: form.valuesAbove, join: form.join },
+      slot,
+      valuesAbove: form.valuesAbove,
+      join: form.join,
       more: [
         ...(form.carriesErrbacks ? followsHeaderOf(plan, due, form.maxChildrenBytes) : []),
         ...(due.call.form === 'Plain' ? valueHeadersOf(plan, step, due.call.call) : []),
@@ -230,7 +232,8 @@ type CommonFields = Omit<TaskMessageDraft, 'id' | 'task' | 'argsText' | 'kwargsT
 
 function plain(id: TaskId, { task, args, kwargs }: Call, common: CommonFields, clientId?: string): StepMessage {
   const draft = { ...common, id: clientId ?? id, task, argsText: listText(args), kwargsText: kwargs };
-  if (clientId !== undefined) draft.headers = new Map(common.headers).set(stepIdHeader, encodeStepIdHeader(id, clientId));
+  if (clientId !== undefined)
+    draft.headers = new Map(common.headers).set(stepIdHeader, encodeStepIdHeader(id, clientId));
   return { message: encodeTaskMessage(withMarkedValues(draft, common)), carried: false };
 }
 

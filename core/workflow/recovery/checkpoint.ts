@@ -152,7 +152,8 @@ function readCheckpoint(bytes: Uint8Array, uid: string): Checkpoint | undefined 
 function takeSlots(numbers: VarintReader, roundsAt: readonly number[]): Slots {
   const ends = unpackCodes(numbers, maxCheckpointSlots, roundsAt.length * codesPerRound + codesPerRound - 1);
   const attempts = unpackCodes(numbers, maxCheckpointSlots, 0xffff);
-  if (attempts.length !== ends.length || !numbers.isAtEnd) throw new UnpackError('the checkpoint has an inconsistent number of slots');
+  if (attempts.length !== ends.length || !numbers.isAtEnd)
+    throw new UnpackError('the checkpoint has an inconsistent number of slots');
   const slots = new Uint8Array(ends.length * slotBytes);
   const view = new DataView(slots.buffer);
   for (const [at, end] of ends.entries()) {

@@ -59,7 +59,8 @@ export function unpackManyMaps(numbers: VarintReader): ExpandedMaps {
         ? [endOf(last), last.width]
         : [numbers.take(maxCheckpointSlots), numbers.take(maxCheckpointSlots)];
     last = { base, count, width };
-    if (slot < 0 || endOf(last) > maxCheckpointSlots) throw new UnpackError(`map ${slot} is outside the range of state slots`);
+    if (slot < 0 || endOf(last) > maxCheckpointSlots)
+      throw new UnpackError(`map ${slot} is outside the range of state slots`);
     maps.set(slot, last);
   }
   return maps;

@@ -54,7 +54,7 @@ export function resetTasksWithMissingResults(plan: Plan, draft: RepairDraft, aga
 function reset(
   plan: Plan,
   draft: RepairDraft,
-  { again, mapsToReset: mapsToReset, callLost }: MissingValues,
+  { again, mapsToReset, callLost }: MissingValues,
   { isSameRound }: RerunOptions,
 ): number {
   const count = unexpandMaps(plan, draft, mapsToReset) + resetTasks(draft, again, isSameRound);

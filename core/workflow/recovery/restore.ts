@@ -35,11 +35,11 @@ export function restore(
   if (stored !== undefined && stored.head.rev >= known.head.rev) {
     return { answer: { ok: false, refusal: 'StaleRev', stored } };
   }
-  const { head, slots, maps, backlogCounts: backlogCounts, outbox } = known;
+  const { head, slots, maps, backlogCounts, outbox } = known;
   const kept = new Map<number, RetainedText>();
   for (const [at, text] of known.kept) {
     const retained = typeof text === 'string' ? text : stored?.kept.get(at);
     if (retained !== undefined) kept.set(at, retained);
   }
-  return { answer: { ok: true, rev: head.rev }, next: { head, slots, kept, maps, backlogCounts: backlogCounts, outbox } };
+  return { answer: { ok: true, rev: head.rev }, next: { head, slots, kept, maps, backlogCounts, outbox } };
 }

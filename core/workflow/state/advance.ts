@@ -231,7 +231,10 @@ function nextRetained(
   return new Map<number, RetainedText>([...[...kept].filter(([at]) => !isForgotten(at)), ...texts]);
 }
 
-function nextBacklogCounts(backlogCounts: StoredRun['backlogCounts'], changed: AdvanceRequest['backlogCounts']): StoredRun['backlogCounts'] {
+function nextBacklogCounts(
+  backlogCounts: StoredRun['backlogCounts'],
+  changed: AdvanceRequest['backlogCounts'],
+): StoredRun['backlogCounts'] {
   if (changed.length === 0) return backlogCounts;
   const all = new Map([...backlogCounts, ...changed.map(({ queue, held }) => [queue, held] as const)]);
   return new Map([...all].filter(([, held]) => held > 0));
@@ -261,6 +264,8 @@ export function checkRequest({ publishes, records, cancel, newRound }: AdvanceRe
     throw new RangeError(`${publishes.length} messages in one call; the maximum is ${limits.publishesPerCall}`);
   }
   if (newRound !== undefined && (publishes.length > 0 || records.length > 0 || cancel !== undefined)) {
-    throw new RangeError('a call that starts a new round must not have records, messages or cancel; send them in the next call');
+    throw new RangeError(
+      'a call that starts a new round must not have records, messages or cancel; send them in the next call',
+    );
   }
 }

@@ -86,7 +86,9 @@ function shortened(exc: JsonText): ParsedError {
   const { type, module, message, bases, own } = readError(exc);
   const named = (name: string): string => truncateText(name, limits.classNameCharacters);
   return {
-    ...{ type: named(type), module: named(module), message: truncateText(message, limits.shownErrorCharacters) },
+    type: named(type),
+    module: named(module),
+    message: truncateText(message, limits.shownErrorCharacters),
     ...defined({ bases: bases?.slice(0, 16).map(named), own: own && truncateText(own, limits.shownErrorCharacters) }),
   };
 }

@@ -62,7 +62,10 @@ export function itemsOfText(map: MapStep, text: JsonText | undefined): ItemLocat
   const { path } = map;
   const spans = text === undefined ? undefined : elementSpans(text);
   if (spans === undefined && namedListOf(map) !== undefined)
-    throw new NotAList(`${path}: the result that map.over refers to is not a list; refer to a step that returns a list, or to a ` + 'field as name.key');
+    throw new NotAList(
+      `${path}: the result that map.over refers to is not a list; refer to a step that returns a list, or to a ` +
+        'field as name.key',
+    );
   if (spans === undefined) {
     const found = text === undefined ? 'the map receives no input' : 'the input of the map is not a list';
     throw new NotAList(`${path}: ${found}; set over or range, or make the previous step return a list`);
@@ -121,7 +124,9 @@ function listWith(ends: Uint32Array, index: number): number {
 
 function locatorOf({ path }: MapStep, count: number, item: ItemLocator['item']): ItemLocator {
   if (count <= limits.mapItems) return { count, item };
-  throw new NotAList(`${path}: the list has ${count} items, but a map accepts at most ${limits.mapItems}; split the list`);
+  throw new NotAList(
+    `${path}: the list has ${count} items, but a map accepts at most ${limits.mapItems}; split the list`,
+  );
 }
 
 function missing(path: string, index: number): never {

@@ -139,7 +139,8 @@ export function unpackCodes(numbers: VarintReader, maxCount: number, maxCode: nu
   for (let at = 0; at < codes.length;) {
     const count = numbers.take(codes.length - at);
     const palette = Array.from({ length: numbers.take(groupSize) }, () => numbers.take(maxCode));
-    if (count === 0 || palette.length === 0) throw new UnpackError(`invalid segment: ${count} codes with a palette of ${palette.length}`);
+    if (count === 0 || palette.length === 0)
+      throw new UnpackError(`invalid segment: ${count} codes with a palette of ${palette.length}`);
     unpackSegment(numbers, codes.subarray(at, at + count), palette);
     at += count;
   }
@@ -162,7 +163,8 @@ function unpackSegment(numbers: VarintReader, codes: Uint16Array, palette: reado
     const bit = at * width;
     const paletteIndex = Math.floor((bytes[Math.floor(bit / bitsOfByte)] ?? 0) / 2 ** (bit % bitsOfByte)) % 2 ** width;
     const code = palette[paletteIndex];
-    if (code === undefined) throw new UnpackError(`index ${paletteIndex} is out of range for a palette of ${palette.length}`);
+    if (code === undefined)
+      throw new UnpackError(`index ${paletteIndex} is out of range for a palette of ${palette.length}`);
     codes[at] = code;
   }
 }

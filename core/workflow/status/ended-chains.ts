@@ -20,7 +20,11 @@ export function describeEndedChains({ plan, state, evaluation }: RunView): strin
   forEachTaskSlot(plan, state.maps, (step, member, at) => {
     if (slotStateAt(state.slots, at) !== 'Succeeded') return;
     const { rest, links } = continuationOf(plan, step);
-    const did = isCleared(rest, member) ? 'ended its chain early' : isCleared(links, member) ? 'cleared its callbacks' : '';
+    const did = isCleared(rest, member)
+      ? 'ended its chain early'
+      : isCleared(links, member)
+        ? 'cleared its callbacks'
+        : '';
     if (did === '') return;
     count += 1;
     first ??= `task ${step.task} (${formatPath(step, member)}) ${did}`;

@@ -8,7 +8,10 @@ const readableMessages = new Map<string, (failure: StepFailure) => string>([
 ]);
 
 export function describeNotRegistered(task: string): string {
-  return `the task is not registered in the worker that received it; is the module of ${task} in the pool's ` + `image?${celeryNameHint(task)}`;
+  return (
+    `the task is not registered in the worker that received it; is the module of ${task} in the pool's ` +
+    `image?${celeryNameHint(task)}`
+  );
 }
 
 /** A Celery task is registered as `tasks.add`, but users who see `def add` in the code often write `add`. */

@@ -95,7 +95,11 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
   const { steps, failures, handlers, notStopped } = withTaskLocations(summary, report, context.previous);
   return {
     ...verdictStatus(verdict, context, begunAtMs),
-    ...{ done, total, running, failed, held },
+    done,
+    total,
+    running,
+    failed,
+    held,
     step: plainLine(step ?? ''),
     steps: steps.map((row) => ({ ...row, ...waitOf(row, report, context) })),
     failures: [...failures],

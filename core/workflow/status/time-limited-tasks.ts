@@ -19,7 +19,7 @@ export interface RowSlice {
 
 /** Returns one row for all tasks outside maps, and one for each task step within an expanded map. */
 export function timeLimitedRows(plan: Plan, maps: ExpandedMaps): readonly TimeLimitedRow[] {
-  const { literal, inMaps: inMaps } = timeLimitedSteps(plan);
+  const { literal, inMaps } = timeLimitedSteps(plan);
   const rows = inMaps.flatMap((step) =>
     mapInstancesOf(plan, maps, step.map).map((instance) => {
       const { count, width } = instance;
@@ -29,7 +29,8 @@ export function timeLimitedRows(plan: Plan, maps: ExpandedMaps): readonly TimeLi
   );
   const taskAt = (ordinal: number) => {
     const step = literal[ordinal];
-    if (step === undefined) throw new RangeError(`index ${ordinal} is out of range for ${literal.length} tasks with time limits`);
+    if (step === undefined)
+      throw new RangeError(`index ${ordinal} is out of range for ${literal.length} tasks with time limits`);
     return { step, member: 0, at: step.index };
   };
   return [{ count: literal.length, taskAt }, ...rows];

@@ -107,7 +107,9 @@ function handlersText(input: VerdictInput): string {
 function cancellingText(input: VerdictInput): string {
   const { running } = input.summary;
   const why = input.cancelled === 'DeadlineExceeded' ? 'its deadline passed' : 'spec.cancel is true';
-  return `${progressText(input)}; ${why}, so running tasks were asked to stop: ${running} ` + running === 1 ? 'task' : 'tasks';
+  return `${progressText(input)}; ${why}, so running tasks were asked to stop: ${running} ` + running === 1
+    ? 'task'
+    : 'tasks';
 }
 
 /** Describes the cost of data loss, for the condition and for an Event. */
@@ -154,7 +156,11 @@ function cancelText(input: VerdictInput): string {
  * could another one, so the text includes the fix.
  */
 function deadlineText({ deadlineMs, round = 0, roundAtMs = 0 }: VerdictInput): string {
-  const deadline = deadlineMs === undefined ? "the run's deadline" : `the run's deadline of ${formatDuration(deadlineMs)}`;
+  const deadline =
+    deadlineMs === undefined ? "the run's deadline" : `the run's deadline of ${formatDuration(deadlineMs)}`;
   if (deadlineMs === undefined || round === 0 || roundAtMs < deadlineMs) return `${deadline} passed`;
-  return `retry round ${round} started, but ${deadline}, measured from startedAt, had already passed: increase or ` + 'remove spec.deadline and increase spec.retryFailed in the same update';
+  return (
+    `retry round ${round} started, but ${deadline}, measured from startedAt, had already passed: increase or ` +
+    'remove spec.deadline and increase spec.retryFailed in the same update'
+  );
 }

@@ -48,4 +48,5 @@ export function ResendFailedTasks({ namespace, task, taskId, error }: ResendFail
 }
 
 const noDeadLetterMessage =
-  'There is no dead letter to send again. Set deadLetters.keepFailed on the TaskQueue to keep the messages of ' + 'failed tasks that are not part of a Workflow.';
+  'There is no dead letter to send again. Set deadLetters.keepFailed on the TaskQueue to keep the messages of ' +
+  'failed tasks that are not part of a Workflow.';

@@ -26,11 +26,14 @@ export function startAction(schedule: CronWorkflow): Action {
   const overlapWarning =
     activeRuns === 0
       ? ''
-      : ` It runs concurrently with ${activeRuns === 1 ? 'a run that has' : `${activeRuns} runs that have`} not ` + 'ended, regardless of spec.overlap.';
+      : ` It runs concurrently with ${activeRuns === 1 ? 'a run that has' : `${activeRuns} runs that have`} not ` +
+        'ended, regardless of spec.overlap.';
   return {
     label: 'Start now',
     question: `Start ${name} now?`,
-    note: 'This starts one extra Workflow, with the current time as its scheduled time. The scheduled runs are not ' + `affected.${overlapWarning}`,
+    note:
+      'This starts one extra Workflow, with the current time as its scheduled time. The scheduled runs are not ' +
+      `affected.${overlapWarning}`,
     // Computed lazily, because a list has many schedules and only the dialog reads the command.
     get command() {
       const run = manualRunOf(schedule, Date.now());

@@ -73,7 +73,8 @@ export function workflowRowActions({ uid, namespace, name, state }: WorkflowRow)
       if (action === undefined || (run.metadata.uid !== uid && !name.startsWith('canvas-')))
         throw new Problem(
           'Refused',
-          `the run has changed and is ${run.status?.state ?? 'Pending'} now; open its page to see the ` + 'available actions',
+          `the run has changed and is ${run.status?.state ?? 'Pending'} now; open its page to see the ` +
+            'available actions',
         );
       await (verb === 'resubmit' ? createCopy(run) : action.run());
     },
@@ -95,7 +96,9 @@ function resubmitAction(workflow: Workflow): Action {
   return {
     label: labels.resubmit,
     question: `Start ${name} again?`,
-    note: 'A new Workflow runs all tasks from the beginning, with the same ' + `arguments.${template === undefined ? '' : ' It uses the current version of the template.'}`,
+    note:
+      'A new Workflow runs all tasks from the beginning, with the same ' +
+      `arguments.${template === undefined ? '' : ' It uses the current version of the template.'}`,
     command: pluginCommand('resubmit', workflow.metadata),
     run: async () => {
       location.hash = pageHref('workflow', { namespace, name: await createCopy(workflow) });

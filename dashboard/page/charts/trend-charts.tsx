@@ -68,7 +68,7 @@ const rangeChoices = [
 const REFRESH_MS = 20_000;
 
 /** The charts for the queue or pool in the route, with a selector for the time range. */
-export function TrendCharts({ route: route }: { readonly route: RouteOf<'queue' | 'pool'> }) {
+export function TrendCharts({ route }: { readonly route: RouteOf<'queue' | 'pool'> }) {
   const { namespace, name } = route.parameters;
   const path = dataPath(`${route.page}trends`, namespace, name);
   const { value, problem } = useRemote(path, (signal) => readJson<{ points: readonly Point[] }>(path, signal), {

@@ -48,7 +48,10 @@ export function DefinitionsProvider({ children }: { readonly children: ReactNode
 
 function describeReadErrors(what: string, [first, ...others]: readonly string[]): readonly string[] {
   if (first === undefined) return [];
-  return [`${what} could not be read in ` + `${first}${others.length === 0 ? '' : `, nor in ${others.length} more ${others.length === 1 ? 'namespace' : 'namespaces'}`}`];
+  return [
+    `${what} could not be read in ` +
+      `${first}${others.length === 0 ? '' : `, nor in ${others.length} more ${others.length === 1 ? 'namespace' : 'namespaces'}`}`,
+  ];
 }
 
 /**

@@ -33,7 +33,9 @@ export function CostView({ workflow }: { readonly workflow: Workflow }) {
   return (
     <>
       <RunCost cost={value?.cost ?? statusCost} spec={workflow.spec} />
-      {status.finishedAt === undefined ? <p className="faint">While the run is active, these numbers may be a few minutes old.</p> : null}
+      {status.finishedAt === undefined ? (
+        <p className="faint">While the run is active, these numbers may be a few minutes old.</p>
+      ) : null}
     </>
   );
 }
@@ -44,7 +46,8 @@ export function CostView({ workflow }: { readonly workflow: Workflow }) {
  */
 export function RunCost({ cost, spec }: { readonly cost: CostReport | undefined; readonly spec: unknown }) {
   const elements = useMemo(() => elementsOf(spec), [spec]);
-  if (cost === undefined) return <p className="costs faint">No cost is recorded. Only workers in WorkerPools record costs.</p>;
+  if (cost === undefined)
+    return <p className="costs faint">No cost is recorded. Only workers in WorkerPools record costs.</p>;
   const hasGpus = cost.gpuSeconds !== undefined;
   const secondsOf = ({ slotSeconds, gpuSeconds }: UsageReport) => [
     ...(hasGpus ? [gpuSeconds?.running, gpuSeconds?.idle] : []),

@@ -24,7 +24,7 @@ const units = [
   ['slotSeconds', 'Slots'],
 ] as const;
 
-export function CostsPage({ route: route }: { readonly route: Route }) {
+export function CostsPage({ route }: { readonly route: Route }) {
   const { since = '720h' } = route.query;
   const list = useTaskList('poolcosts', { selector: fieldSelectorOf({ since }), everyMs: REFRESH_MS });
   return (

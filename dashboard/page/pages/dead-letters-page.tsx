@@ -24,7 +24,7 @@ import { SearchField } from '../parts/search-field.tsx';
 const MAX_CARDS = 200;
 const REFRESH_MS = 10_000;
 
-export function DeadLettersPage({ route: route }: { readonly route: Route }) {
+export function DeadLettersPage({ route }: { readonly route: Route }) {
   const { queues } = useObservable(lists);
   const { q = '' } = route.query;
   // Query only the namespaces whose queues have dead letters.

@@ -14,7 +14,7 @@ import { formatCount } from '../text/counts.ts';
 import { AttemptOutput } from '../workflow/logs/attempt-output.tsx';
 
 /** Loads the group once and does not poll, so that a traceback does not change while the user reads it. */
-export function FailurePage({ route: route }: { readonly route: RouteOf<'failure'> }) {
+export function FailurePage({ route }: { readonly route: RouteOf<'failure'> }) {
   const { namespace, name } = route.parameters;
   const path = dataPath('taskfailures', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readJson<TaskFailure>(path, signal));

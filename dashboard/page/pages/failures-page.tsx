@@ -18,7 +18,7 @@ import { formatCount } from '../text/counts.ts';
 
 const REFRESH_MS = 5_000;
 
-export function FailuresPage({ route: route }: { readonly route: Route }) {
+export function FailuresPage({ route }: { readonly route: Route }) {
   const { q = '', since = '24h' } = route.query;
   const { isHeld, handlers } = useInteractionPause();
   const list = useTaskList('taskfailures', {
@@ -36,12 +36,15 @@ export function FailuresPage({ route: route }: { readonly route: Route }) {
           onChange={(text) => replaceQuery(route, { q: text })}
         />
       </header>
-      <ChoiceChips label="Since when" name="since" {...{ route: route, choices }} chosen={since} />
+      <ChoiceChips label="Since when" name="since" {...{ route, choices }} chosen={since} />
       <ListState list={list} what="failures" command="kubectl get taskfailures -A">
         {({ items }) =>
           items.length === 0 ? (
             <Notice title={q === '' ? `No failure is recorded ${describeTimeRange(since)}` : 'No failure matches'}>
-              <p>The workers of WorkerPools record each task that fails, is retried or is lost, from any client or Workflow.</p>
+              <p>
+                The workers of WorkerPools record each task that fails, is retried or is lost, from any client or
+                Workflow.
+              </p>
             </Notice>
           ) : (
             <div className="held-list" {...handlers}>

@@ -20,7 +20,7 @@ interface FoundResult {
   readonly result: TaskResultFields;
 }
 
-export function FindTaskPage({ route: route }: { readonly route: Route }) {
+export function FindTaskPage({ route }: { readonly route: Route }) {
   const id = route.query['id'] ?? '';
   const [text, setText] = useState(id);
   const [searchCount, setSearchCount] = useState(0);

@@ -48,7 +48,9 @@ export function OverviewPage() {
           </li>
         ))}
       </ul>
-      {hasMore ? <p className="faint">For runs without a Workflow object (CanvasRuns), only the newest are counted.</p> : null}
+      {hasMore ? (
+        <p className="faint">For runs without a Workflow object (CanvasRuns), only the newest are counted.</p>
+      ) : null}
     </section>
   );
 }
@@ -85,7 +87,8 @@ function AttentionList({ troubles, definitions }: AttentionListProps) {
   return (
     <Notice title="Nothing needs you">
       <p>
-        The queues, pools, schedules and templates that you can see are healthy, and no workflow failed within the last day.
+        The queues, pools, schedules and templates that you can see are healthy, and no workflow failed within the last
+        day.
       </p>
       {readErrors}
     </Notice>

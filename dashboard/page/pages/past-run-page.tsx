@@ -13,7 +13,7 @@ import { Durations } from '../workflow/history/durations.tsx';
 import { RunFailures } from '../workflow/failures.tsx';
 import type { PastRun } from '../workflow/history/past-runs.ts';
 
-export function PastRunPage({ route: route }: { readonly route: RouteOf<'pastRun'> }) {
+export function PastRunPage({ route }: { readonly route: RouteOf<'pastRun'> }) {
   const { namespace, name } = route.parameters;
   const path = dataPath('pastworkflows', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readJson<PastRun>(path, signal));

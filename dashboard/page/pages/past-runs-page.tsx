@@ -18,7 +18,7 @@ const periodLabels = { '24h': 'A day', '168h': 'A week', '': 'All that are kept'
 const DEFAULT_PERIOD = '168h';
 const OLDER_RUNS_HINT = 'There may be older runs. To find them, add words to the filter, or a time such as until=48h.';
 
-export function PastRunsPage({ route: route }: { readonly route: Route }) {
+export function PastRunsPage({ route }: { readonly route: Route }) {
   const namespaces = useNamespaces();
   const { q = '', since = DEFAULT_PERIOD } = route.query;
   const period = since === 'all' ? '' : since;

@@ -25,7 +25,7 @@ import { PoolBeat } from '../pool/pool-beat.tsx';
 import { PoolHistory } from '../pool/pool-history.tsx';
 import { PoolWorkers } from '../pool/pool-workers.tsx';
 
-export function PoolPage({ route: route }: { readonly route: RouteOf<'pool'> }) {
+export function PoolPage({ route }: { readonly route: RouteOf<'pool'> }) {
   const { namespace, name } = route.parameters;
   const liveLists = useObservable(lists);
   const { pools, queues = [] } = liveLists;

@@ -23,7 +23,7 @@ import { formatCount, formatRate } from '../text/counts.ts';
 import { BusiestKeys } from '../waiting/busiest-keys.tsx';
 import { BacklogByTask } from '../waiting/backlog-by-task.tsx';
 
-export function QueuePage({ route: route }: { readonly route: RouteOf<'queue'> }) {
+export function QueuePage({ route }: { readonly route: RouteOf<'queue'> }) {
   const { namespace, name } = route.parameters;
   const { queues, pools } = useObservable(lists);
   const mayChange = useMayChange('queues', namespace);
@@ -75,7 +75,9 @@ function ServingPools({ namespace, name }: QueueRow) {
     <>
       <h2>Pools that serve it</h2>
       {serving.length === 0 ? (
-        <p className="faint">No WorkerPool lists this queue in spec.queues. An external Celery worker may still consume it.</p>
+        <p className="faint">
+          No WorkerPool lists this queue in spec.queues. An external Celery worker may still consume it.
+        </p>
       ) : (
         <ul className="inline-list">
           {serving.map((pool) => (

@@ -115,9 +115,7 @@ function ScheduleTable({ rows, reload }: { readonly rows: readonly CronWorkflow[
   if (rows.length === 0)
     return (
       <Notice title="No schedules yet">
-        <p>
-          A CronWorkflow starts a workflow on a schedule. Celery beat entries are shown on the page of their pool.
-        </p>
+        <p>A CronWorkflow starts a workflow on a schedule. Celery beat entries are shown on the page of their pool.</p>
         <CopyCommand command="kubectl explain acwf.spec" />
       </Notice>
     );

@@ -18,7 +18,7 @@ const REFRESH_MS = 10_000;
 const periodChoices = timeRangeChoices('10m', '1h', '24h', '168h');
 const orders = Object.entries(summaryOrders).map(([order, { words }]) => [order as SummaryOrder, words] as const);
 
-export function StatisticsPage({ route: route }: { readonly route: Route }) {
+export function StatisticsPage({ route }: { readonly route: Route }) {
   const { q = '', since = '24h' } = route.query;
   const order = orders.find(([each]) => each === route.query['order'])?.[0] ?? 'busiest';
   const list = useTaskList('tasksummaries', { selector: fieldSelectorOf({ since }), everyMs: REFRESH_MS });

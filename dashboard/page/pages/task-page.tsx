@@ -24,7 +24,7 @@ import { AttemptOutput } from '../workflow/logs/attempt-output.tsx';
 
 const REFRESH_MS = 3_000;
 
-export function TaskPage({ route: route }: { readonly route: RouteOf<'task'> }) {
+export function TaskPage({ route }: { readonly route: RouteOf<'task'> }) {
   const { namespace, name } = route.parameters;
   const path = dataPath('taskattempts', namespace, name);
   const [endedPath, setEndedPath] = useState<string>();

@@ -16,7 +16,7 @@ import { formatCount } from '../text/counts.ts';
 const REFRESH_MS = 10_000;
 const choices = timeRangeChoices('10m', '1h', '24h', '168h');
 
-export function TaskStatisticsPage({ route: route }: { readonly route: RouteOf<'taskName'> }) {
+export function TaskStatisticsPage({ route }: { readonly route: RouteOf<'taskName'> }) {
   const { namespace, task } = route.parameters;
   const { since = '24h' } = route.query;
   const list = useTaskList('tasksummaries', {
@@ -33,7 +33,7 @@ export function TaskStatisticsPage({ route: route }: { readonly route: RouteOf<'
           </p>
           <h1 id="title">{task}</h1>
         </div>
-        <ChoiceChips label="Since when" name="since" {...{ route: route, choices }} chosen={since} />
+        <ChoiceChips label="Since when" name="since" {...{ route, choices }} chosen={since} />
       </div>
       <ListState list={list} what={task} command={`kubectl get tasksummaries -n ${namespace}`}>
         {({ items: [summary] }) =>
@@ -58,9 +58,9 @@ function SinceRelease({ sinceRelease }: Pick<TaskSummary, 'sinceRelease'>) {
   const { before, after, beforeSeconds, afterSeconds, time } = sinceRelease;
   return (
     <p className={runTimeChangeOf({ sinceRelease }) === 'slower' ? 'why why-held' : 'why'}>
-      Since the release <RelativeTime time={time} /> this task runs <ReleaseChange sinceRelease={sinceRelease} />: on average{' '}
-      {formatSeconds(afterSeconds)} in <code>{after}</code>, and {formatSeconds(beforeSeconds)} in <code>{before}</code>
-      .
+      Since the release <RelativeTime time={time} /> this task runs <ReleaseChange sinceRelease={sinceRelease} />: on
+      average {formatSeconds(afterSeconds)} in <code>{after}</code>, and {formatSeconds(beforeSeconds)} in{' '}
+      <code>{before}</code>.
     </p>
   );
 }

@@ -19,11 +19,11 @@ import { FindTaskPage, StoredResultOrFallback } from './find-task-page.tsx';
 const REFRESH_MS = 3_000;
 
 /** Shows the list, or looks up one task in the result stores if the URL has an `id`. */
-export function TasksPage({ route: route }: { readonly route: Route }) {
+export function TasksPage({ route }: { readonly route: Route }) {
   return route.query['id'] === undefined ? <TaskList route={route} /> : <FindTaskPage route={route} />;
 }
 
-function TaskList({ route: route }: { readonly route: Route }) {
+function TaskList({ route }: { readonly route: Route }) {
   const { q = '', until = '' } = route.query;
   const { isHeld, handlers } = useInteractionPause();
   const debouncedSearch = useDebounced(q);
@@ -72,11 +72,13 @@ function NoTasks({ query }: { readonly query: Query }) {
       <p>
         {state === 'Scheduled'
           ? 'A task is scheduled while it waits for its eta or countdown.'
-          : 'The workers of WorkerPools record each task that they start. A search by name or id also includes ' + 'the tasks that are waiting in queues.'}
+          : 'The workers of WorkerPools record each task that they start. A search by name or id also includes ' +
+            'the tasks that are waiting in queues.'}
       </p>
       {mayBeId ? (
         <p>
-          <a href={pageHref('tasks', {}, { id })}>Look for this id among the results</a>, which also cover tasks of workers outside WorkerPools.
+          <a href={pageHref('tasks', {}, { id })}>Look for this id among the results</a>, which also cover tasks of
+          workers outside WorkerPools.
         </p>
       ) : null}
     </Notice>
@@ -92,7 +94,7 @@ interface PagingProps {
   readonly hasMore: boolean;
 }
 
-function Paging({ route: route, attempts, hasMore }: PagingProps) {
+function Paging({ route, attempts, hasMore }: PagingProps) {
   const { until = '' } = route.query;
   const oldest = attempts.at(-1)?.endTime;
   return (

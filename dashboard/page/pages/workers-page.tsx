@@ -15,7 +15,7 @@ import { DataWarnings } from '../tasks/list-state.tsx';
 import { RunningTasksCell, useWorkerActivity, type WorkerActivity } from '../tasks/worker-activity.tsx';
 import { formatCount } from '../text/counts.ts';
 
-export function WorkersPage({ route: route }: { readonly route: Route }) {
+export function WorkersPage({ route }: { readonly route: Route }) {
   const { workers } = useObservable(lists);
   const searchText = route.query['q'] ?? '';
   const namespaces = [...new Set((workers ?? []).map(({ namespace }) => namespace))];

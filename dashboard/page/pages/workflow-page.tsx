@@ -22,7 +22,7 @@ const REFRESH_MS = 3_000;
 /** The polling interval of a CanvasRun. It is shorter because the live list does not report changes of CanvasRuns. */
 const CANVAS_RUN_REFRESH_MS = 1_500;
 
-export function WorkflowPage({ route: route }: { readonly route: RouteOf<'workflow'> }) {
+export function WorkflowPage({ route }: { readonly route: RouteOf<'workflow'> }) {
   const { namespace, name } = route.parameters;
   const row = useObservable(lists).workflows?.find((one) => one.name === name && one.namespace === namespace);
   const mayBeCanvasRun = row === undefined && name.startsWith('canvas-');

@@ -35,12 +35,15 @@ const columns: readonly Column<WorkflowRow>[] = [
 ];
 
 /** The filter is stored in the URL, so that it can be shared. */
-export function WorkflowsPage({ route: route }: { readonly route: Route }) {
+export function WorkflowsPage({ route }: { readonly route: Route }) {
   const filter = workflowFilterOf(route.query);
   const { rows: workflows, ...inRedis } = useRunRows(filter.searchText);
   const searchText = useDeferredValue(filter.searchText);
   const { standing } = filter;
-  const found = useMemo(() => filterWorkflows(workflows ?? [], { searchText, standing }), [workflows, searchText, standing]);
+  const found = useMemo(
+    () => filterWorkflows(workflows ?? [], { searchText, standing }),
+    [workflows, searchText, standing],
+  );
   const rows = useLiveRows(found.rows);
   const { choice, buttons } = useRowSelection(rows, { kind: 'workflows', noun: 'run', actionsOf: workflowRowActions });
   return (
@@ -79,11 +82,13 @@ export function WorkflowsPage({ route: route }: { readonly route: Route }) {
 }
 
 function IncompleteListNotice({ hasMore, problem }: Omit<RunRows, 'rows'>) {
-  if (problem !== undefined) return <p className="faint">Runs without a Workflow object (CanvasRuns) could not be loaded: {problem.message}</p>;
+  if (problem !== undefined)
+    return <p className="faint">Runs without a Workflow object (CanvasRuns) could not be loaded: {problem.message}</p>;
   if (!hasMore) return null;
   return (
     <p className="faint">
-      For runs without a Workflow object (CanvasRuns), this page shows and counts only the newest {MAX_CANVAS_RUNS} active, failed and succeeded runs of each namespace. Use the filter to find the others.
+      For runs without a Workflow object (CanvasRuns), this page shows and counts only the newest {MAX_CANVAS_RUNS}{' '}
+      active, failed and succeeded runs of each namespace. Use the filter to find the others.
     </p>
   );
 }
@@ -96,7 +101,7 @@ interface CategoryTabsProps {
   readonly counts: Readonly<Record<RunCategory, number>>;
 }
 
-function CategoryTabs({ route: route, standing, counts }: CategoryTabsProps) {
+function CategoryTabs({ route, standing, counts }: CategoryTabsProps) {
   const all = runCategories.reduce((sum, name) => sum + counts[name], 0);
   const tabs = [
     { name: '', word: 'All', count: all },
@@ -148,7 +153,7 @@ function Progress(row: WorkflowRow) {
   );
 }
 
-function NoWorkflows({ isFiltered, route: route }: { readonly isFiltered: boolean; readonly route: Route }) {
+function NoWorkflows({ isFiltered, route }: { readonly isFiltered: boolean; readonly route: Route }) {
   if (isFiltered)
     return (
       <Notice title="No workflow matches">

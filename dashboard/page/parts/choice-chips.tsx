@@ -12,7 +12,7 @@ interface ChoiceChipsProps {
 /**
  * A row of chips that selects one of a few values. Each chip is a link, so the selection is stored in the URL's query.
  */
-export function ChoiceChips({ label, route: route, name, choices, chosen }: ChoiceChipsProps) {
+export function ChoiceChips({ label, route, name, choices, chosen }: ChoiceChipsProps) {
   return (
     <nav className="chips choices" aria-label={label}>
       {choices.map(([value, text]) => (

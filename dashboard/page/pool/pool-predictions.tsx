@@ -15,7 +15,8 @@ export function PoolPredictions({ pool: { spec, status } }: { readonly pool: Wor
     <>
       <h2>Pods started for predicted work</h2>
       <p className="faint">
-        {predictions.length === 0 ? 'None now. ' : ''}A pod that was started early waits for its work for {limit} at most.
+        {predictions.length === 0 ? 'None now. ' : ''}A pod that was started early waits for its work for {limit} at
+        most.
       </p>
       <ul className="lines" aria-label="Expected work">
         {predictions.map((prediction) => (

@@ -38,7 +38,7 @@ export function workflowFilterOf(query: Readonly<Record<string, string>>): Workf
  */
 export function filterWorkflows(
   rows: readonly WorkflowRow[],
-  { searchText: searchText, standing }: WorkflowFilter,
+  { searchText, standing }: WorkflowFilter,
 ): { readonly rows: readonly WorkflowRow[]; readonly counts: Readonly<Record<RunCategory, number>> } {
   const matches = matcherOf(searchText);
   const counts = { waiting: 0, running: 0, failed: 0, succeeded: 0, cancelled: 0 };

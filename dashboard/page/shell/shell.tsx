@@ -19,7 +19,7 @@ interface ShellProps {
   readonly children: ReactNode;
 }
 
-export function Shell({ session, route: route, namespace, choose, children }: ShellProps) {
+export function Shell({ session, route, namespace, choose, children }: ShellProps) {
   const main = useRef<HTMLElement>(null);
   const { page } = route;
   useEffect(() => {
@@ -50,7 +50,7 @@ export function Shell({ session, route: route, namespace, choose, children }: Sh
   );
 }
 
-function NamespaceSelect({ session, route: route, namespace, choose }: Omit<ShellProps, 'children'>) {
+function NamespaceSelect({ session, route, namespace, choose }: Omit<ShellProps, 'children'>) {
   if (session.namespaces.length < 2) return <p className="one-namespace">{session.namespaces[0] ?? 'no namespace'}</p>;
   return (
     <label className="namespace">

@@ -33,7 +33,7 @@ interface AttemptFiltersProps {
   readonly attempts: readonly TaskAttempt[];
 }
 
-export function AttemptFilters({ route: route, attempts }: AttemptFiltersProps) {
+export function AttemptFilters({ route, attempts }: AttemptFiltersProps) {
   const { queues = [], workers = [], pools = [] } = useObservable(lists);
   const { value: summaries } = useTaskList('tasksummaries', { selector: 'since=24h' });
   const { state = '' } = route.query;
@@ -79,7 +79,7 @@ interface SelectProps {
   readonly isIdle?: boolean;
 }
 
-function Select({ route: route, name, label, any, choices, isIdle = false }: SelectProps) {
+function Select({ route, name, label, any, choices, isIdle = false }: SelectProps) {
   const selected = isIdle ? '' : (route.query[name] ?? '');
   const isOffered = selected === '' || choices.some(([value]) => value === selected);
   return (

@@ -13,7 +13,7 @@ interface AttemptListItem extends Pick<TaskAttemptFields, 'taskId' | 'error' | '
 /** Shows the time, state, error and pod of each attempt, with a link to its page. */
 export function AttemptList({
   namespace,
-  attempts: attempts,
+  attempts,
 }: {
   readonly namespace: string;
   readonly attempts: readonly AttemptListItem[];

@@ -56,7 +56,9 @@ function revokeAction({ metadata: { namespace, name }, task }: TaskAttempt): Act
   return {
     label: 'Revoke',
     question: `Revoke this ${task}?`,
-    note: 'The task is interrupted, ends as REVOKED and is not retried. Celery cannot stop a task in a pool of the ' + 'type threads or solo.',
+    note:
+      'The task is interrupted, ends as REVOKED and is not retried. Celery cannot stop a task in a pool of the ' +
+      'type threads or solo.',
     isDangerous: true,
     command: `kubectl delete runningtask -n ${namespace} -- ${name}`,
     run: async () => {

@@ -111,5 +111,9 @@ function explainListError(error: unknown): Problem {
 
 function emptyListWithWarning<Item>(error: unknown): TaskList<Item> {
   const { kind, message } = asProblem(error);
-  return { items: [], warnings: [kind === 'Denied' ? 'Your account has no permission to read this list in that namespace.' : message], cutShort: [] };
+  return {
+    items: [],
+    warnings: [kind === 'Denied' ? 'Your account has no permission to read this list in that namespace.' : message],
+    cutShort: [],
+  };
 }

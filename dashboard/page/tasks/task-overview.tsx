@@ -51,7 +51,9 @@ function RecentFailuresCard({ list }: ListOf<'taskfailures'>) {
       count={groups.reduce((sum, { recentCount = 0 }) => sum + recentCount, 0)}
       none="No failure is recorded."
       entries={groups.map(({ metadata, task, error, recentCount, count, retried }) => ({
-        ...{ task, href: pageHref('failure', metadata), detail: error },
+        task,
+        href: pageHref('failure', metadata),
+        detail: error,
         figure: (
           <strong className={retried === count ? 'tone-held' : 'tone-bad'}>
             {formatCount(recentCount)}
@@ -75,7 +77,9 @@ function RunningTasksCard({ list }: ListOf<'taskworkers'>) {
       count={running.length}
       none="No task has run for more than a second."
       entries={running.map(({ task, attempt, pod, startTime }) => ({
-        ...{ task, href: pageHref('task', { namespace: pod.namespace, name: attempt }), detail: `in ${pod.name}` },
+        task,
+        href: pageHref('task', { namespace: pod.namespace, name: attempt }),
+        detail: `in ${pod.name}`,
         figure: <ElapsedTime from={startTime} to={undefined} />,
       }))}
     />
@@ -91,7 +95,11 @@ function SlowerTasksCard({ list }: ListOf<'tasksummaries'>) {
       href={pageHref('statistics', {}, { order: 'slower' })}
       list={list}
       count={compared.length === 0 ? undefined : slower.length}
-      none={compared.length === 0 ? 'There is nothing to compare yet: no task has run in two releases of its pool.' : 'No task got slower.'}
+      none={
+        compared.length === 0
+          ? 'There is nothing to compare yet: no task has run in two releases of its pool.'
+          : 'No task got slower.'
+      }
       entries={slower.map((summary) => ({
         task: summary.task,
         href: pageHref('taskName', { namespace: summary.metadata.namespace, task: summary.task }, { since: '168h' }),
@@ -113,7 +121,7 @@ interface OverviewCardProps {
   readonly entries: readonly { task: string; href: string; detail: string; figure: ReactNode }[];
 }
 
-function OverviewCard({ title, href, list: { value, problem }, count, none, entries: entries }: OverviewCardProps) {
+function OverviewCard({ title, href, list: { value, problem }, count, none, entries }: OverviewCardProps) {
   const isKnown = value !== undefined && problem === undefined;
   return (
     <section className="answer" aria-label={title}>
@@ -148,4 +156,5 @@ function OverviewCard({ title, href, list: { value, problem }, count, none, entr
 }
 
 const accessDeniedMessage =
-  'Your account has no permission to see this. Reading errors requires the ClusterRole "edit"; "view" shows ' + 'only how many tasks failed.';
+  'Your account has no permission to see this. Reading errors requires the ClusterRole "edit"; "view" shows ' +
+  'only how many tasks failed.';

@@ -19,7 +19,8 @@ export function Traceback({ namespace, traceback, of }: TracebackProps) {
       <h2>Traceback</h2>
       {of === undefined ? null : (
         <p className="faint">
-          This traceback is from <a href={pageHref('task', { namespace, name: of })}>another task</a> with the same kind of error.
+          This traceback is from <a href={pageHref('task', { namespace, name: of })}>another task</a> with the same kind
+          of error.
         </p>
       )}
       <TracebackText text={traceback} />

@@ -27,7 +27,8 @@ export function useWorkerActivity(namespaces: readonly string[]) {
     () => new Map(value?.items.map((each) => [`${each.metadata.namespace}/${each.metadata.name}`, each])),
     [value],
   );
-  const readErrors = problem === undefined ? [] : [`The running tasks of the workers cannot be loaded right now. ${problem.message}`];
+  const readErrors =
+    problem === undefined ? [] : [`The running tasks of the workers cannot be loaded right now. ${problem.message}`];
   return {
     workOf: ({ namespace, name }: WorkerRow): WorkerActivity => ({
       recorded: recorded.get(`${namespace}/${name}`),

@@ -12,7 +12,7 @@ import { TemplateForm } from './template-form.tsx';
 
 const REFRESH_MS = 5_000;
 
-export function TemplatePage({ route: route }: { readonly route: RouteOf<'template'> }) {
+export function TemplatePage({ route }: { readonly route: RouteOf<'template'> }) {
   const { namespace, name } = route.parameters;
   const path = arpeggioPath('workflowtemplates', namespace, name);
   const { value, problem, reload } = useRemote(path, (signal) => readTemplate(path, signal), { everyMs: REFRESH_MS });

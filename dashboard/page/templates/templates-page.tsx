@@ -16,7 +16,7 @@ const MAX_TEMPLATES_PER_NAMESPACE = 500;
 const REFRESH_MS = 15_000;
 const listCommand = 'kubectl get awft -A';
 
-export function TemplatesPage({ route: route }: { readonly route: Route }) {
+export function TemplatesPage({ route }: { readonly route: Route }) {
   const namespaces = useNamespaces();
   const { q = '' } = route.query;
   const { value, problem, reload } = useRemote(

@@ -35,7 +35,8 @@ function KeyCounts({ queue, backlog }: { readonly queue: QueueRow['seen']; reado
       <p className="faint">
         {keysText(backlog)}, read from <code>{queue.spec.perKey?.key}</code>.
         {areHidden
-          ? ' The keys are hidden because they are task arguments: to see them, you need the ClusterRole "edit" ' + `in ${queue.metadata.namespace}.`
+          ? ' The keys are hidden because they are task arguments: to see them, you need the ClusterRole "edit" ' +
+            `in ${queue.metadata.namespace}.`
           : ''}
       </p>
       {keyRuleWarnings(queue, backlog).map(({ sentence }) => (

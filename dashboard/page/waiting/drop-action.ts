@@ -24,19 +24,25 @@ export function dropAction({ namespace, queue, task, taskId }: DropTarget, done:
   return {
     label: isOne ? 'Drop' : 'Drop all',
     question: isOne ? `Drop the task ${taskId}?` : `Drop all ${task} tasks that are waiting in ${queue}?`,
-    note: 'A dropped task never runs and ends as REVOKED, and so does the rest of its chain. Its chord fails, and ' + 'its step in a Workflow is cancelled.',
+    note:
+      'A dropped task never runs and ends as REVOKED, and so does the rest of its chain. Its chord fails, and ' +
+      'its step in a Workflow is cancelled.',
     isDangerous: true,
     command: `kubectl arpeggio tasks drop ${which} --queue ${queue} -n ${namespace}`,
     run: async (report) => {
       // An empty value would be omitted from the selector, which would then match too many tasks.
-      if ((taskId ?? task) === '') throw new Problem('Refused', 'This message cannot be dropped: it has no task name or id to select it by.');
+      if ((taskId ?? task) === '')
+        throw new Problem('Refused', 'This message cannot be dropped: it has no task name or id to select it by.');
       const query = { namespace, selector: fieldSelectorOf({ queue, task, taskId }), limit: DROP_BATCH_SIZE };
       const warnings = new Set<string>();
       let count = 0;
       for await (const page of waitingPages(query, { method: 'DELETE' })) {
         count += page.items.length;
         for (const warning of page.warnings) warnings.add(warning);
-        report?.(`${numberText(count)} ` + `dropped${page.isLast ? '.' : ' so far. Keep this page open until the action finishes.'}`);
+        report?.(
+          `${numberText(count)} ` +
+            `dropped${page.isLast ? '.' : ' so far. Keep this page open until the action finishes.'}`,
+        );
       }
       if (!isOne && warnings.size > 0) throw new Problem('Refused', [...warnings].join('\n'));
       done(count);

@@ -68,8 +68,11 @@ function SearchResults({ selector }: { readonly selector: string }) {
 
 function summariseMatches({ items, warnings }: Matches): string {
   if (items.length > MAX_MATCHES) return `More than ${MAX_MATCHES} matching tasks are waiting. These are the first.`;
-  if (items.length > 0) return items.length === 1 ? 'This task is waiting in a queue.' : 'These tasks are waiting in a queue.';
-  return warnings.length === 0 ? 'No matching task is waiting in a TaskQueue.' : 'Not all waiting tasks could be searched.';
+  if (items.length > 0)
+    return items.length === 1 ? 'This task is waiting in a queue.' : 'These tasks are waiting in a queue.';
+  return warnings.length === 0
+    ? 'No matching task is waiting in a TaskQueue.'
+    : 'Not all waiting tasks could be searched.';
 }
 
 function Match({ task: waiting, dropped }: { readonly task: QueuedTask; readonly dropped: (count: number) => void }) {

@@ -17,7 +17,10 @@ export function withProgress(
   const written = new Map(status.steps?.map((row) => [row.path, row]));
   return {
     ...status,
-    ...{ done, total, running, failed },
+    done,
+    total,
+    running,
+    failed,
     steps: steps.map((current) => mergeStep(written.get(current.path), current as StepStatus)),
   };
 }

@@ -27,7 +27,7 @@ interface RunTabsProps {
   readonly workflow: Workflow;
 }
 
-export function RunTabs({ route: route, workflow }: RunTabsProps) {
+export function RunTabs({ route, workflow }: RunTabsProps) {
   const { view = '', task } = route.query;
   return (
     <>
@@ -54,7 +54,7 @@ export function RunTabs({ route: route, workflow }: RunTabsProps) {
   );
 }
 
-function TabContent({ route: route, workflow }: RunTabsProps) {
+function TabContent({ route, workflow }: RunTabsProps) {
   const { namespace, name } = workflow.metadata;
   const isFinal = useIsRunFinal(workflow);
   const { view = '' } = route.query;

@@ -77,7 +77,10 @@ export class Authenticator {
 }
 
 function invalidTokenError(): ApiFailure {
-  return new ApiFailure('Unauthorized', 'the cluster does not accept this token, which may have expired: sign in with a new one');
+  return new ApiFailure(
+    'Unauthorized',
+    'the cluster does not accept this token, which may have expired: sign in with a new one',
+  );
 }
 
 /** The caches are keyed by a hash, so that they do not store the token itself. */

@@ -38,7 +38,7 @@ export class KeyedRateLimiter {
   }
 
   #tokensIn(bucket: Bucket | undefined, atMs: number): number {
-    const { capacity: capacity, perSecond } = this.#options;
+    const { capacity, perSecond } = this.#options;
     if (bucket === undefined) return capacity;
     return Math.min(capacity, bucket.tokens + ((atMs - bucket.atMs) / 1_000) * perSecond);
   }

@@ -34,7 +34,10 @@ export async function sendChanges(
       topics.map((topic) => parts.rights.has(caller, listPermissionOf(topic), namespace)),
     );
     if (!decisions.includes(true)) {
-      throw new ApiFailure('Forbidden', `User "${caller.user}" cannot list any of the requested resources in the namespace "${namespace}"`);
+      throw new ApiFailure(
+        'Forbidden',
+        `User "${caller.user}" cannot list any of the requested resources in the namespace "${namespace}"`,
+      );
     }
   }
   const writer = new EventWriter(response, parts.signal);
@@ -51,5 +54,8 @@ function parseTopics(text: string): readonly Topic[] {
   const names = text === '' ? allTopics : [...new Set(text.split(','))];
   const topics = allTopics.filter((topic) => names.includes(topic));
   if (topics.length === names.length) return topics;
-  throw new ApiFailure('BadRequest', `topics is "${text}"; it must be a comma-separated list of these values: ${allTopics.join(', ')}`);
+  throw new ApiFailure(
+    'BadRequest',
+    `topics is "${text}"; it must be a comma-separated list of these values: ${allTopics.join(', ')}`,
+  );
 }

@@ -90,7 +90,10 @@ export function canonicalPath(path: string): string | undefined {
 export function checkAllowlist({ method, path, query }: ProxyRequest): Verdict {
   const rule = rules.find((each) => each.methods.includes(method) && each.path.test(path));
   if (rule === undefined)
-    return { isAllowed: false, why: `the dashboard does not forward ${method} ${path || 'for such a path'} to the Kubernetes API` };
+    return {
+      isAllowed: false,
+      why: `the dashboard does not forward ${method} ${path || 'for such a path'} to the Kubernetes API`,
+    };
   const unknown = [...query.keys()].find((key) => !rule.parameters.includes(key));
   if (unknown === undefined) return { isAllowed: true, isLog: rule.path === podLogPath };
   return { isAllowed: false, why: `the dashboard does not forward the parameter ${unknown} to the Kubernetes API` };
@@ -109,5 +112,7 @@ export function patchViolationOf(method: string, path: string, body: string): st
   const isObject = typeof metadata === 'object' && metadata !== null;
   const inMetadata = isObject ? Object.keys(metadata).filter((key) => !allowedMetadata.has(key)) : ['*'];
   const [refused] = [...Object.keys(others), ...inMetadata.map((key) => `metadata.${key}`)];
-  return refused === undefined ? undefined : `the dashboard only allows changes to spec, but the patch contains ${refused}`;
+  return refused === undefined
+    ? undefined
+    : `the dashboard only allows changes to spec, but the patch contains ${refused}`;
 }

@@ -28,7 +28,10 @@ export async function proxyToKubernetes(
   const upstream = await forwarder.send({ ...asked, path, token, signal, isLong: isLog, accept: isLog ? '*/*' : json });
   if (upstream.statusCode >= 300 && upstream.statusCode < 400) {
     await upstream.body.dump();
-    throw new ApiFailure('BadGateway', 'the Kubernetes API responded with a redirect, which the dashboard does not follow');
+    throw new ApiFailure(
+      'BadGateway',
+      'the Kubernetes API responded with a redirect, which the dashboard does not follow',
+    );
   }
   response.writeHead(upstream.statusCode, {
     // Never copy the upstream content type: a log must be served as plain text even if it looks like HTML.

@@ -61,7 +61,9 @@ export function createTopicReflector(
 ): RowReflector {
   const { resource, labelSelector, rowOf } = topicSources[topic];
   return new Reflector<CachedRow>({
-    ...{ client, namespaces, log },
+    client,
+    namespaces,
+    log,
     scope: { resource, ...(labelSelector === undefined ? {} : { labelSelector }) },
     refine: (object) => {
       const { name, namespace = '', uid = '', resourceVersion = '' } = object.metadata;

@@ -22,7 +22,10 @@ export function workflowRow(workflow: Workflow): WorkflowRow {
     ...rowMetadataOf(workflow),
     state,
     ...blockedFieldsOf(status),
-    ...{ done, total, running, failed },
+    done,
+    total,
+    running,
+    failed,
     ...defined({ why, step, startedAt, finishedAt, expectedEnd }),
     labels: Object.entries(metadata.labels ?? {})
       .slice(0, maxLabels)

@@ -35,5 +35,9 @@ function failureOf(error: unknown): ApiFailure {
   if (error instanceof ApiFailure) return error;
   const options = { cause: error };
   if (isKubeError(error)) return new ApiFailure('ServiceUnavailable', 'the Kubernetes API is not responding', options);
-  return new ApiFailure('InternalError', "internal error in the dashboard server; see the dashboard's log for the cause", options);
+  return new ApiFailure(
+    'InternalError',
+    "internal error in the dashboard server; see the dashboard's log for the cause",
+    options,
+  );
 }

@@ -77,7 +77,7 @@ function authorizationOf({
 /** Runs a handler under the limit on open requests for each user, because streams can stay open for a long time. */
 async function withStreamPermit(
   { caller }: AuthenticatedUser,
-  { streamLimiter: streamLimiter }: ServerContext,
+  { streamLimiter }: ServerContext,
   handle: () => Promise<void>,
 ): Promise<void> {
   const release = streamLimiter.acquire(caller.user);

@@ -13,7 +13,10 @@ export function requireSameOrigin({ origin, host, 'sec-fetch-site': site }: Inco
 }
 
 function crossOriginError(): ApiFailure {
-  return new ApiFailure('Forbidden', 'cross-origin request rejected: the dashboard accepts changes only from its own page');
+  return new ApiFailure(
+    'Forbidden',
+    'cross-origin request rejected: the dashboard accepts changes only from its own page',
+  );
 }
 
 function hostOf(origin: string): string | undefined {

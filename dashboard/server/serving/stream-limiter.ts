@@ -16,7 +16,10 @@ export class StreamLimiter {
     const userCount = this.#byUser.get(user) ?? 0;
     if (userCount >= maxPerUser || this.#total >= maxTotal) {
       const whose = userCount >= maxPerUser ? `${user} has ${userCount}` : `there are ${this.#total}`;
-      throw new ApiFailure('TooManyRequests', `${whose} open dashboard pages and log streams, which is the limit: close some`);
+      throw new ApiFailure(
+        'TooManyRequests',
+        `${whose} open dashboard pages and log streams, which is the limit: close some`,
+      );
     }
     this.#byUser.set(user, userCount + 1);
     this.#total += 1;

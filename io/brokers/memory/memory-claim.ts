@@ -58,10 +58,14 @@ function claimSuspect(broker: MemoryBroker, source: PriorityList, claim: Claim):
 
 /** Claims messages that may run concurrently with the worker's tasks, in the order of the list. */
 function takeFrom(broker: MemoryBroker, { queue, list }: PriorityList, claim: Claim): void {
-  const { maxMessages: maxMessages, atWork, deliveries, incarnation, firstTag } = claim;
+  const { maxMessages, atWork, deliveries, incarnation, firstTag } = claim;
   const fits = (text: string): boolean =>
     atWork + deliveries.length < (broker.deaths.suspicionOf(text)?.atOnce ?? Infinity);
-  while (deliveries.length < maxMessages && atWork + deliveries.length < claim.maxConcurrency && broker.traffic.mayStart(queue)) {
+  while (
+    deliveries.length < maxMessages &&
+    atWork + deliveries.length < claim.maxConcurrency &&
+    broker.traffic.mayStart(queue)
+  ) {
     const tag = `${workerTagPrefix(incarnation)}${queue}:${firstTag + deliveries.length}`;
     const taken = broker.take(list, { tag, queue }, fits);
     if (taken === undefined) return;

@@ -45,7 +45,13 @@ export class MemoryConsumer implements Consumer {
     const rotated = [...queues.slice(this.#firstQueueIndex), ...queues.slice(0, this.#firstQueueIndex)];
     const inOrder = broker.traffic.inOrder(rotated, () => processTimers.random());
     const { incarnation } = this;
-    const deliveries = claimMessages(broker, { incarnation, queues: inOrder, maxMessages, atWork, firstTag: this.#claimed });
+    const deliveries = claimMessages(broker, {
+      incarnation,
+      queues: inOrder,
+      maxMessages,
+      atWork,
+      firstTag: this.#claimed,
+    });
     this.#claimed += deliveries.length;
     for (const { tag, suspicion } of deliveries) if (suspicion !== undefined) this.#suspects.set(tag, suspicion.death);
     this.#isBlocked = deliveries.length === 0 && queues.some((queue) => broker.count(queue) > 0);

@@ -18,7 +18,7 @@ export interface RabbitContentsPorts {
 
 /** Combines a queue's messages in RabbitMQ with those in Redis. */
 export function contentsOnRabbit(
-  { transport, redisBroker: redisBroker, client, prefix }: RabbitContentsPorts,
+  { transport, redisBroker, client, prefix }: RabbitContentsPorts,
   queue: string,
 ): QueueContents {
   const keys = new BrokerKeys(prefix);

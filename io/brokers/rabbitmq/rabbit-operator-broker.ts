@@ -57,7 +57,7 @@ const traits: BrokerTraits = {
 
 /** RabbitMQ cannot be searched, so `find` assumes that any message may be in a queue that is not empty. */
 export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): RabbitOperatorBroker {
-  const { transport, redisBroker: redisBroker, client, prefix, resultPrefix, management } = options;
+  const { transport, redisBroker, client, prefix, resultPrefix, management } = options;
   const keys = new BrokerKeys(prefix);
   const workers = openRabbitWorkers({ transport, client, prefix, settleMs: options.settleMs });
   const queues = new DeclaredQueues(options);
@@ -82,7 +82,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
       await sender.send(sent);
     },
     find: async (queue, ids) => absent.withRecent(await find(options, queue, ids), ids, processTimers.nowMs()),
-    withdraw: (queue, ids) => withdrawWaiting({ redisBroker: redisBroker, workers, client, keys }, queue, ids),
+    withdraw: (queue, ids) => withdrawWaiting({ redisBroker, workers, client, keys }, queue, ids),
     revoke: async (ids) => {
       await workers.revoke(ids);
       await redisBroker.revoke(ids);
@@ -116,7 +116,7 @@ async function readQueueFacts(
 }
 
 async function find(
-  { transport, redisBroker: redisBroker }: RabbitOperatorBrokerOptions,
+  { transport, redisBroker }: RabbitOperatorBrokerOptions,
   queue: string,
   ids: ReadonlySet<string>,
 ): Promise<ReadonlySet<string>> {
@@ -131,7 +131,7 @@ interface DepthsPorts extends RabbitOperatorBrokerOptions {
 }
 
 async function readDepths(ports: DepthsPorts, request: DepthsRequest): Promise<BrokerDepths> {
-  const { transport, redisBroker: redisBroker, left, queues, parking } = ports;
+  const { transport, redisBroker, left, queues, parking } = ports;
   left.sendIfDue();
   const [read, counted, full, toUnpark] = await Promise.all([
     redisBroker.readDepths(request),

@@ -70,7 +70,9 @@ export class ReliableSender {
       await this.#ports.prepare({ queue });
     } catch (error) {
       if (!(error instanceof BrokerUnavailable) || !error.isForbidden) throw error;
-      const message = `there is no queue ${queue}, and this account is not permitted to declare it; create a TaskQueue for it, ` + 'or grant the account configure permission on the queue';
+      const message =
+        `there is no queue ${queue}, and this account is not permitted to declare it; create a TaskQueue for it, ` +
+        'or grant the account configure permission on the queue';
       throw new BrokerUnavailable(message, { cause: error, isForbidden: true, isOfOneQueue: true });
     }
   }

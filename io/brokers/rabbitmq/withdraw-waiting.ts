@@ -19,7 +19,7 @@ export interface WithdrawWaitingOptions {
 
 /** Returns the ids that no worker holds, since those are as good as removed from their queue. */
 export async function withdrawWaiting(
-  { redisBroker: redisBroker, workers, client, keys }: WithdrawWaitingOptions,
+  { redisBroker, workers, client, keys }: WithdrawWaitingOptions,
   queue: string,
   ids: ReadonlySet<string>,
 ): Promise<ReadonlySet<string>> {

@@ -13,7 +13,8 @@ export async function withBrokerErrors<T>(call: Promise<T>): Promise<T> {
   } catch (error) {
     const isRefusal = isWrongType(error);
     const isForbidden = isNotPermitted(error);
-    const what = isRefusal || isForbidden || isRedisFull(error) ? 'the broker rejected the command' : 'the broker did not respond';
+    const what =
+      isRefusal || isForbidden || isRedisFull(error) ? 'the broker rejected the command' : 'the broker did not respond';
     throw new BrokerUnavailable(`${what}: ${(error as Error).message}`, { cause: error, isRefusal, isForbidden });
   }
 }

@@ -26,7 +26,7 @@ export interface ResendTarget {
 
 /** Sends a dead letter again, and removes it. Resolves to whether it was there. Throws `BrokerUnavailable`. */
 export function resendDeadLetter(client: Redis, location: DeadLetterLocation, target: ResendTarget): Promise<boolean> {
-  const { list, wakeList: wakeList, routingKey } = target;
+  const { list, wakeList, routingKey } = target;
   const keys = wakeList === undefined ? [list] : [list, wakeList];
   return takeEntry(client, location, {
     script: sendAgainScript,
@@ -41,7 +41,7 @@ const dropOld = redisScript(pruneDeadLettersLua);
 export async function pruneDeadLetters(
   client: Redis,
   list: string,
-  { maxCount: maxCount, sinceMs }: DeadLetterRetention,
+  { maxCount, sinceMs }: DeadLetterRetention,
 ): Promise<number> {
   const since = sinceMs === undefined ? '' : new Date(sinceMs).toISOString();
   let dropped = 0;

@@ -144,7 +144,7 @@ class ConsumerOnRedis implements RedisConsumer {
     const claimed = await this.#claims.claimMessages({ most: maxMessages, first, atWork });
     this.#isReplyMissing = false;
     this.isCordoned = claimed === undefined;
-    const { deliveries, leavesSome, isFreeingSlots: isFreeingSlots, left, againMs, parking } = claimed ?? emptyClaimResult;
+    const { deliveries, leavesSome, isFreeingSlots, left, againMs, parking } = claimed ?? emptyClaimResult;
     this.left = left;
     this.parking = parking;
     this.againMs = againMs;

@@ -91,7 +91,11 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
   };
 }
 
-function recordsOnRedis({ client, prefix }: RedisOperatorBrokerOptions, broker: RedisBroker, lists: QueueLists): BrokerRecords {
+function recordsOnRedis(
+  { client, prefix }: RedisOperatorBrokerOptions,
+  broker: RedisBroker,
+  lists: QueueLists,
+): BrokerRecords {
   const keys = new BrokerKeys(prefix);
   return {
     cordon: (podUids, forMs) => broker.cordon(podUids, forMs),
@@ -133,7 +137,9 @@ function depthReaders(
         schedule.count(queues),
       ]);
       unackedSetKeys = read.unackedSets.map(({ name }) => keys.unackedSet(name).unacked);
-      const ownSets = read.unackedSets.filter(({ name, silentSeconds }) => ownsUnackedSet(name, cluster, silentSeconds));
+      const ownSets = read.unackedSets.filter(({ name, silentSeconds }) =>
+        ownsUnackedSet(name, cluster, silentSeconds),
+      );
       const depths = mergeCeleryDepths(read, await inFlightCounter.count(ownSets, Date.now()));
       return { ...depths, schedule: scheduled, unread: unreadOf(depths.lists, lists) };
     },

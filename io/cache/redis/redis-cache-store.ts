@@ -114,8 +114,13 @@ function parseMetadata(key: string, text: string | null | undefined): CacheEntry
     /^(\d+) (\d+) (\d+) (\d+) (\S*) (.*)$/s.exec(text ?? '') ?? [];
   if (origin === undefined) return undefined;
   return {
-    ...{ key, folder, origin: JSON.parse(origin) as CacheOrigin },
-    ...{ storedAtMs: Number(at), expiresAtMs: Number(expires), bytes: Number(bytes), largeBytes: Number(large) },
+    key,
+    folder,
+    origin: JSON.parse(origin) as CacheOrigin,
+    storedAtMs: Number(at),
+    expiresAtMs: Number(expires),
+    bytes: Number(bytes),
+    largeBytes: Number(large),
   };
 }
 

@@ -7,7 +7,7 @@ import { oldestFirst, type RunListCursor, type RunListQuery } from '../run-queri
 export async function readListPage(
   client: Redis,
   key: string,
-  { after, limit: limit }: Pick<RunListQuery, 'after' | 'limit'>,
+  { after, limit }: Pick<RunListQuery, 'after' | 'limit'>,
 ): Promise<readonly RunListCursor[]> {
   const from = after?.atMs ?? '+inf';
   const ties = after === undefined ? 0 : await withBrokerErrors(client.zcount(key, from, from));

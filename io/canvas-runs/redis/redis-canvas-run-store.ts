@@ -188,7 +188,11 @@ export class RedisCanvasRunStore implements CanvasRunStore {
     const promised = withBrokerErrors(this.#client.zrange(this.#key('owed'), 0, String(promisedBatchSize - 1)));
     const exists = async (key: string): Promise<boolean> => (await withBrokerErrors(this.#client.exists(key))) > 0;
     const others = [this.#revision(), exists(this.#key('records')), exists(this.#key('small'))] as const;
-    const [texts, promisedNames, revision, hasRecords, hasReleased] = await Promise.all([pendingRequests, promised, ...others]);
+    const [texts, promisedNames, revision, hasRecords, hasReleased] = await Promise.all([
+      pendingRequests,
+      promised,
+      ...others,
+    ]);
     const requests = texts.flatMap((text) => {
       const request = canvasRunRequests.find((each) => text.startsWith(`${each} `));
       return request === undefined ? [] : [{ request, name: text.slice(request.length + 1) }];

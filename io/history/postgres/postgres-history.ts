@@ -144,9 +144,15 @@ export class PostgresHistory {
 /** The message never includes the URL, because that contains a password. */
 function urlErrorOf(url: string): string | undefined {
   if (url === '')
-    return "the Secret named by history.postgresSecret in the Helm chart is missing or has no key url; create it, and " + "restart Arpeggio's pods";
+    return (
+      'the Secret named by history.postgresSecret in the Helm chart is missing or has no key url; create it, and ' +
+      "restart Arpeggio's pods"
+    );
   if (isPostgresUrl(url)) return undefined;
-  return 'ARPEGGIO_HISTORY_POSTGRES must be a URL such as postgres://user:password@host/database?sslmode=verify-full; ' + 'in the password, write %23 for # and %2F for /';
+  return (
+    'ARPEGGIO_HISTORY_POSTGRES must be a URL such as postgres://user:password@host/database?sslmode=verify-full; ' +
+    'in the password, write %23 for # and %2F for /'
+  );
 }
 
 /** PostgreSQL rejects the NUL character. */

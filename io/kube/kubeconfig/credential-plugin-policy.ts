@@ -21,7 +21,9 @@ export function checkCredentialPluginPolicy(command: string, env: NodeJS.Process
   if (policy !== 'DenyAll' && policy !== 'Allowlist') return;
   const allowed = (list ?? []).map((entry) => programPath(entry.command ?? entry.name ?? '', env));
   if (policy === 'Allowlist' && allowed.includes(programPath(command, env))) return;
-  throw new KubeconfigError(`the credential plugin ${command} is not allowed to run: ${path} has credentialPluginPolicy ${policy}`);
+  throw new KubeconfigError(
+    `the credential plugin ${command} is not allowed to run: ${path} has credentialPluginPolicy ${policy}`,
+  );
 }
 
 function programPath(command: string, env: NodeJS.ProcessEnv): string {

@@ -61,7 +61,9 @@ function parseExecCredential(output: string, { apiVersion }: ExecEntry, pluginEr
   const credential = execCredentialSchema.safeParse(tryParseDocument(output)).data;
   if (credential === undefined) throw pluginError('printed no ExecCredential with a status, in JSON or YAML');
   if (credential.apiVersion !== apiVersion)
-    throw pluginError(`returned apiVersion ${credential.apiVersion}; set exec.apiVersion in the kubeconfig to that value`);
+    throw pluginError(
+      `returned apiVersion ${credential.apiVersion}; set exec.apiVersion in the kubeconfig to that value`,
+    );
   const { token, clientCertificateData: cert, clientKeyData: key, expirationTimestamp } = credential.status;
   const expiresAtMs = expirationTimestamp ? Date.parse(expirationTimestamp) : Infinity;
   if (cert && key) return { token: token ?? undefined, certificate: { cert, key }, expiresAtMs };

@@ -90,7 +90,10 @@ function loginChecks(user: UserEntry): Check[] {
   const ways = ['token', 'tokenFile', 'username', 'client-certificate', 'client-certificate-data'] as const;
   return [
     mutuallyExclusive(user, 'tokenFile', 'username'),
-    [provider !== 'oidc', `has the auth-provider ${provider}, which kubectl no longer supports; use a credential plugin (exec)`],
+    [
+      provider !== 'oidc',
+      `has the auth-provider ${provider}, which kubectl no longer supports; use a credential plugin (exec)`,
+    ],
     // kubectl prompts for a user name and password here, which no API server accepts any more.
     [
       !has(user, ...ways, 'exec', 'auth-provider'),

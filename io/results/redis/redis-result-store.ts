@@ -170,7 +170,7 @@ export class RedisResultStore implements ResultStore {
    */
   async #readWithFallback<Found>(
     ids: readonly string[],
-    { readAt: readAt, headOf }: { readonly readAt: ReadAtPrefix<Found>; readonly headOf: (found: Found) => string },
+    { readAt, headOf }: { readonly readAt: ReadAtPrefix<Found>; readonly headOf: (found: Found) => string },
   ): Promise<readonly (Found | undefined)[]> {
     const hasEnded = (found: Found | undefined): boolean => found !== undefined && mayHaveEnded(headOf(found));
     let all = await readAt(this.#keyPrefix, ids);

@@ -23,7 +23,7 @@ export function advanceArguments(
   request: AdvanceRequest,
   { db, ledgers, addressOf }: AdvanceContext,
 ): ScriptArgument[] {
-  const { expansions, backlogCounts: backlogCounts } = request;
+  const { expansions, backlogCounts } = request;
   const queues = groupByList(request.publishes, (dispatch) => addressedTo(dispatch, { db, addressOf }));
   const slots = slotRangesOf(request.publishes, () => true);
   const records = slotRangesOf(request.records, (a, b) => (a.keep === undefined) === (b.keep === undefined));

@@ -9,10 +9,10 @@ import { groupsField, mapField, groupedPlanSuffix } from './decode-run.ts';
 
 export function restoreArguments(
   run: RunKey,
-  { fence, head, slots, kept, maps, backlogCounts: backlogCounts, outbox }: RestoreRequest,
+  { fence, head, slots, kept, maps, backlogCounts, outbox }: RestoreRequest,
   backlogKeyPrefix: string,
 ): ScriptArgument[] {
-  const headFields = headFieldsOf(run, { head, maps, backlogCounts: backlogCounts });
+  const headFields = headFieldsOf(run, { head, maps, backlogCounts });
   const texts: ScriptArgument[] = [];
   const unchangedFields: string[] = [];
   for (const [at, text] of kept) {
@@ -29,7 +29,7 @@ export function restoreArguments(
 
 function headFieldsOf(
   run: RunKey,
-  { head, maps, backlogCounts: backlogCounts }: Pick<RestoreRequest, 'head' | 'maps' | 'backlogCounts'>,
+  { head, maps, backlogCounts }: Pick<RestoreRequest, 'head' | 'maps' | 'backlogCounts'>,
 ): ScriptArgument[] {
   const grouped = [...maps].flatMap(([map, { groups }]) => (groups === undefined ? [] : [groupsField(map), groups]));
   // A restored run is live, so it retains results again.

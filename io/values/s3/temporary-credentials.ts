@@ -45,7 +45,9 @@ export class TemporaryCredentials {
     } catch (error) {
       // Credentials that are still valid bridge a short outage of their issuer.
       if (this.#cached !== undefined && this.#cached.expiresAtMs > Date.now()) return this.#cached;
-      const why = `${URL.parse(this.#source.url)?.host ?? this.#source.url} returned no AWS credentials for this pod's ` + 'identity';
+      const why =
+        `${URL.parse(this.#source.url)?.host ?? this.#source.url} returned no AWS credentials for this pod's ` +
+        'identity';
       const detail = firstErrorText(error instanceof TypeError ? (error.cause ?? error) : error);
       throw new ValueStoreFailure(`${why}: ${detail}`, { cause: error });
     }

@@ -31,7 +31,7 @@ export function sweepVolume(ports: VolumeSweepPorts): () => void {
   };
 }
 
-async function deleteAll({ store, index: index }: VolumeSweepPorts, isClosed: () => boolean): Promise<void> {
+async function deleteAll({ store, index }: VolumeSweepPorts, isClosed: () => boolean): Promise<void> {
   for (
     let request = await index.nextDeletionRequest();
     request !== undefined && !isClosed();

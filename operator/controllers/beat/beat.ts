@@ -2,7 +2,12 @@
 // beat's state in Redis, and reports that in the pool's status.
 import { defined } from '#core/base/defined.ts';
 import { fail, type Result } from '#core/base/result.ts';
-import { beatEntriesOf, beatStatusOf, type StoredBeatState, type BeatStatus } from '#core/resources/worker-pool/beat-status.ts';
+import {
+  beatEntriesOf,
+  beatStatusOf,
+  type StoredBeatState,
+  type BeatStatus,
+} from '#core/resources/worker-pool/beat-status.ts';
 import { beatNameOf } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
@@ -89,7 +94,11 @@ export class BeatController implements Controller {
     const beat =
       reading && connection?.state === 'Ready' ? await this.#statusOf(pool, reading, connection.connection) : undefined;
     return {
-      ...{ namespace, pool: name, app, runtime: 'Celery', image: pool.spec.image ?? config.workerImage },
+      namespace,
+      pool: name,
+      app,
+      runtime: 'Celery',
+      image: pool.spec.image ?? config.workerImage,
       pods: this.#beats.pods.group(keyOf(pool)).filter(isLivePod).map(podFactsOf),
       ...(applied.ok ? defined({ podsRefused: refusalOfPods(applied.value) }) : { problem: applied.error }),
       ...defined({ reading, beat }),
@@ -137,8 +146,12 @@ export class BeatController implements Controller {
       return fail({ reason: 'ConnectionNotReady', message });
     }
     const desired = buildBeatDeployment(pool, {
-      ...{ replicas: 1, queueNames, connection: ref.name, connectionVersion: state.connection.version },
-      ...{ defaultImage: config.workerImage, namespaceChoosesUser: config.namespaceChoosesUser },
+      replicas: 1,
+      queueNames,
+      connection: ref.name,
+      connectionVersion: state.connection.version,
+      defaultImage: config.workerImage,
+      namespaceChoosesUser: config.namespaceChoosesUser,
       ...mountsOf(state.connection.settings),
     });
     const applier = this.#appliers.get(keyOf(pool)) ?? new DeploymentApplier(client, this.#beats.deployments);
@@ -180,8 +193,11 @@ export class BeatController implements Controller {
     const deploymentRef = { namespace, name: beatNameOf(name) };
     if ((this.#beats.deployments.get(`${namespace}/${deploymentRef.name}`)?.spec?.replicas ?? 0) > 0) {
       await this.#deps.client.call({
-        ...{ method: 'PATCH', path: objectPath(resources.deployments, deploymentRef), query: { fieldManager } },
-        ...{ contentType: 'application/merge-patch+json', body: '{"spec":{"replicas":0}}' },
+        method: 'PATCH',
+        path: objectPath(resources.deployments, deploymentRef),
+        query: { fieldManager },
+        contentType: 'application/merge-patch+json',
+        body: '{"spec":{"replicas":0}}',
       });
     }
     const { own, others } = conditionsOf(pool.status ?? {});

@@ -49,5 +49,7 @@ async function findRun(client: KubeClient, { metadata }: CronWorkflow, name: str
   const found = await readObject<Workflow>(client, resources.workflows, { namespace: metadata.namespace, name });
   if (found === undefined) throw new KubeError('Conflict', `Workflow ${name} was deleted concurrently`);
   if (scheduledRunOf(found)?.schedule.uid === metadata.uid) return ok(found);
-  return refused(`a Workflow named ${name} already exists, and this CronWorkflow did not create it; delete that Workflow`);
+  return refused(
+    `a Workflow named ${name} already exists, and this CronWorkflow did not create it; delete that Workflow`,
+  );
 }

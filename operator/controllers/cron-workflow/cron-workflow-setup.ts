@@ -18,7 +18,7 @@ const concurrency = 2;
 /** Creates the controller and the subscriptions that trigger it. */
 export function createCronWorkflowController(deps: ScheduleDeps): ControllerSetup {
   const { cronWorkflows, workflows, workflowTemplates } = deps.reflectors;
-  const { partition: partition } = deps;
+  const { partition } = deps;
   const owned = new OwnedWorkflows(deps);
   const subscriptions: (() => void)[] = [];
   return {

@@ -49,9 +49,14 @@ export function recordSkips(
   for (const { reason, count, lastTime } of skips) {
     const more = count - (before.status?.skips?.find((each) => each.reason === reason)?.count ?? 0);
     if (more === 0 || reason === 'Suspended') continue;
-    const which = more === 1 ? `the run scheduled for ${lastTime} was` : `${more} runs, the latest scheduled for ${lastTime}, were`;
+    const which =
+      more === 1 ? `the run scheduled for ${lastTime} was` : `${more} runs, the latest scheduled for ${lastTime}, were`;
     events.recordEvent({
-      ...{ resource: resources.cronWorkflows, regarding: before, type: 'Warning', reason, action: 'Skip' },
+      resource: resources.cronWorkflows,
+      regarding: before,
+      type: 'Warning',
+      reason,
+      action: 'Skip',
       message: `${which} skipped. ${describeSkip(reason, behind)}`,
     });
   }

@@ -76,11 +76,15 @@ function isCurrent(declared: DeclaredQueue | undefined, declarationJson: string,
 function failureOf(name: string, error: unknown): ConnectionFailure {
   const why = errorText(error);
   if (error instanceof BrokerUnavailable && error.isRefusal && /invalid arg/.test(why)) {
-    const message = `the queue ${name} could not be declared in the broker: ${why}; correct spec.queueArguments, ` + 'spec.queueType or spec.maxPriority';
+    const message =
+      `the queue ${name} could not be declared in the broker: ${why}; correct spec.queueArguments, ` +
+      'spec.queueType or spec.maxPriority';
     return { reason: 'BrokerUnreachable', message };
   }
   if (!(error instanceof BrokerUnavailable) || !error.isForbidden)
     return { reason: 'BrokerUnreachable', message: `the queue ${name} cannot be used: ${why}` };
-  const message = `the queue ${name} could not be declared in the broker: ${why}; grant the broker user the configure ` + 'permission for the queue, or create the queue yourself';
+  const message =
+    `the queue ${name} could not be declared in the broker: ${why}; grant the broker user the configure ` +
+    'permission for the queue, or create the queue yourself';
   return { reason: 'NotPermitted', message };
 }

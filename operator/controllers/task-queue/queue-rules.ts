@@ -36,7 +36,9 @@ export async function storeRules(queue: TaskQueue, deps: RulesDeps): Promise<Con
     await state.connection.broker.records.setRules(changes);
     return 'Stored';
   } catch (error) {
-    const message = `the settings of queue ${wireNameOf(queue)} that workers enforce, such as paused and maxInFlight, could ` + `not be stored in Redis: ${errorText(error)}`;
+    const message =
+      `the settings of queue ${wireNameOf(queue)} that workers enforce, such as paused and maxInFlight, could ` +
+      `not be stored in Redis: ${errorText(error)}`;
     const isForbidden = error instanceof BrokerUnavailable && error.isForbidden;
     return { reason: isForbidden ? 'NotPermitted' : 'BrokerUnreachable', message };
   }

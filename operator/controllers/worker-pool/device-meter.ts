@@ -102,7 +102,10 @@ function meterFromStatus(
     return openDeviceAccount((missedMs * count) / 1_000, scheduledAtMs(pod) < Date.parse(shown.until));
   };
   return {
-    ...{ sinceMs: Date.parse(shown.since), atMs: nowMs, shown, shownAtMs: untilMs },
+    sinceMs: Date.parse(shown.since),
+    atMs: nowMs,
+    shown,
+    shownAtMs: untilMs,
     closed: { busy: shown.busySeconds, idle: shown.idleSeconds, unknown: shown.unknownSeconds },
     accounts: new Map(holders.map((pod) => [uidOf(pod), accountOf(pod)])),
   };

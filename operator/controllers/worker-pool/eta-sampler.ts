@@ -99,7 +99,10 @@ export class EtaSampler {
       void broker.schedule
         .sampleEtas(queue)
         .catch((err: unknown) => {
-          log.debug({ ...ref, queue, err }, 'the etas of waiting messages could not be read; autoscaling counts all of them as due');
+          log.debug(
+            { ...ref, queue, err },
+            'the etas of waiting messages could not be read; autoscaling counts all of them as due',
+          );
           return allDue;
         })
         .then(resolve)

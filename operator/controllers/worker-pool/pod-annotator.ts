@@ -40,7 +40,10 @@ export class PodAnnotator {
       this.#refusedAtMs.set(namespace, nowMs());
       if (!this.#hasLoggedRejection) {
         const what = 'the operator is not allowed to patch pods, so Kubernetes does not know which workers are busy';
-        log.warn({ err: error }, `${what}: grant that permission, as the chart does, or exempt the operator from the admission rule`);
+        log.warn(
+          { err: error },
+          `${what}: grant that permission, as the chart does, or exempt the operator from the admission rule`,
+        );
       }
       this.#hasLoggedRejection = true;
     }

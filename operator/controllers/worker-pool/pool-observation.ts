@@ -127,7 +127,8 @@ function observeWork(
   const unknownTasks = { ref: queues.ref, asked: reading.unknown ?? [] };
   const needsOnePod =
     deps.probedPools.has(keyOf(pool)) ||
-    (unknownTasks.asked.length > 0 && mayKnowUnknownTask(pool, unknownTasks, { reflectors, defaultImage: config.workerImage }));
+    (unknownTasks.asked.length > 0 &&
+      mayKnowUnknownTask(pool, unknownTasks, { reflectors, defaultImage: config.workerImage }));
   const slots = slotsOf(pods, reading);
   const reporting = reportingPods(pods, reading.leases);
   const seen = {

@@ -77,7 +77,10 @@ export class PoolScaleIn {
       }
       if (toUncordon.length > 0) await broker.records.uncordon(toUncordon.map(({ uid }) => uid));
     } catch (error) {
-      this.#deps.log.debug({ ...ref, err: error }, 'could not tell workers to stop or resume consuming tasks for a scale-in');
+      this.#deps.log.debug(
+        { ...ref, err: error },
+        'could not tell workers to stop or resume consuming tasks for a scale-in',
+      );
     }
   }
 

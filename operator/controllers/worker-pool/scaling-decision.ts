@@ -67,9 +67,15 @@ function predictionMessageFor(reason: string, ahead: PoolReconcileResult['ahead'
 /** Pods for different predicted work count as a different decision. */
 function isSameDecision(
   known: ScalingDecision,
-  { replicas, reason, predictionMessage: predictionMessage }: Pick<ScalingDecision, 'replicas' | 'reason'> & { predictionMessage: string | undefined },
+  {
+    replicas,
+    reason,
+    predictionMessage,
+  }: Pick<ScalingDecision, 'replicas' | 'reason'> & { predictionMessage: string | undefined },
 ): boolean {
-  return known.replicas === replicas && known.reason === reason && (predictionMessage ?? known.message) === known.message;
+  return (
+    known.replicas === replicas && known.reason === reason && (predictionMessage ?? known.message) === known.message
+  );
 }
 
 /** Whether `targetWait` is the same, and the task duration is known in both inputs or in neither. */
@@ -91,9 +97,14 @@ function explainTarget(spec: ScalingSpec): string | undefined {
   if (spec.kind === 'Fixed' || spec.target === undefined) return undefined;
   const { targetWait = '', taskTime } = timesOf(spec.target);
   if (taskTime === undefined)
-    return 'the average task duration is unknown, because no task of this pool has ended yet, or its workers predate ' + 'targetWait and do not report it. The pool is sized for one slot per task, as with tasksPerSlot 1';
+    return (
+      'the average task duration is unknown, because no task of this pool has ended yet, or its workers predate ' +
+      'targetWait and do not report it. The pool is sized for one slot per task, as with tasksPerSlot 1'
+    );
   const count = spec.tasksPerSlot === 1 ? '1 task' : `${spec.tasksPerSlot} tasks`;
-  return `a task takes ${taskTime} on average, so each worker slot can start ${count} within the targetWait of ` + targetWait;
+  return (
+    `a task takes ${taskTime} on average, so each worker slot can start ${count} within the targetWait of ` + targetWait
+  );
 }
 
 /** Rounds up, so that a measured time is never shown as zero. */

@@ -94,7 +94,7 @@ export class StartAheadScaler {
     const limitMs = startAheadMsOf(pool);
     const { expected, ending } = limitMs > 0 && queues.ok ? this.#deps.forecasts.of(queues.value) : noForecast;
     const { tasks, cameAtMs: workCameAtMs } = this.#recordWork(seen, nowMs);
-    const { capacities: capacities = new Map(), areRunsKnown: isComplete = true } = outlook ?? {};
+    const { capacities = new Map(), areRunsKnown: isComplete = true } = outlook ?? {};
     const present = { tasks, slots: wanted * pool.spec.concurrency, ending, taskMs, rooms: capacities };
     const size =
       spec.kind === 'Auto'
@@ -130,7 +130,7 @@ function podsOf(all: readonly { readonly pods: number }[]): number {
 
 function withPredictedPods(
   verdict: ScalingVerdict,
-  { predictions: predictions, recheckAtMs: changesAtMs }: AheadPlan,
+  { predictions, recheckAtMs: changesAtMs }: AheadPlan,
   { pool, seen, nowMs, wanted }: AheadFacts & { readonly wanted: number },
 ): ScalingVerdict {
   const shown = new Map(pool.status?.ahead?.guesses.map(({ id, pods }) => [id, pods]));

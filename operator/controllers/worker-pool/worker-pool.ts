@@ -125,7 +125,7 @@ export class WorkerPoolController implements Controller {
       poolsNaming(this.#deps.reflectors, pool.metadata.namespace, pool.spec.queues),
     );
     const wanted = refused === undefined ? startableReplicas(verdict.replicas, seen) : 0;
-    const { replicas, cordoned: cordoned, waitsFor } = await this.#scaleIn.prepare(seen, wanted, spec);
+    const { replicas, cordoned, waitsFor } = await this.#scaleIn.prepare(seen, wanted, spec);
     const applied = await this.#apply(pool, state, seen, replicas);
     state.scaling.recordApplied(verdict, applied.ok ? (applied.value.spec?.replicas ?? replicas) : undefined);
     const problem = refused ?? problemOf(seen, applied);
@@ -251,7 +251,11 @@ function effectOfFullRedis(state: ConnectionState | undefined): string {
   const refusal = state?.state === 'Ready' ? state.refusal : undefined;
   if (refusal?.isFull !== true) return '';
   if (refusal.hasReserve === true) return '. Pods can still start and process the backlog';
-  return '. The memory reserve above maxmemory is used up too, so a finished task whose result is larger than its ' + 'message waits in its worker until the result can be stored. Nothing is lost: raise maxmemory, delete stored ' + 'results or purge a queue';
+  return (
+    '. The memory reserve above maxmemory is used up too, so a finished task whose result is larger than its ' +
+    'message waits in its worker until the result can be stored. Nothing is lost: raise maxmemory, delete stored ' +
+    'results or purge a queue'
+  );
 }
 
 /**

@@ -19,7 +19,10 @@ export async function readTemplate(
   const found = await readObject<WorkflowTemplate>(client, resources.workflowTemplates, { namespace, name }).catch(
     (error: unknown) => {
       if (!isKubeError(error, 'Forbidden')) throw error;
-      return `the operator is not allowed to read WorkflowTemplate ${name}; grant it the RBAC role from this ` + `version's Helm chart`;
+      return (
+        `the operator is not allowed to read WorkflowTemplate ${name}; grant it the RBAC role from this ` +
+        `version's Helm chart`
+      );
     },
   );
   if (found !== undefined) return typeof found === 'string' ? fail(found) : ok(found);

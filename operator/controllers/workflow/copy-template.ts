@@ -35,7 +35,9 @@ export async function copyTemplate(workflow: Workflow, deps: ControllerDeps): Pr
   } catch (error) {
     if (isKubeError(error, 'NotFound')) return undefined;
     if (!isKubeError(error, 'Invalid') && !isKubeError(error, 'Forbidden')) throw error;
-    const message = `the API server rejected copying WorkflowTemplate ${call.template.name} into the spec of this Workflow: ` + error.message;
+    const message =
+      `the API server rejected copying WorkflowTemplate ${call.template.name} into the spec of this Workflow: ` +
+      error.message;
     return { reason: 'Invalid', message };
   }
 }

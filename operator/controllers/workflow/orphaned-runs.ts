@@ -47,12 +47,15 @@ export class OrphanedRuns {
       await this.#endOrphans(engine, watched.ref);
     } catch (error) {
       watched.sweeps = 0;
-      this.#deps.log.warn({ err: error }, 'could not check Redis for runs whose Workflows no longer exist; trying again');
+      this.#deps.log.warn(
+        { err: error },
+        'could not check Redis for runs whose Workflows no longer exist; trying again',
+      );
     }
   }
 
   async #endOrphans(engine: RunEngine, ref: ConnectionRef): Promise<void> {
-    const { reflectors, canvasRuns: canvasRuns, log } = this.#deps;
+    const { reflectors, canvasRuns, log } = this.#deps;
     const registered = await engine.registered();
     // The Workflows are listed after the runs were read, so a run that starts in between has its Workflow in this list.
     const unlisted = missingFrom(reflectors.workflows.list(), registered);
@@ -68,7 +71,8 @@ export class OrphanedRuns {
     const orphans = confirmed.filter(({ uid }) => engine.find(uid) === undefined);
     const queues = wireNamesOf(reflectors, ref);
     for (const run of orphans) await engine.endOrphan(run, queues);
-    if (orphans.length > 0) log.info({ runs: orphans.length }, 'stopped and cleaned up runs whose Workflows no longer exist');
+    if (orphans.length > 0)
+      log.info({ runs: orphans.length }, 'stopped and cleaned up runs whose Workflows no longer exist');
   }
 }
 

@@ -9,7 +9,7 @@ import { hasOffloadedCanvas, planWorkflow, type PlannedWorkflow } from './workfl
  */
 export async function planWithOffloadedCanvas(
   workflow: Workflow,
-  { canvasRuns: canvasRuns }: Pick<ControllerDeps, 'canvasRuns'>,
+  { canvasRuns }: Pick<ControllerDeps, 'canvasRuns'>,
 ): Promise<Result<PlannedWorkflow, string>> {
   return planWorkflow(
     workflow,

@@ -11,7 +11,10 @@ export function runFromStatus(workflow: Workflow): RunInStatus | undefined {
   if (status?.home === undefined) return undefined;
   const { run = '', rev = 0, round = 0, running = 0, checkpoint } = status;
   return {
-    ...{ run48: run, rev, round, running },
+    run48: run,
+    rev,
+    round,
+    running,
     checkpoint: checkpoint === undefined ? undefined : decodeCheckpoint(checkpoint, runUidOf(workflow)),
   };
 }
@@ -22,6 +25,8 @@ export function runFromStatus(workflow: Workflow): RunInStatus | undefined {
  */
 export function dataLostFailure({ status }: Workflow): { readonly reason: 'DataLost'; readonly message: string } {
   const message =
-    `the Redis of connection ${status?.home?.connection ?? ''} lost the state of the run (last known progress: ` + `${status?.progress ?? 'none'}), and the Workflow's status has no checkpoint to restore it from; recreate ` + 'the Workflow to run it again';
+    `the Redis of connection ${status?.home?.connection ?? ''} lost the state of the run (last known progress: ` +
+    `${status?.progress ?? 'none'}), and the Workflow's status has no checkpoint to restore it from; recreate ` +
+    'the Workflow to run it again';
   return { reason: 'DataLost', message };
 }

@@ -32,6 +32,6 @@ export function stallCauseOf(
 }
 
 /** Missing messages can be detected only in the home's own broker. */
-function isOnHomeBroker({ isWatched, queriesWorkers: queriesWorkers }: Route): boolean {
+function isOnHomeBroker({ isWatched, queriesWorkers }: Route): boolean {
   return isWatched || queriesWorkers;
 }

@@ -18,7 +18,8 @@ const fallbackPollMs = 600_000;
 
 /** The message has no numbers, because each change of it would cost a write for every waiting Workflow. */
 const message =
-  "the operator has no memory for more runs, so this one starts when others have ended; to run more at once, " + "delete ended Workflows or raise the chart's resources.limits.memory, up to 4Gi";
+  'the operator has no memory for more runs, so this one starts when others have ended; to run more at once, ' +
+  "delete ended Workflows or raise the chart's resources.limits.memory, up to 4Gi";
 
 type Deps = Pick<ControllerDeps, 'config' | 'reflectors' | 'canvasRuns'>;
 

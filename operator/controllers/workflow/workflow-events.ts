@@ -33,7 +33,11 @@ const eventRules: readonly ((
 ) => WorkflowEvent | undefined)[] = [
   (previous, next) =>
     next.state === 'Suspended' && previous.state !== 'Suspended'
-      ? { type: 'Normal', reason: 'SuspendRequested', message: 'the run is suspended; no more tasks are sent until spec.suspend is false' }
+      ? {
+          type: 'Normal',
+          reason: 'SuspendRequested',
+          message: 'the run is suspended; no more tasks are sent until spec.suspend is false',
+        }
       : undefined,
   (previous, next, workflow) =>
     // Cancelling a suspended Workflow also ends the state `Suspended`, but does not resume it.
@@ -42,7 +46,11 @@ const eventRules: readonly ((
       : undefined,
   (previous, { retried = 0, round = 0 }) =>
     retried > (previous.retried ?? 0)
-      ? { type: 'Normal', reason: 'RetryRequested', message: `retrying the failed and cancelled tasks (round ${round})` }
+      ? {
+          type: 'Normal',
+          reason: 'RetryRequested',
+          message: `retrying the failed and cancelled tasks (round ${round})`,
+        }
       : undefined,
   ({ unservedQueue: previous }, { unservedQueue }) =>
     unservedQueue !== undefined && unservedQueue !== previous
@@ -67,7 +75,9 @@ const eventRules: readonly ((
   (previous, _next, workflow) => {
     const tool =
       previous.state === undefined && ttlMsOf(workflow) !== undefined ? gitopsOwnerOf(workflow.metadata) : undefined;
-    const message = `${tool} will recreate this Workflow whenever spec.ttlAfterFinished deletes it, so it will run again and ` + 'again: remove that field';
+    const message =
+      `${tool} will recreate this Workflow whenever spec.ttlAfterFinished deletes it, so it will run again and ` +
+      'again: remove that field';
     return tool === undefined ? undefined : { type: 'Warning', reason: 'RunsAgainAfterTtl', message };
   },
   // One event for all failed handlers. Status shows how many there are.
@@ -97,7 +107,10 @@ function describeStuckPool(pool: string): string {
 }
 
 function describeUnresponsiveWorker({ path, pod, node, since }: NonNullable<WorkflowStatus['silentWorker']>): string {
-  return `${path} is held by the worker in pod ${pod} on node ${node}, which has not responded since ${since}; if the ` + 'node stops responding too, the task runs again a minute later';
+  return (
+    `${path} is held by the worker in pod ${pod} on node ${node}, which has not responded since ${since}; if the ` +
+    'node stops responding too, the task runs again a minute later'
+  );
 }
 
 function wasStopped({ state }: WorkflowStatus): boolean {
@@ -133,7 +146,8 @@ export class WorkflowEvents {
   recordCancel(workflow: Workflow, { stage }: Pick<Evaluation, 'stage'>): void {
     const message =
       stage === 'Running'
-        ? 'the run is being cancelled: waiting tasks are removed from their queues, and running tasks are asked ' + 'to stop'
+        ? 'the run is being cancelled: waiting tasks are removed from their queues, and running tasks are asked ' +
+          'to stop'
         : 'cancel ignored: the outcome of the run is already decided, and only its handlers remain';
     this.#record(workflow, { type: 'Normal', reason: 'CancelRequested', message });
   }
@@ -152,7 +166,9 @@ export class WorkflowEvents {
     if (this.#reportedRefusedRetries.has(workflow)) return;
     this.#reportedRefusedRetries.add(workflow);
     const { retryFailed } = settingsOf(workflow);
-    const message = `spec.cancel is true, so retryFailed: ${retryFailed} starts no retry; set cancel to false and retryFailed ` + `to ${retryFailed + 1} in one change`;
+    const message =
+      `spec.cancel is true, so retryFailed: ${retryFailed} starts no retry; set cancel to false and retryFailed ` +
+      `to ${retryFailed + 1} in one change`;
     this.#record(workflow, { type: 'Warning', reason: 'RetryRefused', message });
   }
 

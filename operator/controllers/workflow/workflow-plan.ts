@@ -45,7 +45,8 @@ export function withOutlinedSpec(workflow: Workflow): Workflow {
  */
 export function planWorkflow(workflow: Workflow, offloaded?: string): Result<PlannedWorkflow, string> {
   const template = unresolvedTemplateOf(workflow.spec);
-  if (template !== undefined) return fail(`the steps of WorkflowTemplate ${template.name} have not been copied into the Workflow`);
+  if (template !== undefined)
+    return fail(`the steps of WorkflowTemplate ${template.name} have not been copied into the Workflow`);
   const parsed = parseWorkflowSpec(workflow.spec);
   if (!parsed.ok) return fail(summariseProblems(parsed.error));
   const canvas = canvasOfSpec(parsed.value, offloaded);

@@ -105,8 +105,13 @@ export function runRouter({ routes, defaultQueue, home, connectionNamed }: RunRo
       );
     }
     if (connection !== home && connection.brokerRunId !== home.resultsRunId) {
-      const broker = `the broker of TaskQueue ${name} is neither the Redis that stores the run nor the broker of the run's ` + 'connection';
-      return noRoute('QueuesWithDifferentResults', `${broker} ${home.ref.name}: use the same connection for all TaskQueues of the run`);
+      const broker =
+        `the broker of TaskQueue ${name} is neither the Redis that stores the run nor the broker of the run's ` +
+        'connection';
+      return noRoute(
+        'QueuesWithDifferentResults',
+        `${broker} ${home.ref.name}: use the same connection for all TaskQueues of the run`,
+      );
     }
     return routeTo(found, connection, home);
   };

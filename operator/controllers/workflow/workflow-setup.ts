@@ -37,7 +37,9 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
     enqueue(key);
   };
   const controller = new WorkflowController({
-    ...{ ...deps, admission, enqueue },
+    ...deps,
+    admission,
+    enqueue,
     writer: new WorkflowStatusWriter(deps),
     routesOf: (namespace) => getOrCreate(routes, namespace, () => new UsedRoutes(namespace, reflectors)),
   });
@@ -112,7 +114,7 @@ function onWorkflowChange(
 }
 
 function onCanvasRunChange(
-  { canvasRuns: canvasRuns }: ControllerDeps,
+  { canvasRuns }: ControllerDeps,
   changed: (key: string) => void,
   loaded: (ref: ConnectionRef) => void,
 ): readonly (() => void)[] {

@@ -91,7 +91,12 @@ export class WorkflowStatusWriter {
     this.#computedAtMs.set(uid, nowMs);
     const begunAtMs =
       next.startedAt === undefined ? undefined : this.#begunAtMs(uid, Date.parse(next.startedAt), nowMs);
-    const times = { writtenAtMs: this.#writtenAtMs.get(uid), begunAtMs, nowMs, wasTransition: this.#transitioned.has(uid) };
+    const times = {
+      writtenAtMs: this.#writtenAtMs.get(uid),
+      begunAtMs,
+      nowMs,
+      wasTransition: this.#transitioned.has(uid),
+    };
     const due = this.#expediteProgress(workflow, next, statusDue(workflow.status, next, { ...times, isAwaited }));
     if (due.write !== 'Now') return { written: false, ...nextRequeue(workflow.status, due, nowMs) };
     await this.write(workflow, complete(), ranMs);
@@ -137,7 +142,7 @@ export class WorkflowStatusWriter {
   /** The additional delay for a CanvasRun, which grows with the number of live CanvasRuns. */
   canvasRunDelayMs(workflow: Workflow): number {
     if (!isStoredCanvasRun(workflow)) return 0;
-    const { canvasRuns: canvasRuns, nowMs } = this.#deps;
+    const { canvasRuns, nowMs } = this.#deps;
     const { uid } = workflow.metadata;
     const intervalMs = Math.min(canvasRunThrottle.mostMs, canvasRuns.size * canvasRunThrottle.msPerRun);
     return intervalMs - (nowMs() - Math.max(this.#writtenAtMs.get(uid) ?? 0, this.#computedAtMs.get(uid) ?? 0));
@@ -179,7 +184,7 @@ export class WorkflowStatusWriter {
   }
 
   async #store(workflow: Workflow, patch: object): Promise<void> {
-    const { client, reflectors, canvasRuns: canvasRuns } = this.#deps;
+    const { client, reflectors, canvasRuns } = this.#deps;
     if (isStoredCanvasRun(workflow)) await canvasRuns.patchStatus(workflow, patch);
     else reflectors.workflows.adopt(await this.#patch(client, workflow, patch));
   }

@@ -41,7 +41,7 @@ export function workflowWakers(deps: ControllerDeps, enqueue: (key: string) => v
   };
 }
 
-function liveIn(group: string, { reflectors, canvasRuns: canvasRuns }: ControllerDeps): readonly Workflow[] {
+function liveIn(group: string, { reflectors, canvasRuns }: ControllerDeps): readonly Workflow[] {
   const runsInGroup = canvasRuns.list().filter((each) => workflowGroups(each).includes(group));
   return [...reflectors.workflows.group(group), ...runsInGroup].filter(isLive);
 }

@@ -165,7 +165,10 @@ export class WorkflowController implements Controller {
     const uid = runUidOf(workflow);
     const { plan, digest } = at.planned;
     const order = {
-      ...{ uid, plan, digest, recordsRoundsInStatus: true },
+      uid,
+      plan,
+      digest,
+      recordsRoundsInStatus: true,
       router: routerFor(workflow, at.planned, at.connection, this.#deps),
       settings: settingsOf(workflow),
       shown: runFromStatus(workflow),
@@ -241,7 +244,7 @@ export class WorkflowController implements Controller {
   #statusOf(key: string, workflow: Workflow, driver: RunDriver): WorkflowStatus {
     const status = runStatus(workflow, driver, this.#activeRuns.lostBefore(key), this.#deps);
     const { history, runCosts } = this.#deps;
-    const { plan, taskReports: taskReports } = driver.run;
+    const { plan, taskReports } = driver.run;
     const cost = runCosts.statusCostOf(workflow, status, { plan, reportedTasks: taskReports.workers.size });
     return { ...status, ...defined({ expectedEnd: history.expectedEnd(driver), cost }) };
   }

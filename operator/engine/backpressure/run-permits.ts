@@ -125,7 +125,7 @@ export class RunPermits {
 
   #grant(
     { route: { queue }, priority }: DueAttempt,
-    { attempts, kept, maxCount: maxCount }: Pick<DueAttempts, 'attempts'> & { readonly kept: number; readonly maxCount: number },
+    { attempts, kept, maxCount }: Pick<DueAttempts, 'attempts'> & { readonly kept: number; readonly maxCount: number },
   ): Grant {
     const named = attempts.filter((each) => each.route.queue === queue && each.priority === priority).length;
     const count = this.#backpressure.grant(this.#uid, queue, priority, Math.max(0, Math.min(named, maxCount - kept)));

@@ -141,7 +141,11 @@ export class ItemSorter {
     const task = { at: step.index, step, policy, member: stepMemberOfSlot(view.state.maps, slot).member };
     const all = itemsOfMap(view.plan, view.state, map, task.member);
     if (itemsExceedCache(memberCount(map, all), map.chunk ?? 1, this.#ports.cache.bounds)) return false;
-    const of = this.#maps.get(slot) ?? { groups: new Uint16Array(all.count), sorted: 0, newKeyPrefixes: new Set<number>() };
+    const of = this.#maps.get(slot) ?? {
+      groups: new Uint16Array(all.count),
+      sorted: 0,
+      newKeyPrefixes: new Set<number>(),
+    };
     this.#maps.set(slot, of);
     const wants = entryRequirementsOf(this.#run, task, this.#ports);
     for (let next = of.sorted; next < of.groups.length && hasCapacity(batch);) {
@@ -156,7 +160,7 @@ export class ItemSorter {
     return true;
   }
 
-  #groupOfMiss({ newKeyPrefixes: newKeyPrefixes }: Sorting, key: string): number {
+  #groupOfMiss({ newKeyPrefixes }: Sorting, key: string): number {
     const start = Number.parseInt(key.slice(0, 13), 16);
     if (newKeyPrefixes.has(start) || this.#ports.sharedCalls.senderOf(key) !== undefined) return itemGroups.Repeated;
     newKeyPrefixes.add(start);

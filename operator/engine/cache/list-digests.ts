@@ -3,7 +3,13 @@
 import { createHash, type Hash } from 'node:crypto';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { hasRange, storedReferences, toRunStateText, rangeKey, referenceText } from '#core/celery/values/large-value.ts';
+import {
+  hasRange,
+  storedReferences,
+  toRunStateText,
+  rangeKey,
+  referenceText,
+} from '#core/celery/values/large-value.ts';
 import { rangeHashFieldsOf, itemsOfRange, rangesIn, type FoundRange } from '#core/celery/values/list-parts.ts';
 import type { Call } from '#core/workflow/publish/call.ts';
 import { slotOfField } from '#core/workflow/state/retained-field.ts';

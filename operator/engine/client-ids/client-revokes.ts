@@ -51,7 +51,9 @@ export class ClientRevokes {
     const withdrawn = new Set(await withdraw(revoked.filter(mayWait), this.#ports));
     for (const { driver, step, member, attempt } of withdrawn)
       driver.observe({ step, member, attempt, seen: 'Revoked', failure: revokedFailure });
-    const running = revoked.filter((each) => !withdrawn.has(each) && each.driver.run.clientIds.revokeOf(each)?.terminates);
+    const running = revoked.filter(
+      (each) => !withdrawn.has(each) && each.driver.run.clientIds.revokeOf(each)?.terminates,
+    );
     if (running.length > 0) await this.#ports.broker.revoke(new Set(running.map(({ messageId }) => messageId)));
   }
 }

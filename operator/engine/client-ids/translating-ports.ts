@@ -42,7 +42,7 @@ interface ResultReader<Found> {
 function underEitherId<Found>(
   encodedIds: readonly string[],
   ids: ClientIdRegistry,
-  { read: read, headOf }: ResultReader<Found>,
+  { read, headOf }: ResultReader<Found>,
 ): Promise<readonly (Found | undefined)[]> {
   if (ids.isEmpty) return read(encodedIds);
   return read(encodedIds).then(async (byEncodedId) => {

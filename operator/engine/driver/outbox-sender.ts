@@ -225,7 +225,10 @@ export class OutboxSender {
     if (this.#isClosed) return;
     const { clock, log } = this.#ports;
     const { reason, message } = runErrorOf(error);
-    const why = reason === 'OperatorError' ? message : "the run's messages could not be sent, and are retried until the broker accepts them";
+    const why =
+      reason === 'OperatorError'
+        ? message
+        : "the run's messages could not be sent, and are retried until the broker accepts them";
     const fields = { workflow: this.#driver.run.key.uid, retryMs: this.#retryMs };
     log.warn({ ...fields, error: errorText(error) }, why);
     this.#cancelBackoff?.();

@@ -241,7 +241,12 @@ export class RunDriver {
   /** Writes back a recovered run after Redis lost data, and continues from the stored state. */
   async #restoreAfterLoss(recovered: RecoveredRun | undefined, isOfCache = false): Promise<void> {
     if (recovered === undefined) {
-      this.stop({ reason: 'DataLost', message: 'Redis lost the state of the run again, and the run has reached the maximum number of rounds (recoveries ' + 'and retries)' });
+      this.stop({
+        reason: 'DataLost',
+        message:
+          'Redis lost the state of the run again, and the run has reached the maximum number of rounds (recoveries ' +
+          'and retries)',
+      });
       return;
     }
     const { ports, shards } = this.#options;
@@ -283,7 +288,12 @@ export class RunDriver {
     const isDefect = this.#error.reason === 'OperatorError';
     const why = isDefect ? { err: error } : this.#error;
     const fields = { workflow: this.run.key.uid, retryMs: this.#retryMs, ...why };
-    ports.log.warn(fields, isDefect ? 'the operator failed to process the run; trying again' : 'the Redis that stores the run is unavailable; trying again');
+    ports.log.warn(
+      fields,
+      isDefect
+        ? 'the operator failed to process the run; trying again'
+        : 'the Redis that stores the run is unavailable; trying again',
+    );
     ports.clock.after(this.#retryMs, () => this.schedule());
     this.#retryMs = Math.min(maxRetryDelayMs, this.#retryMs * 2);
   }

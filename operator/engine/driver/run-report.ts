@@ -9,21 +9,19 @@ import type { RunDriver } from './run-driver.ts';
  * to read it.
  */
 export function reportOf({ run, stopped, error }: RunDriver): Omit<RunReport, 'lost'> {
-  const { identity, view, rev, begunAtMs, taskReports: taskReports, settings, remembered } = run;
+  const { identity, view, rev, begunAtMs, taskReports, settings, remembered } = run;
   return {
-    ...{
-      identity,
-      view,
-      rev,
-      begunAtMs,
-      error,
-      reports: taskReports.bySlot,
-      lastErrors: taskReports.lastErrors,
-      workers: taskReports.workers,
-      cache: run.cache,
-      queueOf: (slot: number) => taskQueueOf(run.routeOf(slot)),
-      retried: remembered.head.retried,
-    },
+    identity,
+    view,
+    rev,
+    begunAtMs,
+    error,
+    reports: taskReports.bySlot,
+    lastErrors: taskReports.lastErrors,
+    workers: taskReports.workers,
+    cache: run.cache,
+    queueOf: (slot: number) => taskQueueOf(run.routeOf(slot)),
+    retried: remembered.head.retried,
     suspended: settings.suspended,
     deadlineMs: settings.deadlineMs,
     stopped: stopped === undefined || stopped.reason === 'Deleted' ? undefined : { ...stopped, reason: stopped.reason },

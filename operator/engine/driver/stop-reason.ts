@@ -7,8 +7,13 @@ import type { Stopped } from './run-driver.ts';
 /** Why this operator must not drive a run. Undefined if it may. */
 export function stopReasonOf(head: RunHead, order: { readonly digest: string }): Stopped | undefined {
   if (head.planVersion !== planVersion) {
-    const message = `the run was started by an operator with plan format version ${head.planVersion}, but this operator uses ` + `version ${planVersion}`;
-    return { reason: 'UnknownPlanVersion', message: `${message}: finish the run with the operator version that started it` };
+    const message =
+      `the run was started by an operator with plan format version ${head.planVersion}, but this operator uses ` +
+      `version ${planVersion}`;
+    return {
+      reason: 'UnknownPlanVersion',
+      message: `${message}: finish the run with the operator version that started it`,
+    };
   }
   if (head.digest !== order.digest) {
     return {

@@ -21,7 +21,10 @@ export class BrokerQueries {
     } catch (error) {
       if (!(error instanceof BrokerUnavailable) || !(error.isRefusal || error.isForbidden)) throw error;
       if (!this.#logged.has(about)) {
-        this.#log.warn({ error: error.message }, `the broker refused a query about ${about}, so lost tasks cannot be detected there for now`);
+        this.#log.warn(
+          { error: error.message },
+          `the broker refused a query about ${about}, so lost tasks cannot be detected there for now`,
+        );
       }
       this.#logged.add(about);
       return undefined;

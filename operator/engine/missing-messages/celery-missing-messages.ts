@@ -227,7 +227,11 @@ export class CeleryMissingMessages {
     if (this.#isErrorLogged) return;
     this.#isErrorLogged = true;
     const tasks = unheld.length === 1 ? 'a task that is' : `${unheld.length} tasks that are`;
-    this.#ports.log.warn({ why: workers.error }, `cannot determine yet what happened to ${tasks} no longer queued, because the query to the Celery workers ` + 'was inconclusive');
+    this.#ports.log.warn(
+      { why: workers.error },
+      `cannot determine yet what happened to ${tasks} no longer queued, because the query to the Celery workers ` +
+        'was inconclusive',
+    );
   }
 }
 

@@ -27,8 +27,16 @@ export function reportMissingMessage({ outstanding, fate, nodename, partId }: Mi
 
 function failureOfPart(fate: MissingMessage['fate'], partId: string): Failure {
   return fate === 'Lost'
-    ? engineFailure('WorkerLost', 'the task replaced itself, and a task in the replacement disappeared without a result', `: ${partId}`)
-    : engineFailure('NoResult', 'the task replaced itself, and a task in the replacement ended without a final result or a next task', `: ${partId}`);
+    ? engineFailure(
+        'WorkerLost',
+        'the task replaced itself, and a task in the replacement disappeared without a result',
+        `: ${partId}`,
+      )
+    : engineFailure(
+        'NoResult',
+        'the task replaced itself, and a task in the replacement ended without a final result or a next task',
+        `: ${partId}`,
+      );
 }
 
 function failureOf(fate: MissingMessage['fate'], nodename: string | undefined): Failure {
@@ -41,6 +49,7 @@ function failureOf(fate: MissingMessage['fate'], nodename: string | undefined): 
     return engineFailure('WorkerLost', detail);
   }
   const causes =
-    'the task raised Ignore or Reject, its result is ignored (task_ignore_result) or stored elsewhere ' + '(result_backend, or its global_keyprefix), or its message is unreadable';
+    'the task raised Ignore or Reject, its result is ignored (task_ignore_result) or stored elsewhere ' +
+    '(result_backend, or its global_keyprefix), or its message is unreadable';
   return engineFailure('NoResult', `${worker} finished with the task but stored no result. Possible causes: ${causes}`);
 }

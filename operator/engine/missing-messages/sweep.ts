@@ -59,7 +59,7 @@ export class Sweep {
   #again = false;
   #isClosed = false;
 
-  constructor(ports: RunPorts, { drivers, holders, inboxBudget: inboxBudget }: SweepDeps) {
+  constructor(ports: RunPorts, { drivers, holders, inboxBudget }: SweepDeps) {
     this.#ports = ports;
     this.#drivers = drivers;
     this.#workerReports = holders;
@@ -184,7 +184,12 @@ export class Sweep {
     if (!this.#inboxBudget.isFull) return;
     const { promise, resolve, reject } = Promise.withResolvers<undefined>();
     const cancelTimeout = this.#ports.clock.after(budgetTimeoutMs, () => {
-      reject(new Error(`the buffer of received task results has been full for ${budgetTimeoutMs / 1000} s, because runs have ` + 'not processed them'));
+      reject(
+        new Error(
+          `the buffer of received task results has been full for ${budgetTimeoutMs / 1000} s, because runs have ` +
+            'not processed them',
+        ),
+      );
     });
     this.#inboxBudget.onceFree(() => {
       cancelTimeout();

@@ -126,7 +126,10 @@ export class WorkerReports {
 
   #inBackground(work: Promise<void>): void {
     work.catch((error: unknown) => {
-      this.#ports.log.warn({ error: errorText(error) }, 'could not read the outcome of a task; the next periodic poll for results will pick it up');
+      this.#ports.log.warn(
+        { error: errorText(error) },
+        'could not read the outcome of a task; the next periodic poll for results will pick it up',
+      );
     });
   }
 }

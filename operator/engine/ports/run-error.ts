@@ -17,5 +17,8 @@ export function runErrorOf(error: unknown): RunError {
   if (defects.some((defect) => error instanceof defect)) {
     return { reason: 'OperatorError', message: `the operator hit an internal error and will retry: ${text}` };
   }
-  return { reason: 'ConnectionNotReady', message: `the Redis that stores the run is unavailable, and the run continues when it recovers: ${text}` };
+  return {
+    reason: 'ConnectionNotReady',
+    message: `the Redis that stores the run is unavailable, and the run continues when it recovers: ${text}`,
+  };
 }

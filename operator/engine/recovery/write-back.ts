@@ -51,7 +51,10 @@ export async function writeBack(
     const reply = await store.restore(run, { ...stored, fence: shards.fence(shard) });
     if (reply.ok && isAsked) return { stored, losses: noLosses };
     if (reply.ok) {
-      log.warn({ workflow: run.uid, round: stored.head.round, sentAgain, runAgain }, 'restored the state of a run after Redis lost data');
+      log.warn(
+        { workflow: run.uid, round: stored.head.round, sentAgain, runAgain },
+        'restored the state of a run after Redis lost data',
+      );
       return { stored, losses: { times: 1, sentAgain, runAgain } };
     }
     if (reply.refusal === 'StaleRev') return { stored: reply.stored, losses: noLosses };

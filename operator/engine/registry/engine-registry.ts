@@ -54,7 +54,9 @@ export class EngineRegistry {
   /** Returns the engine of a connection. The first call starts opening it. */
   get(connection: OpenConnection): RegisteredEngine {
     const entry = this.#engines.get(connection) ?? this.#open(connection);
-    return entry.isOpen ? { engine: entry.engine } : { waiting: 'the operator is still loading the runs of the connection' };
+    return entry.isOpen
+      ? { engine: entry.engine }
+      : { waiting: 'the operator is still loading the runs of the connection' };
   }
 
   /** Closes the engines of all other connections. */

@@ -135,7 +135,9 @@ function finalText({ plan, state, payloadLimits: { listBytes } }: RunView): Json
   // The error must not advise a value store, which helps only tasks.
   const text = valueOf(plan, { ...state, hasValueStore: true }, { step: 0, member: 0 });
   if (!isLongerThan(text, listBytes)) return text;
-  const remedy = 'the results of the individual tasks are still available; return references instead of values; ' + raiseLimitHint('listBytes');
+  const remedy =
+    'the results of the individual tasks are still available; return references instead of values; ' +
+    raiseLimitHint('listBytes');
   throw new ResultTooLarge(`spec: the result of the run is larger than ${listBytes} bytes; ${remedy}`);
 }
 

@@ -74,7 +74,12 @@ export class LiveRun {
     const { payloadLimits, storeClock, memory = new RunsMemory() } = ports;
     const context = { run: options.settings.run, payloadLimits, clock: storeClock, memory };
     this.#memory = new RunStateCache(options.plan, options.stored, context);
-    this.supplies = new TextFetcher({ key: options.key, memory: this.#memory, store: ports.store, workBudget: memory.work });
+    this.supplies = new TextFetcher({
+      key: options.key,
+      memory: this.#memory,
+      store: ports.store,
+      workBudget: memory.work,
+    });
     this.#inFlight = new RunPermits(options.key.uid, ports.backpressure);
     this.clientIds = new RunClientIds(this, ports);
     this.clientIdResults = new ClientIdResults(this, options.router, ports);

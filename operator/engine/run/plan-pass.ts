@@ -42,7 +42,7 @@ export interface PassInput {
 /** Builds the messages of the granted attempts, and the change of the run. */
 export function planPass(
   run: PublishingRun,
-  { decision, due, granted, backlogCounts: backlogCounts }: PassInput,
+  { decision, due, granted, backlogCounts }: PassInput,
   ports: Omit<PublicationPorts, 'stranded'>,
 ): PlannedPass {
   const { newTag, storeClock } = ports;

@@ -80,18 +80,16 @@ export function publicationsOf(
   attempts: readonly DueAttempt[],
   { stranded, newTag, storeClock }: PublicationPorts,
 ): Publications {
-  const { identity, view, nowTicks, outbox, supplies, reported, clientIds: clientIds } = run;
+  const { identity, view, nowTicks, outbox, supplies, reported, clientIds } = run;
   const context: Context = {
-    ...{
-      identity,
-      view,
-      nowTicks,
-      newTag,
-      reported,
-      clientIds: clientIds,
-      nowMs: storeClock.nowMs(),
-      outcome: () => outcomeOf(identity, view),
-    },
+    identity,
+    view,
+    nowTicks,
+    newTag,
+    reported,
+    clientIds,
+    nowMs: storeClock.nowMs(),
+    outcome: () => outcomeOf(identity, view),
     covers: (length) => supplies.work.covers(length),
   };
   const made = {

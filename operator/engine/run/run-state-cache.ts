@@ -178,7 +178,7 @@ export class RunStateCache {
   }
 
   /** Commits: the store has written the request and is now at this revision. */
-  settle({ publishes, records, backlogCounts: backlogCounts }: AdvanceRequest, rev: number): void {
+  settle({ publishes, records, backlogCounts }: AdvanceRequest, rev: number): void {
     this.#before = undefined;
     this.texts.enforceLimits();
     this.#head = { ...this.#head, rev };

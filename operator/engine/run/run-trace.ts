@@ -69,7 +69,8 @@ export class RunTrace {
     this.#headers = trace;
     this.#stableName = `workflow ${schedule ?? template ?? ''}`.trimEnd();
     this.#attributes = {
-      ...{ 'k8s.namespace.name': namespace, 'arpeggio.workflow': name },
+      'k8s.namespace.name': namespace,
+      'arpeggio.workflow': name,
       ...defined({ 'arpeggio.schedule': schedule, 'arpeggio.template': template }),
     };
   }
@@ -92,12 +93,20 @@ export class RunTrace {
 
   addTask({ id, task, round, ...times }: TracedTask, { queue, routingKey, ...end }: TracedEnd): void {
     this.#add({
-      ...{ kind: 'Producer', name: `send ${task}`, spanId: taskSpanId(id), parentId: runSpanId(this.#run48, round) },
-      ...{ ...times, ...end },
+      kind: 'Producer',
+      name: `send ${task}`,
+      spanId: taskSpanId(id),
+      parentId: runSpanId(this.#run48, round),
+      ...times,
+      ...end,
       attributes: {
-        ...{ 'messaging.system': 'celery', 'messaging.operation.name': 'send', 'messaging.operation.type': 'send' },
-        ...{ 'messaging.message.id': id, 'messaging.destination.name': queue },
-        ...{ 'celery.task_name': task, 'celery.routing_key': routingKey },
+        'messaging.system': 'celery',
+        'messaging.operation.name': 'send',
+        'messaging.operation.type': 'send',
+        'messaging.message.id': id,
+        'messaging.destination.name': queue,
+        'celery.task_name': task,
+        'celery.routing_key': routingKey,
       },
     });
   }
@@ -107,16 +116,26 @@ export class RunTrace {
     // The span id is that of the attempt with the last bit flipped.
     const spanId = taskSpanId(id).replace(/.$/, (digit) => (Number.parseInt(digit, 16) ^ 1).toString(16));
     this.#add({
-      ...{ kind: 'Internal', name: `wait before ${task}`, spanId, parentId: runSpanId(this.#run48, round) },
-      ...{ ...times, outcome: 'due', attributes: { 'celery.task_name': task } },
+      kind: 'Internal',
+      name: `wait before ${task}`,
+      spanId,
+      parentId: runSpanId(this.#run48, round),
+      ...times,
+      outcome: 'due',
+      attributes: { 'celery.task_name': task },
     });
   }
 
   addRound({ round }: RunIdentity, state: string, end: TracedRound): void {
     this.#add({
-      ...{ kind: 'Internal', name: `workflow ${this.#attributes['arpeggio.workflow'] ?? ''}`, ...end },
-      ...{ spanId: runSpanId(this.#run48, round), parentId: round === 0 ? this.#parentId : runSpanId(this.#run48, 0) },
-      ...{ outcome: state.toLowerCase(), stableName: this.#stableName, attributes: { 'arpeggio.round': round } },
+      kind: 'Internal',
+      name: `workflow ${this.#attributes['arpeggio.workflow'] ?? ''}`,
+      ...end,
+      spanId: runSpanId(this.#run48, round),
+      parentId: round === 0 ? this.#parentId : runSpanId(this.#run48, 0),
+      outcome: state.toLowerCase(),
+      stableName: this.#stableName,
+      attributes: { 'arpeggio.round': round },
     });
   }
 

@@ -109,7 +109,10 @@ export class TaskTelemetry {
     if (former.state === 'Running' && sentAtTicks !== undefined)
       this.#telemetry.taskRan(queue, secondsOf(former.atTicks - sentAtTicks), secondsOf(nowTicks - former.atTicks));
     this.trace?.addTask(tracedTask(run, at, former, [sentAtTicks ?? nowTicks, nowTicks]), {
-      ...{ queue: queue.name, routingKey: route.queue, outcome, errorType: errorTypeOfTask(ended) },
+      queue: queue.name,
+      routingKey: route.queue,
+      outcome,
+      errorType: errorTypeOfTask(ended),
     });
   }
 
@@ -155,8 +158,10 @@ function tracedTask(
   const position = stepMemberOfSlot(state.maps, at);
   const step = stepAt(plan, position.step);
   return {
-    ...{ id: taskIdOf(identity, { ...position, attempt }), round: identity.round },
+    id: taskIdOf(identity, { ...position, attempt }),
+    round: identity.round,
     task: step.kind === 'Task' ? step.task : step.kind,
-    ...{ startMs: begunAtMs + start * tickMs, endMs: begunAtMs + end * tickMs },
+    startMs: begunAtMs + start * tickMs,
+    endMs: begunAtMs + end * tickMs,
   };
 }

@@ -81,7 +81,11 @@ export class Cancellation {
     const remainingGraceMs = ({ messageId }: Outstanding): number =>
       (revokedAtMs.get(messageId) ?? nowMs) + stopGraceMs - nowMs;
     for (const each of running.filter((task) => remainingGraceMs(task) <= 0)) {
-      this.#end(each, 'Unstoppable', `the task was asked to stop, but had not stopped ${limits.stopGraceSeconds} s later`);
+      this.#end(
+        each,
+        'Unstoppable',
+        `the task was asked to stop, but had not stopped ${limits.stopGraceSeconds} s later`,
+      );
     }
     const inGrace = running.filter((each) => remainingGraceMs(each) > 0);
     if (inGrace.length === 0) return undefined;

@@ -44,7 +44,8 @@ export class OverdueReasons {
     const unrouted = this.#run.whyNoRoute(slot);
     if (unrouted !== undefined) return unrouted;
     const sender = cache?.waitsFor.get(step);
-    if (sender !== undefined) return `it was waiting for the cached result of an equal call that Workflow ${sender} had sent`;
+    if (sender !== undefined)
+      return `it was waiting for the cached result of an equal call that Workflow ${sender} had sent`;
     const { maxParallel } = settings;
     if (maxParallel === undefined || stepAt(plan, step).role !== 'Member') return undefined;
     this.#inFlight ??= membersInFlight(this.#run.view);
@@ -61,5 +62,7 @@ export class OverdueReasons {
 
 function hintOf(route: Route | undefined): string {
   if (route?.isPaused === true) return ': its TaskQueue was paused';
-  return route?.hasKeyRules === true ? ': it may have been delayed by a per-key limit (perKey) or by deduplication (unique)' : '';
+  return route?.hasKeyRules === true
+    ? ': it may have been delayed by a per-key limit (perKey) or by deduplication (unique)'
+    : '';
 }

@@ -46,7 +46,10 @@ export async function tryWithdraw(
     } catch (error) {
       unanswered.push(...sent);
       const message = errorText(error);
-      log.warn({ queue, error: message }, 'could not remove waiting tasks from their queue; their results will be ignored');
+      log.warn(
+        { queue, error: message },
+        'could not remove waiting tasks from their queue; their results will be ignored',
+      );
     }
   }
   return { withdrawn, unanswered };
@@ -97,7 +100,10 @@ export async function stopStored(
       for (const id of await ports.broker.withdraw(queue, ids)) ids.delete(id);
     } catch (error) {
       didRespond = false;
-      ports.log.warn({ queue, error: errorText(error) }, 'could not remove waiting tasks from their queue; their results will be ignored');
+      ports.log.warn(
+        { queue, error: errorText(error) },
+        'could not remove waiting tasks from their queue; their results will be ignored',
+      );
     }
   }
   const isRevoked = await revoke(ids, ports);

@@ -30,7 +30,9 @@ export function keyedQueues({ rules }: Pick<DepthReading, 'rules'>): ReadonlyMap
  */
 export function waitingForWorkers(reading: Pick<DepthReading, 'waiting' | 'lines' | 'rules'>, queue: string): number {
   const [waiting = 0, keyQueues] = [reading.waiting.get(queue), reading.lines?.get(queue)];
-  return keyQueues === undefined || !keyedQueues(reading).has(queue) ? waiting : waiting - keyQueues.parked + keyQueues.startable;
+  return keyQueues === undefined || !keyedQueues(reading).has(queue)
+    ? waiting
+    : waiting - keyQueues.parked + keyQueues.startable;
 }
 
 /** Collects what backpressure needs to know about each keyed queue. */

@@ -31,7 +31,7 @@ export const readDepths: Job = (deps) => {
   const { depths, timers, log, ports } = deps;
   let open = 0;
   return {
-    onConnection: ({ connection, report: report }) => {
+    onConnection: ({ connection, report }) => {
       const { ref } = connection;
       let changedAtMs = timers.nowMs();
       let readAtMs = -Infinity;
@@ -79,7 +79,7 @@ async function isStillEmpty({ ref, broker }: OpenConnection, deps: JobDeps): Pro
 }
 
 async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthReading> {
-  const { reflectors, depths, engines, canvasRuns: canvasRuns, timers, telemetry, ports } = deps;
+  const { reflectors, depths, engines, canvasRuns, timers, telemetry, ports } = deps;
   const { ref } = connection;
   // The engine is read before the broker, so a task that is published in between is counted twice instead of not at
   // all.
@@ -92,5 +92,5 @@ async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthRea
 }
 
 export const findStalledQueues: Job = ({ stalled }) => ({
-  onConnection: ({ report: report }) => ({ see: ({ reading }) => report(stalled, reading) }),
+  onConnection: ({ report }) => ({ see: ({ reading }) => report(stalled, reading) }),
 });

@@ -13,7 +13,7 @@ const missingQueuePollIntervalMs = 1_000;
 
 /** Does nothing on a connection whose broker has no `readQueueFacts`. */
 export const readQueueFacts: Job = ({ reflectors, depths, brokerFacts }) => ({
-  onConnection: ({ connection: { ref, broker }, report: report }) => {
+  onConnection: ({ connection: { ref, broker }, report }) => {
     const { readQueueFacts: read } = broker;
     if (read === undefined) return undefined;
     const run = async (): Promise<number> => {

@@ -17,7 +17,10 @@ export const readdressStalled: Job = ({ stalled, reflectors, log }) => ({
         if (stalled.isStalled(onWire) !== true || unservedTaskQueues(reflectors, onWire).length === 0) continue;
         void attempt({ key: queue, message, about: { queue } }, async () => {
           const moved = await broker.readdress(queue);
-          log.info({ ...ref, queue, moved }, 'moved messages with a priority to the Redis lists that the Celery workers consume');
+          log.info(
+            { ...ref, queue, moved },
+            'moved messages with a priority to the Redis lists that the Celery workers consume',
+          );
         });
       }
     },

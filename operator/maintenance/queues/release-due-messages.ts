@@ -5,7 +5,10 @@ import type { Job, JobDeps, JobScope } from '../job.ts';
 
 const failures = {
   release: { message: 'could not move delayed messages that are due to their queues; trying again' },
-  turn: { message: "could not enable or disable holding a queue's delayed messages in Redis; trying again", key: 'turn' },
+  turn: {
+    message: "could not enable or disable holding a queue's delayed messages in Redis; trying again",
+    key: 'turn',
+  },
 } as const;
 
 /**

@@ -77,7 +77,7 @@ class RunCollector {
   }
 
   async collect(): Promise<void> {
-    const { reflectors, canvasRuns: canvasRuns, timers } = this.#deps;
+    const { reflectors, canvasRuns, timers } = this.#deps;
     const index = await this.#retention.list();
     // The Workflows are read after the index, so the Workflow of a run that has just begun is among them.
     const workflows = reflectors.workflows.group(this.#scope.connection.ref.namespace);

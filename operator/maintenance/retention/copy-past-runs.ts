@@ -41,7 +41,11 @@ export function copyTo(postgres: Postgres, { connections, config, log, nowMs, te
       if (isUnavailable) log.info({}, 'copying the run history to PostgreSQL works again');
       isUnavailable = false;
     } catch (error) {
-      if (!isUnavailable) log.warn({ why: errorText(error) }, 'could not copy the run history to PostgreSQL; the records stay in Redis for now');
+      if (!isUnavailable)
+        log.warn(
+          { why: errorText(error) },
+          'could not copy the run history to PostgreSQL; the records stay in Redis for now',
+        );
       isUnavailable = true;
     }
   };

@@ -102,7 +102,7 @@ async function staleFolders(
 
 async function withoutListedOwner(
   runs: readonly string[],
-  { reflectors, canvasRuns: canvasRuns, nowMs }: JobDeps,
+  { reflectors, canvasRuns, nowMs }: JobDeps,
 ): Promise<readonly string[]> {
   return [...(await canvasRuns.selectUnknownUids(notNeededBy(reflectors.workflows.list(), runs, nowMs()), 'Any'))];
 }

@@ -17,7 +17,11 @@ export const dropOldDeadLetters: Job = ({ log, nowMs }) => ({
         const about = { ...connection.ref, queue: queue.metadata.name };
         await attempt({ message: 'old dead letters could not be dropped; trying again', about }, async () => {
           const dropped = await dropFrom(connection, queue, nowMs());
-          if (dropped > 0) log.info({ ...about, dropped }, "dropped dead letters that exceeded the TaskQueue's deadLetters.maxKept or deadLetters.ttl");
+          if (dropped > 0)
+            log.info(
+              { ...about, dropped },
+              "dropped dead letters that exceeded the TaskQueue's deadLetters.maxKept or deadLetters.ttl",
+            );
         });
       }
     },

@@ -11,7 +11,8 @@ const intervalMs = 3_600_000;
 const gatherMs = 1_000;
 const dayMs = 86_400_000;
 const expiryWarning =
-  'this queue has dead letters but no TaskQueue on this connection, so they will expire unless another ' + 'connection has the TaskQueue; recreate the TaskQueue to keep, resend or drop them';
+  'this queue has dead letters but no TaskQueue on this connection, so they will expire unless another ' +
+  'connection has the TaskQueue; recreate the TaskQueue to keep, resend or drop them';
 
 export const keepKeysAlive: Job = ({ ports: { renewKeys }, reflectors, log, nowMs }, scopesIn) => {
   if (renewKeys === undefined) return undefined;

@@ -7,8 +7,11 @@ const RETRY_DELAY_MS = 10_000;
 
 /** Synchronizes the ConfigMap every second, and backs off after a failure. */
 export const rememberQueues: Job = (deps) => {
-  const { remembered, partition: partition, config, log, term } = deps;
-  const message = `the names of queues could not be saved in ConfigMap ${queuesConfigMapName(config).name}, so a TaskQueue ` + 'that is deleted while no operator is running may leave delayed messages or per-key queues behind in Redis; ' + 'trying again';
+  const { remembered, partition, config, log, term } = deps;
+  const message =
+    `the names of queues could not be saved in ConfigMap ${queuesConfigMapName(config).name}, so a TaskQueue ` +
+    'that is deleted while no operator is running may leave delayed messages or per-key queues behind in Redis; ' +
+    'trying again';
   let hasWarned = false;
   const run = async (): Promise<number | undefined> => {
     try {

@@ -82,7 +82,7 @@ export class RememberedQueues {
   }
 
   /** Loads the rows of the namespaces that this term has not read yet. */
-  #load(rows: Rows, { partition: partition, config }: RememberedQueuesDeps): void {
+  #load(rows: Rows, { partition, config }: RememberedQueuesDeps): void {
     const isFirst = this.#stored === undefined;
     for (const [key, lines] of rows) {
       const ref = refOf(key);
@@ -95,7 +95,7 @@ export class RememberedQueues {
   }
 
   /** Adds the current TaskQueues, keeps connections without a TaskQueue open, and returns the rows to store. */
-  #collectRows({ reflectors, connections, config, partition: partition }: RememberedQueuesDeps): Rows {
+  #collectRows({ reflectors, connections, config, partition }: RememberedQueuesDeps): Rows {
     for (const queue of reflectors.taskQueues.list()) {
       const { namespace } = queue.metadata;
       if (partition.has(namespace)) this.of({ namespace, name: queue.spec.connection }).queues.add(wireNameOf(queue));

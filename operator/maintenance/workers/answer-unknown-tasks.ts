@@ -32,7 +32,10 @@ export const answerUnknownTasks: Job = ({ reflectors, config }) => ({
         const answers = answersTo(inquiries, workerGroupsOn(ref, { reflectors, defaultImage: config.workerImage }));
         if (answers.length === 0) return;
         // A worker that gets no reply queries again.
-        void attempt({ message: 'could not tell a worker whether another worker has registered a task that it does not know' }, () => broker.records.storeTaskLocations(answers));
+        void attempt(
+          { message: 'could not tell a worker whether another worker has registered a task that it does not know' },
+          () => broker.records.storeTaskLocations(answers),
+        );
       },
     };
   },

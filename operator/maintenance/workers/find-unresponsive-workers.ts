@@ -95,7 +95,7 @@ async function examine(
   pod: Pod,
   watch: Watch,
   { connection: { broker } }: JobScope,
-  { timers, log, canvasRuns: canvasRuns }: JobDeps,
+  { timers, log, canvasRuns }: JobDeps,
 ): Promise<boolean> {
   const [{ uid = '', deletionTimestamp }, who, { sinceMs, sinceClockMs }] = [pod.metadata, podLocationOf(pod), watch];
   watch.lostSinceMs = isNodeLost(pod) ? (watch.lostSinceMs ?? timers.nowMs()) : undefined;

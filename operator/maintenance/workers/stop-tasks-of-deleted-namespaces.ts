@@ -59,7 +59,7 @@ async function stop({ ref, broker }: OpenConnection, podUids: readonly string[],
 async function unwantedOf(
   namespace: string,
   ids: readonly string[],
-  { reflectors, canvasRuns: canvasRuns }: JobDeps,
+  { reflectors, canvasRuns }: JobDeps,
 ): Promise<ReadonlySet<string>> {
   const all = [...reflectors.workflows.list(), ...canvasRuns.list()];
   const wanted = new Set(

@@ -15,7 +15,10 @@ export function findRuntimeConflict(pool: WorkerPool, others: readonly WorkerPoo
   if (conflicting === undefined) return undefined;
   const { metadata, spec } = conflicting;
   const shared = spec.queues.filter((queue) => pool.spec.queues.includes(queue)).join(', ');
-  const message = `TaskQueue ${shared} is already served by WorkerPool ${metadata.name}, which has a different runtime ` + `(${spec.runtime}), and Celery workers discard unregistered tasks: use a separate TaskQueue for each ` + 'runtime, and assign the tasks with routes';
+  const message =
+    `TaskQueue ${shared} is already served by WorkerPool ${metadata.name}, which has a different runtime ` +
+    `(${spec.runtime}), and Celery workers discard unregistered tasks: use a separate TaskQueue for each ` +
+    'runtime, and assign the tasks with routes';
   return { reason: 'QueueOfOtherRuntime', message };
 }
 

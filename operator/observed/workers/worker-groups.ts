@@ -75,7 +75,7 @@ export function queuesServed(
 /** Whether this pool's workers may know a task that other workers of one of its queues have reported as unknown. */
 export function mayKnowUnknownTask(
   pool: WorkerPool,
-  { ref, reports: reports }: { readonly ref: ConnectionRef; readonly reports: readonly UnknownTaskReport[] },
+  { ref, reports }: { readonly ref: ConnectionRef; readonly reports: readonly UnknownTaskReport[] },
   deps: WorkerGroupDeps,
 ): boolean {
   const key = keyOf(pool);

@@ -37,7 +37,10 @@ export function workerPodsOf(
     const { isReady, waitingReason } = podFactsOf(object);
     const cordonMs = resting?.get(uid) ?? 0;
     return {
-      ...{ object, uid, isReady, cordonMs },
+      object,
+      uid,
+      isReady,
+      cordonMs,
       template: labels[templateLabel] ?? '',
       // The worker process has exited, so nothing works on what it had claimed. The next process requeues that.
       held: waitingReason === undefined ? (held.get(uid) ?? 0) : 0,

@@ -76,7 +76,10 @@ export class AttemptAggregator {
       return false;
     } catch (error) {
       const level = this.#hasWarned || this.#connection.results.status !== 'ready' ? 'debug' : 'warn';
-      this.#options.log[level]({ ...this.#connection.ref, err: error }, "the workers' task events could not be read from Redis");
+      this.#options.log[level](
+        { ...this.#connection.ref, err: error },
+        "the workers' task events could not be read from Redis",
+      );
       [this.#listeningSinceMs, this.#hasWarned] = [undefined, true];
       return false;
     }

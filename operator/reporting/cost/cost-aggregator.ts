@@ -88,7 +88,9 @@ export class CostAggregator {
     const { podTimes, heldPods, runCosts, history } = this.#deps;
     const isNew = this.#deps.nowMs() - this.#begunAtMs < runsKnownAfterMs;
     return {
-      ...{ kept, history, overflowedAtMs: this.#overflowedAtMs },
+      kept,
+      history,
+      overflowedAtMs: this.#overflowedAtMs,
       podNamed: (name) => {
         const pod = podTimes.in(namespace)?.all.get(name);
         return pod && this.#observedPodOf(pod, isBusy(pod.uid));

@@ -96,8 +96,15 @@ export class PodTimes {
     if (size === undefined) return;
     const nowMs = this.#deps.nowMs();
     const timed: TimedPod = {
-      ...{ name, uid, ...size, isStartSeen, startedAtMs: isStartSeen ? nowMs : Math.min(nowMs, scheduledAtMs(pod)) },
-      ...{ endedAtMs: undefined, chargedUntilMs: 0, hasWorked: false, changedAtMs: nowMs },
+      name,
+      uid,
+      ...size,
+      isStartSeen,
+      startedAtMs: isStartSeen ? nowMs : Math.min(nowMs, scheduledAtMs(pod)),
+      endedAtMs: undefined,
+      chargedUntilMs: 0,
+      hasWorked: false,
+      changedAtMs: nowMs,
     };
     const pods = this.#namespaces.get(namespace) ?? { all: new Map(), changed: new Set() };
     this.#namespaces.set(namespace, pods);

@@ -91,7 +91,10 @@ export class RunHistory {
       const past = await this.#read(ref, shape);
       if (past !== undefined) this.#past.add(uid, `${connectionKeyOf(ref)} ${shape}`, past);
     } catch (error) {
-      this.#options.log.debug({ err: error, workflow: name }, "the run history cannot be read, so the run's duration cannot be estimated");
+      this.#options.log.debug(
+        { err: error, workflow: name },
+        "the run history cannot be read, so the run's duration cannot be estimated",
+      );
     }
   }
 
@@ -140,7 +143,10 @@ export class RunHistory {
       const sinceMs = this.#failingSinceMs.get(uid) ?? nowMs();
       this.#failingSinceMs.set(uid, sinceMs);
       if (isWorthRetrying(error, nowMs() - sinceMs)) return 'Later';
-      log.warn({ err: error, namespace, workflow: name }, 'the run has ended, but could not be recorded in the run history');
+      log.warn(
+        { err: error, namespace, workflow: name },
+        'the run has ended, but could not be recorded in the run history',
+      );
     }
     return 'Done';
   }
@@ -159,7 +165,10 @@ export class RunHistory {
       await this.#store(await this.#locationOf(ref, namespaceUid === namespace ? '' : namespaceUid), runs);
     } catch (error) {
       if (isWorthRetrying(error, 0)) throw error;
-      this.#options.log.warn({ err: error, namespace, runs: runs.length }, 'runs have ended, but could not be recorded in the run history');
+      this.#options.log.warn(
+        { err: error, namespace, runs: runs.length },
+        'runs have ended, but could not be recorded in the run history',
+      );
     }
   }
 

@@ -2,7 +2,11 @@
 // Controllers treat them as Workflows, but read, watch and patch them here instead of through the API server.
 import { limits } from '#core/base/limits.ts';
 import { run48Of } from '#core/base/task-id.ts';
-import { isStoredCanvasRun, promotionOriginOf, type StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import {
+  isStoredCanvasRun,
+  promotionOriginOf,
+  type StoredCanvasRun,
+} from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
@@ -128,7 +132,7 @@ export class CanvasRunRegistry {
   }
 
   list(): StoredCanvasRun[] {
-    return [...this.#connections.values()].flatMap(({ liveRuns: liveRuns }) => [...liveRuns.runs.values()]);
+    return [...this.#connections.values()].flatMap(({ liveRuns }) => [...liveRuns.runs.values()]);
   }
 
   /**
@@ -227,7 +231,7 @@ export class CanvasRunRegistry {
     uids: readonly string[],
     kind: 'Live' | 'Any',
   ): Promise<ReadonlySet<string> | undefined> {
-    const { liveRuns: liveRuns } = [...this.#connections.values()].find((each) => each.tag === tag) ?? {};
+    const { liveRuns } = [...this.#connections.values()].find((each) => each.tag === tag) ?? {};
     const store = liveRuns?.store;
     if (liveRuns === undefined || store === undefined) {
       const isNamed = this.#options.reflectors.taskQueues

@@ -74,7 +74,11 @@ export class ConnectionRuns {
       listener.onChange(change);
     };
     this.liveRuns = new LiveCanvasRuns({ ...options, newRevision: () => this.newUid(), onChange });
-    this.promotions = new Promotions(this.liveRuns, options, () => this.#hasReleased || (this.audit?.counts.live ?? 0) > 0);
+    this.promotions = new Promotions(
+      this.liveRuns,
+      options,
+      () => this.#hasReleased || (this.audit?.counts.live ?? 0) > 0,
+    );
     this.search = new PromotedRunSearch(this.liveRuns, options.timers, listener.onLoaded);
     this.#grants = new PromotionPolicy(ref, options, this);
   }
@@ -173,7 +177,11 @@ export class ConnectionRuns {
     const queues = queuesOf(this.#options.reflectors, this.ref);
     if (queues.length === 0 && this.#isFailing && this.#isLoaded && this.liveRuns.runs.size === 0) return false;
     return (
-      !this.#hasPolled || this.liveRuns.revision !== '' || this.#hasRecords || this.#hasReleased || this.#hasCanvasQueue()
+      !this.#hasPolled ||
+      this.liveRuns.revision !== '' ||
+      this.#hasRecords ||
+      this.#hasReleased ||
+      this.#hasCanvasQueue()
     );
   }
 
@@ -194,7 +202,7 @@ export class ConnectionRuns {
   }
 
   async #reconcile(store: CanvasRunStore): Promise<void> {
-    const { liveRuns: liveRuns, ref } = this;
+    const { liveRuns, ref } = this;
     if (!this.#isLoaded) {
       await liveRuns.sync();
       this.#isLoaded = true;
@@ -202,13 +210,13 @@ export class ConnectionRuns {
     }
     await liveRuns.removeAbandoned();
     if (!this.#isUsed()) return;
-    const { revision, hasRecords, hasReleased, requests: requests, promised: promised } = await store.poll();
+    const { revision, hasRecords, hasReleased, requests, promised } = await store.poll();
     if (revision !== liveRuns.revision) await liveRuns.sync();
     if (liveRuns.revision !== '') await this.#cleanUp(store);
     [this.#hasRecords, this.#hasReleased, this.#hasPolled] = [hasRecords, hasReleased, true];
     if (!(await this.#runAudit(store))) return;
     const { audit } = this;
-    await handleRunRequests(requests, { ...this.#options, namespace: ref.namespace, liveRuns: liveRuns, store, audit });
+    await handleRunRequests(requests, { ...this.#options, namespace: ref.namespace, liveRuns, store, audit });
     await this.#grants.promoteEnded(promised, store, audit);
   }
 
@@ -229,7 +237,14 @@ export class ConnectionRuns {
     if (connection === undefined || found === undefined || 'waiting' in found) return undefined;
     if (this.#driven?.audit.scope.engine === found.engine) return this.#driven.audit;
     this.#closeAudit();
-    const audit = new RunAudit({ ...this.#options, ...this.#listener, ...found, connection, store, liveRuns: this.liveRuns });
+    const audit = new RunAudit({
+      ...this.#options,
+      ...this.#listener,
+      ...found,
+      connection,
+      store,
+      liveRuns: this.liveRuns,
+    });
     // No canvas may be accepted until it is known which runs were promised a Workflow.
     await audit.scan().catch((error: unknown) => {
       audit.close();

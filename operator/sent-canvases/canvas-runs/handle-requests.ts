@@ -28,7 +28,7 @@ export async function handleRunRequests(
 }
 
 async function handleRequest({ name, request }: PendingRunRequest, context: RequestContext): Promise<void> {
-  const { liveRuns: liveRuns, store, audit } = context;
+  const { liveRuns, store, audit } = context;
   const wasLive = liveRuns.runs.has(name);
   // A takeover carries the change to the engine. The next poll marks the request as handled.
   const change = { Cancel: cancel, Workflow: promote, Retry: undefined }[request];

@@ -145,7 +145,8 @@ export class LiveCanvasRuns {
 
   /** Gives memory and Redis the runs that each lacks. Returns false if the store has changed again in the meantime. */
   async #merge(store: CanvasRunStore): Promise<boolean> {
-    if (this.#revision !== undefined && !this.#options.isLeading()) throw new Error('this operator may no longer be the leader');
+    if (this.#revision !== undefined && !this.#options.isLeading())
+      throw new Error('this operator may no longer be the leader');
     const { revision, runs } = await store.load();
     const stored = new Map(runs.map((run) => [run.metadata.name, run]));
     this.#revision = revision;

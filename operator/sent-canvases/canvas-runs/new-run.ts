@@ -37,7 +37,10 @@ export function newRunOf(
     ...(wanted as Workflow),
     metadata: { ...(wanted as Workflow).metadata, ...added },
     objectless: {
-      ...{ connection, notes, bytes, isWanted },
+      connection,
+      notes,
+      bytes,
+      isWanted,
       ...defined({ isOwed: isOwed === true || undefined, workflowAfterMs: parseDurationMs(workflowAfter) }),
     },
   };

@@ -40,7 +40,7 @@ export class PromotionPolicy {
   constructor(
     ref: ConnectionRef,
     options: CanvasRunOptions,
-    { liveRuns: liveRuns, promotions }: { liveRuns: LiveCanvasRuns; promotions: Promotions },
+    { liveRuns, promotions }: { liveRuns: LiveCanvasRuns; promotions: Promotions },
   ) {
     [this.#ref, this.#options, this.#liveRuns, this.#promotions] = [ref, options, liveRuns, promotions];
   }

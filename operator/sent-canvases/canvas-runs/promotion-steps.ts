@@ -1,7 +1,11 @@
 // The two API server writes that promote a CanvasRun to a Workflow: create the object, then copy the run's status to
 // it. Both are idempotent. `Promotions` decides when they run.
 import { plainLine } from '#core/base/plain-text.ts';
-import { promotedRunAnnotation, promotionOriginOf, type StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
+import {
+  promotedRunAnnotation,
+  promotionOriginOf,
+  type StoredCanvasRun,
+} from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { withGitOpsCondition } from '#core/workflow/status/gitops-conditions.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -59,8 +63,11 @@ export function recordCanvasWarnings(
 ): void {
   for (const warning of warnings)
     events.recordEvent({
-      ...{ ...at, type: 'Warning', action: 'Create' },
-      ...{ reason: 'CanvasSimplified', message: plainLine(warning) },
+      ...at,
+      type: 'Warning',
+      action: 'Create',
+      reason: 'CanvasSimplified',
+      message: plainLine(warning),
     });
 }
 

@@ -34,7 +34,11 @@ export class CanvasIntake {
   readonly #deps: ControllerDeps;
   readonly #loads: CanvasRunCounts;
   readonly #wake: (key: string) => void;
-  readonly #memory = { storedNames: new Set<string>(), createAttempts: new Set<string>(), recordedWarnings: new Set<string>() };
+  readonly #memory = {
+    storedNames: new Set<string>(),
+    createAttempts: new Set<string>(),
+    recordedWarnings: new Set<string>(),
+  };
   readonly #childSearches = new Map<string, ChildCanvasSearch>();
   readonly #reachedLimits = new Map<string, CanvasLimitReason>();
   readonly #blockedUntilMs = new Map<string, number>();
@@ -134,7 +138,12 @@ export class CanvasIntake {
       deadLetter: (why) => message.deadLetter(why).then(() => inner.forget(message.text)),
     });
     try {
-      return await takeCanvases(queue, waiting.map(withForget), { ...ports, ...this.#memory, remaining, deps: this.#deps });
+      return await takeCanvases(queue, waiting.map(withForget), {
+        ...ports,
+        ...this.#memory,
+        remaining,
+        deps: this.#deps,
+      });
     } finally {
       if (remaining.workflows < quota) this.#loads.recount(keyOf(queue));
     }

@@ -169,7 +169,8 @@ export class CanvasResultController implements Controller {
     const { home, resultTaskId, state } = status;
     if (home === undefined || resultTaskId === undefined) return undefined;
     const ports = this.#deps.ports.get({ namespace, name: home.connection });
-    if (ports === undefined) throw new Error(`connection ${home.connection} is not ready; the run's result will be read later`);
+    if (ports === undefined)
+      throw new Error(`connection ${home.connection} is not ready; the run's result will be read later`);
     // A result that failed its task for being too large may exceed the maximum size of a Redis reply.
     const [glance] = state === 'Failed' ? await ports.results.preview([resultTaskId]) : [];
     return (glance?.bytes ?? 0) > limits.messageBytes ? undefined : (await ports.results.read([resultTaskId]))[0];

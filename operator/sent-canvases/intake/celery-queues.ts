@@ -30,7 +30,9 @@ export class CeleryQueues {
     const routeWarning =
       typeof doubt === 'string'
         ? {
-            routeNote: `${task} may be routed to a different queue than Celery would choose, because ${doubt}; name its ` + 'queue with .set(queue=…)',
+            routeNote:
+              `${task} may be routed to a different queue than Celery would choose, because ${doubt}; name its ` +
+              'queue with .set(queue=…)',
           }
         : {};
     const options = { ...others, ...routeWarning };
@@ -43,7 +45,9 @@ export class CeleryQueues {
       return options;
     if (taskQueue !== undefined) return { ...options, queue: name };
     if (isDefault === true && name === celeryDefaultQueue) return options;
-    const routeNote = `the app routes ${task} to the queue ${name}, which has no TaskQueue, so the task is routed by spec.routes ` + 'of the TaskQueues instead; create a TaskQueue with this queueName';
+    const routeNote =
+      `the app routes ${task} to the queue ${name}, which has no TaskQueue, so the task is routed by spec.routes ` +
+      'of the TaskQueues instead; create a TaskQueue with this queueName';
     return { ...options, routeNote };
   }
 }

@@ -218,13 +218,16 @@ export function canvasFailure(sentence: string): CanvasRejection {
 }
 
 export const objectTooLargeFailure = canvasFailure(
-  "the canvas exceeds Kubernetes' size limit for an object, which is about 1.5 MiB; make the calls of a large " + "group differ only in arguments, ids and headers, or send several canvases",
+  "the canvas exceeds Kubernetes' size limit for an object, which is about 1.5 MiB; make the calls of a large " +
+    'group differ only in arguments, ids and headers, or send several canvases',
 );
 
 const tooManyPartsFailure = canvasFailure(
-  'the canvas has too many elements to be parsed; pass references instead of large arguments, or send several ' + 'canvases',
+  'the canvas has too many elements to be parsed; pass references instead of large arguments, or send several ' +
+    'canvases',
 );
 
 const tooLongFailure = canvasFailure(
-  `the canvas is larger than ${limits.sentCanvasBytes / 2 ** 20} MiB; pass references instead of large ` + 'arguments, or send several canvases',
+  `the canvas is larger than ${limits.sentCanvasBytes / 2 ** 20} MiB; pass references instead of large ` +
+    'arguments, or send several canvases',
 );

@@ -60,7 +60,9 @@ function withWarning(reading: AcceptedCanvas, { undeclared, failures, silent }: 
   const workers = `${silent} Celery ${silent === 1 ? 'worker has' : 'workers have'} not answered for ${workerReplyTimeoutMs / 1_000} s`;
   const causes = [...(silent === 0 ? [] : [workers]), ...failures];
   if (causes.length === 0) return reading;
-  const warning = `${causes.join(', and ')}, so the operator could not look up the queue and priority that @app.task(…) or ` + `task_routes set for ${undeclared.join(', ')}, and they may not be applied`;
+  const warning =
+    `${causes.join(', and ')}, so the operator could not look up the queue and priority that @app.task(…) or ` +
+    `task_routes set for ${undeclared.join(', ')}, and they may not be applied`;
   return { ...reading, notes: [...reading.notes, warning] };
 }
 
@@ -69,8 +71,12 @@ async function readWithDeclaredOptions(text: string, answer: DeclaredTasksReply,
   const { options, unanswered } = answer;
   const { servesHighestFirst, maxHeaderBytes } = ports.connection.broker.traits;
   const reading = await ports.reader.read(text, {
-    ...{ queue, queues: queuesOf(deps.reflectors, ports.connection.ref), declared: options },
-    ...{ nowMs: deps.nowMs(), servesHighestFirst, maxHeaderBytes },
+    queue,
+    queues: queuesOf(deps.reflectors, ports.connection.ref),
+    declared: options,
+    nowMs: deps.nowMs(),
+    servesHighestFirst,
+    maxHeaderBytes,
   });
   const isDeclared = (task: string): boolean => unanswered?.certain.has(task) ?? Object.hasOwn(options, task);
   const undeclared = reading.is === 'Workflow' ? reading.tasks.filter((task) => !isDeclared(task)) : [];
@@ -101,7 +107,9 @@ function probePools(apps: readonly string[], { queue, deps, ports }: ReadContext
       type: 'Normal',
       action: 'Ask',
       reason: 'AskingApp',
-      message: `canvases wait until a pod of WorkerPool ${decision.waitsFor.metadata.name} reports the task routes of ` + 'its Celery app',
+      message:
+        `canvases wait until a pod of WorkerPool ${decision.waitsFor.metadata.name} reports the task routes of ` +
+        'its Celery app',
     });
   return undefined;
 }
@@ -113,7 +121,10 @@ async function declaredTasks(maxAgeMs: number, { ports, deps }: ReadContext): Pr
     return await ports.canvases.declaredTasks(maxAgeMs, poolAppsOn(ref, deps.reflectors));
   } catch (error) {
     if (!(error instanceof BrokerUnavailable && error.isForbidden)) throw error;
-    deps.log.warn({ ...ref, err: error }, 'the broker does not allow the operator to query Celery workers for the options of their tasks');
+    deps.log.warn(
+      { ...ref, err: error },
+      'the broker does not allow the operator to query Celery workers for the options of their tasks',
+    );
     return { options: {}, silent: 0 };
   }
 }

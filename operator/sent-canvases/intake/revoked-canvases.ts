@@ -45,7 +45,9 @@ export class RevokedCanvases {
       const ids = all.filter((id) => decodeTaskId(id) === undefined);
       if (ids.length === 0) return;
       this.#remember(ids);
-      this.#withdraw(ports, new Set(ids)).catch(warn('could not remove a revoked canvas from its queue; it may still be waiting there'));
+      this.#withdraw(ports, new Set(ids)).catch(
+        warn('could not remove a revoked canvas from its queue; it may still be waiting there'),
+      );
       this.#listener(ref.namespace, ids);
     };
     const onEarlierRevokes = (ids: readonly string[]): void =>
@@ -55,8 +57,15 @@ export class RevokedCanvases {
       .then(
         // Celery's workers remember what was revoked while no operator was subscribed.
         () =>
-          ports.canvases.revokedBefore(onEarlierRevokes).catch(warn('could not query workers for earlier revokes; canvases that were revoked earlier may still run')),
-        warn("Celery clients cannot revoke canvases, because the broker user is not allowed to subscribe to " + "Celery's remote control commands"),
+          ports.canvases
+            .revokedBefore(onEarlierRevokes)
+            .catch(
+              warn('could not query workers for earlier revokes; canvases that were revoked earlier may still run'),
+            ),
+        warn(
+          'Celery clients cannot revoke canvases, because the broker user is not allowed to subscribe to ' +
+            "Celery's remote control commands",
+        ),
       );
   }
 

@@ -85,7 +85,8 @@ export async function takeCanvases(
     if (reading.is === 'Unreadable') return refuseUnreadable(ports, { waiting: message, error: reading.error });
     const name = `${queue.metadata.namespace}/${workflowNameOf(reading.id)}`;
     const context = { queue, deps, createAttempts, recordedWarnings, remaining, text: message.text };
-    const end = reading.is === 'End' ? reading.end : storedNames.has(name) ? undefined : await storeIfNew(reading, context);
+    const end =
+      reading.is === 'End' ? reading.end : storedNames.has(name) ? undefined : await storeIfNew(reading, context);
     if (end === 'EngineFull') return end;
     if (end === undefined) storedNames.add(name);
     else await reportRejection(reading.id, end, context, ports);
@@ -137,7 +138,8 @@ interface QueueContext {
   readonly deps: ControllerDeps;
 }
 
-type StoreContext = QueueContext & Pick<IntakeContext, 'createAttempts' | 'recordedWarnings' | 'remaining'> & { readonly text: string };
+type StoreContext = QueueContext &
+  Pick<IntakeContext, 'createAttempts' | 'recordedWarnings' | 'remaining'> & { readonly text: string };
 
 /** Undefined if the run is stored. Otherwise the rejection of the canvas, or `EngineFull` if the engine is full. */
 type StoreResult = CanvasRejection | 'EngineFull' | undefined;
@@ -190,7 +192,11 @@ function hasWorkflow(key: string, { reflectors: { workflows } }: ControllerDeps)
  * Marks a canvas that a task of a live run has sent. Small canvases never wait in their queue, so their parents are not
  * looked up.
  */
-function markIfChildCanvas(reading: Accepted, hasWorkflowAtStart: boolean, { queue, deps, text }: StoreContext): Accepted {
+function markIfChildCanvas(
+  reading: Accepted,
+  hasWorkflowAtStart: boolean,
+  { queue, deps, text }: StoreContext,
+): Accepted {
   const isPlain = reading.small !== undefined && !hasWorkflowAtStart;
   if (isPlain || parentRunsOf(text, queue.metadata.namespace, deps).length === 0) return reading;
   return { ...reading, wanted: asChildCanvas(reading.wanted) };
@@ -206,7 +212,10 @@ async function storeFromTemplate(reading: Accepted, call: TemplateCall, context:
   return earlier === undefined ? wanted : checkExistingWorkflow(reading.id, context);
 }
 
-function warnOnce(notes: readonly string[], { queue, deps, recordedWarnings }: QueueContext & Pick<IntakeContext, 'recordedWarnings'>): void {
+function warnOnce(
+  notes: readonly string[],
+  { queue, deps, recordedWarnings }: QueueContext & Pick<IntakeContext, 'recordedWarnings'>,
+): void {
   if (notes.length === 0) return;
   const newWarnings = notes.filter((note) => recordIfNew(recordedWarnings, `${keyOf(queue)} note `, note));
   recordCanvasWarnings({ resource: resources.taskQueues, regarding: queue }, newWarnings, deps);
@@ -225,14 +234,21 @@ function warnOfRefusal(
   deps.log.warn({ taskQueue: keyOf(queue), taskId: truncateText(id, maxReasonLength), why }, 'a canvas was refused');
   if (!recordIfNew(recordedWarnings, `${keyOf(queue)} refusal `, why)) return;
   deps.events.recordEvent({
-    ...{ resource: resources.taskQueues, regarding: queue, type: 'Warning', action: 'Create' },
-    ...{ reason: 'CanvasRefused', message: `a canvas was refused and will not run: ${why}` },
+    resource: resources.taskQueues,
+    regarding: queue,
+    type: 'Warning',
+    action: 'Create',
+    reason: 'CanvasRefused',
+    message: `a canvas was refused and will not run: ${why}`,
   });
 }
 
 /** Records the text and returns true, unless it was seen before or there are too many of its kind. */
 function recordIfNew(recordedWarnings: Set<string>, kind: string, text: string): boolean {
-  if (recordedWarnings.has(kind + text) || [...recordedWarnings].filter((each) => each.startsWith(kind)).length >= maxWarningsPerKind)
+  if (
+    recordedWarnings.has(kind + text) ||
+    [...recordedWarnings].filter((each) => each.startsWith(kind)).length >= maxWarningsPerKind
+  )
     return false;
   recordedWarnings.add(kind + text);
   return true;
@@ -261,9 +277,13 @@ async function createWorkflow(
 async function checkExistingWorkflow(id: string, { queue, deps }: QueueContext): Promise<CanvasRejection | undefined> {
   const name = { namespace: queue.metadata.namespace, name: workflowNameOf(id) };
   const found = await readObject<Workflow>(deps.client, resources.workflows, name);
-  if (found === undefined) throw new Error(`Workflow ${name.name} already existed but has since been deleted; trying again`);
+  if (found === undefined)
+    throw new Error(`Workflow ${name.name} already existed but has since been deleted; trying again`);
   if (sentCanvasOf(found)?.taskId !== id)
-    return canvasFailure(`a Workflow named ${name.name} already exists and was not created for this canvas; delete it and send the ` + 'canvas again');
+    return canvasFailure(
+      `a Workflow named ${name.name} already exists and was not created for this canvas; delete it and send the ` +
+        'canvas again',
+    );
   deps.reflectors.workflows.expected.add(found);
   return undefined;
 }

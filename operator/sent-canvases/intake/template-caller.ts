@@ -29,6 +29,8 @@ export function callerOf({ metadata }: KubeObject): Result<TemplateCaller, strin
     const headers = headersSchema.parse(JSON.parse(Buffer.from(text, 'base64').toString()));
     return ok({ headers } as TemplateCaller);
   } catch {
-    return fail(`the annotation ${headersAnnotation} cannot be parsed; call the WorkflowTemplate again from the client`);
+    return fail(
+      `the annotation ${headersAnnotation} cannot be parsed; call the WorkflowTemplate again from the client`,
+    );
   }
 }

@@ -30,7 +30,10 @@ export function typescriptPool(name: string, spec: object): ReturnType<typeof po
 
 export function celeryPool(name: string, spec: object, env: Record<string, string> = {}): ReturnType<typeof poolOf> {
   return typescriptPool(name, {
-    ...{ runtime: 'Celery', image: CELERY_APP_IMAGE, celery: { app: 'waits', pool: 'threads' }, replicas: 1 },
+    runtime: 'Celery',
+    image: CELERY_APP_IMAGE,
+    celery: { app: 'waits', pool: 'threads' },
+    replicas: 1,
     volumes: [{ name: 'tasks', mountPath: '/own', configMap: { name: 'waits' } }],
     env: Object.entries({ PYTHONPATH: '/own', ...env }).map(([key, value]) => ({ name: key, value })),
     ...spec,

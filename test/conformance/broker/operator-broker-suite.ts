@@ -183,7 +183,9 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     await broker.retire('dying');
     const read = () => Promise.all([1, 2, 3, 4].map((n) => causes.read(`dying.${n}`)));
     expect(await read()).toEqual(['Awaited', { cause: 'exit code 1' }, 'Awaited', undefined]);
-    await broker.records.recordContainerEnds('dying', [{ fromMs: 29_000, untilMs: undefined, cause: 'its pod was deleted' }]);
+    await broker.records.recordContainerEnds('dying', [
+      { fromMs: 29_000, untilMs: undefined, cause: 'its pod was deleted' },
+    ]);
     expect((await read()).slice(1, 3)).toEqual([{ cause: 'exit code 1' }, { cause: 'its pod was deleted' }]);
     expect(await client.ttl(keys.workerStarts('dying'))).toBeGreaterThan(86_400);
   });

@@ -52,7 +52,8 @@ describe('what Celery applications write into lists of their own', () => {
     const lists = new QueueLists({ client: own, prefix: '' });
     await lists.learn([queue]);
     const depths = await readBrokerDepths(own, '', {
-      ...{ queues: ['none', queue], podUids: [] },
+      queues: ['none', queue],
+      podUids: [],
       separators: lists.separators([queue]),
     });
     expect(depths.waiting.get(queue)).toBe(2);

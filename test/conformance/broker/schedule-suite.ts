@@ -165,7 +165,9 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     for (const [id, hours] of Object.entries({ c: 3, a: 1, b: 2 })) await later(id, hours * HOUR);
     const { waiting } = broker.contentsOf(queue);
     expect(formatPositions(await searchAll(waiting))).toEqual(['1 a', '2 b', '3 c']);
-    expect(formatPositions(await searchAll(waiting, { matches: ({ id }) => id === 'b', drops: true }))).toEqual(['2 b']);
+    expect(formatPositions(await searchAll(waiting, { matches: ({ id }) => id === 'b', drops: true }))).toEqual([
+      '2 b',
+    ]);
     for (const drop of await broker.records.unfinishedDrops(0)) await drop.forget();
     const [first, second] = await Promise.all(['w@1', 'w@2'].map((worker) => schedule.listFor(worker, [queue])));
     expect([first?.map(messageId), second]).toEqual([['a', 'c'], []]);

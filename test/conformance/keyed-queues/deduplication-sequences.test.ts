@@ -63,7 +63,15 @@ class Sequence {
       wait: () => (queue.nowMs += this.#chance.pick([1, 150, 400, 6_000])),
     };
     for (let step = 0; step < 100; step += 1) {
-      const action = this.#chance.pickWeighted({ send: 10, take: 8, succeed: 6, retry: 2, lose: 1, withdraw: 1, wait: 3 });
+      const action = this.#chance.pickWeighted({
+        send: 10,
+        take: 8,
+        succeed: 6,
+        retry: 2,
+        lose: 1,
+        withdraw: 1,
+        wait: 3,
+      });
       this.#story.push(action);
       await actions[action]();
     }

@@ -44,7 +44,13 @@ export class Twins {
 
   async take(incarnation: string, most: number): Promise<Both<readonly string[]>> {
     const ofScripts = await this.#redis.take(incarnation, most);
-    const taken = this.memory.claim({ incarnation, queues: [queue], maxMessages: most, atWork: 0, firstTag: this.#redis.firstTag });
+    const taken = this.memory.claim({
+      incarnation,
+      queues: [queue],
+      maxMessages: most,
+      atWork: 0,
+      firstTag: this.#redis.firstTag,
+    });
     return [ofScripts.map(({ text }) => text), taken.map(({ text }) => text)];
   }
 

@@ -32,7 +32,8 @@ function drawRules(chance: SeededRandom): Rules {
     ...chance.pick([{}, {}, { rateLimit: '2/s' }, { rateLimit: '40/s' }]),
   };
   const rule = {
-    ...{ task: 'once', keep: chance.pick(['First', 'Last'] as const) },
+    task: 'once',
+    keep: chance.pick(['First', 'Last'] as const),
     ...chance.pick([{}, { key: 'args[0]' }]),
     ...chance.pick([{}, {}, { debounce: '300ms', maxDelay: '1s' }]),
   };

@@ -81,8 +81,12 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
       const metadata = { name: 'w', namespace: world.namespace, uid: 'u', resourceVersion: '1' };
       for (const note of notes) {
         recorder.recordEvent({
-          ...{ resource: resources.workflows, regarding: { metadata } },
-          ...{ type: 'Warning', reason: 'Failed', action: 'Run', message: 'it failed' },
+          resource: resources.workflows,
+          regarding: { metadata },
+          type: 'Warning',
+          reason: 'Failed',
+          action: 'Run',
+          message: 'it failed',
           ...note,
         });
       }
@@ -96,7 +100,7 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
       const apply = (data: object, labels?: object): Promise<ConfigMap> =>
         applyObject<ConfigMap>(world.client, configMaps, {
           metadata: { ...name, ...(labels && { labels }) },
-          ...{ data },
+          data,
         } as KubeObject);
       const path = objectPath(configMaps, name);
       const contentType = 'application/merge-patch+json';
@@ -116,7 +120,10 @@ export function kubeRecordsSuite(name: string, open: () => Promise<KubeWorld>): 
     test('takes the events that we write', async () => {
       const [event] = await record([{}]);
       expect(event).toMatchObject({
-        ...{ note: 'it failed', reason: 'Failed', action: 'Run', type: 'Warning' },
+        note: 'it failed',
+        reason: 'Failed',
+        action: 'Run',
+        type: 'Warning',
         regarding: { kind: 'Workflow', name: 'w', namespace: world.namespace, uid: 'u' },
         reportingController: 'arpeggio.dev/operator',
       });

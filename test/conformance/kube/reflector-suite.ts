@@ -42,7 +42,9 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
     const reflect = (): Reflector<WorkflowLike> => {
       const { disturbed: client, namespace, timers } = world;
       return new Reflector({
-        ...{ client, timers, inactivityMs },
+        client,
+        timers,
+        inactivityMs,
         scope: { resource },
         namespaces: [namespace],
         log: silent,

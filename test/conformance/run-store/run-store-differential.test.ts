@@ -7,7 +7,12 @@ import { slotBytes, withSlots } from '#core/workflow/state/slots.ts';
 import type { ExpandedMap, ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { startRedis, type RunningRedis } from '../../support/redis.ts';
-import { openMemoryRunStore, openRedisRunStore, redisClient, type OpenRunStore } from '../../support/runs/run-stores.ts';
+import {
+  openMemoryRunStore,
+  openRedisRunStore,
+  redisClient,
+  type OpenRunStore,
+} from '../../support/runs/run-stores.ts';
 import { shard } from '../../support/runs/run-requests.ts';
 import { action, steps, widths, type Action, type Place } from './run-store-actions.ts';
 

@@ -5,7 +5,17 @@ import type { AdvanceRequest } from '#core/workflow/state/advance.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
 import { run48Candidates } from '#io/runs/run-keys.ts';
 import type { BeginResponse } from '#io/runs/run-store.ts';
-import { beginRun, json, newUid, outbox, push, request, shard, slot, succeeded } from '../../support/runs/run-requests.ts';
+import {
+  beginRun,
+  json,
+  newUid,
+  outbox,
+  push,
+  request,
+  shard,
+  slot,
+  succeeded,
+} from '../../support/runs/run-requests.ts';
 import type { OpenRunStore } from '../../support/runs/run-stores.ts';
 
 function accepted(answer: BeginResponse): Extract<BeginResponse, { ok: true }> {

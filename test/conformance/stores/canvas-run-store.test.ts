@@ -27,7 +27,9 @@ const roomy = { nowMs: 0, succeeded: 100, failed: 100, bytes: 1e6 };
 function runOf(name: string, state?: string): StoredCanvasRun {
   const metadata = { name, namespace: 'shop', uid: `uid-${name}`, resourceVersion: '', generation: 1 };
   return {
-    ...{ apiVersion, kind: 'Workflow', metadata: { ...metadata, creationTimestamp: '2026-01-01T00:00:00Z' } },
+    apiVersion,
+    kind: 'Workflow',
+    metadata: { ...metadata, creationTimestamp: '2026-01-01T00:00:00Z' },
     spec: parseJson('{"task":"add","args":[1.0],"ttlAfterFinished":"1h"}'),
     objectless: { connection: 'main', notes: [] },
     ...(state === undefined ? {} : { status: { state } }),
@@ -59,7 +61,11 @@ describe.each([
     expect((await store.load()).runs).toEqual([read]);
     expect(await store.list('Live', { limit: 5 })).toEqual([{ atMs: 1, run: changed }]);
     await write(store, 2, { is: 'Remove', name: 'a' });
-    expect([await store.read('a'), await store.uids(), await store.readOffloadedCanvas('uid-a')]).toEqual([undefined, [], 'large']);
+    expect([await store.read('a'), await store.uids(), await store.readOffloadedCanvas('uid-a')]).toEqual([
+      undefined,
+      [],
+      'large',
+    ]);
     await store.removeOffloadedCanvas('uid-a');
     expect(await store.offloadedUids()).toEqual([]);
   });
@@ -110,7 +116,11 @@ describe.each([
   test('requests wait in their order until they are answered', async () => {
     const store = open();
     await write(store, 1, add('a'));
-    const asked = [await store.requestChange('a', 'Retry'), await store.requestChange('a', 'Cancel'), await store.requestChange('b', 'Cancel')];
+    const asked = [
+      await store.requestChange('a', 'Retry'),
+      await store.requestChange('a', 'Cancel'),
+      await store.requestChange('b', 'Cancel'),
+    ];
     expect(asked).toEqual([true, true, false]);
     expect((await store.poll()).requests.map(({ request }) => request)).toEqual(['Retry', 'Cancel']);
     await write(store, 2, { is: 'Answer', name: 'a', request: 'Retry' });

@@ -5,7 +5,9 @@ import { redisFixture } from '../../support/redis/fixture.ts';
 const redis = redisFixture();
 const entry = (taskId: string): string => `[1, "${taskId}", "SUCCESS", 1]`;
 const part = (groupId: string, taskId: string, index = Number(taskId.slice(1))) => ({
-  ...{ groupId, taskId, index },
+  groupId,
+  taskId,
+  index,
   entry: entry(taskId),
 });
 

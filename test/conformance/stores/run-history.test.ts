@@ -30,8 +30,10 @@ describe('the history in Redis', () => {
 
   test('has of several runs in one call what it would have of one after the other', async () => {
     const runs = Array.from({ length: 250 }, (_, at) => ({
-      ...{ uid: `run-${1_000 + (at === 249 ? 247 : at)}`, endedAtMs: (at === 0 ? 1 : 40) * day + at },
-      ...{ isCopied: at % 2 === 1, ...(at % 3 === 0 && { seconds: at + 1 }) },
+      uid: `run-${1_000 + (at === 249 ? 247 : at)}`,
+      endedAtMs: (at === 0 ? 1 : 40) * day + at,
+      isCopied: at % 2 === 1,
+      ...(at % 3 === 0 && { seconds: at + 1 }),
     }));
     await addToPlace(place('together'), runs, 5);
     for (const run of runs) await addToRedis('singly', run, 5);

@@ -84,7 +84,7 @@ describe('the times of a cron line', () => {
 
   test('are those of croniter, with either meaning of days', async () => {
     const cases = Array.from({ length: 200 }, () => ({
-      ...{ line: anyLine(), zone: 'UTC', after: anyMoment() },
+       line: anyLine(), zone: 'UTC', after: anyMoment(),
       days: chance.pick(['Both', 'Either'] as const),
     }));
     // croniter reads a range over all values as a star, and then has only one kind of days.

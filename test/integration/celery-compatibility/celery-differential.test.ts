@@ -3,7 +3,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { startCeleryWorker, type CeleryWorker } from '../../support/celery/celery.ts';
-import { compareCanvases, formatDifferences, unexplainedDifferences, type CanvasComparison } from '../../support/celery-canvas/compare.ts';
+import {
+  compareCanvases,
+  formatDifferences,
+  unexplainedDifferences,
+  type CanvasComparison,
+} from '../../support/celery-canvas/compare.ts';
 import { untilBrokerIdle } from '../../support/celery-canvas/idle.ts';
 import { defectsIn, nativeDefects } from '../../support/celery-canvas/native-defects.ts';
 import { parseCanvas } from '../../support/celery-canvas/notation.ts';

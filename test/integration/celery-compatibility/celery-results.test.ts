@@ -45,7 +45,11 @@ describe('a result that a Celery worker stores', () => {
     async ({ release, settings = [], compression, ...row }) => {
       const redisUrl = redis.url(rows.findIndex(({ how }) => how === row.how));
       const worker = await startCeleryWorker({
-        ...{ release, redisUrl, queues: ['celery'], pool: 'solo', settings },
+        release,
+        redisUrl,
+        queues: ['celery'],
+        pool: 'solo',
+        settings,
         ...(compression === undefined
           ? { app: recording }
           : { app: compressing, env: { TEST_COMPRESSION: compression } }),

@@ -158,7 +158,9 @@ const groups: readonly Row[] = [
 const chords: readonly Row[] = [
   {
     row: '4.4 the body is given one list, before its own arguments',
-    spec: { chord: { header: [parseCanvas('t0'), parseCanvas('t1')], body: { ...task('succeed', 't2'), args: ['own'] } } },
+    spec: {
+      chord: { header: [parseCanvas('t0'), parseCanvas('t1')], body: { ...task('succeed', 't2'), args: ['own'] } },
+    },
     result: 't2',
     calls: ['t0[]', 't1[]', 't2[["t0","t1"],"own"]'],
   },

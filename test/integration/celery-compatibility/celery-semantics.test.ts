@@ -120,7 +120,10 @@ describe.each(places)('over %s with Celery %s', (place, release) => {
 
     test('4.7 a task that is revoked while it runs is cancelled, what follows is skipped, and errbacks are called', async () => {
       const run = nextRun();
-      const spec = { chain: [task('sleeps', 't0', { seconds: 60 }), parseCanvas('t1')], linkError: [task('told', 't2')] };
+      const spec = {
+        chain: [task('sleeps', 't0', { seconds: 60 }), parseCanvas('t1')],
+        linkError: [task('told', 't2')],
+      };
       const { ended } = await workflows().start(withRunName(spec, run));
       const [{ id }] = (await callsSoon(run, 1)) as [Noted];
       const source = `app.control.revoke(${JSON.stringify(id)}, terminate=True)`;

@@ -44,7 +44,10 @@ test.each([
   url.port = String(wire.port);
   const place = { app, ...how, redisUrl: redis.url(db), amqpUrl: isRedis ? undefined : rabbit.url };
   const pod = await startLaunched({
-    ...{ ...place, podUid: 'pod', concurrency: 5, queues: ['celery', 'routed'] },
+    ...place,
+    podUid: 'pod',
+    concurrency: 5,
+    queues: ['celery', 'routed'],
     env: { CELERY_BROKER_URL: url.href, GATE: join(gates, 'open') },
     settings: { leaveSeconds: 0.5, set: { task_publish_retry_policy: { max_retries: 0 } } },
   });

@@ -99,7 +99,11 @@ export class EndingLab {
   async send(id: string, { task = 'plain', way, detail, times }: Call, headers: object = {}): Promise<void> {
     const queue = this.#queue;
     const text = encodeTaskMessage({
-      ...{ id, task, queue, deliveryTag: id, argsText: '[]' as JsonText },
+      id,
+      task,
+      queue,
+      deliveryTag: id,
+      argsText: '[]' as JsonText,
       kwargsText: JSON.stringify({ way, detail, times }) as JsonText,
       embed: { callbacks: [], errbacks: [ERRBACK], chain: [], chord: undefined },
       headers: new Map(Object.entries(headers).map(([name, value]) => [name, JSON.stringify(value) as JsonText])),
@@ -164,8 +168,16 @@ export class EndingLab {
   #startPod(env: Record<string, string>): Promise<BoundProcess> {
     const { slots, prefetch, redis, db } = this.#place;
     return launchCelery({
-      ...{ ...this.#place, app, env, redisUrl: redis.url(db), podUid: this.#queue, queues: [this.#queue] },
-      ...{ concurrency: slots, cluster: 'here', args: ['--without-mingle'], settings: { prefetch } },
+      ...this.#place,
+      app,
+      env,
+      redisUrl: redis.url(db),
+      podUid: this.#queue,
+      queues: [this.#queue],
+      concurrency: slots,
+      cluster: 'here',
+      args: ['--without-mingle'],
+      settings: { prefetch },
     });
   }
 

@@ -33,7 +33,10 @@ export interface EndingRow extends Call {
 
 export const succeeded = (runs = 1): Outcome => ({ result: 'SUCCESS', runs, errbacks: 0, letters: [] });
 export const failed = (result: string, more: Partial<Outcome> = {}): Outcome => ({
-  ...{ result, runs: 1, errbacks: 1, letters: ['Failed'] },
+  result,
+  runs: 1,
+  errbacks: 1,
+  letters: ['Failed'],
   ...more,
 });
 export const withoutResult: Outcome = { result: 'none', runs: 1, errbacks: 0, letters: [] };
@@ -61,7 +64,9 @@ export function endingRows(pool: PoolType): readonly EndingRow[] {
 function byExceptions(pool: PoolType): readonly EndingRow[] {
   // Without processes, Celery drops what is no `Exception`. A worker with the pool solo then ends.
   const escaping = (way: string, stored = way): EndingRow => ({
-    ...{ name: way, way, inPool: failed(stored) },
+    name: way,
+    way,
+    inPool: failed(stored),
     ...(pool === 'prefork' ? {} : { native: withoutResult, endsNative: pool === 'solo' }),
   });
   return [
@@ -74,7 +79,9 @@ function byExceptions(pool: PoolType): readonly EndingRow[] {
       inPool: failed('ValueError'),
     },
     {
-      ...{ name: 'MemoryError', way: 'MemoryError', inPool: failed('MemoryError') },
+      name: 'MemoryError',
+      way: 'MemoryError',
+      inPool: failed('MemoryError'),
       endsNative: pool === 'prefork' || pool === 'solo',
     },
     escaping('sys.exit', 'WorkerLostError'),
@@ -100,7 +107,9 @@ function byManyRequeues(): readonly EndingRow[] {
   const requeue = { way: 'Reject', detail: true };
   return [
     {
-      ...{ name: 'a requeue each time', ...requeue, native: withoutResult },
+      name: 'a requeue each time',
+      ...requeue,
+      native: withoutResult,
       inPool: failed('Reject', { runs: 20, letters: ['Poison'] }),
     },
     { name: 'many requeues, late', task: 'late without limit', ...requeue, inPool: succeeded(26) },
@@ -125,7 +134,10 @@ function byTimeLimits(pool: PoolType): readonly EndingRow[] {
     { ...hard, ...limited, inPool },
     { name: 'the hard time limit, unacknowledged', task: 'early', ...limited, inPool },
     {
-      ...{ name: 'the hard time limit, unacknowledged and late', task: 'late', ...limited, times: 4 },
+      name: 'the hard time limit, unacknowledged and late',
+      task: 'late',
+      ...limited,
+      times: 4,
       inPool: { ...inPool, runs: 3, errbacks: errbacks + 2, letters: ['Poison'] },
       native: { ...succeeded(5), errbacks: 4 },
     },
@@ -137,7 +149,8 @@ function byRevokes(pool: PoolType): readonly EndingRow[] {
   return [
     { name: 'a revoke while it runs', way: 'revoke itself', detail: 1, inPool: succeeded() },
     {
-      ...{ name: 'a revoke with terminate', way: 'terminate itself' },
+      name: 'a revoke with terminate',
+      way: 'terminate itself',
       ...(canTerminate ? { detail: FOR_EVER, inPool: revoked(1) } : { detail: 1, inPool: succeeded() }),
     },
   ];
@@ -149,12 +162,18 @@ function byKilledProcesses(): readonly EndingRow[] {
     { name: 'a killed process', way, inPool: failed('WorkerLostError') },
     { name: 'a killed process, rejected', task: 'early without limit', way, inPool: failed('WorkerLostError') },
     {
-      ...{ name: 'a killed process, rejected and late', task: 'late without limit', way, times: 3 },
+      name: 'a killed process, rejected and late',
+      task: 'late without limit',
+      way,
+      times: 3,
       inPool: failed('PoisonMessage', { runs: 3, letters: ['Poison'] }),
       native: succeeded(4),
     },
     {
-      ...{ name: 'sys.exit, rejected and late', task: 'late without limit', way: 'sys.exit', times: 3 },
+      name: 'sys.exit, rejected and late',
+      task: 'late without limit',
+      way: 'sys.exit',
+      times: 3,
       inPool: failed('PoisonMessage', { runs: 3, letters: ['Poison'] }),
       native: succeeded(4),
     },

@@ -19,7 +19,12 @@ const rabbit = rabbitFixture();
 const text = (value: unknown) => JSON.stringify(value) as JsonText;
 const bare = { onFailure: 'Fail', link: [], linkError: [] } as const;
 const task = (name: string, args: readonly unknown[], more: Partial<TaskElement> = {}): TaskElement => ({
-  ...{ kind: 'Task', task: name, args: args.map(text), kwargs: text({}), immutable: false, ...bare },
+  kind: 'Task',
+  task: name,
+  args: args.map(text),
+  kwargs: text({}),
+  immutable: false,
+  ...bare,
   ...more,
 });
 const chain = (...members: readonly Element[]): Element => ({ kind: 'Chain', members, ...bare });

@@ -15,7 +15,9 @@ describe('a container of a Celery pool', () => {
     'runs the tasks of an app that names other servers: %s',
     async (release) => {
       const pod = await startCeleryPod({
-        ...{ python: await celeryPython({ release }), workdir, redisUrl: redis.url() },
+        python: await celeryPython({ release }),
+        workdir,
+        redisUrl: redis.url(),
         celery: { app: 'shop', maxTasksPerChild: 5, maxMemoryPerChild: '1Gi', args: ['--loglevel=INFO', '-O', 'fair'] },
       });
       const client = { release, app: join(workdir, 'shop.py'), redisUrl: redis.url() };
@@ -32,7 +34,9 @@ describe('a container of a Celery pool', () => {
     {
       release: '5.2.7',
       settings: {
-        ...{ task_ignore_result: true, result_serializer: 'pickle', accept_content: ['pickle'] },
+        task_ignore_result: true,
+        result_serializer: 'pickle',
+        accept_content: ['pickle'],
         task_routes: [[['shop.*', 'money']], { 'feed.*': { queue: 'feeds' } }],
       },
       concerns: {
@@ -46,21 +50,29 @@ describe('a container of a Celery pool', () => {
     {
       release: '5.7.0',
       settings: {
-        ...{ task_ignore_result: true, result_backend: 'rpc://', broker_url: 'sqs://key:secret@' },
+        task_ignore_result: true,
+        result_backend: 'rpc://',
+        broker_url: 'sqs://key:secret@',
         task_routes: { 'shop.pay': { queue: 'money' }, 'feed.*': 'feeds' },
         broker_transport_options: { global_keyprefix: 'own:' },
       },
       env: { SHOP_OVERRULES: 'yes' },
       concerns: {
-        ...{ ClientsLookElsewhere: ['rpc'], ClientsSendElsewhere: ['sqs://'], SettingOverruled: ['task_acks_late'] },
-        ...{ PrefixDiffers: ['own: (keyPrefix)'], QueueMissing: ['celery', 'feeds', 'money'] },
+        ClientsLookElsewhere: ['rpc'],
+        ClientsSendElsewhere: ['sqs://'],
+        SettingOverruled: ['task_acks_late'],
+        PrefixDiffers: ['own: (keyPrefix)'],
+        QueueMissing: ['celery', 'feeds', 'money'],
         SettingsReplaced: ['broker_transport_options.global_keyprefix', 'broker_url', 'result_backend'],
       },
     },
   ])('tells which settings of its app would lose or hide work: $release', async (row) => {
     const { release, settings, env, concerns } = row;
     const pod = await startCeleryPod({
-      ...{ python: await celeryPython({ release }), workdir, redisUrl: redis.url(1), celery: { app: 'shop' } },
+      python: await celeryPython({ release }),
+      workdir,
+      redisUrl: redis.url(1),
+      celery: { app: 'shop' },
       env: { SHOP_SETTINGS: JSON.stringify(settings).replaceAll('true', 'True'), ...env },
     });
     const client = redis.client({ db: 1 });

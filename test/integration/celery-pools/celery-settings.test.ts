@@ -99,8 +99,13 @@ test.concurrent.for([
   'the pool names what it does with the settings of the app: Celery $release, namespace $namespace',
   async (row, context) => {
     const own = {
-      ...{ worker_pool: 'threads', task_acks_late: false, task_reject_on_worker_lost: true, task_ack_late: true },
-      ...{ broker_use_ssl: { ssl_cert_reqs: 'none' }, redis_password: 'hunter2', redbeat_redis_url: 'redis://other' },
+      worker_pool: 'threads',
+      task_acks_late: false,
+      task_reject_on_worker_lost: true,
+      task_ack_late: true,
+      broker_use_ssl: { ssl_cert_reqs: 'none' },
+      redis_password: 'hunter2',
+      redbeat_redis_url: 'redis://other',
     };
     const spelled = Object.fromEntries(Object.entries(own).map(([name, value]) => [row.spell(name), value]));
     const options = { release: row.release, env: { OWN_NAMESPACE: row.namespace } };

@@ -23,7 +23,13 @@ test.each([
     const prefix = isRedis ? '' : `arp:amqp:${rabbit.address.vhost}:`;
     const book = new BrokerKeys(prefix).unackedSet('here:ml:cpu:pod-a.1');
     const pod = await startLaunched({
-      ...{ app, redisUrl, release, pool, podUid: 'pod-a', cluster: 'here', concurrency: 2 },
+      app,
+      redisUrl,
+      release,
+      pool,
+      podUid: 'pod-a',
+      cluster: 'here',
+      concurrency: 2,
       ...(isRedis ? {} : { amqpUrl: rabbit.url }),
     });
     onTestFinished(() => pod.stop(0));

@@ -332,8 +332,15 @@ describe('status', () => {
     const write = (what: string, status: object): Promise<string> =>
       patch(what, status, '-n', 'columns', '--subresource=status');
     await write('tq/gpu', {
-      ...{ waiting: 3, inFlight: 0, queueName: 'gpu', conditions: [condition('Ready', 'Ready')] },
-      ...{ oldestSince: new Date().toISOString(), rateIn: '12/m', rateOut: '3/s', scheduled: 7, workers: 2 },
+      waiting: 3,
+      inFlight: 0,
+      queueName: 'gpu',
+      conditions: [condition('Ready', 'Ready')],
+      oldestSince: new Date().toISOString(),
+      rateIn: '12/m',
+      rateOut: '3/s',
+      scheduled: 7,
+      workers: 2,
     });
     await write('wp/gpu', {
       readyReplicas: 1,

@@ -22,7 +22,11 @@ test('under arpeggio run, each way in which a task ends has the result, the runs
   const rows = new Map([...requeues, ...endingRows('prefork')].map((row) => [row.name, row]));
   for (const [id, { task = 'plain', way, detail, times }] of rows) {
     const text = encodeTaskMessage({
-      ...{ id, task, queue: 'celery', deliveryTag: id, argsText: '[]' as JsonText },
+      id,
+      task,
+      queue: 'celery',
+      deliveryTag: id,
+      argsText: '[]' as JsonText,
       kwargsText: JSON.stringify({ way, detail, times }) as JsonText,
       embed: { callbacks: [], errbacks: [ERRBACK], chain: [], chord: undefined },
     });

@@ -49,7 +49,10 @@ function fileOf(text: string, name = `${randomUUID()}.json`): string {
 }
 
 const objectOf = (kind: string, name: string, spec: object): object => ({
-  ...{ apiVersion: 'arpeggio.dev/v1alpha1', kind, metadata: { name }, spec },
+  apiVersion: 'arpeggio.dev/v1alpha1',
+  kind,
+  metadata: { name },
+  spec,
 });
 const workflowFile = (spec: object, ...others: readonly object[]): string =>
   fileOf([objectOf('Workflow', 'try', spec), ...others].map((each) => JSON.stringify(each)).join('\n'));
@@ -268,7 +271,11 @@ describe.concurrent('arpeggio run', () => {
     fileOf(`from shop import app\n${killer}    open(mark, 'w').close(); os._exit(1)`, 'django/site_app.py');
     const [redisUrl, PYTHONPATH] = [redis.url(), `${folder}/django:${root}/test/cluster/django-shop`];
     const local = await startLocalCelery({
-      ...{ app: 'site_app.py', requirements: withDjangoResults, redisUrl, concurrency: 1, spawns: true },
+      app: 'site_app.py',
+      requirements: withDjangoResults,
+      redisUrl,
+      concurrency: 1,
+      spawns: true,
       env: { SHOP_SECRET: 'secret', PYTHONPATH },
     });
     const workflows = CeleryWorkflows.overLocal(redisUrl, local);

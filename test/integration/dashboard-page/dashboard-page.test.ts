@@ -300,7 +300,11 @@ describe('with a pool whose only worker is busy', () => {
     // Nothing runs in the pods of the simulated nodes, so a process stands in for this one.
     const { url } = lab.redis;
     worker = await startWorker({
-      ...{ url, podUid, tasks: join(import.meta.dirname, 'page-tasks.ts'), queues: name, concurrency: 1 },
+      url,
+      podUid,
+      tasks: join(import.meta.dirname, 'page-tasks.ts'),
+      queues: name,
+      concurrency: 1,
       env: { ARPEGGIO_RESULTS_URL: url, ARPEGGIO_POD_NAME: pod, ARPEGGIO_POOL: name },
     });
     const group = Array.from({ length: 5 }, () => ({ task: 'hold', queue: name }));
@@ -343,8 +347,16 @@ test('a search finds a past run that is older than all those in the list', async
 
 describe('ten thousand workflows', () => {
   const rowOf = (n: number): WorkflowRow => ({
-    ...{ uid: `u${n}`, namespace: 'shop', name: `run-${n}`, createdAt: new Date(1_700_000_000_000 - n).toISOString() },
-    ...{ state: n % 100 === 0 ? 'Failed' : 'Succeeded', done: 5, total: 5, running: 0, failed: 0, labels: [] },
+    uid: `u${n}`,
+    namespace: 'shop',
+    name: `run-${n}`,
+    createdAt: new Date(1_700_000_000_000 - n).toISOString(),
+    state: n % 100 === 0 ? 'Failed' : 'Succeeded',
+    done: 5,
+    total: 5,
+    running: 0,
+    failed: 0,
+    labels: [],
   });
 
   test('are a list of a few elements, which the keyboard goes through and a filter in the address shortens', async () => {

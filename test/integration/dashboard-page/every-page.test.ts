@@ -151,7 +151,11 @@ async function crowdThePool(): Promise<string> {
   // Nothing runs in the pods of the simulated nodes, so a process stands in for this one.
   const { url } = lab.redis;
   worker = await startWorker({
-    ...{ url, podUid, tasks: join(import.meta.dirname, 'page-tasks.ts'), queues: name, concurrency: 1 },
+    url,
+    podUid,
+    tasks: join(import.meta.dirname, 'page-tasks.ts'),
+    queues: name,
+    concurrency: 1,
     env: { ARPEGGIO_RESULTS_URL: url, ARPEGGIO_POD_NAME: pod, ARPEGGIO_POOL: name },
   });
   const id = await hang(name);

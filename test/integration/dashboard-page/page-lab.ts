@@ -69,7 +69,13 @@ export async function startPageLab(dataApiAddress = '127.7.1.9', namespace = 'sh
   const dashboard = await startTestDashboard(cluster, pageFolder);
   const browser = await startBrowser();
   return {
-    ...{ space, cluster, admin, redis, worker, dashboard, tokens },
+    space,
+    cluster,
+    admin,
+    redis,
+    worker,
+    dashboard,
+    tokens,
     open: (address, person = 'editor', options = {}) =>
       openDashboardPage(browser, { url: `${dashboard.url}/`, token: tokens[person], address, options }),
     bury: (queue, message) => bury(redis.url, queue, message),
@@ -98,8 +104,18 @@ async function remember(url: string, admin: Kubectl, namespace: string, runs: re
   const added = runs.map(({ hoursAgo, steps = [], ...given }) => {
     const endedAtMs = Date.now() - hoursAgo * 3_600_000;
     const summary = {
-      ...{ uid: randomUUID(), workflow: 'earlier', state: 'Succeeded', message: '', total: 2, done: 2, failed: 0 },
-      ...{ finishedAt: new Date(endedAtMs).toISOString(), tasks: [], queues: ['default'], labels: {}, ...given },
+      uid: randomUUID(),
+      workflow: 'earlier',
+      state: 'Succeeded',
+      message: '',
+      total: 2,
+      done: 2,
+      failed: 0,
+      finishedAt: new Date(endedAtMs).toISOString(),
+      tasks: [],
+      queues: ['default'],
+      labels: {},
+      ...given,
     };
     return addPastRuns(place, [{ summary, details: { failures: [], steps }, endedAtMs, timed: undefined }], bounds);
   });

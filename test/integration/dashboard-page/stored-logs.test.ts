@@ -31,7 +31,9 @@ beforeAll(async () => {
   await lab.space.create('WorkerPool', 'cpu', { queues: ['talk'], image: 'none', replicas: 0 });
   await kubectl('annotate', 'workerpool', 'cpu', 'arpeggio.dev/log-url=https://logs.example/{pool}/{pod}?q={taskId}');
   const worker = await startWorker({
-    ...{ url: lab.redis.url, tasks: join(import.meta.dirname, '../worker/logging-tasks.ts'), queues: 'talk' },
+    url: lab.redis.url,
+    tasks: join(import.meta.dirname, '../worker/logging-tasks.ts'),
+    queues: 'talk',
     podUid: pod,
     env: {
       ARPEGGIO_RESULTS_URL: lab.redis.url,

@@ -54,8 +54,14 @@ async function start(podUid: string, queue: string, options: Partial<LaunchOptio
     url.port = String(between.port);
   }
   const pod = await startLaunched({
-    ...{ app, podUid, amqpUrl: amqpUrl.href, redisUrl: redisUrl.href, cluster: 'here' },
-    ...{ queues: [queue, `${queue}-plain`], args: ['--without-mingle'], env: { NOTES_URL: server.url() } },
+    app,
+    podUid,
+    amqpUrl: amqpUrl.href,
+    redisUrl: redisUrl.href,
+    cluster: 'here',
+    queues: [queue, `${queue}-plain`],
+    args: ['--without-mingle'],
+    env: { NOTES_URL: server.url() },
     ...options,
   });
   pods.push(pod);
@@ -86,7 +92,10 @@ function rowOn(queue: string, title: string, expect: ExpectStatic) {
   const stored = async (name: string) =>
     JSON.parse((await client.get(`celery-task-meta-${row}:${name}`)) ?? '{}') as object;
   return {
-    ...{ row, send, begun, gate: { gate: `${row}:gate` } },
+    row,
+    send,
+    begun,
+    gate: { gate: `${row}:gate` },
     open: () => client.set(`${row}:gate`, '1'),
     haveBegun: (names: string) => until(async () => expect((await begun()).join(' ')).toBe(names)),
     returns: (name: string, result: unknown) => until(async () => expect(await stored(name)).toMatchObject({ result })),

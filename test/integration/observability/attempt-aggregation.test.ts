@@ -46,7 +46,11 @@ function openPlace() {
     });
   let serial = 0;
   return {
-    ...{ client, prefix, turns, kept, fold },
+    client,
+    prefix,
+    turns,
+    kept,
+    fold,
     write: (notes: readonly AttemptEvent[], more: Partial<AttemptEventBatch> = {}) => {
       serial += 1;
       const head = { atMs: nowMs, worker: 'w@pod', namespace: 'ml', podUid: 'u', startedAtMs: 1, serial };
@@ -92,8 +96,13 @@ test('costs count once whoever ends a turn, and old runs make room unless they a
     return noteOf('add', { id, beganAtMs: nowMs + at, endedAtMs: nowMs + at + 1 });
   };
   const cost: CostContext = {
-    ...{ kept: kept.costs, history: { maxRuns: 0, maxAgeMs: 0 }, overflowedAtMs: 0, holdsOf: () => [] },
-    ...{ podNamed: () => undefined, startOfRun: () => undefined, isLive: (run) => run === runOf(0) },
+    kept: kept.costs,
+    history: { maxRuns: 0, maxAgeMs: 0 },
+    overflowedAtMs: 0,
+    holdsOf: () => [],
+    podNamed: () => undefined,
+    startOfRun: () => undefined,
+    isLive: (run) => run === runOf(0),
     rememberedOf: (run) => (run === runOf(0) ? runCostFromStatus({ slotSeconds: { running: 7, idle: 0 } }) : undefined),
   };
   const open = () => Promise.resolve({ kept, cluster, cost });
@@ -115,8 +124,14 @@ test('records.maxAge shortens attempts, their counts and the costs of ended runs
   const { write, fold, kept, turns, client } = openPlace();
   const [maxAgeMs, old, recent] = [600_000, 'a'.repeat(12), 'b'.repeat(12)];
   const cost: CostContext = {
-    ...{ kept: kept.costs, history: { maxRuns: 9, maxAgeMs: 86_400_000 }, overflowedAtMs: 0, holdsOf: () => [] },
-    ...{ podNamed: () => undefined, startOfRun: () => undefined, isLive: () => false, rememberedOf: () => undefined },
+    kept: kept.costs,
+    history: { maxRuns: 9, maxAgeMs: 86_400_000 },
+    overflowedAtMs: 0,
+    holdsOf: () => [],
+    podNamed: () => undefined,
+    startOfRun: () => undefined,
+    isLive: () => false,
+    rememberedOf: () => undefined,
   };
   for (const [run48, atMs] of [
     [old, nowMs - 3 * maxAgeMs],

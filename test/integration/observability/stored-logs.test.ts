@@ -75,7 +75,9 @@ async function send({ name: queue, task = 'talk', isOnRabbit = false }: Kind, en
   if (!isOnRabbit) await client.lpush(queue, text);
   else
     await rabbit.manage('POST', '/exchanges/VHOST/amq.default/publish', {
-      ...{ routing_key: queue, payload: JSON.stringify([[id, end], {}, {}]), payload_encoding: 'string' },
+      routing_key: queue,
+      payload: JSON.stringify([[id, end], {}, {}]),
+      payload_encoding: 'string',
       properties: { content_type: 'application/json', content_encoding: 'utf-8', headers: { id, task, lang: 'py' } },
     });
   return id;

@@ -152,7 +152,9 @@ test('Workflows that name a trace belong to it', async () => {
   const annotations = { 'arpeggio.dev/traceparent': `00-${traceId}-b7ad6b7169203331-01` };
   for (const name of ['one', 'other'])
     await lab.cluster.api.expect('POST', '/apis/arpeggio.dev/v1alpha1/namespaces/traces/workflows', {
-      ...{ apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata: { name, annotations } },
+      apiVersion: 'arpeggio.dev/v1alpha1',
+      kind: 'Workflow',
+      metadata: { name, annotations },
       spec: { task: 'square', args: [3], queue: 'traced' },
     });
   const spans = (): readonly CollectedSpan[] => collector.spans.filter((span) => span.traceId === traceId);

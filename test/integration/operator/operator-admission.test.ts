@@ -47,7 +47,9 @@ test('a Workflow that is cancelled while it waits runs its handlers, and no step
 
 test('a Workflow that waits is warned if Flux would make it for ever', async () => {
   await lab.cluster.api.expect('POST', collectionPath(resources.workflows, 'full'), {
-    ...{ apiVersion, kind: 'Workflow', spec: { task: 'echo', ttlAfterFinished: '1h' } },
+    apiVersion,
+    kind: 'Workflow',
+    spec: { task: 'echo', ttlAfterFinished: '1h' },
     metadata: { name: 'for-ever', labels: { 'kustomize.toolkit.fluxcd.io/name': 'apps' } },
   });
   await expect.poll(() => lab.eventsOf('for-ever'), { timeout: 60_000 }).toEqual(['Warning RunsAgainAfterTtl']);

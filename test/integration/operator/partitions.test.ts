@@ -62,7 +62,9 @@ async function startPods(...podNames: readonly string[]): Promise<void> {
     const more = { ...environment, ARPEGGIO_METRICS_PORT: String(metricsPort) };
     pods.set(name, { ...(await startOperatorProcess(lab.chart, name, more)), metricsPort });
   }
-  await expect.poll(() => [...pods.values()].every(({ hasLogged: said }) => said('the cluster is known')), patiently).toBe(true);
+  await expect
+    .poll(() => [...pods.values()].every(({ hasLogged: said }) => said('the cluster is known')), patiently)
+    .toBe(true);
 }
 
 async function endPod(name: string, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {

@@ -47,7 +47,9 @@ async function labOn(runtime: Runtime, isRabbit: boolean) {
   await keep(10);
   if (runtime === 'TypeScript') {
     const worker = await startWorker({
-      ...{ url: urls.amqpUrl ?? redisUrl, queues: `${queue},${other}`, concurrency: 1 },
+      url: urls.amqpUrl ?? redisUrl,
+      queues: `${queue},${other}`,
+      concurrency: 1,
       tasks: join(import.meta.dirname, 'failing-tasks.ts'),
       env: { ARPEGGIO_RESULTS_URL: redisUrl, MENDED_FILE: join(folder, 'mended') },
     });
@@ -58,7 +60,9 @@ async function labOn(runtime: Runtime, isRabbit: boolean) {
     endings.push(() => pod.stop(0));
   }
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => client });
-  const { dead } = isRabbit ? contentsOnRabbit({ transport, redisBroker: books, client, prefix }, queue) : books.contentsOf(queue);
+  const { dead } = isRabbit
+    ? contentsOnRabbit({ transport, redisBroker: books, client, prefix }, queue)
+    : books.contentsOf(queue);
   const letters = async () => {
     const found = [];
     for await (const { entry } of dead.read())
@@ -69,7 +73,10 @@ async function labOn(runtime: Runtime, isRabbit: boolean) {
     return found;
   };
   return {
-    ...{ queue, other, keep, letters },
+    queue,
+    other,
+    keep,
+    letters,
     python: (source: string) => runPython({ app, ...urls }, source),
     depths: () => readBrokerDepths(client, prefix, { queues: [queue, other], podUids: [] }),
     resultOf: async (id: string): Promise<unknown> => JSON.parse((await client.get(`celery-task-meta-${id}`)) ?? '{}'),
@@ -110,7 +117,9 @@ send('hangs', 'hung', time_limit=0.2)
     const kept = async () => (await lab.letters()).map(({ taskId, count }) => `${taskId} ${count}`).sort();
     await expect.poll(kept, patient).toEqual(['first 1', 'hung 1', 'rejected 1']);
     expect((await lab.letters()).find(({ taskId }) => taskId === 'first')).toMatchObject({
-      ...{ reason: 'Failed', task: 'flaky', args: '["ada"]' },
+      reason: 'Failed',
+      task: 'flaky',
+      args: '["ada"]',
       message: expect.stringContaining('ada is broken') as unknown,
     });
     const { dead, rules } = await lab.depths();

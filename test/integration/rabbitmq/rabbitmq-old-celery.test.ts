@@ -30,7 +30,11 @@ test('a pod of Celery 5.2 works on a server that refuses old habits, holds messa
   const queues = ['one', 'two'];
   const pod = await startLaunched({
     ...place,
-    ...{ amqpUrl, connection, queues, podUid: 'pod-a', settings: { holdSeconds: 1 } },
+    amqpUrl,
+    connection,
+    queues,
+    podUid: 'pod-a',
+    settings: { holdSeconds: 1 },
   });
   try {
     const sent = queues.map((queue) => `app.send_task('wait', ['${queue}'], task_id='${queue}', queue='${queue}')`);

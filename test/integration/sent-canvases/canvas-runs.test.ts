@@ -8,7 +8,15 @@ import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import { digestOf } from '#operator/controllers/workflow/workflow-plan.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { call, chain, messageOf, nameOf, runKinds, canvasClientIn, type CanvasTestClient } from '../../support/runs/canvas-client.ts';
+import {
+  call,
+  chain,
+  messageOf,
+  nameOf,
+  runKinds,
+  canvasClientIn,
+  type CanvasTestClient,
+} from '../../support/runs/canvas-client.ts';
 import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';

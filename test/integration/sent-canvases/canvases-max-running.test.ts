@@ -78,7 +78,9 @@ test('maxRunning holds while the operator hears nothing of the Workflows that it
 
   // Workflows that come and go between two lists make room all the same.
   await cluster.api.expect('DELETE', '/apis/arpeggio.dev/v1alpha1/namespaces/bounded/workflows');
-  await expect.poll(() => api.requests.some((url) => url.startsWith(allWorkflows) && !url.includes('watch='))).toBe(true);
+  await expect
+    .poll(() => api.requests.some((url) => url.startsWith(allWorkflows) && !url.includes('watch=')))
+    .toBe(true);
   api.fail(undefined);
   await untilWaiting('narrow', 2);
   expect(await redis.client().llen('narrow')).toBe(2);

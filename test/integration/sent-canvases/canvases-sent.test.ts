@@ -333,8 +333,11 @@ describe.each(['Redis', 'RabbitMQ'])('on %s', (broker) => {
     await space.create('TaskQueue', 'served', { canvases: {} });
     await space.create('WorkerPool', 'thief', { queues: ['served'], image: 'none', replicas: 0 });
     const { message } = await untilCondition(cluster.api, {
-      ...{ kind: 'TaskQueue', namespace: space.name, name: 'served' },
-      ...{ type: 'Ready', reason: 'TakenByWorkers' },
+      kind: 'TaskQueue',
+      namespace: space.name,
+      name: 'served',
+      type: 'Ready',
+      reason: 'TakenByWorkers',
     });
     expect(message).toContain('the workers of WorkerPool thief would take them');
   });

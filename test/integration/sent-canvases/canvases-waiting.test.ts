@@ -79,7 +79,8 @@ function clientOf(namespace: string, queue: string) {
       else await transport.publish([{ queue, priority: 0, text }]);
       return id;
     },
-    ...{ read, resultOf },
+    read,
+    resultOf,
     untilState: (id: string, status: string) => expect.poll(() => resultOf(id)).toMatchObject({ status }),
     condition: async () => {
       const { status, reason } = conditionOf(await read(), 'TakesCanvases') ?? {};

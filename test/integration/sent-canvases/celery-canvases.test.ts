@@ -79,7 +79,9 @@ test('a random canvas means the same as before it was sent, where Celery has no 
   const sent = printed.split('\n').map((line) => specOf(parseLosslessJson(line)) as Canvas);
   const differing = canvases.flatMap((canvas, at) => {
     const found = differences(referenceOutcome(sent[at]!), referenceOutcome(canvas));
-    return found.size === 0 ? [] : [`${formatCanvas(canvas)} was sent as ${formatCanvas(sent[at]!)}: ${[...found].join(', ')}`];
+    return found.size === 0
+      ? []
+      : [`${formatCanvas(canvas)} was sent as ${formatCanvas(sent[at]!)}: ${[...found].join(', ')}`];
   });
   expect(differing).toEqual([]);
 });

@@ -43,7 +43,10 @@ describe.each([
   const testOfEngine = test.skipIf(isWorkerDriven);
   let worker: BoundProcess;
   const servers = (): CeleryOptions => ({
-    ...{ app, release, pythonVersion, redisUrl: redis.url(db) },
+    app,
+    release,
+    pythonVersion,
+    redisUrl: redis.url(db),
     amqpUrl: broker === 'Redis' ? undefined : rabbits[row.driver].url,
   });
 

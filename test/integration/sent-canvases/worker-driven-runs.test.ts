@@ -8,7 +8,16 @@ import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { chain as chainOf, chord, Client, group, TaskFailed } from '../../../sdk/client-api.ts';
-import { call, chain, messageOf, nameOf, runKinds, canvasClientIn, type RunKind, type CanvasTestClient } from '../../support/runs/canvas-client.ts';
+import {
+  call,
+  chain,
+  messageOf,
+  nameOf,
+  runKinds,
+  canvasClientIn,
+  type RunKind,
+  type CanvasTestClient,
+} from '../../support/runs/canvas-client.ts';
 import { objectPath } from '../../support/kubernetes/conditions.ts';
 import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
 import { startTestOperator } from '../../support/operator.ts';
@@ -293,7 +302,10 @@ async function backdateClaims({ client }: CanvasTestClient, id: string): Promise
 }
 
 /** Sends chains and chords with the TypeScript client while no operator runs, and looks at them when one has returned. */
-async function runWithoutOperator(options: { broker: string; results: string }, there: CanvasTestClient): Promise<void> {
+async function runWithoutOperator(
+  options: { broker: string; results: string },
+  there: CanvasTestClient,
+): Promise<void> {
   const client = new Client({ ...options, canvasQueue: 'patient' });
   const [gate, fickle, never] = [client.task<Gate>('gate'), client.task<Gate>('fickle'), randomUUID()];
   const rules = async () =>

@@ -4,7 +4,14 @@ import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
-import { call, chain, nameOf, runKinds, canvasClientIn, type CanvasTestClient } from '../../support/runs/canvas-client.ts';
+import {
+  call,
+  chain,
+  nameOf,
+  runKinds,
+  canvasClientIn,
+  type CanvasTestClient,
+} from '../../support/runs/canvas-client.ts';
 import { startTestDataApi } from '../../support/data-api.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../../support/kubernetes/kubectl-plugin.ts';

@@ -7,7 +7,11 @@ import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
 import { releasesSince } from '../../released/releases.ts';
 import { kubectlOf, type Kubectl } from '../../support/kubernetes/kubectl.ts';
-import { snapshotWhenSettled, restoreSnapshot, type EtcdSnapshot } from '../../support/shared-clusters/etcd-snapshot.ts';
+import {
+  snapshotWhenSettled,
+  restoreSnapshot,
+  type EtcdSnapshot,
+} from '../../support/shared-clusters/etcd-snapshot.ts';
 
 /** Who has installed a released chart upgrades it with the values that he has, and keeps the manifests that he wrote. */
 

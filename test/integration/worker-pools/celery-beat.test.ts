@@ -62,7 +62,9 @@ describe('on Redis', () => {
     async (release) => {
       const python = await celeryPython({ release });
       const { lab, sent } = await open({ ENTRIES: 'daily yearly urgent unfit' }, (url) => ({
-        ...{ python, prefix: 'shop:', connection: { broker: url, results: url, keyPrefix: 'shop:' } },
+        python,
+        prefix: 'shop:',
+        connection: { broker: url, results: url, keyPrefix: 'shop:' },
       }));
       await seenDaysAgo(lab, 1461, 4);
       lab.start();
@@ -171,9 +173,14 @@ describe('on RabbitMQ', () => {
     await killed(lab.start({ env: { DIE: 'before RabbitMQ has it' } }));
     await killed(lab.start({ env: { DIE: 'after RabbitMQ has it' } }));
     const worker = await startLaunched({
-      ...{ app: join(import.meta.dirname, '../celery/periodic.py'), redisUrl: url, amqpUrl: rabbit.url },
+      app: join(import.meta.dirname, '../celery/periodic.py'),
+      redisUrl: url,
+      amqpUrl: rabbit.url,
       // The worker forgets ended tasks at once, as it does when the second copy comes minutes later.
-      ...{ podUid: 'worker', queues: ['killed'], pool: 'solo', settings: { doneSeconds: 0.001 } },
+      podUid: 'worker',
+      queues: ['killed'],
+      pool: 'solo',
+      settings: { doneSeconds: 0.001 },
     });
     onTestFinished(() => worker.stop(0));
     const ran = () => client.lrange('ran', 0, -1);

@@ -36,11 +36,12 @@ beforeAll(async () => {
   operator = await startTestOperator(cluster.chart);
   space = await openTestNamespace(cluster.api, 'shop', redis.url());
   lab = new BeatLab({
-    ...{ python: await celeryPython({ requirements: exampleRequirements() }), app: 'timetable', redis: redis.client() },
-    ...{
-      connection: { broker: redis.url(), results: redis.url() },
-      env: { PYTHONPATH: example, ARPEGGIO_POOL: 'timed' },
-    },
+    python: await celeryPython({ requirements: exampleRequirements() }),
+    app: 'timetable',
+    redis: redis.client(),
+
+    connection: { broker: redis.url(), results: redis.url() },
+    env: { PYTHONPATH: example, ARPEGGIO_POOL: 'timed' },
   });
 });
 afterAll(async () => {

@@ -80,7 +80,8 @@ test('a backfill waits for its template, and gives each run its times in the zon
   lab.open('days');
   await create('WorkflowTemplate', 'days', {
     parameters: Object.keys(parameters).map((name) => ({ name, type: 'string' })),
-    ...{ task: 'fickle', args: [{ $parameter: 'since' }, { $parameter: 'day' }, 'days'] },
+    task: 'fickle',
+    args: [{ $parameter: 'since' }, { $parameter: 'day' }, 'days'],
   });
   await expect.poll(() => statusOf('past')).toMatchObject({ backfill: { state: 'Done', started: 2, failed: 0 } });
   expect((await runsOf('past')).map(({ spec }) => (spec as { args: unknown }).args).slice(0, 2)).toEqual([

@@ -57,7 +57,9 @@ const read = async (name: string) =>
 const echoing = (name: string, version = 1, more: object = {}) =>
   template(name, {
     parameters: [{ name: 'rows', type: 'integer' }],
-    ...{ task: 'echo', args: [version, use('rows')], ...more },
+    task: 'echo',
+    args: [version, use('rows')],
+    ...more,
   });
 
 describe('kubectl apply', () => {

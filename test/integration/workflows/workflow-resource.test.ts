@@ -132,8 +132,16 @@ describe('a Workflow is refused at once when', () => {
 
 test('a Workflow takes every field, on every level that is looked at', async () => {
   const task = {
-    ...{ task: 'a', args: [1], kwargs: { b: null }, queue: 'gpu', priority: 9, countdown: '1s', expires: '1h' },
-    ...{ timeLimit: '1h', softTimeLimit: '30m', waitLimit: '10m' },
+    task: 'a',
+    args: [1],
+    kwargs: { b: null },
+    queue: 'gpu',
+    priority: 9,
+    countdown: '1s',
+    expires: '1h',
+    timeLimit: '1h',
+    softTimeLimit: '30m',
+    waitLimit: '10m',
     retry: {
       maxRetries: 5,
       backoff: '1s',
@@ -147,8 +155,15 @@ test('a Workflow takes every field, on every level that is looked at', async () 
   const signature = { ...task, immutable: true };
   const step = { name: 'first', when: 'true', onFailure: 'Continue', link: [signature], linkError: [signature] };
   const run = {
-    ...{ finally: [signature], defaultQueue: 'cpu', deadline: '2h', ttlAfterFinished: '1h', suspend: false },
-    ...{ cancel: false, retryFailed: 0, maxParallel: 10, showResult: false },
+    finally: [signature],
+    defaultQueue: 'cpu',
+    deadline: '2h',
+    ttlAfterFinished: '1h',
+    suspend: false,
+    cancel: false,
+    retryFailed: 0,
+    maxParallel: 10,
+    showResult: false,
   };
   const maps = [
     { map: { ...task, over: [1, 'a', null, { b: 1.5 }], unpack: false, chunk: 2 } },

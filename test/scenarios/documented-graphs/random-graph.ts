@@ -168,7 +168,12 @@ class Drawer {
   #map(spot: Spot, input: Spot['input']): MapFields {
     const chance = this.#chance;
     const bounds = { ...this.#bound(), ...this.#maybe(0.45, () => ({ maxParallel: chance.between(1, 3) })) };
-    const kind = chance.pickWeighted({ task: 2, batch: 2, each: spot.depth > 0 ? 4 : 1, inner: [5, 1][spot.maps] ?? 0 });
+    const kind = chance.pickWeighted({
+      task: 2,
+      batch: 2,
+      each: spot.depth > 0 ? 4 : 1,
+      inner: [5, 1][spot.maps] ?? 0,
+    });
     const within = { ...spot, maps: spot.maps + 1, input };
     if (kind === 'each') return { ...bounds, each: this.#element(within) };
     if (kind === 'inner')

@@ -2,8 +2,14 @@ import { expect, test } from 'vitest';
 import { inScaleDownOrder, type RankedPod } from '../../../tools/simulation/pools/scale-down-order.ts';
 
 const idle: RankedPod = {
-  ...{ uid: 'm', isScheduled: true, isRunning: true, isReady: true },
-  ...{ deletionCost: 0, readyForMs: 60_000, restarts: 0, ageMs: 60_000 },
+  uid: 'm',
+  isScheduled: true,
+  isRunning: true,
+  isReady: true,
+  deletionCost: 0,
+  readyForMs: 60_000,
+  restarts: 0,
+  ageMs: 60_000,
 };
 
 /** `controller_utils.go` of Kubernetes, `ActivePodsWithRanks.Less`. */

@@ -8,7 +8,9 @@ test('a pool with startAhead keeps every promise, with and without faults', asyn
   const [violations, ahead]: [string[], number[]] = [[], []];
   for (let seed = 1; seed <= worlds; seed += 1) {
     const { violation, coverage } = await runSeed(seed, {
-      ...{ pools: true, canvases: [oneTimer, severalTimers], kinds: seed % 2 === 0 ? [] : undefined },
+      pools: true,
+      canvases: [oneTimer, severalTimers],
+      kinds: seed % 2 === 0 ? [] : undefined,
       swarm: (drawn) => withStartAhead(drawn, [3_000, 10_000, 60_000][seed % 3] ?? 0),
     });
     if (violation !== undefined) violations.push(`${seed}: ${violation}`);

@@ -59,7 +59,10 @@ export function unexplainedDifferences({ canvas, native }: CanvasComparison): re
 }
 
 /** One line for each canvas that differs, the shortest first. */
-export function formatDifferences(compared: readonly CanvasComparison[], of: (each: CanvasComparison) => Iterable<Difference>): readonly string[] {
+export function formatDifferences(
+  compared: readonly CanvasComparison[],
+  of: (each: CanvasComparison) => Iterable<Difference>,
+): readonly string[] {
   return compared
     .map((each) => ({ line: formatCanvas(each.canvas), found: [...of(each)] }))
     .filter(({ found }) => found.length > 0)

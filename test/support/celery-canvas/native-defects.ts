@@ -201,11 +201,17 @@ const errbackDefects: readonly NativeDefect[] = [
     name: 'the errbacks of a body that never ran are called',
     example: 'chord([t0✗, t1], t2~t3)',
     differences: ['ExtraCall'],
-    isIn: (element) => joinsOf(element).some(({ header, body }) => header.some(fails) && hasErrbacksAround(element, body)),
+    isIn: (element) =>
+      joinsOf(element).some(({ header, body }) => header.some(fails) && hasErrbacksAround(element, body)),
   },
 ];
 
-export const nativeDefects: readonly NativeDefect[] = [...resultDefects, ...hangingDefects, ...callbackDefects, ...errbackDefects];
+export const nativeDefects: readonly NativeDefect[] = [
+  ...resultDefects,
+  ...hangingDefects,
+  ...callbackDefects,
+  ...errbackDefects,
+];
 
 /** The defects that running this canvas can show. */
 export function defectsIn(canvas: Canvas): readonly NativeDefect[] {

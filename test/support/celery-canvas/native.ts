@@ -62,7 +62,11 @@ async function endOf(
   return { state: 'Succeeded', value: inner.map(({ value }) => value) };
 }
 
-async function statesOf(redis: Redis, canvas: Canvas, calls: readonly RecordedCall[]): Promise<Map<string, CanvasState>> {
+async function statesOf(
+  redis: Redis,
+  canvas: Canvas,
+  calls: readonly RecordedCall[],
+): Promise<Map<string, CanvasState>> {
   const states = new Map<string, CanvasState>(tasksOf(canvas).map(({ kwargs }) => [kwargs.at, 'Skipped']));
   for (const { at, id } of calls) {
     // An errback that a worker calls directly stores no result of its own.

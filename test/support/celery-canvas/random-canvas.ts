@@ -35,11 +35,13 @@ function occasionalHandlers<T>(handler: fc.Arbitrary<T>): fc.Arbitrary<readonly 
 
 /** Adds handlers to some of the elements. */
 function withHandlers<T extends Canvas>(element: fc.Arbitrary<T>): fc.Arbitrary<T> {
-  return fc.tuple(element, occasionalHandlers(task), occasionalHandlers(errback)).map(([original, link, linkError]) => ({
-    ...original,
-    ...(link.length === 0 ? {} : { link }),
-    ...(linkError.length === 0 ? {} : { linkError }),
-  }));
+  return fc
+    .tuple(element, occasionalHandlers(task), occasionalHandlers(errback))
+    .map(([original, link, linkError]) => ({
+      ...original,
+      ...(link.length === 0 ? {} : { link }),
+      ...(linkError.length === 0 ? {} : { linkError }),
+    }));
 }
 
 const element = fc.letrec<{ tree: Canvas }>((tie) => ({

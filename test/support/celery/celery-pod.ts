@@ -67,7 +67,11 @@ function containerOf({ python, celery, spec, queues = ['celery'] }: CeleryPodOpt
     kind: 'WorkerPool',
     metadata: { name: 'shop', namespace: 'test', uid: 'u', resourceVersion: '1', generation: 1 },
     spec: {
-      ...{ queues, runtime: 'Celery', image: 'shop:1', concurrency: 1, drainTimeout: '1m' },
+      queues,
+      runtime: 'Celery',
+      image: 'shop:1',
+      concurrency: 1,
+      drainTimeout: '1m',
       celery: { pool: 'prefork', command: [python], ...celery },
       ...spec,
     },

@@ -153,7 +153,11 @@ export class CeleryWorkflows {
     });
     await engine.open();
     return new CeleryWorkflows(engine, results, redis, {
-      ...{ redisUrl, queue, broker, valuesAbove, hasOwnResults },
+      redisUrl,
+      queue,
+      broker,
+      valuesAbove,
+      hasOwnResults,
       sentBy: amqp === undefined ? 'Store' : 'Outbox',
       shutdownsSubscribed: shutdownsSubscribed.promise,
       closeBroker: async () => rabbit?.close(),
@@ -168,7 +172,11 @@ export class CeleryWorkflows {
     const db = dbOf(redisUrl);
     const [redis, openSubscriber] = [redisClient(redisUrl, db), (): Redis => redisClient(redisUrl, db)];
     return new CeleryWorkflows(local.engine, local.results, redis, {
-      ...{ redisUrl, queue: 'celery', sentBy: 'Store', valuesAbove: undefined, hasOwnResults: undefined },
+      redisUrl,
+      queue: 'celery',
+      sentBy: 'Store',
+      valuesAbove: undefined,
+      hasOwnResults: undefined,
       broker: operatorBrokerOnRedis({ client: redis, db, prefix: '', openSubscriber, settleMs: 0 }),
       router: new LocalQueues([], ['nobody'], 'celery', () => true).router,
       shutdownsSubscribed: Promise.resolve(),
@@ -189,7 +197,11 @@ export class CeleryWorkflows {
   async warmUp(spec: object): Promise<void> {
     const first = await this.start(spec);
     await first.endedWithin(SUBSCRIBE_TIMEOUT_MS);
-    await withTimeout(SUBSCRIBE_TIMEOUT_MS, this.#options.shutdownsSubscribed, () => 'the engine does not hear which workers leave');
+    await withTimeout(
+      SUBSCRIBE_TIMEOUT_MS,
+      this.#options.shutdownsSubscribed,
+      () => 'the engine does not hear which workers leave',
+    );
   }
 
   /** Starts a Workflow. With the UID of an existing run, resumes that run. */
@@ -268,7 +280,11 @@ export class CeleryWorkflows {
   }
 }
 
-async function withTimeout<T>(ms: number, awaited: Promise<T>, describeTimeout: () => string | Promise<string>): Promise<T> {
+async function withTimeout<T>(
+  ms: number,
+  awaited: Promise<T>,
+  describeTimeout: () => string | Promise<string>,
+): Promise<T> {
   const late = Promise.withResolvers<'Late'>();
   const timer = setTimeout(() => late.resolve('Late'), ms);
   const first = await Promise.race([awaited, late.promise]).finally(() => clearTimeout(timer));

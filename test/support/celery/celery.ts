@@ -101,10 +101,20 @@ export async function startCeleryWorker(options: CeleryWorkerOptions): Promise<C
     '--hostname',
     name,
   ];
-  const argv = [python, '-m', 'celery', '--app', moduleOf(options), ...workerArgs, '--queues', options.queues.join(',')];
+  const argv = [
+    python,
+    '-m',
+    'celery',
+    '--app',
+    moduleOf(options),
+    ...workerArgs,
+    '--queues',
+    options.queues.join(','),
+  ];
   const listener = new Redis(options.redisUrl);
   try {
-    const { heard } = options.amqpUrl === undefined ? await subscribeToWorkerEvents(listener, name) : { heard: undefined };
+    const { heard } =
+      options.amqpUrl === undefined ? await subscribeToWorkerEvents(listener, name) : { heard: undefined };
     const settings = options.settings ?? [];
     const worker = startBoundProcess(
       [...argv, '--loglevel', (options.amqpUrl === undefined && options.logLevel) || 'INFO', ...settings] as [

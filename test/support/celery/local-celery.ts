@@ -34,11 +34,17 @@ export async function startLocalCelery(options: LocalCeleryOptions): Promise<Loc
   const servers = { CELERY_BROKER_URL: redisUrl, CELERY_RESULT_BACKEND: redisUrl };
   const PYTHONPATH = [dirname(app), process.env['PYTHONPATH'] ?? []].flat().join(':');
   const workers = await LocalWorkers.open({
-    ...{ concurrency, spawns, modules: undefined, results: undefined, stopsAtExceptions: false },
+    concurrency,
+    spawns,
+    modules: undefined,
+    results: undefined,
+    stopsAtExceptions: false,
     choice: { program: await celeryPython(options), app: moduleOf(options), files: [] },
     env: { ...process.env, ...servers, PYTHONPATH, PYTHONDONTWRITEBYTECODE: '1', ...options.env },
     queues: new LocalQueues([], [], 'celery', () => true),
-    ...{ cache: emptyCache(), clock: new RunClock(() => 0), cost: new LocalCost() },
+    cache: emptyCache(),
+    clock: new RunClock(() => 0),
+    cost: new LocalCost(),
     log: { debug: write, info: write, warn: write, error: write },
     yieldTerminal: () => Promise.reject(new Error('these tests have no terminal')),
   });

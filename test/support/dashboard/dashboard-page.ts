@@ -27,7 +27,10 @@ export interface OpenPageOptions {
 }
 
 /** Signs in to the dashboard with a token, and opens one of its pages. */
-export async function openDashboardPage(browser: Browser, { url, token, address, options }: OpenPageOptions): Promise<Page> {
+export async function openDashboardPage(
+  browser: Browser,
+  { url, token, address, options }: OpenPageOptions,
+): Promise<Page> {
   // Reduced motion, because the loading animation would otherwise be redrawn 60 times a second.
   const context = await browser.newContext({
     viewport: { width: 1360, height: 860 },

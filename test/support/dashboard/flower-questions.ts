@@ -34,7 +34,9 @@ export async function whatRunsNow(page: Page, task: string): Promise<string> {
 
 /** Which tasks got slower since the last release? One click leads from the first of them to its releases. */
 export async function whatGotSlower(page: Page): Promise<{ tasks: readonly string[]; sentence: string }> {
-  const links = (await openOverviewPanel(page, 'Slower since the last release')).getByRole('listitem').getByRole('link');
+  const links = (await openOverviewPanel(page, 'Slower since the last release'))
+    .getByRole('listitem')
+    .getByRole('link');
   await links.first().waitFor();
   const tasks = await links.allInnerTexts();
   await links.first().click();

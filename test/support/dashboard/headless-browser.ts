@@ -35,7 +35,16 @@ async function browse(url: string, flags: readonly string[]): Promise<string> {
   // Chromium does not start as root with its sandbox.
   const asRoot = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
   const time = `--virtual-time-budget=${VIRTUAL_TIME_BUDGET_MS}`;
-  const argv = ['--headless', '--disable-gpu', ...offlineFlags, ...asRoot, `--user-data-dir=${profile}`, time, ...flags, url];
+  const argv = [
+    '--headless',
+    '--disable-gpu',
+    ...offlineFlags,
+    ...asRoot,
+    `--user-data-dir=${profile}`,
+    time,
+    ...flags,
+    url,
+  ];
   try {
     const { stdout } = await promisify(execFile)(chromiumProgram, argv, {
       timeout: BROWSER_TIMEOUT_MS,

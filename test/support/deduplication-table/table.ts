@@ -83,7 +83,10 @@ function outcomesOf({ cell, way, ending }: Cell, call: number, primary: number):
   const hasSucceeded = outcome[0] === 'SUCCESS';
   if (way === 'chain') return { [id]: outcome, [`${id}:next`]: primary === 0 ? ['PENDING', null] : outcome };
   if (way !== 'chord') return { [id]: outcome };
-  return { [id]: outcome, [`${id}:next`]: hasSucceeded ? ['SUCCESS', [value, 'beside']] : ['FAILURE', expect.anything()] };
+  return {
+    [id]: outcome,
+    [`${id}:next`]: hasSucceeded ? ['SUCCESS', [value, 'beside']] : ['FAILURE', expect.anything()],
+  };
 }
 
 async function startClient({ urls, keyPrefix, queue }: TablePool) {
@@ -120,7 +123,9 @@ async function runCells(pool: TablePool, client: Client, start: Start): Promise<
   // TypeScript tasks cannot replace themselves.
   const supportedEndings = endings.filter((ending) => ending !== 'replace' || pool.runtime === 'Celery');
   const cells = (['keep_first', 'keep_last'] as const).flatMap((task) =>
-    ways.flatMap((way) => supportedEndings.map((ending): Cell => ({ task, way, ending, cell: `${run}:${task}:${way}:${ending}` }))),
+    ways.flatMap((way) =>
+      supportedEndings.map((ending): Cell => ({ task, way, ending, cell: `${run}:${task}:${way}:${ending}` })),
+    ),
   );
   const executed = (): Promise<string[]> => redis.lrange(`${keyPrefix}effects:${run}`, 0, -1);
   const open = (gate: string) => redis.rpush(`${keyPrefix}effects:${gate}:open`, 'now');

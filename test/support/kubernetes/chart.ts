@@ -90,7 +90,8 @@ async function untilPoliciesEnforced(cluster: ApiCluster): Promise<void> {
   const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${operatorNamespace}/workflows?dryRun=All`;
   const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': '{"args":[{"x":null}]}' };
   const refused = {
-    ...{ apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow' },
+    apiVersion: 'arpeggio.dev/v1alpha1',
+    kind: 'Workflow',
     metadata: { name: 'refused', annotations },
     spec: { task: 'refused' },
   };

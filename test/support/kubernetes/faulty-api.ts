@@ -59,7 +59,9 @@ export async function openFaultyApi(kubeconfigPath: string): Promise<FaultyApi> 
     const stallCountAtStart = stallCount;
     const injected = failure?.(url);
     if (injected !== undefined) {
-      outgoing.writeHead(injected.status, { 'content-type': 'application/json', ...injected.headers }).end(injected.body);
+      outgoing
+        .writeHead(injected.status, { 'content-type': 'application/json', ...injected.headers })
+        .end(injected.body);
       return;
     }
     const { method, headers } = incoming;

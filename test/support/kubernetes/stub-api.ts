@@ -22,7 +22,9 @@ export async function startStubApi(respond: (path: string) => string | undefined
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   const config = {
-    ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'test' },
+    apiVersion: 'v1',
+    kind: 'Config',
+    'current-context': 'test',
     clusters: [{ name: 'test', cluster: { server: `http://127.0.0.1:${port}`, 'insecure-skip-tls-verify': true } }],
     users: [{ name: 'test', user: { token: 'none' } }],
     contexts: [{ name: 'test', context: { cluster: 'test', user: 'test', namespace: 'ml' } }],

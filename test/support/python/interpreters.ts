@@ -49,7 +49,8 @@ let cachedMachinePython: Interpreter | undefined;
 function machinePython(): Interpreter {
   if (cachedMachinePython !== undefined) return cachedMachinePython;
   const onPath = interpreterAt('python3');
-  const system = spawnSync(SYSTEM_PYTHON, ['-c', 'import ensurepip']).status === 0 ? interpreterAt(SYSTEM_PYTHON) : onPath;
+  const system =
+    spawnSync(SYSTEM_PYTHON, ['-c', 'import ensurepip']).status === 0 ? interpreterAt(SYSTEM_PYTHON) : onPath;
   cachedMachinePython = minorVersionOf(system) === minorVersionOf(onPath) ? system : onPath;
   return cachedMachinePython;
 }

@@ -47,7 +47,10 @@ export function rabbitFixture(release: RabbitRelease = '4.2'): RabbitFixture {
     closeConnections: async () => {
       // The server's statistics lag behind its connections. With `disable_stats` it lists the connections directly.
       const list = async (): Promise<string[]> => {
-        const all = (await fixture.manage('GET', '/connections?disable_stats=true')) as { name: string; vhost: string }[];
+        const all = (await fixture.manage('GET', '/connections?disable_stats=true')) as {
+          name: string;
+          vhost: string;
+        }[];
         return all.filter((each) => each.vhost === vhost).map(({ name }) => name);
       };
       const polling = { timeout: 90_000, interval: 100 };

@@ -41,7 +41,17 @@ export async function startLocalRedis(options: RedisOptions = {}): Promise<Runni
 }
 
 async function launch(port: number, folder: string, options: RedisOptions): Promise<ChildProcess> {
-  const settings = ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--daemonize', 'no', ...TEST_SERVER_ARGS];
+  const settings = [
+    '--port',
+    String(port),
+    '--bind',
+    '127.0.0.1',
+    '--dir',
+    folder,
+    '--daemonize',
+    'no',
+    ...TEST_SERVER_ARGS,
+  ];
   if (options.appendOnly === true) settings.push('--appendonly', 'yes', '--appendfsync', 'always');
   if (options.password !== undefined) settings.push('--requirepass', options.password);
   const child = spawnBound(options.server ?? 'redis-server', settings);

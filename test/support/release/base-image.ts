@@ -32,7 +32,10 @@ export function pushBaseImage(registryHost: string): Promise<string> {
     const { digest } = readImage(layout);
     const { mediaType = MANIFEST } = readJson(layout, digest) as Partial<Descriptor>;
     const size = readFileSync(blobPath(layout, digest)).length;
-    return [{ mediaType, digest, size, platform: { os: 'linux', architecture: HOST_ARCHITECTURE } }, await emptyBase(layout, OTHER_ARCHITECTURE)];
+    return [
+      { mediaType, digest, size, platform: { os: 'linux', architecture: HOST_ARCHITECTURE } },
+      await emptyBase(layout, OTHER_ARCHITECTURE),
+    ];
   });
 }
 

@@ -34,9 +34,13 @@ export async function openPublishSandbox(): Promise<PublishSandbox> {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-publisher-'));
   const [onGitHub, outsideCalls]: [GitHubRelease, string[]] = [{ files: {} }, []];
   const gitHub = createServer((request, response) => {
-    void gitHubResponseTo(request, onGitHub).then((body) => response.writeHead(body ? 200 : 404).end(JSON.stringify(body ?? {})));
+    void gitHubResponseTo(request, onGitHub).then((body) =>
+      response.writeHead(body ? 200 : 404).end(JSON.stringify(body ?? {})),
+    );
   });
-  const proxy = createServer((request, response) => response.writeHead(403).end(() => outsideCalls.push(request.url ?? '')));
+  const proxy = createServer((request, response) =>
+    response.writeHead(403).end(() => outsideCalls.push(request.url ?? '')),
+  );
   proxy.on('connect', (request, socket) => {
     outsideCalls.push(request.url ?? '');
     socket.destroy();
@@ -46,9 +50,20 @@ export async function openPublishSandbox(): Promise<PublishSandbox> {
   writeFileSync(join(folder, 'config.yml'), `version: 1\nhttp_unix_socket: ${socket}\n`);
   const proxyUrl = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
   const env = {
-    ...{ GITHUB_SERVER_URL: SERVER, GITHUB_REPOSITORY: 'Ann/tasks', GH_TOKEN: 'token', GH_CONFIG_DIR: folder },
-    ...{ GH_NO_UPDATE_NOTIFIER: '1', GH_TELEMETRY: 'false', COSIGN_PASSWORD: 'of-the-key', DOCKER_CONFIG: folder },
-    ...{ HTTP_PROXY: proxyUrl, HTTPS_PROXY: proxyUrl, http_proxy: proxyUrl, https_proxy: proxyUrl, NO_PROXY: '', no_proxy: '' },
+    GITHUB_SERVER_URL: SERVER,
+    GITHUB_REPOSITORY: 'Ann/tasks',
+    GH_TOKEN: 'token',
+    GH_CONFIG_DIR: folder,
+    GH_NO_UPDATE_NOTIFIER: '1',
+    GH_TELEMETRY: 'false',
+    COSIGN_PASSWORD: 'of-the-key',
+    DOCKER_CONFIG: folder,
+    HTTP_PROXY: proxyUrl,
+    HTTPS_PROXY: proxyUrl,
+    http_proxy: proxyUrl,
+    https_proxy: proxyUrl,
+    NO_PROXY: '',
+    no_proxy: '',
   };
   await runCommand(join(bin, 'cosign'), ['generate-key-pair'], { cwd: folder, env });
   const stop = (): void => {

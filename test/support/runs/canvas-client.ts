@@ -48,7 +48,11 @@ interface SendOptions {
  * Returns helpers that send canvases, by default to the canvas queue `patient`, and observe them as a client and the
  * data API do.
  */
-export async function canvasClientIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, namespace: string, client: Redis) {
+export async function canvasClientIn(
+  { cluster: { api } }: Pick<LabOnRedis, 'cluster'>,
+  namespace: string,
+  client: Redis,
+) {
   const { metadata } = (await api.expect('GET', `/api/v1/namespaces/${namespace}`)) as Workflow;
   const location = { client, prefix: '', namespaceUid: metadata.uid };
   const stored = new RedisCanvasRunStore({ ...location, connection: 'arpeggio' });
@@ -102,7 +106,14 @@ export async function canvasClientIn({ cluster: { api } }: Pick<LabOnRedis, 'clu
   };
   const workflows = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}/workflows`;
   return {
-    ...{ client, store, stored, resultOf, kindOf, tasksOf, hasEndedSmall, letWorkersDrive },
+    client,
+    store,
+    stored,
+    resultOf,
+    kindOf,
+    tasksOf,
+    hasEndedSmall,
+    letWorkersDrive,
     past: () => redisHistoryStore(location).pageAfter(undefined, 1_000),
     send: async (canvas: object, { queue = 'patient', id = randomUUID(), kind }: SendOptions = {}): Promise<string> => {
       await client.lpush(queue, messageOf(canvas, queue, id, kind));

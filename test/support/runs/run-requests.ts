@@ -36,7 +36,11 @@ export function outbox(at: number, entry: string): Publish {
   return { at, slot: slot('Published'), dispatch: { by: 'Outbox', entry }, isCleanUp: false };
 }
 
-export async function beginRun(store: RunStore, uid = newUid(), fence?: number): Promise<{ run: RunKey; fence: number }> {
+export async function beginRun(
+  store: RunStore,
+  uid = newUid(),
+  fence?: number,
+): Promise<{ run: RunKey; fence: number }> {
   const shardFence = fence ?? (await store.takeShard(shard));
   const reply = await store.begin({ uid, planVersion: 1, digest: 'd1', fence: shardFence });
   if (!reply.ok) throw new Error('refused');

@@ -21,7 +21,9 @@ export const canvasParseContext: CanvasParseContext = {
     metadata: { name: 'workflows', namespace: 'a' },
     spec: { connection: 'arpeggio', canvases: {} },
   } as TaskQueue,
-  ...{ queues: [], declared: {}, nowMs: 0 },
+  queues: [],
+  declared: {},
+  nowMs: 0,
 };
 
 /** Encodes the `arpeggio.run` message that submits a canvas, which is given as a value or as JSON text. */

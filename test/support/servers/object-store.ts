@@ -83,7 +83,10 @@ export async function startObjectStore(certificate?: TestCertificate): Promise<O
     throw error;
   });
   return {
-    ...{ endpoint, bucket, accessKey, secretKey },
+    endpoint,
+    bucket,
+    accessKey,
+    secretKey,
     keys: {
       values: `s3://${bucket}/team?endpoint=${endpoint}`,
       valuesAccessKey: accessKey,

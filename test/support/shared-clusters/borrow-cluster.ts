@@ -47,7 +47,10 @@ export async function borrowCluster(): Promise<BorrowedCluster> {
   };
   const unregister = endWithFile({ end: stop, fault: 'a cluster' });
   return {
-    ...{ ...loan, folder, api, stop },
+    ...loan,
+    folder,
+    api,
+    stop,
     asServiceAccount: (namespace, name) => serviceAccountKubeconfig(controlPlane, namespace, name),
   };
 }

@@ -54,7 +54,9 @@ async function read(storeUrl: string): Promise<EtcdSnapshot> {
   // `0` is the character after `/`.
   const range = { key: btoa('/registry/'), range_end: btoa('/registry0') };
   const { kvs } = (await call(storeUrl, 'range', range)) as { kvs: { key: string; value: string }[] };
-  return new Map(kvs.map(({ key, value }) => [atob(key), value] as const).filter(([key]) => !controlPlaneKeys.test(key)));
+  return new Map(
+    kvs.map(({ key, value }) => [atob(key), value] as const).filter(([key]) => !controlPlaneKeys.test(key)),
+  );
 }
 
 async function call(storeUrl: string, method: string, request: object): Promise<unknown> {

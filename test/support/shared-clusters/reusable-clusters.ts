@@ -38,7 +38,10 @@ export class ReusableClusters {
       this.#idle.splice(this.#idle.indexOf(idle), 1);
       void this.#stop(reusable.cluster);
     };
-    const idle: IdleCluster = { afterReset: this.#reset(reusable), expiry: setTimeout(expire, IDLE_TIMEOUT_MS).unref() };
+    const idle: IdleCluster = {
+      afterReset: this.#reset(reusable),
+      expiry: setTimeout(expire, IDLE_TIMEOUT_MS).unref(),
+    };
     this.#idle.push(idle);
   }
 

@@ -3,7 +3,6 @@
 import { afterAll } from 'vitest';
 import { endLeftovers } from './leftovers.ts';
 
-
 // Also clean up before this file: if a hook of the previous file failed, the `afterAll` below may not have run.
 await endLeftovers();
 

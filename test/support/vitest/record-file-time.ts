@@ -6,7 +6,6 @@ import { afterAll, expect } from 'vitest';
 import { ROOT } from '../../../scripts/command.ts';
 import { TIMES_FILE, type FileTime } from '../../../tools/test-run/file-times.ts';
 
-
 const STAT = '/proc/self/stat';
 const TICKS_PER_SECOND = 100;
 

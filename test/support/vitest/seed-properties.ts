@@ -4,7 +4,6 @@ import fc from 'fast-check';
 import { beforeEach } from 'vitest';
 import { propertySeed, SEED_VARIABLE } from './property-seeds.ts';
 
-
 const seed = propertySeed(process.env[SEED_VARIABLE]);
 
 // Also set it now, because a test file may draw samples while it loads.

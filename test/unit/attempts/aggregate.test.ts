@@ -113,9 +113,19 @@ describe('an attempt that has begun', () => {
 
 function ended(agoMs: number, more: Partial<EndedAttempt> = {}, ranMs = 100): EndedAttempt {
   return {
-    ...{ id: 'a', task: 't', queue: 'q', retries: 0, state: 'Succeeded', at: { pod: 'p', ...release } },
-    ...{ beganAtMs: nowMs - agoMs - ranMs, endedAtMs: nowMs - agoMs, waitedMs: undefined, isWaitEstimated: true },
-    ...{ error: undefined, untilMs: undefined, ...more },
+    id: 'a',
+    task: 't',
+    queue: 'q',
+    retries: 0,
+    state: 'Succeeded',
+    at: { pod: 'p', ...release },
+    beganAtMs: nowMs - agoMs - ranMs,
+    endedAtMs: nowMs - agoMs,
+    waitedMs: undefined,
+    isWaitEstimated: true,
+    error: undefined,
+    untilMs: undefined,
+    ...more,
   };
 }
 

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { eventLimits, eventTimes } from '#core/attempts/attempt-event.ts';
-import { AttemptEventBatcher, type ReportedAttempt } from '../../../worker-image/runtime/reporting/attempt-event-batcher.ts';
+import {
+  AttemptEventBatcher,
+  type ReportedAttempt,
+} from '../../../worker-image/runtime/reporting/attempt-event-batcher.ts';
 
 const writer = { worker: 'w', namespace: 'ml', podUid: 'u', startedAtMs: 0 };
 const noted = (id: string, error = 'E()'): ReportedAttempt => ({

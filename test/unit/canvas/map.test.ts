@@ -81,12 +81,22 @@ describe('names', () => {
 describe('options', () => {
   test('are milliseconds in the plan, with the defaults of retry filled in', () => {
     const spec = {
-      ...{ task: 'a', priority: 3, countdown: '1m30s', expires: '1h', timeLimit: '2m', softTimeLimit: '90s' },
-      ...{ waitLimit: '500ms', retry: { for: ['ValueError'] } },
+      task: 'a',
+      priority: 3,
+      countdown: '1m30s',
+      expires: '1h',
+      timeLimit: '2m',
+      softTimeLimit: '90s',
+      waitLimit: '500ms',
+      retry: { for: ['ValueError'] },
     };
     expect(planOfSpec(spec).steps[0]).toMatchObject({
-      ...{ priority: 3, countdownMs: 90_000, expires: { afterMs: 3_600_000 }, timeLimitMs: 120_000 },
-      ...{ softTimeLimitMs: 90_000, waitLimitMs: 500 },
+      priority: 3,
+      countdownMs: 90_000,
+      expires: { afterMs: 3_600_000 },
+      timeLimitMs: 120_000,
+      softTimeLimitMs: 90_000,
+      waitLimitMs: 500,
       retry: {
         maxRetries: 3,
         backoffMs: 1_000,

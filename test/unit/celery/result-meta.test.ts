@@ -1,5 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { decodeResultMeta, formatExceptionArguments, resultBytesOf, statusOf } from '#core/celery/results/result-meta.ts';
+import {
+  decodeResultMeta,
+  formatExceptionArguments,
+  resultBytesOf,
+  statusOf,
+} from '#core/celery/results/result-meta.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 
 function decoded(text: string) {

@@ -19,8 +19,10 @@ function made(name: string, code = 0): string {
 const [venv, conda, onPath] = [made('venv/bin/python'), made('conda/bin/python'), made('path/python3')];
 const [installed, ofPipx] = [made('installed/python'), made('pipx/python', 1)];
 const all = {
-  ...{ VIRTUAL_ENV: join(folder, 'venv'), ARPEGGIO_INSTALLED_PYTHON: installed },
-  ...{ CONDA_PREFIX: join(folder, 'conda'), PATH: dirname(onPath) },
+  VIRTUAL_ENV: join(folder, 'venv'),
+  ARPEGGIO_INSTALLED_PYTHON: installed,
+  CONDA_PREFIX: join(folder, 'conda'),
+  PATH: dirname(onPath),
 };
 
 test.each([

@@ -11,7 +11,11 @@ function shown(findings: readonly Finding[]): string {
 }
 
 const warning = (line: number, message: string): Finding => ({
-  ...{ severity: 'warning', file: 'f.yaml', line, column: 1, message },
+  severity: 'warning',
+  file: 'f.yaml',
+  line,
+  column: 1,
+  message,
 });
 
 test('of many findings that differ in their values a few are shown, and the others counted', () => {

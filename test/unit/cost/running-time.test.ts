@@ -85,9 +85,12 @@ class Lab {
   look(second: number, pod: Partial<ObservedPod> | null = {}): this {
     const usual = { ...this.#size, sinceMs: at(0), endedAtMs: undefined, mayBeBusy: false, hasWorked: false };
     const next = chargeIdleTime(new Map([['pod', this.#account]]), {
-      ...{ charges: this.charges, nowMs: at(second), overflowedAtMs: 0 },
-      ...{ podNamed: () => (pod === null ? undefined : { ...usual, ...pod }) },
-      ...{ holdsOf: () => this.holds, isLive: () => this.isLive },
+      charges: this.charges,
+      nowMs: at(second),
+      overflowedAtMs: 0,
+      podNamed: () => (pod === null ? undefined : { ...usual, ...pod }),
+      holdsOf: () => this.holds,
+      isLive: () => this.isLive,
     });
     this.#account = JSON.parse(JSON.stringify(next.get('pod') ?? this.#account)) as PodAccount;
     return this;

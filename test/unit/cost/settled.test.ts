@@ -27,7 +27,9 @@ function openCosts(hasPods = true) {
       { plan: noop, reportedTasks: 0, ...facts },
     );
   return {
-    ...{ costs, begin, lastCost },
+    costs,
+    begin,
+    lastCost,
     pass: (ms: number) => (nowMs += ms),
     chargeLast: () => costs.recordCosts('ml', new Map([[String(runs), runCostFromStatus(numbers)]])),
     /** Ends so many runs, 200 a second. Returns how many need a further write. */

@@ -129,7 +129,9 @@ test('a callback that never ran is skipped in an ended run, unless status had no
 test('a chain as errback stands as its tasks do, and does not count for the run', () => {
   const graph = graphOf({ group: [{ task: 'a' }], linkError: [{ chain: [{ task: 'undo' }, { task: 'tell' }] }] });
   const handlers = ['Succeeded', 'Running'].map((state, at) => ({
-    ...{ kind: 'LinkError' as const, task: 't', state },
+    kind: 'LinkError' as const,
+    task: 't',
+    state,
     path: `spec.linkError[0].chain[${at}]`,
   }));
   const standings = elementStatusesOf(graph, { steps: [step('spec.group[0]', 'Failed')], handlers, done: 1, total: 1 });

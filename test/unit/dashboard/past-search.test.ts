@@ -3,7 +3,10 @@ import { parseSummary } from '#core/history/past-run.ts';
 import { pastSelectionOf } from '#core/queue-contents/select-past-workflows.ts';
 import { parseSelector } from '#core/queue-contents/selector.ts';
 import { showPastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
-import { earlierRunsSelectorOf, pastRunSelectorOf } from '../../../dashboard/page/workflow/history/past-run-selectors.ts';
+import {
+  earlierRunsSelectorOf,
+  pastRunSelectorOf,
+} from '../../../dashboard/page/workflow/history/past-run-selectors.ts';
 
 const tasks = ['load_data', 'odd(a=1)'];
 const summary = {

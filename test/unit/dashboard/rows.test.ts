@@ -51,7 +51,8 @@ test('a filter looks for every word in what a row says, and not for those with a
     row('train-old', { state: 'Failed', why: 'ValueError: no <data>' }),
     row('mail', { state: 'NoQueue' }),
   ];
-  const names = (words: string): readonly string[] => filterWorkflows(rows, { searchText: words }).rows.map(({ name }) => name);
+  const names = (words: string): readonly string[] =>
+    filterWorkflows(rows, { searchText: words }).rows.map(({ name }) => name);
   expect(names('TRAIN')).toEqual(['train', 'train-old']);
   expect(names('train -valueerror')).toEqual(['train']);
   expect(names('team=vision train')).toEqual(['train']);

@@ -22,8 +22,13 @@ describe.each(['Client', 'Workflow'] as const)('in a chain of a %s', (sender) =>
   function faultsOf(first: Partial<Step>, lines: readonly string[], seen: Partial<ObservedCalls> = {}) {
     const canvas: Canvas = { name: 'c', sender, kind: 'chain', steps: [stepOf('a', first), stepOf('b')], afterMs: 0 };
     const { faults } = checkCalls({
-      ...{ canvases: [canvas], calls: readCalls(lines.join('\n')), sent: new Map([['c', { fromMs: 100, toMs: 110 }]]) },
-      ...{ deaths: new Map(), outages: [], operatorDeaths: [], ...seen },
+      canvases: [canvas],
+      calls: readCalls(lines.join('\n')),
+      sent: new Map([['c', { fromMs: 100, toMs: 110 }]]),
+      deaths: new Map(),
+      outages: [],
+      operatorDeaths: [],
+      ...seen,
     });
     return faults.map((fault) => fault.split(':')[0]);
   }

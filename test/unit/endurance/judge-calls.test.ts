@@ -1,5 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { canvasesOf, prerequisitesOf, specOf, type Canvas, type Step } from '../../../tools/endurance/celery/canvases.ts';
+import {
+  canvasesOf,
+  prerequisitesOf,
+  specOf,
+  type Canvas,
+  type Step,
+} from '../../../tools/endurance/celery/canvases.ts';
 import { readCalls } from '../../../tools/endurance/celery/journal.ts';
 import { checkCalls, type ObservedCalls } from '../../../tools/endurance/celery/check-calls.ts';
 import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';

@@ -13,8 +13,11 @@ const stored = (status: string, result: unknown) =>
 
 test('a canvas that runs shows how many of its tasks are done, and their ids', () => {
   expect(read(encodeCanvasProgress('id', { status: { done: 3, total: 6, steps }, total: 0 }))).toMatchObject({
-    ...{ status: 'PROGRESS', result: { done: 3, total: 6 } },
-    ...{ children: [[['one', null], null]], task_id: 'id', date_done: null },
+    status: 'PROGRESS',
+    result: { done: 3, total: 6 },
+    children: [[['one', null], null]],
+    task_id: 'id',
+    date_done: null,
   });
   expect(read(encodeCanvasProgress('id', { status: {}, total: 6 })).result).toEqual({ done: 0, total: 6 });
 });

@@ -70,7 +70,8 @@ describe('a message in a queue for canvases', () => {
     },
   ])('ends at once: $says', ({ given, status, type, says }) => {
     expect(judged(given)).toMatchObject({
-      ...{ verdict: 'End', status },
+      verdict: 'End',
+      status,
       exception: { type, messageText: expect.stringContaining(says) as string },
     });
   });

@@ -89,7 +89,9 @@ describe('TaskQueues from the settings of an app', () => {
       queues: {
         celery: { exchange: 'jobs', exchange_type: 'topic' },
         images: {
-          ...{ exchange: 'jobs', exchange_type: 'topic', routing_key: 'jobs.*.#' },
+          exchange: 'jobs',
+          exchange_type: 'topic',
+          routing_key: 'jobs.*.#',
           queue_arguments: { 'x-max-priority': 5 },
         },
       },

@@ -13,7 +13,12 @@ import { stepDurations } from '#core/history/step-durations.ts';
 import { TaskTimes } from '#core/workflow/status/task-times.ts';
 import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
-const at = (seconds: number, member = 0): MemberState => ({ state: 'Succeeded', kept: '1', atTicks: seconds * 100, member });
+const at = (seconds: number, member = 0): MemberState => ({
+  state: 'Succeeded',
+  kept: '1',
+  atTicks: seconds * 100,
+  member,
+});
 
 function aRun(spec: object, became: Readonly<Record<string, readonly MemberState[]>>) {
   const view = aRunView(spec, became);

@@ -5,8 +5,18 @@ import { pastWorkflowColumns, showPastWorkflow } from '#core/queue-contents/show
 
 test('a summary is read as it was written, with the fields of later versions', () => {
   const written = {
-    ...{ uid: 'u', workflow: 'nightly', state: 'Failed', message: 'it failed', finishedAt: '2026-12-24T04:00:00Z' },
-    ...{ total: 3, done: 2, failed: 1, tasks: ['load'], queues: ['gpu'], labels: { team: 'a' }, later: [1] },
+    uid: 'u',
+    workflow: 'nightly',
+    state: 'Failed',
+    message: 'it failed',
+    finishedAt: '2026-12-24T04:00:00Z',
+    total: 3,
+    done: 2,
+    failed: 1,
+    tasks: ['load'],
+    queues: ['gpu'],
+    labels: { team: 'a' },
+    later: [1],
   };
   expect(parseSummary(JSON.stringify(written))).toEqual(written);
 });

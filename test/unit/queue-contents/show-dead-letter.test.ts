@@ -35,7 +35,12 @@ describe('a dead letter', () => {
   test('is shown with the beginning of its arguments', () => {
     expect(show(entryOf(letter(messageWith('x'.repeat(50)))))).toMatchObject({
       metadata: { name: 'mail-0123456789ab', creationTimestamp: '2026-12-23T08:00:00Z' },
-      ...{ task: 'send_email', taskId: 'one', reason: 'Poison', message: 'It "died".', lastTime: at, count: 1 },
+      task: 'send_email',
+      taskId: 'one',
+      reason: 'Poison',
+      message: 'It "died".',
+      lastTime: at,
+      count: 1,
       args: `["${'x'.repeat(18)}…`,
     });
   });

@@ -10,7 +10,7 @@ test('every kind of key that the sources name is in the table of key families', 
   const families = Object.values(keyFamilies).flat();
   // The last two are the prefix of a virtual host and a member of a sorted set.
   const known = new Set([...families.flatMap(({ keys }) => keys.flatMap(kindsIn)), 'arp:amqp', 'arp:reported']);
-  const sources = globSync('{core,io,operator,worker-image,sdk,python}/**/*.{ts,lua,py}', { cwd: ROOT });
+  const sources = globSync('{core,io,operator,data-api,worker-image,sdk,python}/**/*.{ts,lua,py}', { cwd: ROOT });
   const unknown = sources.flatMap((path) =>
     kindsIn(readFileSync(join(ROOT, path), 'utf8')).flatMap((kind) => (known.has(kind) ? [] : `${kind} in ${path}`)),
   );

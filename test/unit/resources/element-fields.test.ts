@@ -29,12 +29,11 @@ describe('a task takes', () => {
         backoff: '0s',
         maxBackoff: '1h',
         jitter: false,
-        ...{
-          for: ['TimeoutError', 'requests.exceptions.Timeout'],
-          when: 'attempt < 3',
-          escalateTo: 'large',
-          onLost: 'Fail',
-        },
+
+        for: ['TimeoutError', 'requests.exceptions.Timeout'],
+        when: 'attempt < 3',
+        escalateTo: 'large',
+        onLost: 'Fail',
       },
     },
   ])('%j, wherever it stands', (fields) => {

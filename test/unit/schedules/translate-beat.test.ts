@@ -24,7 +24,9 @@ test('an entry keeps its arguments, its options, and the zone and deadline of th
   });
   expect(schedules.map(({ name }) => name)).toEqual(['daily-report', 'daily-report-2']);
   expect(schedules[0]?.spec).toEqual({
-    ...{ cron: ['30 7 * * *'], timeZone: 'Europe/Berlin', startingDeadline: '300s' },
+    cron: ['30 7 * * *'],
+    timeZone: 'Europe/Berlin',
+    startingDeadline: '300s',
     workflow: { task: 'shop.report', args: [1], kwargs: { a: 'b' }, queue: 'slow', expires: '60s' },
   });
   expect(notes).toEqual([]);

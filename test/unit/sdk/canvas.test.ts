@@ -129,7 +129,10 @@ test.each([
   expect(sent).toMatchObject({ queue: 'gpu', priority: number });
   expect(decodeTaskMessage(sent.text)).toMatchObject({
     value: {
-      ...{ id: 'a', task: 'train', priority: number, timelimit: [30, 20] },
+      id: 'a',
+      task: 'train',
+      priority: number,
+      timelimit: [30, 20],
       eta: expect.stringContaining('1970-01-01T00:00:05') as string,
       expires: expect.stringContaining('1970-01-01T00:01:00') as string,
     },

@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
 import { chooseStorage, usesWorkflowQuota } from '#core/sent-canvases/choose-storage.ts';
 
-const plain = { workflowAfter: undefined, isTooLarge: false, isOffloaded: false, usesTemplate: false, hasWorkflowQuota: true };
+const plain = {
+  workflowAfter: undefined,
+  isTooLarge: false,
+  isOffloaded: false,
+  usesTemplate: false,
+  hasWorkflowQuota: true,
+};
 
 test.each([
   [{}, 'Workflow', true],

@@ -10,8 +10,17 @@ import { PrometheusMetrics } from '#io/telemetry/prometheus.ts';
 const nowMs = Date.parse('2026-01-01T00:10:00Z');
 
 const attempt = {
-  ...{ id: 'a', task: 'train', queue: 'gpu', retries: 0, at: { pod: 'p', pool: 'gpu', revision: 'r', image: 'i' } },
-  ...{ beganAtMs: 0, endedAtMs: 1_500, waitedMs: 20, isWaitEstimated: true, error: undefined, untilMs: undefined },
+  id: 'a',
+  task: 'train',
+  queue: 'gpu',
+  retries: 0,
+  at: { pod: 'p', pool: 'gpu', revision: 'r', image: 'i' },
+  beganAtMs: 0,
+  endedAtMs: 1_500,
+  waitedMs: 20,
+  isWaitEstimated: true,
+  error: undefined,
+  untilMs: undefined,
   state: 'Succeeded',
 } as const;
 
@@ -27,7 +36,10 @@ const objects = {
       metadata: { namespace: 'team', name: 'gpu' },
       spec: { connection: 'arpeggio', paused: true },
       status: {
-        ...{ waiting: 3, held: 7, inFlight: 2, oldestSince: '2026-01-01T00:00:00Z' },
+        waiting: 3,
+        held: 7,
+        inFlight: 2,
+        oldestSince: '2026-01-01T00:00:00Z',
         conditions: [
           { type: 'Ready', status: 'False' },
           { type: 'MessagesKept', status: 'Unknown' },
@@ -41,7 +53,10 @@ const objects = {
       metadata: { namespace: 'team', name: 'gpu' },
       spec: {},
       status: {
-        ...{ replicas: 2, readyReplicas: 1, slots: { busy: 1, free: 3 }, lastDecision: { replicas: 4 } },
+        replicas: 2,
+        readyReplicas: 1,
+        slots: { busy: 1, free: 3 },
+        lastDecision: { replicas: 4 },
         podStart: { usual: '61.5s', latest: ['61.5s'] },
         deviceTime: { busySeconds: 90, idleSeconds: 10, unknownSeconds: 0 },
         beat: { entries: [{ missed: 2 }, { missed: 3 }] },

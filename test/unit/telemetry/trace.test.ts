@@ -55,7 +55,8 @@ describe('the ids of a trace', () => {
     { env: { OTEL_EXPORTER_OTLP_ENDPOINT: 'a', OTEL_TRACES_SAMPLER: 'always_off' }, ratio: 0 },
     {
       env: {
-        ...{ OTEL_EXPORTER_OTLP_ENDPOINT: 'a', OTEL_TRACES_SAMPLER: 'parentbased_traceidratio' },
+        OTEL_EXPORTER_OTLP_ENDPOINT: 'a',
+        OTEL_TRACES_SAMPLER: 'parentbased_traceidratio',
         OTEL_TRACES_SAMPLER_ARG: '0.25',
       },
       ratio: 0.25,

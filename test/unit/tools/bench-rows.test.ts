@@ -41,7 +41,10 @@ describe('the sides of a row', () => {
   });
 
   it('go on when one of them fails in its turn', async () => {
-    const failing: Side = { name: 'a', measure: (measureRounds) => measureRounds(() => Promise.reject(new Error('gone'))) };
+    const failing: Side = {
+      name: 'a',
+      measure: (measureRounds) => measureRounds(() => Promise.reject(new Error('gone'))),
+    };
     const results = await runInterleaved([failing, side('b', [1, 2, 3], [])], rules);
     expect(results).toMatchObject([{ status: 'rejected' }, { value: { ms: 2 } }]);
   });

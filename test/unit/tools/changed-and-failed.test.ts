@@ -48,7 +48,10 @@ describe('a change reaches a test', () => {
 describe('in this repository', () => {
   const all = globSync('**/*', { cwd: ROOT, exclude: ['**/node_modules', 'dist'] });
   const paths = all.filter((path) => statSync(join(ROOT, path)).isFile());
-  const reach = affectedTestsFinder(testFilesOf(SUITES), { paths, read: (path) => readFileSync(join(ROOT, path), 'utf8') });
+  const reach = affectedTestsFinder(testFilesOf(SUITES), {
+    paths,
+    read: (path) => readFileSync(join(ROOT, path), 'utf8'),
+  });
 
   test.each([
     ['python/arpeggio_launcher/celery_replacements.py', 'integration/celery-launcher', 'conformance/run-store'],

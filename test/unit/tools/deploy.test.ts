@@ -39,7 +39,9 @@ test('an option that npm has kept for itself stops the command', () => {
 });
 
 test('values reach Helm in the order in which they were typed', () => {
-  expect(parseDeployRequest('localhost:5000/ --set a=1 -f v.yaml --set a=2 --redis x --redis y,z'.split(' '))).toMatchObject({
+  expect(
+    parseDeployRequest('localhost:5000/ --set a=1 -f v.yaml --set a=2 --redis x --redis y,z'.split(' ')),
+  ).toMatchObject({
     registry: 'localhost:5000',
     helmValues: ['--set=a=1', '--values=v.yaml', '--set=a=2'],
     redis: ['x', 'y', 'z'],

@@ -58,7 +58,9 @@ test('a word that means nothing is not passed over', () => {
 });
 
 test('a run says which suites it left out, and how to run them', () => {
-  expect(formatOmittedSuites(QUICK_SUITES).join()).toContain("left out: servers, integration, cluster. 'npm test -- --rest'");
+  expect(formatOmittedSuites(QUICK_SUITES).join()).toContain(
+    "left out: servers, integration, cluster. 'npm test -- --rest'",
+  );
   expect(formatOmittedSuites(SUITES.slice(2)).join()).toContain("'npm test -- static unit' runs them, and");
   expect(formatOmittedSuites(SUITES)).toEqual([]);
 });

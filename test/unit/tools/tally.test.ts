@@ -64,6 +64,8 @@ test('the summary names a test that the machine could not run, and none that doe
   ];
   const seen = report(['pending', 'pending'], [{ name: 'a.test.ts', status: 'passed', assertionResults }]);
   const batch = { name: 'golden', durationMs: 1, busyFraction: 1, failures: [], times: [] };
-  const [, ...lines] = formatBatch({ ...batch, ...tallyOf(seen, 0, []), skippedTests: skippedTestsOf(seen) }).split('\n');
+  const [, ...lines] = formatBatch({ ...batch, ...tallyOf(seen, 0, []), skippedTests: skippedTestsOf(seen) }).split(
+    '\n',
+  );
   expect(lines.map((line) => line.trim())).toEqual(['left out: a.test.ts: with Celery 5.2 (needs Python 3.11)']);
 });

@@ -81,7 +81,11 @@ describe('the cause in a queue', () => {
 });
 
 const parkedTask = (facts: Partial<ParkedFacts>): QueuedTaskFields => ({
-  ...{ queue: 'gpu', task: 'index', taskId: 'x', position: 7, bytes: 1 },
+  queue: 'gpu',
+  task: 'index',
+  taskId: 'x',
+  position: 7,
+  bytes: 1,
   parked: showParked({ reason: 'Turn', key: '=acme', ...facts }, '10/m'),
 });
 const ofMutex = { reason: 'MaxInFlight', ahead: 1_200, running: 1, maxInFlight: 1 } as const;
@@ -145,7 +149,9 @@ describe('beside a pool that is too small, a parked task', () => {
     const steps = [{ id: 0, path: 'spec', task: 'index', state: 'Queued' as const, queue: 'gpu', taskId: 'x' }];
     const run = workflow('Running', '', { state: 'Running', steps });
     const found: Record<string, object> = {
-      ...{ nightly: run, taskqueues: listOf(around.queues), workerpools: listOf(around.pools) },
+      nightly: run,
+      taskqueues: listOf(around.queues),
+      workerpools: listOf(around.pools),
       queuedtasks: listOf([{ metadata: { namespace: 'ml' }, ...parkedTask(ofMutex) }]),
     };
     const answer = ({ path }: { path: string }) => found[path.split('/').at(-1) ?? ''] ?? listOf([]);
@@ -176,7 +182,10 @@ test.each([
 describe('the busiest keys', () => {
   const count = (key: string, waiting: number) => ({ key, waiting, running: 0, merged: 0 });
   const backlogOf = (keys: readonly ReturnType<typeof count>[], withNames = true): BacklogFields => ({
-    ...{ queueName: 'gpu', waiting: 0, scheduled: 0, dead: 0 },
+    queueName: 'gpu',
+    waiting: 0,
+    scheduled: 0,
+    dead: 0,
     ...busiestKeys({ keys, isWhole: true }, withNames),
   });
 

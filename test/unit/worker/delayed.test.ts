@@ -151,13 +151,13 @@ describe('messages that wait for their eta', () => {
     const inline = new InlineRunner(tasks);
     const nothing = (): void => undefined;
     const ports = {
-      ...{
-        consumer: new MemoryConsumer({ broker, results, queues: ['q'], podUid: 'pod' }),
-        results,
-        threads: inline,
-        inline,
-      },
-      ...{ lease: { claimed: nothing, released: nothing }, newId: () => 'n', ...systemClock },
+      consumer: new MemoryConsumer({ broker, results, queues: ['q'], podUid: 'pod' }),
+      results,
+      threads: inline,
+      inline,
+      lease: { claimed: nothing, released: nothing },
+      newId: () => 'n',
+      ...systemClock,
       tasks: new Map([...tasks].map(([name, { info }]) => [name, { ...info, inline: true }])),
       chords: {} as ConstructorParameters<typeof TaskWorker>[0]['chords'],
       log: { debug: nothing, info: nothing, warn: nothing, error: nothing },
@@ -198,7 +198,10 @@ describe('messages that wait for their eta', () => {
     const nothing = (): void => undefined;
     const inline = new InlineRunner(new Map());
     const ports = {
-      ...{ consumer: new Counted({ broker, results, queues: ['q'], podUid: 'pod' }), results, threads: inline, inline },
+      consumer: new Counted({ broker, results, queues: ['q'], podUid: 'pod' }),
+      results,
+      threads: inline,
+      inline,
       chords: {
         expect: () => Promise.resolve(),
         report: () => Promise.resolve(undefined),
@@ -206,13 +209,21 @@ describe('messages that wait for their eta', () => {
         nesting: () => Promise.resolve(undefined),
         finish: () => Promise.resolve(),
       },
-      ...{ lease: { claimed: nothing, released: nothing }, tasks: new Map(), newId: () => 'n', ...systemClock },
+      lease: { claimed: nothing, released: nothing },
+      tasks: new Map(),
+      newId: () => 'n',
+      ...systemClock,
       log: { debug: nothing, info: nothing, warn: nothing, error: nothing },
     };
     const worker = new TaskWorker(ports, { queues: ['q'], concurrency: 1, hostname: 'w@h', trackStarted: false });
     const text = encodeTaskMessage({
-      ...{ id: 'large', task: 'note', queue: 'q', deliveryTag: 'large', eta: isoOf(Date.now() + 3_600_000) },
-      ...{ argsText: JSON.stringify(['x'.repeat(3 * 1024 ** 2)]) as JsonText, kwargsText: '{}' as JsonText },
+      id: 'large',
+      task: 'note',
+      queue: 'q',
+      deliveryTag: 'large',
+      eta: isoOf(Date.now() + 3_600_000),
+      argsText: JSON.stringify(['x'.repeat(3 * 1024 ** 2)]) as JsonText,
+      kwargsText: '{}' as JsonText,
     });
     await broker.publish(Array.from({ length: 40 }, () => ({ queue: 'q', priority: 0, text })));
     worker.start();

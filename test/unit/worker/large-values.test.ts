@@ -154,8 +154,15 @@ describe('a task that has to read its values', () => {
     const after = (delayMs: number) => (events.push(`timer ${delayMs}`), () => undefined);
     const runs = new TaskExecutor(
       {
-        ...{ results: new MemoryResultStore(), threads: inline, inline, tasks: new Map(), log: silent },
-        ...{ values: hasStore ? values : undefined, after, nowMs: () => 0, newId: () => 'new' },
+        results: new MemoryResultStore(),
+        threads: inline,
+        inline,
+        tasks: new Map(),
+        log: silent,
+        values: hasStore ? values : undefined,
+        after,
+        nowMs: () => 0,
+        newId: () => 'new',
       },
       { queues: ['q'], concurrency: 1, hostname: 'w@h', trackStarted: false },
     );

@@ -38,7 +38,12 @@ describe('the log of a worker', () => {
   test('tells of a failed task what failed where, and no word of what it was given', () => {
     const [line] = told({ kind: 'Failed', ...raised });
     expect(line).toEqual({
-      ...{ level: 'error', task: 'load', taskId: 'i', key: 'uid/3/0', type: 'ValueError', text: 'a task failed' },
+      level: 'error',
+      task: 'load',
+      taskId: 'i',
+      key: 'uid/3/0',
+      type: 'ValueError',
+      text: 'a task failed',
       at: ['parse (file:///app/tasks/rows.ts:7:1)', 'load (file:///app/tasks/tasks.ts:3:9)'],
     });
     expect(JSON.stringify(line)).not.toContain('secret');

@@ -10,7 +10,9 @@ test('the logs of tasks that run or succeed do not push out that of a failure', 
   const written: StoredLog[] = [];
   const sender = new LogSender({
     write: (logs) => Promise.resolve(written.push(...logs) > 0),
-    ...{ after: () => () => undefined, log: { warn: () => undefined }, onDone: () => undefined },
+    after: () => () => undefined,
+    log: { warn: () => undefined },
+    onDone: () => undefined,
   });
   sender.add(logOf('bad', 'Failed', 'no good'));
   for (let at = 0; at < logLimits.waiting; at += 1) {

@@ -20,7 +20,11 @@ async function withStubbornTask() {
   const worker = new TaskWorker(
     {
       consumer: new MemoryConsumer({ broker, results, podUid: 'pod', queues: ['q'] }),
-      ...{ results, threads: inline, inline, tasks: infos, newId: () => 'n' },
+      results,
+      threads: inline,
+      inline,
+      tasks: infos,
+      newId: () => 'n',
       chords: {} as ConstructorParameters<typeof TaskWorker>[0]['chords'],
       lease: { claimed: nothing, released: nothing },
       log: { debug: nothing, info: nothing, warn: nothing, error: nothing },

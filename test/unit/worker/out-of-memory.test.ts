@@ -21,9 +21,14 @@ async function run(outcome: Outcome, headers: ReadonlyMap<string, JsonText>): Pr
   const runner = { run: () => Promise.resolve(outcome), close: () => Promise.resolve() };
   const runs = new TaskExecutor(
     {
-      ...{ results: new MemoryResultStore(), threads: runner, inline: runner, tasks: new Map() },
+      results: new MemoryResultStore(),
+      threads: runner,
+      inline: runner,
+      tasks: new Map(),
       log: { debug: nothing, info: nothing, warn: nothing, error: nothing },
-      ...{ nowMs: systemClock.nowMs, after: systemClock.after, newId: randomUUID },
+      nowMs: systemClock.nowMs,
+      after: systemClock.after,
+      newId: randomUUID,
     },
     { queues: ['q'], concurrency: 1, hostname: 'w@h', trackStarted: false },
   );

@@ -42,7 +42,11 @@ class Pool {
     const inline = new InlineRunner(registry);
     const worker = new TaskWorker(
       {
-        ...{ results, inline, threads: inline, chords: {} as never, ...clock },
+        results,
+        inline,
+        threads: inline,
+        chords: {} as never,
+        ...clock,
         consumer: new MemoryConsumer({ broker: this.broker, results, queues: ['q'], podUid }),
         lease: { claimed: nothing, released: nothing },
         tasks: new Map([...registry].map(([name, { info }]) => [name, { ...info, inline: true }])),

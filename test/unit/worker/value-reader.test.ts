@@ -10,8 +10,11 @@ const marked = { 'arpeggio.dev/mark': 'm' };
 const stored = (url: string, fields: object = {}) => ({ ...marked, 'arpeggio.dev/value': url, bytes: 9, ...fields });
 const slice = (url: string, from: number, count: number) => stored(url, { from, count, of: 3 });
 const kept = (member: number, from: number, count: number) => ({
-  ...{ ...marked, 'arpeggio.dev/kept': [1, member, 1, 0, 0] },
-  ...{ flat: true, from, count },
+  ...marked,
+  'arpeggio.dev/kept': [1, member, 1, 0, 0],
+  flat: true,
+  from,
+  count,
 });
 
 /** A reader of these objects and kept texts, and the names that it has asked for. */

@@ -188,8 +188,14 @@ describe('a message', () => {
       kind: 'Message',
     });
     expect(message).toMatchObject({
-      ...{ task: 'x', argsText: '[1.0, 2.5]', kwargsText: '{"k":1}', routingKey: 'wire', carried: false },
-      ...{ rootId: rootIdOf(run), parentId: idOf(1, 1), ignoreResult: false },
+      task: 'x',
+      argsText: '[1.0, 2.5]',
+      kwargsText: '{"k":1}',
+      routingKey: 'wire',
+      carried: false,
+      rootId: rootIdOf(run),
+      parentId: idOf(1, 1),
+      ignoreResult: false,
     });
     expect(message.headers.get('arpeggio_key')).toBe(`"${run.uid}/2/0"`);
     expect(message).not.toHaveProperty('prerequisite');

@@ -23,8 +23,17 @@ function slotsOf(list: readonly { state: number; attempt?: number; ticks?: numbe
 
 function aRun(changes: Partial<CheckpointSource> = {}): CheckpointSource {
   return {
-    ...{ uid, rev: 1, round: 0, roundsAt: [], retried: 0, planVersion: 2, digest: 'ab'.repeat(32), cancelled: '' },
-    ...{ begunAtMs: 1_795_000_000_000, maps: new Map(), slots: slotsOf([]) },
+    uid,
+    rev: 1,
+    round: 0,
+    roundsAt: [],
+    retried: 0,
+    planVersion: 2,
+    digest: 'ab'.repeat(32),
+    cancelled: '',
+    begunAtMs: 1_795_000_000_000,
+    maps: new Map(),
+    slots: slotsOf([]),
     ...changes,
   };
 }

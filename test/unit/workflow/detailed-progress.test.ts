@@ -6,7 +6,8 @@ import { aRunView } from '../../support/runs/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };
 const report = (done?: number, total?: number, attempt = 0): AttemptReport => ({
-  ...{ state: 'PROGRESS', attempt },
+  state: 'PROGRESS',
+  attempt,
   ...(done === undefined ? {} : { done }),
   ...(total === undefined ? {} : { total }),
 });

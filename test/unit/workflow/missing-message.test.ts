@@ -76,7 +76,12 @@ describe('a message that is nowhere any more', () => {
     const [startedAtMs, leftAtMs] = [new Map(Object.entries(started)), new Map(Object.entries(left))];
     const seen = { holder: undefined, notStartedAtMs: 0, wasLost: false, ...absent };
     expect(
-      classifyMissingMessage(seen, { startedAtMs, leftAtMs, noticesMissedUntilMs: unheardUntil, sameSinceMs: sameSince }),
+      classifyMissingMessage(seen, {
+        startedAtMs,
+        leftAtMs,
+        noticesMissedUntilMs: unheardUntil,
+        sameSinceMs: sameSince,
+      }),
     ).toBe(fate);
   });
 });

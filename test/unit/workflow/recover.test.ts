@@ -125,8 +125,14 @@ const checkpointOf = (run: StoredRun) => {
 };
 const fromStatus = (run: TestRun, then: StoredRun, stored?: StoredRun) =>
   recoverFromStatus(run.plan, {
-    ...{ uid, digest, checkpoint: checkpointOf(then), stored, nowTicks: run.nowTicks },
-    ...{ rev: then.head.rev, round: then.head.round, running: 0 },
+    uid,
+    digest,
+    checkpoint: checkpointOf(then),
+    stored,
+    nowTicks: run.nowTicks,
+    rev: then.head.rev,
+    round: then.head.round,
+    running: 0,
   });
 
 const task = (name: string, more: object = {}) => ({ task: name, ...more });
@@ -263,7 +269,8 @@ test('without a checkpoint the older snapshot is what there is, in a round that 
   const stored = run.stored();
   const from = { uid, digest, rev: 40, round: 3, running: 0, checkpoint: undefined, nowTicks: 500 };
   expect(recoverFromStatus(run.plan, { ...from, stored })).toMatchObject({
-    ...{ sentAgain: 1, runAgain: 0 },
+    sentAgain: 1,
+    runAgain: 0,
     run: { head: { rev: 41, round: 4, roundsAt: [500, 500, 500, 501] } },
   });
   expect(recoverFromStatus(run.plan, { ...from, stored: undefined })).toBeUndefined();

@@ -39,8 +39,17 @@ describe('slots', () => {
     const slot = { state: 'Retrying', lost: 3, carried: true, attempt: 0x1234, atTicks: 0x6553f100 } as const;
     expect(Buffer.from(encodeSlot(slot)).toString('hex')).toBe('051312346553f100');
     expect(slotStates).toEqual({
-      ...{ Waiting: 0, Published: 2, Running: 3, Scheduled: 4, Retrying: 5 },
-      ...{ Succeeded: 16, PassedOver: 17, Failed: 18, Continued: 19, Cancelled: 20, Lost: 21 },
+      Waiting: 0,
+      Published: 2,
+      Running: 3,
+      Scheduled: 4,
+      Retrying: 5,
+      Succeeded: 16,
+      PassedOver: 17,
+      Failed: 18,
+      Continued: 19,
+      Cancelled: 20,
+      Lost: 21,
     });
   });
 

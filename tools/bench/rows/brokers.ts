@@ -3,7 +3,13 @@
 import type { BenchOptions } from '../bench-options.ts';
 import { chainLength, chordOf, sharedMembers } from '../canvases.ts';
 import { drainRate } from '../drain-rate.ts';
-import { withArpeggioOn, withCeleryOn, type BrokerName, type CeleryOnBroker, type ArpeggioOnBroker } from '../on-broker.ts';
+import {
+  withArpeggioOn,
+  withCeleryOn,
+  type BrokerName,
+  type CeleryOnBroker,
+  type ArpeggioOnBroker,
+} from '../on-broker.ts';
 import { median } from '../percentile.ts';
 import type { Row, MeasureOptions, Values } from '../row.ts';
 import { formatCount, repeats } from '../size.ts';
@@ -55,7 +61,11 @@ export function brokerRow(broker: BrokerName): Row {
   };
 }
 
-async function ourValues({ feed, queue }: ArpeggioOnBroker, options: BenchOptions, { measureRounds }: MeasureOptions): Promise<Values> {
+async function ourValues(
+  { feed, queue }: ArpeggioOnBroker,
+  options: BenchOptions,
+  { measureRounds }: MeasureOptions,
+): Promise<Values> {
   const members = sharedMembers(options);
   const spec = { chain: Array.from({ length: chainLength(options) }, () => ({ task: 'span' })) };
   const round = async (): Promise<Values> => {

@@ -45,8 +45,12 @@ export const celeryPoolRow: Row = {
       note: 'in these rows both sides are the same Celery worker with the same settings, those of a pool',
     },
   ],
-  ours: (bench, measureOptions) => withCeleryPool(bench, (workerPid) => measure(poolSender(bench, workerPid), measureOptions)),
-  peers: { Celery: (peer, measureOptions) => withPeerLikePool(peer, (nativePeer) => measure(nativeSender(nativePeer), measureOptions)) },
+  ours: (bench, measureOptions) =>
+    withCeleryPool(bench, (workerPid) => measure(poolSender(bench, workerPid), measureOptions)),
+  peers: {
+    Celery: (peer, measureOptions) =>
+      withPeerLikePool(peer, (nativePeer) => measure(nativeSender(nativePeer), measureOptions)),
+  },
 };
 
 /** How one side starts its canvases. */

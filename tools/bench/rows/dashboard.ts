@@ -113,7 +113,9 @@ async function viewerToken(cluster: ApiCluster): Promise<string> {
   const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } };
   await cluster.api.expect('POST', `/api/v1/namespaces/${namespaceName}/serviceaccounts`, account);
   await cluster.api.expect('POST', `/apis/${rbac}/v1/namespaces/${namespaceName}/rolebindings`, {
-    ...{ apiVersion: `${rbac}/v1`, kind: 'RoleBinding', metadata: { name } },
+    apiVersion: `${rbac}/v1`,
+    kind: 'RoleBinding',
+    metadata: { name },
     roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'view' },
     subjects: [{ kind: 'ServiceAccount', name, namespace: namespaceName }],
   });

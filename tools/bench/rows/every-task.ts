@@ -51,7 +51,9 @@ export const everyTaskRow: Row = {
     const stats = new AttemptStatsStore(location);
     const all = { sinceMs: 0, untilMs: Infinity, most: 1, isWanted: () => false };
     const search = await elapsedMs(attemptRings.map((ring) => searchRing(stats, ring, all)));
-    const counts = await elapsedMs(bucketsSince(Date.now() - 48 * 3_600_000, Date.now()).map((step) => stats.tallies(step)));
+    const counts = await elapsedMs(
+      bucketsSince(Date.now() - 48 * 3_600_000, Date.now()).map((step) => stats.tallies(step)),
+    );
     const keys = await client.keys(`${PREFIX}*`);
     const sizes = await Promise.all(keys.map((key) => client.memory('USAGE', key, 'SAMPLES', 0)));
     await client.del(keys);

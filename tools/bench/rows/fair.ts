@@ -17,7 +17,12 @@ export const fairRow: Row = {
       unit: 'ms',
       better: 'Lower',
       target: 300,
-      ...noteWithCap(options, mapMembers, mapCap, 'one after the other while the map keeps the only worker busy; median'),
+      ...noteWithCap(
+        options,
+        mapMembers,
+        mapCap,
+        'one after the other while the map keeps the only worker busy; median',
+      ),
     },
   ],
   ours: async ({ feed, options }) => {

@@ -26,7 +26,8 @@ function casesOf(options: BenchOptions) {
 }
 
 const runRate = (calls: TenantCalls, { ranMs }: Times): number => (calls.tasks / ranMs) * 1000;
-const sendAndRunRate = (calls: TenantCalls, { sentMs, ranMs }: Times): number => (calls.tasks / (sentMs + ranMs)) * 1000;
+const sendAndRunRate = (calls: TenantCalls, { sentMs, ranMs }: Times): number =>
+  (calls.tasks / (sentMs + ranMs)) * 1000;
 
 export const keysRow: Row = {
   id: 'keys',

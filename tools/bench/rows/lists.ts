@@ -30,7 +30,8 @@ export const listsRow: Row = {
         kinds.map(({ kind }) => ({
           key: `${size}${runtime}${kind}`,
           what: `${amount}, ${kind}, reduced item by item: ${runtime} worker, memory at most`,
-          ...{ ...lower, target: podMb },
+          ...lower,
+          target: podMb,
         })),
       );
       return [...workers, { key: `${size}Operator`, what: `${amount}: operator grows by`, ...lower, target: 50 }];

@@ -39,7 +39,9 @@ export const liveRow: Row = {
     const workflows = capped(options, workflowCount, cap);
     await namespace.create('TaskQueue', 'nobody', {});
     const names = Array.from({ length: workflows }, (_, index) => `live-${index}`);
-    await forEachConcurrently(names, (name) => feed.create(name, { chain: [{ task: 'noop', queue: 'nobody' }, { task: 'noop' }] }));
+    await forEachConcurrently(names, (name) =>
+      feed.create(name, { chain: [{ task: 'noop', queue: 'nobody' }, { task: 'noop' }] }),
+    );
     await until(
       `${workflows} tasks are due`,
       rowTimeoutMs(options),

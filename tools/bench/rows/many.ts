@@ -41,7 +41,10 @@ export const manyRow: Row = {
     const first = await runWorkflows(bench, 'few', sized(bench.options, isWhole ? few : few / 5));
     // Only one round. A second would find the API server full of the first one's objects, and deleting them takes as
     // long again.
-    const second = await measureRounds(async () => valuesOf(await runWorkflows(bench, 'many', sized(bench.options, many))), 1);
+    const second = await measureRounds(
+      async () => valuesOf(await runWorkflows(bench, 'many', sized(bench.options, many))),
+      1,
+    );
     const rss = residentMb(bench.operatorPid);
     return { post1000: first.postMs / 1000, ended1000: first.endedMs / 1000, ...second, rss };
   },

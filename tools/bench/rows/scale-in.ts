@@ -45,7 +45,11 @@ export const scaleInRow: Row = {
         for (const uid of working) await fakeInFlightMessage(redis, uid);
         const started = performance.now();
         await redis.del(name);
-        await until('the idle pods are gone', rowTimeoutMs(options), async () => (await readyPods(bench)).length <= busy);
+        await until(
+          'the idle pods are gone',
+          rowTimeoutMs(options),
+          async () => (await readyPods(bench)).length <= busy,
+        );
         const remaining = new Set(await readyPods(bench));
         const gone = (performance.now() - started) / 1_000;
         return { gone, lost: working.filter((uid) => !remaining.has(uid)).length };

@@ -62,7 +62,10 @@ function chainsOf(options: BenchOptions): number {
   return 3 * sharedMembers(options);
 }
 
-async function measureArpeggio({ api, options, redisUrl, operatorPid }: Bench, { measureRounds }: MeasureOptions): Promise<Values> {
+async function measureArpeggio(
+  { api, options, redisUrl, operatorPid }: Bench,
+  { measureRounds }: MeasureOptions,
+): Promise<Values> {
   const writes = (): Promise<number> => apiWrites(api, /resource="(workflows|events)"/);
   const send = async (chains: number): Promise<Took> => {
     const client = { options, redisUrl, queue: poolQueueInRedis, canvasQueue };

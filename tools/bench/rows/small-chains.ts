@@ -63,7 +63,9 @@ export const smallChainsRow: Row = {
   },
   peers: {
     BullMQ: (peer, measureOptions) =>
-      measureAllRounds(peer.options, measureOptions, async (sent) => ({ all: await timeChains(peer.chains, sent, peer.options) })),
+      measureAllRounds(peer.options, measureOptions, async (sent) => ({
+        all: await timeChains(peer.chains, sent, peer.options),
+      })),
   },
 };
 
@@ -79,7 +81,9 @@ async function measureAllRounds(
     const before = machineCpuSeconds();
     return { ...(await round({ count })), cpu: ((machineCpuSeconds() - before) / count) * 1e6 };
   });
-  const { all = Number.NaN, operatorCpu } = await measureOptions.measureRounds(() => round({ count, doesTenthFail: true }));
+  const { all = Number.NaN, operatorCpu } = await measureOptions.measureRounds(() =>
+    round({ count, doesTenthFail: true }),
+  );
   return { ...values, failing: all, ...(operatorCpu === undefined ? {} : { failingCpu: operatorCpu }) };
 }
 

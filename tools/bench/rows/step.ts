@@ -22,7 +22,10 @@ export const stepRow: Row = {
   ],
   ours: async (bench, { measureRounds }) => {
     await measureStarts(bench, repeats(bench.options, warmUps));
-    return { ...(await measureClaimable(bench)), ...(await measureRounds(() => measureStarts(bench, sized(bench.options, chains)))) };
+    return {
+      ...(await measureClaimable(bench)),
+      ...(await measureRounds(() => measureStarts(bench, sized(bench.options, chains)))),
+    };
   },
   peers: {
     Celery: async (peer, { measureRounds }) => {

@@ -58,8 +58,10 @@ async function measureCelery(redisUrl: string, options: BenchOptions): Promise<V
     const contenders = workers.map(({ pid }, at) => ({ pid, queue: queues[at] ?? '' }));
     const [native = none, pool = none, unrecorded = none] = await totalsOf(contenders, redisUrl, options, 500);
     return {
-      ...{ native: median(native.all), nativeMain: median(native.main) },
-      ...{ pool: median(pool.all), poolMain: median(pool.main) },
+      native: median(native.all),
+      nativeMain: median(native.main),
+      pool: median(pool.all),
+      poolMain: median(pool.main),
       recordOfCelery: percentSlower(pool.all, unrecorded.all),
     };
   } finally {

@@ -78,7 +78,8 @@ export const throughputRow: Row = {
   },
   peers: {
     Celery: celeryRates,
-    asynq: (peer, { measureRounds }) => measureRounds(async () => forAllModes(await peer.drained(sized(peer.options, tasks)))),
+    asynq: (peer, { measureRounds }) =>
+      measureRounds(async () => forAllModes(await peer.drained(sized(peer.options, tasks)))),
     BullMQ: async (peer, { measureRounds }) => {
       await peer.drained(repeats(peer.options, 3 * warmUps));
       return measureRounds(async () => forAllModes(await peer.drained(sized(peer.options, tasks))));
@@ -130,7 +131,9 @@ async function publishingRate({ options, redis }: Bench): Promise<number> {
   const broker = new RedisBroker({ client: redis, prefix: '' });
   const started = performance.now();
   for (let sent = 0; sent < published; sent += PUBLISH_BATCH_SIZE) {
-    const texts = Array.from({ length: PUBLISH_BATCH_SIZE }, () => messageWithoutArguments(queue, 'noop', randomUUID()));
+    const texts = Array.from({ length: PUBLISH_BATCH_SIZE }, () =>
+      messageWithoutArguments(queue, 'noop', randomUUID()),
+    );
     await broker.publish(texts.map((text) => ({ queue, priority: 0, text })));
   }
   const tookMs = performance.now() - started;

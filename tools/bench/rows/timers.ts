@@ -93,7 +93,12 @@ export const timersRow: Row = {
       const before = cpuSeconds(peer.workerPid);
       await sleep(quietMs);
       const cpu = ((cpuSeconds(peer.workerPid) - before) / (quietMs / 1000)) * 100;
-      const { late99 } = await peer.drive<{ late99: number }>('lateness', firing, FIRING_INTERVAL_MS, Math.ceil(firstAfterMs));
+      const { late99 } = await peer.drive<{ late99: number }>(
+        'lateness',
+        firing,
+        FIRING_INTERVAL_MS,
+        Math.ceil(firstAfterMs),
+      );
       return { cpu, memory, late99 };
     },
   },

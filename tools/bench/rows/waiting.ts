@@ -36,7 +36,10 @@ export const waitingRow = (id: string, hasPool: boolean): Row => ({
     const better = 'Lower';
     return [
       {
-        ...{ key: 'taken', what: `${runs}: in their queue → all taken`, unit: 's', better },
+        key: 'taken',
+        what: `${runs}: in their queue → all taken`,
+        unit: 's',
+        better,
         note: 'chains of 3 as the Python package sends them; nine in ten wait for a queue without workers, the others for a day',
       },
       { key: 'rss', what: `${runs}: operator, resident memory beyond that without`, unit: 'MB', better, target: 200 },
@@ -79,7 +82,11 @@ async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Pro
   if (hasPool) await bench.namespace.create('WorkerPool', unservedQueue, { queues: [unservedQueue], replicas: 0 });
   const quickSeconds = (): Promise<number> => timeChains(client, { count: 1 }, options);
   const untilDue = (tasks: number): Promise<void> =>
-    until(`${tasks} tasks are due`, rowTimeoutMs(options), async () => (await backlogOf(bench, unservedQueue)) >= tasks);
+    until(
+      `${tasks} tasks are due`,
+      rowTimeoutMs(options),
+      async () => (await backlogOf(bench, unservedQueue)) >= tasks,
+    );
   await quickSeconds();
   const before = await idleUsage(bench);
 
@@ -116,7 +123,9 @@ async function intakeSeconds(bench: Bench, runs: number, sampleFor: (at: number)
   return secondsOf(until('all are taken', rowTimeoutMs(bench.options), async () => (await queue.waiting()) === 0));
 }
 
-async function idleUsage(bench: Bench): Promise<{ readonly cpu: number; readonly rss: number; readonly redis: number }> {
+async function idleUsage(
+  bench: Bench,
+): Promise<{ readonly cpu: number; readonly rss: number; readonly redis: number }> {
   const { operatorPid, options, redis } = bench;
   const quietMs = waitMs(options, QUIET_MS);
   await untilSteady(bench, waitMs(options, STEADY_MS));

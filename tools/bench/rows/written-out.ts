@@ -60,9 +60,14 @@ async function measure(bench: Bench, { usual, members, times }: Size): Promise<V
     await api.expect('POST', path, { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata, spec });
   }
   const post = (await apiServerSeconds(api)) - (after['apiServer'] ?? 0);
-  const used = Object.entries(after).map(([processKey, seconds]) => [processKey, seconds - (before[processKey] ?? 0)] as const);
+  const used = Object.entries(after).map(
+    ([processKey, seconds]) => [processKey, seconds - (before[processKey] ?? 0)] as const,
+  );
   return Object.fromEntries(
-    [['post', post] as const, ...used].map(([processKey, seconds]) => [keyOf(processKey, usual), (seconds / times) * 1000]),
+    [['post', post] as const, ...used].map(([processKey, seconds]) => [
+      keyOf(processKey, usual),
+      (seconds / times) * 1000,
+    ]),
   );
 }
 

@@ -92,8 +92,13 @@ export async function deployBeat(): Promise<BeatDeployment> {
   await redis.del(Object.values(keys));
   const data = { 'shop.py': readFileSync(join(import.meta.dirname, 'shop.py'), 'utf8') };
   const spec = {
-    ...{ queues: ['default'], runtime: 'Celery', image: CELERY_APP_IMAGE, celery: { app: 'shop', beat: {} } },
-    ...{ accelerator: { count: 1 }, autoscaling: { maxReplicas: 1 }, env: envOf(0) },
+    queues: ['default'],
+    runtime: 'Celery',
+    image: CELERY_APP_IMAGE,
+    celery: { app: 'shop', beat: {} },
+    accelerator: { count: 1 },
+    autoscaling: { maxReplicas: 1 },
+    env: envOf(0),
     volumes: [{ name: 'shop', mountPath: '/shop', configMap: { name: POOL } }],
   };
   await apply(

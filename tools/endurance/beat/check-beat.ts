@@ -44,7 +44,10 @@ export function checkEntry(rule: EntryRule, seen: EntryObservation): readonly st
   return [...counted, ...(rule.phase === undefined ? checkInterval(rule, seen) : checkCrontab(rule, seen))];
 }
 
-function checkCrontab({ seconds, phase = 0 }: EntryRule, { times, from, until, shown }: EntryObservation): readonly string[] {
+function checkCrontab(
+  { seconds, phase = 0 }: EntryRule,
+  { times, from, until, shown }: EntryObservation,
+): readonly string[] {
   const periodOf = (time: number): number => Math.floor((time - phase) / seconds);
   const byPeriod = Map.groupBy(times, periodOf);
   const count = Math.max(0, periodOf(until - MAX_GAP_SECONDS) - periodOf(from));
@@ -65,11 +68,15 @@ function checkInterval({ seconds }: EntryRule, { times, from, until, shown }: En
   const [minMissed, maxMissed] = [missedWith(-STAMP_TOLERANCE_SECONDS), missedWith(STAMP_TOLERANCE_SECONDS)];
   const { missed = -1 } = shown ?? {};
   return [
-    ...gaps.filter((gap) => gap < seconds - STAMP_TOLERANCE_SECONDS).map((gap) => `a run came ${gap.toFixed(1)} s after another`),
+    ...gaps
+      .filter((gap) => gap < seconds - STAMP_TOLERANCE_SECONDS)
+      .map((gap) => `a run came ${gap.toFixed(1)} s after another`),
     ...gapsOf([from, ...times, until])
       .filter((gap) => gap > seconds + MAX_GAP_SECONDS)
       .map((gap) => `nothing was sent for ${gap.toFixed(0)} s`),
-    ...(missed >= minMissed && missed <= maxMissed ? [] : [`${missed} runs are shown as missed, and ${minMissed} to ${maxMissed} were`]),
+    ...(missed >= minMissed && missed <= maxMissed
+      ? []
+      : [`${missed} runs are shown as missed, and ${minMissed} to ${maxMissed} were`]),
   ];
 }
 

@@ -26,7 +26,10 @@ const disruptions: readonly (readonly [what: string, Disruption])[] = [
   ['the process is killed', (_stage, pod) => Promise.resolve(pod).then(kill)],
   ['the pod is deleted', (deployment, pod) => deployment.deletePod(pod)],
   ['the Deployment is restarted', (deployment) => deployment.restart()],
-  ['the process is killed during a rollout', (deployment, pod, number) => deployment.release(number).then(() => kill(pod))],
+  [
+    'the process is killed during a rollout',
+    (deployment, pod, number) => deployment.release(number).then(() => kill(pod)),
+  ],
 ];
 
 function kill(pod: string): void {
@@ -62,7 +65,10 @@ export async function endureBeat(count: number): Promise<boolean> {
   }
 }
 
-async function verify({ redis }: BeatDeployment, span: { readonly from: number; readonly until: number }): Promise<boolean> {
+async function verify(
+  { redis }: BeatDeployment,
+  span: { readonly from: number; readonly until: number },
+): Promise<boolean> {
   const tasks = sentTasksIn(await redis.lrange(keys.queue, 0, -1));
   const status = beatStatusOf(beatEntriesOf(await redis.hgetall(keys.cursors)));
   const faults = Object.entries(entries).flatMap(([name, rule]) => {

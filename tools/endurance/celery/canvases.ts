@@ -41,7 +41,10 @@ export interface LoadOptions {
 }
 
 /** Generates canvases with `tasks` tasks in total, spread evenly over `lengthMs`. */
-export function canvasesOf({ tasks, lengthMs, queues, sender: only }: LoadOptions, random: SeededRandom): readonly Canvas[] {
+export function canvasesOf(
+  { tasks, lengthMs, queues, sender: only }: LoadOptions,
+  random: SeededRandom,
+): readonly Canvas[] {
   const canvases: Canvas[] = [];
   const sent = { Client: 0, Workflow: 0 };
   while (sent.Client + sent.Workflow < tasks) {
@@ -82,7 +85,9 @@ export function prerequisitesOf({ kind, steps }: Pick<Canvas, 'kind' | 'steps'>,
 /** The `spec` of a Workflow that runs this canvas. */
 export function specOf({ kind, steps }: Canvas): object {
   const tasks = steps.map(({ task, queue, countdownMs, ...kwargs }) => ({
-    ...{ task, kwargs, queue },
+    task,
+    kwargs,
+    queue,
     ...(countdownMs === undefined ? {} : { countdown: `${String(countdownMs)}ms` }),
   }));
   if (kind === 'task') return tasks[0] ?? {};

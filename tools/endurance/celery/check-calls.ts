@@ -59,7 +59,9 @@ export function checkCalls(seen: ObservedCalls): CallsVerdict {
     explained: repeats.filter(({ isExplained }) => isExplained).length,
     unsent: outcomes.get('Unsent')?.length ?? 0,
     faults: [
-      ...[...unexplained].map((part) => `${part.key} was called again without a reason: ${JSON.stringify(callsOf(part))}`),
+      ...[...unexplained].map(
+        (part) => `${part.key} was called again without a reason: ${JSON.stringify(callsOf(part))}`,
+      ),
       ...(outcomes.get('Lost') ?? []).map((part) => `${part.key} is lost: ${JSON.stringify(callsOf(part))}`),
       ...early.map((part) => `${part.key} began before ${dueMs(part, seen)}: ${JSON.stringify(callsOf(part))}`),
     ],
@@ -88,7 +90,11 @@ function isExplained(call: Call, part: ExpectedCall, seen: ObservedCalls): boole
   return wasSentTwice(part, seen) || wasCutOffFromChord(call, part, seen);
 }
 
-function wasSentByNextOperator({ beganMs }: Call, part: ExpectedCall, { calls, operatorDeaths }: ObservedCalls): boolean {
+function wasSentByNextOperator(
+  { beganMs }: Call,
+  part: ExpectedCall,
+  { calls, operatorDeaths }: ObservedCalls,
+): boolean {
   if (!part.queue.endsWith('python')) return false;
   const before = part.needs.flatMap((key) => calls.get(key) ?? []);
   const readyMs = Math.max(0, ...before.map(({ endedMs = 0 }) => endedMs));
@@ -99,7 +105,11 @@ function wasSentByNextOperator({ beganMs }: Call, part: ExpectedCall, { calls, o
  * A member of a chord counts as ended only once the chord's counter has recorded it. So a duplicate that arrives after
  * a broken connection runs too.
  */
-function wasCutOffFromChord({ beganMs, endedMs = Infinity }: Call, part: ExpectedCall, { outages }: ObservedCalls): boolean {
+function wasCutOffFromChord(
+  { beganMs, endedMs = Infinity }: Call,
+  part: ExpectedCall,
+  { outages }: ObservedCalls,
+): boolean {
   if (!part.isInChord) return false;
   return outages.some(({ fromMs, toMs }) => fromMs <= endedMs + settledWithinMs && toMs >= beganMs - settledWithinMs);
 }

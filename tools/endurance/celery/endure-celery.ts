@@ -66,7 +66,11 @@ export async function endureCelery(options: EnduranceOptions): Promise<Endurance
   const finished = new AbortController();
   try {
     await untilWorking(environment, options.pods);
-    const sizes = watchPoolSizes(environment, options.isPlain === true ? [] : Object.keys(scaleToZeroQueues), finished.signal);
+    const sizes = watchPoolSizes(
+      environment,
+      options.isPlain === true ? [] : Object.keys(scaleToZeroQueues),
+      finished.signal,
+    );
     options.tell(`${canvases.length} canvases, ${workflows.length} of them Workflows`);
     const sends = canvases.filter(({ sender }) => sender === 'Client').map((canvas) => JSON.stringify(canvas));
     const client = environment.startClient(sends.join('\n'));
@@ -146,7 +150,11 @@ async function createAll(
  * Injects random faults for the length of the test. Returns the time spans in which a server was down, or all
  * connections to the broker were cut.
  */
-async function injectFaults(environment: EnduranceEnvironment, options: EnduranceOptions, random: SeededRandom): Promise<readonly TimeSpan[]> {
+async function injectFaults(
+  environment: EnduranceEnvironment,
+  options: EnduranceOptions,
+  random: SeededRandom,
+): Promise<readonly TimeSpan[]> {
   const { lengthMs, faultIntervalMs, interruptions, interrupted = 'broker', faults = 'All', tell } = options;
   const reportFailedFault = (error: unknown): void => tell(`no fault: ${String(error)}`);
   const endMs = performance.now() + lengthMs;

@@ -69,12 +69,22 @@ export async function openEnvironment(options: EnvironmentOptions): Promise<Endu
     PYTHONDONTWRITEBYTECODE: '1',
   };
   const runner = new PodRunner({
-    ...{ api: cluster.api, namespace: NAMESPACE, secret, workdir: tasksFolder, env, logs: evidence },
-    ...{ connectionFolder: join(folder, 'connection'), worker },
+    api: cluster.api,
+    namespace: NAMESPACE,
+    secret,
+    workdir: tasksFolder,
+    env,
+    logs: evidence,
+    connectionFolder: join(folder, 'connection'),
+    worker,
   });
   const operator = new OperatorRunner(cluster.chart, evidence);
   return {
-    ...{ cluster, namespace, broker, runner, operator },
+    cluster,
+    namespace,
+    broker,
+    runner,
+    operator,
     journal: () => readFileSync(journalPath, 'utf8'),
     startClient: (text) => {
       const path = join(folder, 'canvases');
@@ -100,11 +110,15 @@ async function createPools(
   const defaults = { image: 'a-process', drainTimeout: '30s' };
   const celery = { ...defaults, queues: ['python'], runtime: 'Celery' };
   await namespace.create('WorkerPool', 'prefork', {
-    ...{ ...celery, replicas: prefork, concurrency: 2 },
+    ...celery,
+    replicas: prefork,
+    concurrency: 2,
     celery: { app: 'tasks', command: [python] },
   });
   await namespace.create('WorkerPool', 'threads', {
-    ...{ ...celery, replicas: threads, concurrency: 4 },
+    ...celery,
+    replicas: threads,
+    concurrency: 4,
     celery: { app: 'tasks', pool: 'threads', command: [older] },
   });
   await namespace.create('WorkerPool', 'node', { ...defaults, queues: ['node'], replicas: node, concurrency: 4 });

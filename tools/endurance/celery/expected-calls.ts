@@ -43,7 +43,10 @@ function lastKeysOf({ key, retryAfterMs = [], replacement }: Step): readonly str
 
 function retriesOf({ key, retryAfterMs = [] }: Step, first: ExpectedCall): readonly ExpectedCall[] {
   return retryAfterMs.map((countdownMs, before) => ({
-    ...{ ...first, key: keyOfRetry(key, before + 1), needs: [keyOfRetry(key, before)], countdownMs },
+    ...first,
+    key: keyOfRetry(key, before + 1),
+    needs: [keyOfRetry(key, before)],
+    countdownMs,
     origin: 'Retry',
   }));
 }

@@ -17,13 +17,14 @@ const weights = {
 } as const;
 export type FaultKinds = keyof typeof weights;
 
-const injectors: Readonly<Record<FaultKind, (environment: EnduranceEnvironment, uid: string) => void | Promise<void>>> = {
-  kill: ({ runner }, uid) => runner.kill(uid),
-  vanish: ({ runner }, uid) => runner.delete(uid, { vanishes: true }),
-  delete: ({ runner }, uid) => runner.delete(uid),
-  operator: ({ operator }) => operator.kill(),
-  cut: ({ broker }) => broker.cut?.(),
-};
+const injectors: Readonly<Record<FaultKind, (environment: EnduranceEnvironment, uid: string) => void | Promise<void>>> =
+  {
+    kill: ({ runner }, uid) => runner.kill(uid),
+    vanish: ({ runner }, uid) => runner.delete(uid, { vanishes: true }),
+    delete: ({ runner }, uid) => runner.delete(uid),
+    operator: ({ operator }) => operator.kill(),
+    cut: ({ broker }) => broker.cut?.(),
+  };
 
 /** The pods that have begun a task since their last start. A short run has no time to waste on killing the others. */
 function workingPodsOf(environment: EnduranceEnvironment): readonly string[] {
@@ -43,7 +44,11 @@ function hasTaskOnLastTry(environment: EnduranceEnvironment): boolean {
 /**
  * Injects one random fault, and returns its kind. Returns undefined if there is no pod, or a task is on its last try.
  */
-export async function injectRandomFault(environment: EnduranceEnvironment, kinds: FaultKinds, random: SeededRandom): Promise<FaultKind | undefined> {
+export async function injectRandomFault(
+  environment: EnduranceEnvironment,
+  kinds: FaultKinds,
+  random: SeededRandom,
+): Promise<FaultKind | undefined> {
   const uids = kinds === 'All' ? environment.runner.pods : workingPodsOf(environment);
   if (uids.length === 0 || hasTaskOnLastTry(environment)) return undefined;
   const cut = environment.broker.cut === undefined ? 0 : weights[kinds].cut;

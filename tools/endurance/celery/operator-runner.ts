@@ -35,7 +35,11 @@ export class OperatorRunner {
   #start(): BoundProcess {
     this.#starts += 1;
     const name = `operator-${String(this.#starts)}`;
-    const env = { ...outOfClusterEnvironment(this.#chart), KUBECONFIG: this.#chart.kubeconfigPath, ARPEGGIO_POD_NAME: name };
+    const env = {
+      ...outOfClusterEnvironment(this.#chart),
+      KUBECONFIG: this.#chart.kubeconfigPath,
+      ARPEGGIO_POD_NAME: name,
+    };
     const operator = startBoundProcess([process.execPath, 'operator/main.ts'], { cwd: REPOSITORY, env });
     saveOutput(operator, this.#logs, name);
     operator.child.once('exit', () => {

@@ -143,11 +143,17 @@ export class PodRunner {
 
   async #restart(pod: WorkerPod, running: RunningPod, exitCode: number): Promise<void> {
     const terminated = { exitCode, reason: 'Error', finishedAt: new Date().toISOString() };
-    await this.#reportStatus(running, { state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated } });
+    await this.#reportStatus(running, {
+      state: { waiting: { reason: 'CrashLoopBackOff' } },
+      lastState: { terminated },
+    });
     await sleep(RESTART_AFTER_MS);
     if (running.isTerminating || this.#ended.signal.aborted) return;
     this.#start(pod, running);
-    await this.#reportStatus(running, { state: { running: { startedAt: terminated.finishedAt } }, lastState: { terminated } });
+    await this.#reportStatus(running, {
+      state: { running: { startedAt: terminated.finishedAt } },
+      lastState: { terminated },
+    });
   }
 
   async #reportStatus({ name, starts }: RunningPod, container: object): Promise<void> {

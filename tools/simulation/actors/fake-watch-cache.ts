@@ -30,7 +30,8 @@ export class FakeWatchCache<T extends KubeObject> {
 
   subscribe(listener: (change: Change<T>) => void): () => void {
     this.#listeners.add(listener);
-    for (const object of this.list()) if (this.#isInScope(namespaceOf(object))) listener({ key: keyOf(object), object });
+    for (const object of this.list())
+      if (this.#isInScope(namespaceOf(object))) listener({ key: keyOf(object), object });
     return () => this.#listeners.delete(listener);
   }
 

@@ -30,7 +30,10 @@ export function runWithLargeValues(
 class Gone extends Error {}
 
 /** Returns the message with its references resolved, or undefined if Redis has lost results of a list. */
-async function resolveArguments({ results, values }: ValueStores, message: TaskMessage): Promise<TaskMessage | undefined> {
+async function resolveArguments(
+  { results, values }: ValueStores,
+  message: TaskMessage,
+): Promise<TaskMessage | undefined> {
   const [mark = ''] = JSON.parse(message.headers.get(referenceArgumentsHeader) ?? '[]') as readonly string[];
   const kept = async (fields: readonly string[]): Promise<readonly JsonText[]> => {
     const texts = (await results.data.joins.readRetained(runOf(message), fields)).filter((text) => text !== undefined);
@@ -56,7 +59,11 @@ function valueUnavailable(id: string): StoredOutcome {
   return { id, status: 'FAILURE', text };
 }
 
-async function offloadResult({ results, values }: ValueStores, message: TaskMessage, performed: StoredOutcome): Promise<StoredOutcome> {
+async function offloadResult(
+  { results, values }: ValueStores,
+  message: TaskMessage,
+  performed: StoredOutcome,
+): Promise<StoredOutcome> {
   const { status, text } = performed;
   const join = status === 'SUCCESS' ? joinOf(message.headers.get(joinHeader)) : undefined;
   if (join === undefined) return performed;

@@ -61,8 +61,15 @@ export class SimulatedOperator {
     const clock = timeline.clockOf(this.actor, clockOffsetMs);
     this.#nowMs = () => clock.nowMs();
     const linked = linkedKubeClient({
-      ...{ timeline, faults, chance, api, latencyMs },
-      ...{ client: this.actor, server: apiServer, lagMs: latencyMs * 2, witness: context.effects },
+      timeline,
+      faults,
+      chance,
+      api,
+      latencyMs,
+      client: this.actor,
+      server: apiServer,
+      lagMs: latencyMs * 2,
+      witness: context.effects,
     });
     this.injected = context.pool === undefined ? new InjectedObjects() : undefined;
     this.#client = context.kube(linked);
@@ -83,7 +90,10 @@ export class SimulatedOperator {
       return;
     }
     const workflows = new Reflector<Workflow>({
-      ...{ ...common, client: this.#client, scope: { resource: resources.workflows }, namespaces: [] },
+      ...common,
+      client: this.#client,
+      scope: { resource: resources.workflows },
+      namespaces: [],
       indexKeysOf: workflowGroups,
     });
     this.#caches = {
@@ -121,7 +131,12 @@ export class SimulatedOperator {
     const { log, lease: planted, onTermBegan: began, ended } = this.#context;
     const { reflectors, synced } = this.#caches!;
     const parts: ElectionDeps = {
-      ...{ client: this.#client, log, timers: this.#timers, planted, pod: this.actor.name, nowMs: this.#nowMs },
+      client: this.#client,
+      log,
+      timers: this.#timers,
+      planted,
+      pod: this.actor.name,
+      nowMs: this.#nowMs,
       copies: Object.values(reflectors) as readonly WatchCache[],
       connected: () => this.term?.connections.namespaces() ?? new Set(),
       lead: async (term, isCertain, partition) => {
@@ -171,9 +186,18 @@ export class SimulatedOperator {
     };
     const client = this.injected === undefined ? this.#client : ignoringInjectedKinds(this.#client, term);
     const options = {
-      ...{ term, share, onTerm, log, config: { ...config, showResults }, isCertain: () => this.#isCertain() },
-      ...{ client, reflectors: this.#caches!.reflectors, events: this.#events },
-      ...{ timers: this.#timers, nowMs: this.#nowMs, ports: this.#ports.ofTerm() },
+      term,
+      share,
+      onTerm,
+      log,
+      config: { ...config, showResults },
+      isCertain: () => this.#isCertain(),
+      client,
+      reflectors: this.#caches!.reflectors,
+      events: this.#events,
+      timers: this.#timers,
+      nowMs: this.#nowMs,
+      ports: this.#ports.ofTerm(),
     };
     return runTerm(options, controllerSetups);
   }

@@ -81,7 +81,10 @@ export class SimulatedPorts {
     const toHome = this.#linkTo(home, linkErrors.runs);
     const engine = new RunEngine(
       ports({
-        ...{ log, isLeading, payloadLimits, ...defined({ memory, revoked }) },
+        log,
+        isLeading,
+        payloadLimits,
+        ...defined({ memory, revoked }),
         store: linkedRunStore(home, toHome, { client: this.#actor, witness }),
         results: this.#results(),
         cache: linkedCache(home, toHome),

@@ -123,7 +123,12 @@ export class SimulatedUser {
     const name = workflow.key.slice(namespace.length + 1);
     const body = JSON.stringify({ spec });
     const path = objectPath(resources.workflows, { namespace, name });
-    const response = this.#world.api.handle({ method: 'PATCH', path, body, contentType: 'application/merge-patch+json' });
+    const response = this.#world.api.handle({
+      method: 'PATCH',
+      path,
+      body,
+      contentType: 'application/merge-patch+json',
+    });
     // A Workflow that has succeeded stays so, even if a retry is requested.
     if (!('retryFailed' in spec) || response.status !== 200 || workflow.finished?.state === 'Succeeded') return;
     // From now on, an end counts only if its status has observed this generation.

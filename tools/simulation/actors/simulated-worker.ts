@@ -18,11 +18,23 @@ import { Violation } from '../oracle/violation.ts';
 import { isDriven, StepSettler } from '../sent-canvases/step-settler.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 import { linkErrors } from '../servers/redis-ports.ts';
-import { revokedOutcome, runMessage, statusByOutcome, type TaskOutcome, type TaskInvocation, type StoredOutcome } from './run-message.ts';
+import {
+  revokedOutcome,
+  runMessage,
+  statusByOutcome,
+  type TaskOutcome,
+  type TaskInvocation,
+  type StoredOutcome,
+} from './run-message.ts';
 import { runWithLargeValues } from './large-values.ts';
 import { MessageIntake } from './message-intake.ts';
 import type { WorkerSettings, WorkerContext } from './worker-context.ts';
-import { retryPublications, primaryCallReportOf, type PrimaryCallReport, type AcceptedMessage } from './worker-triage.ts';
+import {
+  retryPublications,
+  primaryCallReportOf,
+  type PrimaryCallReport,
+  type AcceptedMessage,
+} from './worker-triage.ts';
 
 /**
  * How often an idle worker polls. The wake-up list usually wakes it earlier, but not every change pushes to that list.
@@ -80,7 +92,8 @@ export class SimulatedWorker {
       context,
     );
     this.#intake = new MessageIntake({
-      ...{ isCelery, isOld },
+      isCelery,
+      isOld,
       ask: (asked) =>
         this.#toBroker.call('ask where known', () =>
           context.broker.change(({ inquiries }) => inquiries.ask({ ...asked, podUid })),
@@ -182,7 +195,8 @@ export class SimulatedWorker {
     if (pausedMs > 0) await this.#sleep(pausedMs, 'paused');
     while (!this.#isDraining) {
       const deliveries = await this.#claim();
-      if (deliveries.length === 0) await this.#sleep(this.#pollIntervalMs * (0.5 + this.#context.chance.next()), 'idle', true);
+      if (deliveries.length === 0)
+        await this.#sleep(this.#pollIntervalMs * (0.5 + this.#context.chance.next()), 'idle', true);
       await this.#workAll(this.#inOrder(deliveries));
     }
     await this.#exit();
@@ -349,7 +363,8 @@ export class SimulatedWorker {
   async #perform(taken: AcceptedMessage, tag: string): Promise<StoredOutcome> {
     const { id, expires, timelimit } = taken.message;
     if (taken.given !== undefined) return this.#run(taken, false);
-    if (expires !== null && epochMs + this.#context.timeline.nowMs > Date.parse(expires)) return revokedOutcome(id, 'expired');
+    if (expires !== null && epochMs + this.#context.timeline.nowMs > Date.parse(expires))
+      return revokedOutcome(id, 'expired');
     const { isTooLong, endsAfterMs } = this.#timeOf({ id, tag }, (timelimit[0] ?? Infinity) * 1_000);
     const isRevoked = this.#revoked.has(id) || (await this.#isInterrupted({ id, tag }, endsAfterMs));
     if (!isRevoked && this.#context.isGreedy(id)) {
@@ -431,7 +446,10 @@ export class SimulatedWorker {
   }
 
   /** Runs a call that is not a step of a run: a client's plain call, or an errback that a worker has sent. */
-  #runPlain({ id, task, argsText, retries }: TaskMessage, given: Pick<AcceptedMessage, 'given'>): TaskOutcome | undefined {
+  #runPlain(
+    { id, task, argsText, retries }: TaskMessage,
+    given: Pick<AcceptedMessage, 'given'>,
+  ): TaskOutcome | undefined {
     const { keys, sent } = this.#context;
     return (
       keys?.execute({ id, retries, ...given }) ??

@@ -114,7 +114,8 @@ export class WorkerFleet {
         for (let known = queues.begin(settings.podUid); known < n; known += 1) queues.begin(settings.podUid);
       });
     }
-    for (const [podUid, end] of this.#deletedPods) broker.change(({ broker: queues }) => void queues.retire(podUid, end));
+    for (const [podUid, end] of this.#deletedPods)
+      broker.change(({ broker: queues }) => void queues.retire(podUid, end));
   }
 
   /** Kills the workers that hang, so that all tasks end from now on. */
@@ -177,7 +178,12 @@ export class WorkerFleet {
     const worker = new SimulatedWorker(
       { ...placement, taskMs, pausedUntilMs, reportsStarted: swarm.reportsStarted, isCelery: swarm.isCelery },
       {
-        ...{ timeline, faults, broker, results: home, values, latencyMs: swarm.latencyMs },
+        timeline,
+        faults,
+        broker,
+        results: home,
+        values,
+        latencyMs: swarm.latencyMs,
         chance: this.#chance.split(`${podUid}/${(this.#started += 1)}`),
         witness: undefined,
         keys: this.keys,
@@ -298,7 +304,11 @@ function fails({ outcomes, failsEvery = 1 }: Task, { round, attempt, member }: A
   return outcomes[Math.min(round + attempt, outcomes.length - 1)] === 'fails' && member % failsEvery === 0;
 }
 
-function batchText({ result, batched }: Task, { args: [items = ''] }: Pick<TaskInvocation, 'args'>, nth: number): string {
+function batchText(
+  { result, batched }: Task,
+  { args: [items = ''] }: Pick<TaskInvocation, 'args'>,
+  nth: number,
+): string {
   const length = (elements(items)?.length ?? 0) + Number(batched === 'TooLong');
   const results = Array.from({ length }, (_, i) => `[${result}, "${canary}-${nth}.${i}"]`);
   return batched === 'NoList' ? `"${canary}"` : `[${results.join(', ')}]`;

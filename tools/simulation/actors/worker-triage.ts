@@ -43,7 +43,10 @@ export interface WorkerTriageContext extends Pick<TriageContext, 'placeOf'> {
 }
 
 /** Decides what to do with a message, by the rules of Arpeggio's worker. */
-export function triageDelivery(delivery: Delivery, { isCelery, nowMs, knows, placeOf }: WorkerTriageContext): IntakeDecision {
+export function triageDelivery(
+  delivery: Delivery,
+  { isCelery, nowMs, knows, placeOf }: WorkerTriageContext,
+): IntakeDecision {
   if (isCelery) {
     const decoded = decodeTaskMessage(delivery.text);
     if (!decoded.ok) throw new Error(`a message that no worker can read: ${decoded.error.message}`);
@@ -80,7 +83,10 @@ export interface PrimaryCallReport {
 }
 
 /** Undefined unless the task is a primary call that has ended and will not be retried. */
-export function primaryCallReportOf({ id, headers }: TaskMessage, { status, text }: StoredOutcome): PrimaryCallReport | undefined {
+export function primaryCallReportOf(
+  { id, headers }: TaskMessage,
+  { status, text }: StoredOutcome,
+): PrimaryCallReport | undefined {
   const header = decodeString(headers.get(uniqueHeader));
   if (header === undefined || status === 'RETRY') return undefined;
   if (status !== 'SUCCESS' && status !== 'FAILURE') return { header, outcome: undefined };

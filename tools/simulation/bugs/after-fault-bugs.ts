@@ -38,9 +38,9 @@ function deafAfterReconnect(ports: RunPorts): RunPorts {
       connects += 1;
       listener.missed();
     };
-    return ports.results.subscribe({ onResult: onResult, missed }, options);
+    return ports.results.subscribe({ onResult, missed }, options);
   };
-  return { ...ports, results: { ...ports.results, subscribe: subscribe } };
+  return { ...ports, results: { ...ports.results, subscribe } };
 }
 
 function waryAfterFailure(ports: RunPorts): RunPorts {

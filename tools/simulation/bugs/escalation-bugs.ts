@@ -37,7 +37,15 @@ function withPausedRetryQueue(drawn: SwarmConfig): SwarmConfig {
   const { size } = withRetryQueue(new SeededRandom(1, 'escalation'), drawn);
   const escalation = { workers: 1, slowness: 1, pausedUntilMs: 30_000, comesAtMs: 0 };
   const undisturbed = { deletes: 0, cancels: 0, suspends: 0, deadlines: 0, pool: undefined };
-  return { ...drawn, ...undisturbed, escalation, workers: 8, knowsSlots: true, taskMs: 300, size: { ...size, wide: 60 } };
+  return {
+    ...drawn,
+    ...undisturbed,
+    escalation,
+    workers: 8,
+    knowsSlots: true,
+    taskMs: 300,
+    size: { ...size, wide: 60 },
+  };
 }
 
 function releaseInWrongQueue(): () => void {

@@ -87,9 +87,17 @@ function eventPerTask(client: KubeClient): KubeClient {
 
 function anEvent(name: string, regarding: object): object {
   return {
-    ...{ apiVersion: 'events.k8s.io/v1', kind: 'Event', metadata: { name }, regarding },
-    ...{ eventTime: '2026-01-01T00:00:00.000000Z', type: 'Normal', reason: 'TaskEnded', action: 'Run', note: 'a task' },
-    ...{ reportingController: 'arpeggio.dev/operator', reportingInstance: 'operator' },
+    apiVersion: 'events.k8s.io/v1',
+    kind: 'Event',
+    metadata: { name },
+    regarding,
+    eventTime: '2026-01-01T00:00:00.000000Z',
+    type: 'Normal',
+    reason: 'TaskEnded',
+    action: 'Run',
+    note: 'a task',
+    reportingController: 'arpeggio.dev/operator',
+    reportingInstance: 'operator',
   };
 }
 

@@ -171,7 +171,7 @@ function missingDedupe(ports: RunPorts): RunPorts {
       withRepeatHook(listener, () => void ports.broker.publish(last).catch(() => undefined)),
       options,
     );
-  return { ...resultsWith(ports, { subscribe: subscribe }), store: storeWith(store, { advance }) };
+  return { ...resultsWith(ports, { subscribe }), store: storeWith(store, { advance }) };
 }
 
 function messagesOf({ publishes }: AdvanceRequest): readonly OutboxEntry[] {

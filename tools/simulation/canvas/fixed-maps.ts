@@ -9,7 +9,11 @@ function task(name: string, more: Partial<Task> = {}): Task {
 }
 
 const chain = (...members: readonly Element[]): Element => ({ ...noHandlers, kind: 'chain', members });
-const map = (more: Pick<MapElement, 'over' | 'each' | 'maxParallel'>): Element => ({ ...noHandlers, kind: 'map', ...more });
+const map = (more: Pick<MapElement, 'over' | 'each' | 'maxParallel'>): Element => ({
+  ...noHandlers,
+  kind: 'map',
+  ...more,
+});
 const canvas = (root: Element): Canvas => ({ root, finally: [] });
 
 /** A map that takes long, and whose results are all needed at its end. */
@@ -36,7 +40,11 @@ export const equalCalls = canvas(
 export const unequalCalls = canvas(map({ over: 6, each: chain(task('load'), task('embed', { cacheMs: 3_600_000 })) }));
 
 const batches = (over: readonly number[]): Element => ({
-  ...{ ...noHandlers, kind: 'map', over: over.map(String), isBare: true, batch: 3 },
+  ...noHandlers,
+  kind: 'map',
+  over: over.map(String),
+  isBare: true,
+  batch: 3,
   each: task('embed', { cacheMs: 3_600_000, batched: 'Whole' }),
 });
 

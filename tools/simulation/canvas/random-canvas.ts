@@ -49,7 +49,9 @@ export interface CanvasSize {
 export function randomCanvas(chance: SeededRandom, size: CanvasSize): Canvas {
   const generator = new CanvasGenerator(chance, size);
   const root = generator.root();
-  const last = Array.from({ length: chance.happens(size.handlers) ? chance.between(1, 2) : 0 }, () => generator.task([]));
+  const last = Array.from({ length: chance.happens(size.handlers) ? chance.between(1, 2) : 0 }, () =>
+    generator.task([]),
+  );
   // With one item at a time, a wide map whose tasks fail at first would take longer than a world lasts.
   const more = Math.floor(size.wide / 8);
   const maxParallel = chance.happens(0.15) ? { maxParallel: chance.between(1, 2) + more } : {};
@@ -218,7 +220,10 @@ class CanvasGenerator {
       kind: 'map',
       each,
       over: this.#over(source, unpack),
-      ...{ isBare, unpack, link: [], linkError: [] },
+      isBare,
+      unpack,
+      link: [],
+      linkError: [],
       ...(chunk === undefined ? {} : { chunk }),
     };
   }

@@ -23,7 +23,11 @@ export class CostObjects {
 
   createPool({ pool, slots, gpus, gpusPerTask }: PodSize): void {
     const accelerator = gpus === 0 ? {} : { accelerator: { count: gpus, perTask: gpusPerTask } };
-    this.#create(resources.workerPools, { name: pool }, { queues: [defaultQueueName], concurrency: slots, ...accelerator });
+    this.#create(
+      resources.workerPools,
+      { name: pool },
+      { queues: [defaultQueueName], concurrency: slots, ...accelerator },
+    );
   }
 
   /** Creates the pod, and then assigns it to a node. Returns its UID. */

@@ -65,7 +65,10 @@ export class CostOperator {
     };
     const log: Log = { debug: checkLogEntry, info: checkLogEntry, warn: checkLogEntry, error: checkLogEntry };
     const { reflectors, synced } = openReflectors(client, {
-      ...{ config: { watchNamespaces: [] }, log, signal: new AbortController().signal, followsOptional: false },
+      config: { watchNamespaces: [] },
+      log,
+      signal: new AbortController().signal,
+      followsOptional: false,
       timers: timeline.timersOf(this.actor, chance),
     });
     synced.then(() => this.#lead({ client, reflectors, log })).catch(options.failed);
@@ -89,7 +92,11 @@ export class CostOperator {
     const results = redis.client(linkToRedis(this.#context, this.actor, this.#options.witness));
     const connection = { ref, results, settings: { resultKeyPrefix: '' } } as OpenConnection;
     const aggregator = new AttemptAggregator(connection, {
-      ...{ ...deps, ...costs, term, sharedConnections: [], history: { maxRuns: 100, maxAgeMs: 3_600_000 } },
+      ...deps,
+      ...costs,
+      term,
+      sharedConnections: [],
+      history: { maxRuns: 100, maxAgeMs: 3_600_000 },
       observed: new AttemptClusterFacts(deps.reflectors, depths, nowMs),
       nowMs,
       newToken: () => `${this.actor.name} at ${timeline.nowMs}`,

@@ -44,8 +44,17 @@ export class CostPod {
     ] as const);
     this.#heldFor = chance.happens(0.3) ? chance.pick(liveRuns()) : '';
     this.real = {
-      ...{ pool: name, slots, gpus, gpusPerTask, isHeld: this.#heldFor !== '', fromMs: Infinity, untilMs: Infinity },
-      ...{ attempts: [], hasLostEvents: false, openWrites: 0, charges: [] },
+      pool: name,
+      slots,
+      gpus,
+      gpusPerTask,
+      isHeld: this.#heldFor !== '',
+      fromMs: Infinity,
+      untilMs: Infinity,
+      attempts: [],
+      hasLostEvents: false,
+      openWrites: 0,
+      charges: [],
     };
     objects.createPool(this.real);
     this.#later(chance.between(1_000, 30_000), 'gets a node', () => this.#start());

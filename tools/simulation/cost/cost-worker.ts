@@ -41,7 +41,9 @@ export class CostWorker {
     this.#link = linkToRedis(context, this.#actor);
     this.#reporter = new AttemptEventReporter({
       ...context.timeline.clockOf(this.#actor),
-      ...{ worker: `worker@${pod.pool}`, pod: { namespace, podUid }, write: (write) => this.#write(write) },
+      worker: `worker@${pod.pool}`,
+      pod: { namespace, podUid },
+      write: (write) => this.#write(write),
       log: { debug: quiet, info: quiet, warn: quiet, error: quiet },
     });
     for (let slot = 0; slot < pod.slots; slot += 1) this.#beginLater();

@@ -138,7 +138,8 @@ export class Timeline {
     const { maxEvents = defaultMaxEvents } = this.#options;
     if (this.count > maxEvents)
       throw new Spinning(`${maxEvents} happenings and no end: now ${actor.name} does ${what}`);
-    if (this.#spins > maxEventsPerInstant) throw new Spinning(`${actor.name} spins: ${what} for ever, and no time passes`);
+    if (this.#spins > maxEventsPerInstant)
+      throw new Spinning(`${actor.name} spins: ${what} for ever, and no time passes`);
   }
 
   #record({ actor, what }: ScheduledEvent): void {

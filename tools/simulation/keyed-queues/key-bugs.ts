@@ -19,8 +19,10 @@ const first = keyedWorlds({ perKey: { key }, unique: [{ task: uniqueTask, key: '
 const last = keyedWorlds({ unique: [{ task: uniqueTask, key: 'args[0]', keep: 'Last' }] }, {});
 
 export const keyBugs: Readonly<Record<string, PlantedBug>> = {
-  placesUncounted: bug('a key is never full', keyedWorlds({ perKey: { key, maxInFlight: 1 } }, {}, { minReplicas: 6 }), () =>
-    patchMethod(MemoryRoundRobin.prototype, 'freePlacesOf', () => () => Infinity),
+  placesUncounted: bug(
+    'a key is never full',
+    keyedWorlds({ perKey: { key, maxInFlight: 1 } }, {}, { minReplicas: 6 }),
+    () => patchMethod(MemoryRoundRobin.prototype, 'freePlacesOf', () => () => Infinity),
   ),
   keyRateUnnoted: bug(
     'nobody notes when the next task of a key may begin',
@@ -90,7 +92,11 @@ function keyedWorlds(
   const size = { concurrency: 1, tasksPerSlot: 1, minReplicas, maxReplicas: 6, edits: 0, pause: undefined };
   const swarm = (drawn: SwarmConfig): SwarmConfig => ({
     ...drawn,
-    ...{ keys, workflows: 0, taskMs: 2_000, faultsEndMs: 20_000, hasLease: false },
+    keys,
+    workflows: 0,
+    taskMs: 2_000,
+    faultsEndMs: 20_000,
+    hasLease: false,
     pool: drawn.pool && {
       ...drawn.pool,
       ...size,

@@ -16,8 +16,11 @@ export function withKeyedQueue(drawn: SwarmConfig, seed: number): SwarmConfig {
   const chance = new SeededRandom(seed, 'keys');
   const taskMs = chance.pick([20, 300, 300, 2_000]);
   const keys = {
-    ...{ calls: chance.between(8, 40), fromMs: chance.pick([0, 500, 500]), withinMs: chance.pick([300, 10 * taskMs]) },
-    ...{ unique: chance.pick([0, 0.4, 0.8]), troubled: chance.pick([0, 0.05, 0.15]) },
+    calls: chance.between(8, 40),
+    fromMs: chance.pick([0, 500, 500]),
+    withinMs: chance.pick([300, 10 * taskMs]),
+    unique: chance.pick([0, 0.4, 0.8]),
+    troubled: chance.pick([0, 0.05, 0.15]),
     priorities: chance.pick([[0], [0], [0, 3, 3, 3]]),
   };
   const singlePool = { weights: undefined, rolloutAtMs: undefined, beside: undefined, canRest: true };
@@ -29,7 +32,9 @@ export function withKeyedQueue(drawn: SwarmConfig, seed: number): SwarmConfig {
 
 /** Each change of the queue's own limits may come with other key rules, and the rules also change on their own. */
 function drawChanges(chance: SeededRandom, { limits = [{ atMs: 0, limits: {} }] }: PoolSwarmConfig, withinMs: number) {
-  const ruleChangeTimes = Array.from({ length: chance.pick([0, 0, 1, 2]) }, () => chance.between(500, 1_000 + withinMs));
+  const ruleChangeTimes = Array.from({ length: chance.pick([0, 0, 1, 2]) }, () =>
+    chance.between(500, 1_000 + withinMs),
+  );
   const times = [...limits.map(({ atMs }) => atMs), ...ruleChangeTimes].toSorted((one, other) => one - other);
   let rules = drawRules(chance);
   return times.map((atMs): LimitChange => {
@@ -41,7 +46,8 @@ function drawChanges(chance: SeededRandom, { limits = [{ atMs: 0, limits: {} }] 
 function drawRules(chance: SeededRandom): KeyedSpec {
   const perKey = { key: chance.pick(['kwargs.tenant', 'kwargs.tenant', 'kwargs.tenant', 'task']) };
   const drawUnique = (task: string, key: string) => ({
-    ...{ task, keep: chance.pick(['First', 'Last'] as const) },
+    task,
+    keep: chance.pick(['First', 'Last'] as const),
     ...chance.pick([{}, { key }]),
     ...chance.pick([{}, {}, { debounce: '200ms' }, { debounce: '2s', maxDelay: '3s' }]),
   });

@@ -56,10 +56,15 @@ export class KeyedQueueWorld {
     const isCleanedUp = (): boolean => {
       const { lines, traffic } = broker.data.broker;
       return (
-        !lines.has(defaultQueueName) || (traffic.rulesOf(defaultQueueName)?.byKey !== undefined && lines.get(defaultQueueName)!.isEmpty)
+        !lines.has(defaultQueueName) ||
+        (traffic.rulesOf(defaultQueueName)?.byKey !== undefined && lines.get(defaultQueueName)!.isEmpty)
       );
     };
     await timeline.run(isCleanedUp, timeline.nowMs + cleanupTimeoutMs);
-    oracle.findings.assert('P43', isCleanedUp(), () => 'all has ended, and the lines of the queue still keep something');
+    oracle.findings.assert(
+      'P43',
+      isCleanedUp(),
+      () => 'all has ended, and the lines of the queue still keep something',
+    );
   }
 }

@@ -29,7 +29,11 @@ export class PlainClient {
   #pendingActions = 0;
   #executions = 0;
 
-  constructor(world: WorldContext, swarm: KeyedCallsConfig, { fleet, judge }: { fleet: WorkerFleet; judge: CallerChecker }) {
+  constructor(
+    world: WorldContext,
+    swarm: KeyedCallsConfig,
+    { fleet, judge }: { fleet: WorkerFleet; judge: CallerChecker },
+  ) {
     [this.#world, this.#swarm, this.#fleet, this.#checker] = [world, swarm, fleet, judge];
     this.#chance = world.chance.split('plain calls');
   }

@@ -86,11 +86,18 @@ export class KeyedMemoryBroker extends MemoryBroker {
     return rules.isPaused === true || isEmpty ? [] : this.#claimFrom(lines, queue, request);
   }
 
-  #claimFrom(lines: MemoryKeyQueues, queue: string, { incarnation, maxMessages: most, firstTag }: ClaimRequest): readonly Delivery[] {
+  #claimFrom(
+    lines: MemoryKeyQueues,
+    queue: string,
+    { incarnation, maxMessages: most, firstTag }: ClaimRequest,
+  ): readonly Delivery[] {
     const deliveries: Delivery[] = [];
     const maxConcurrentWith = (text = ''): number => this.deaths.suspicionOf(text)?.atOnce ?? Infinity;
     const mayRun = (text: string): boolean => deliveries.length < maxConcurrentWith(text);
-    let capacity = Math.min(most, this.traffic.mayStart(queue) ? maxConcurrentWith(lines.roundRobin.nextEntry?.text) : Infinity);
+    let capacity = Math.min(
+      most,
+      this.traffic.mayStart(queue) ? maxConcurrentWith(lines.roundRobin.nextEntry?.text) : Infinity,
+    );
     while (deliveries.length < capacity) {
       const tag = `${workerTagPrefix(incarnation)}${queue}:${firstTag + deliveries.length}`;
       const taken = lines.take({ worker: incarnation, tag, mayStart: this.traffic.mayStart(queue), mayRun });

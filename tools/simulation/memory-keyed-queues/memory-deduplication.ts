@@ -108,7 +108,8 @@ export class MemoryDeduplication {
   textToParkAgain(entry: ParkedEntry): string {
     const { keepsLast, running } = this.#groupOf(entry) ?? {};
     if (keepsLast !== true || running === undefined) return entry.text;
-    if (running.where.entry === entry) this.recordLocation(entry, { awayUntilMs: this.#context.nowMs() + missingPrimaryGraceMs });
+    if (running.where.entry === entry)
+      this.recordLocation(entry, { awayUntilMs: this.#context.nowMs() + missingPrimaryGraceMs });
     return running.merged.has(entry) ? withHeader(entry.text, behindHeader, running.id) : entry.text;
   }
 
@@ -150,7 +151,11 @@ export class MemoryDeduplication {
     group.waiting = { entry: successor, score: successor.score, sinceMs, dueAtMs, isLined: false, merged };
   }
 
-  #wait(group: DeduplicationGroup, entry: ParkedEntry, { keepsLast, debounceMs = 0, maxDelayMs = 0 }: UniqueRule): void {
+  #wait(
+    group: DeduplicationGroup,
+    entry: ParkedEntry,
+    { keepsLast, debounceMs = 0, maxDelayMs = 0 }: UniqueRule,
+  ): void {
     const nowMs = this.#context.nowMs();
     const { waiting } = group;
     group.keepsLast = keepsLast === true;
@@ -199,6 +204,10 @@ function byArrival(entries: ReadonlySet<ParkedEntry>): readonly ParkedEntry[] {
   );
 }
 
-function joinsRunning({ waiting, running }: DeduplicationGroup, { parent }: ParkedEntry, { keepsLast }: UniqueRule): boolean {
+function joinsRunning(
+  { waiting, running }: DeduplicationGroup,
+  { parent }: ParkedEntry,
+  { keepsLast }: UniqueRule,
+): boolean {
   return waiting === undefined && keepsLast !== true && parent !== running?.id;
 }

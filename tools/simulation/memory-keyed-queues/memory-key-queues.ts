@@ -72,7 +72,8 @@ export class MemoryKeyQueues {
     const before = this.roundRobin.placeIfBack(message);
     const position = requeuePosition(text, message.key, before);
     if (position.isUnbegun === true) this.roundRobin.refundStart(message.key, before!.startMs);
-    const score = position.score ?? (before ? Math.floor(before.score / RANK) : rank) * RANK + this.roundRobin.nextNumber();
+    const score =
+      position.score ?? (before ? Math.floor(before.score / RANK) : rank) * RANK + this.roundRobin.nextNumber();
     const mark = this.entries.has(message.id)
       ? `${message.id}\n${String(this.roundRobin.nextNumber()).padStart(14, '0')}`
       : message.id;
@@ -90,7 +91,11 @@ export class MemoryKeyQueues {
   take(claimant: Claimant): { readonly text: string; readonly isMerged: boolean } | undefined {
     const mergedMs = this.#options.nowMs() - this.#mergedSinceMs;
     const keysGoFirst = mergedMs > mergedFirstMs && mergedMs <= 2 * mergedFirstMs;
-    return (keysGoFirst ? this.#takeFromNextKey(claimant) : undefined) ?? this.#takeMerged(claimant) ?? this.#takeFromNextKey(claimant);
+    return (
+      (keysGoFirst ? this.#takeFromNextKey(claimant) : undefined) ??
+      this.#takeMerged(claimant) ??
+      this.#takeFromNextKey(claimant)
+    );
   }
 
   finish(): void {

@@ -108,7 +108,8 @@ export class MemoryRoundRobin {
     if (claimingWorker !== undefined) this.#workersToCheck.add(claimingWorker);
     for (const worker of this.#workersToCheck) this.#checkPermits(worker, onReleased);
     this.#workersToCheck.clear();
-    for (const worker of dueIn(this.#checkedMs, this.#context.nowMs() - permitCheckIntervalMs)) this.#checkPermits(worker, onReleased);
+    for (const worker of dueIn(this.#checkedMs, this.#context.nowMs() - permitCheckIntervalMs))
+      this.#checkPermits(worker, onReleased);
   }
 
   scheduleDueKeys(): void {

@@ -65,7 +65,9 @@ export class Aftermath {
   deliveredUpToMs(kinds: RegExp, normalDelayMs: number): number {
     return this.#windows.reduceRight(
       (deliveredMs, window) =>
-        isExcuse(window, kinds, deliveredMs, Infinity) ? Math.min(deliveredMs, window.fromMs - normalDelayMs) : deliveredMs,
+        isExcuse(window, kinds, deliveredMs, Infinity)
+          ? Math.min(deliveredMs, window.fromMs - normalDelayMs)
+          : deliveredMs,
       this.#nowMs() - normalDelayMs,
     );
   }

@@ -91,7 +91,10 @@ export const rarelyCovered: ReadonlySet<string> = new Set([
   ...['Unrecorded', 'RedisWiped', 'RedisFailover', 'RedisFull'].map((event) => pairOf(drivenRun, event)),
   pairOf('Pool', 'Paused while busy'),
   pairOf('Pool', 'Leaves work to the next'),
-  ...rareEnds.flatMap((end) => [pairOf(`${busyPod} ${end}`, finishedItsTasks), pairOf(`${busyPod} ${end}`, requeuedItsTasks)]),
+  ...rareEnds.flatMap((end) => [
+    pairOf(`${busyPod} ${end}`, finishedItsTasks),
+    pairOf(`${busyPod} ${end}`, requeuedItsTasks),
+  ]),
 ]);
 
 /** Lists the faults and the expected pairs that never occurred in a run of many seeds. */

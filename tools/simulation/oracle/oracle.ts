@@ -187,7 +187,10 @@ export class Oracle implements RunStoreObserver {
   }
 
   /** Called when an engine receives the settings of a Workflow. */
-  onSettingsObserved(operator: string, { uid, suspended }: { readonly uid: string; readonly suspended: boolean }): void {
+  onSettingsObserved(
+    operator: string,
+    { uid, suspended }: { readonly uid: string; readonly suspended: boolean },
+  ): void {
     const key = `${operator}/${uid}`;
     if (!suspended) this.#suspended.delete(key);
     else if (!this.#suspended.has(key)) this.#suspended.set(key, this.#context.nowMs());
@@ -215,7 +218,13 @@ export class Oracle implements RunStoreObserver {
     const { nowMs } = this.#context;
     const losses = this.caseOf(run48)?.losses ?? 0;
     const position = { step, member, round, attempt, queue };
-    return { ...position, losses, change: this.#changes, atMs: nowMs(), isAfterFault: this.aftermath.isActive(operatorAffectingFaults) };
+    return {
+      ...position,
+      losses,
+      change: this.#changes,
+      atMs: nowMs(),
+      isAfterFault: this.aftermath.isActive(operatorAffectingFaults),
+    };
   }
 
   /** Called when a message reaches a queue. `byScript` says that the script which recorded it also published it. */
@@ -341,7 +350,8 @@ export class Oracle implements RunStoreObserver {
     checkChange({ ...change, before, suspendedAtMs, aftermath: this.aftermath }, this.findings);
     const isFaultFree = !this.aftermath.isActive(anyFault);
     for (const checker of this.#fairness) checker.onRunChanged({ ...change, isFaultFree });
-    if (!before.backlogCounts.has(retryQueue) && after.backlogCounts.has(retryQueue)) this.coverage.add(escalated, 'Held back');
+    if (!before.backlogCounts.has(retryQueue) && after.backlogCounts.has(retryQueue))
+      this.coverage.add(escalated, 'Held back');
     // A new round begins with its own state slots.
     if (request.newRound === undefined) this.#checkSlots({ workflow, number }, before, after);
   }

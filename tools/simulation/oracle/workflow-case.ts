@@ -163,7 +163,10 @@ export class WorkflowCase {
   }
 
   /** Why each attempt of a round became due, from the second one up to `attempt`. */
-  causesOf({ round, attempt }: Pick<SentMessage, 'round' | 'attempt'>, slot: number): readonly (AttemptCause | undefined)[] {
+  causesOf(
+    { round, attempt }: Pick<SentMessage, 'round' | 'attempt'>,
+    slot: number,
+  ): readonly (AttemptCause | undefined)[] {
     return Array.from({ length: attempt }, (_, nth) => this.again.get(attemptKey(round, slot, nth + 1)));
   }
 

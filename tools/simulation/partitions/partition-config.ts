@@ -21,7 +21,11 @@ interface BaseConfig {
 }
 
 /** Keeps the faults, workers and servers of a world, and gives it this number of partitioning operators. */
-export function withPartitions<Config extends BaseConfig>(chance: SeededRandom, drawn: Config, operators: number): Config {
+export function withPartitions<Config extends BaseConfig>(
+  chance: SeededRandom,
+  drawn: Config,
+  operators: number,
+): Config {
   // Log-uniform, like the times of scheduled faults.
   const sometime = (): number => Math.round(5 * (drawn.faultsEndMs / 5) ** chance.next());
   const hasReleased = chance.happens(0.4);

@@ -15,7 +15,9 @@ export function withInterruptions(drawn: SwarmConfig): SwarmConfig {
   return {
     ...drawn,
     ...undisturbed,
-    ...{ taskMs: 6_000, faultsEndMs: 60_000, workflows: 1 },
+    taskMs: 6_000,
+    faultsEndMs: 60_000,
+    workflows: 1,
     pool: pool && { ...pool, ...busy, limits: undefined, pause: undefined },
     size: { ...size, wide: 12, timers: 0, maps: 0 },
   };

@@ -15,7 +15,9 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'the pods of a paused pool are not told to take no more tasks',
     within: 50,
     options: {
-      ...{ kinds: [], pools: true, swarm: pausedWhileBusy },
+      kinds: [],
+      pools: true,
+      swarm: pausedWhileBusy,
       spoil: () => patchMethod(MemoryBroker.prototype, 'rest', () => () => Promise.resolve()),
     },
   },
@@ -23,7 +25,9 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'the pods of a paused pool are asked to stop, whatever they run',
     within: 50,
     options: {
-      ...{ kinds: [], pools: true, swarm: pausedWhileBusy },
+      kinds: [],
+      pools: true,
+      swarm: pausedWhileBusy,
       spoil: () =>
         patchMethod(
           PoolScaleIn.prototype,
@@ -36,7 +40,9 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'an operator that does not know yet what the pods of a paused pool run asks them to stop',
     within: 50,
     options: {
-      ...{ kinds: ['OperatorCrash'], pools: true, swarm: pausedWhileBusy },
+      kinds: ['OperatorCrash'],
+      pools: true,
+      swarm: pausedWhileBusy,
       spoil: () =>
         patchMethod(
           PoolScaleIn.prototype,
@@ -53,7 +59,9 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'the older pool gets the work first, whatever preference says',
     within: 50,
     options: {
-      ...{ kinds: [], pools: true, swarm: withPreferredPool },
+      kinds: [],
+      pools: true,
+      swarm: withPreferredPool,
       kube: (client) => clientWith(client, { told: (text) => text.replaceAll(/"preference":\d+/g, '"preference":1') }),
     },
   },
@@ -61,7 +69,9 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'the last pod goes with all others, whatever idleTimeout says',
     within: 50,
     options: {
-      ...{ kinds: [], pools: true, swarm: withIdleTimeout },
+      kinds: [],
+      pools: true,
+      swarm: withIdleTimeout,
       kube: (client) =>
         clientWith(client, { told: (text) => text.replaceAll(/"idleTimeout":"[^"]*"/g, '"idleTimeout":"0s"') }),
     },

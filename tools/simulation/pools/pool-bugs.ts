@@ -117,7 +117,10 @@ interface ClientInterceptors {
   readonly told?: (text: string) => string;
 }
 
-export function clientWith(client: KubeClient, { asked = (same) => same, told = (same) => same }: ClientInterceptors): KubeClient {
+export function clientWith(
+  client: KubeClient,
+  { asked = (same) => same, told = (same) => same }: ClientInterceptors,
+): KubeClient {
   async function* watch(...args: Parameters<KubeClient['watch']>): AsyncGenerator<string, void, undefined> {
     for await (const line of client.watch(...args)) yield told(line);
   }

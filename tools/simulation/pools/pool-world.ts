@@ -101,7 +101,9 @@ export class PoolWorld implements PoolPorts {
     const options = { world, swarm, fleet, judge: this.checker };
     this.cluster = new SimulatedCluster(options);
     const isUnschedulable = world.faults.maybeInject('PoolHomeless', unschedulablePoolName) !== undefined;
-    this.#unschedulable = isUnschedulable ? new SimulatedCluster({ ...options, name: unschedulablePoolName, isUnschedulable }) : undefined;
+    this.#unschedulable = isUnschedulable
+      ? new SimulatedCluster({ ...options, name: unschedulablePoolName, isUnschedulable })
+      : undefined;
     const isAlone = isUnschedulable || swarm.beside === undefined;
     this.#secondCluster = isAlone ? undefined : new SimulatedCluster({ ...options, name: secondPoolName });
     const second = swarm.beside === 'Before' ? poolName : secondPoolName;
@@ -130,7 +132,8 @@ export class PoolWorld implements PoolPorts {
         this.#limits.get(object.metadata.name)?.onQueueWritten((object as { readonly spec: QueueLimits }).spec);
       this.checker.onObjectChanged(type, object);
     };
-    if (this.#unschedulable !== undefined) this.#handle(poolCreation({ ...this.#swarm, minReplicas: 0 }, unschedulablePoolName));
+    if (this.#unschedulable !== undefined)
+      this.#handle(poolCreation({ ...this.#swarm, minReplicas: 0 }, unschedulablePoolName));
     if (this.#secondCluster !== undefined) {
       const preference = this.#swarm.beside === 'Before' ? 20 : 5;
       this.#handle(poolCreation({ ...this.#swarm, minReplicas: 0 }, secondPoolName, preference));
@@ -225,26 +228,27 @@ export class PoolWorld implements PoolPorts {
     const { broker } = this.#world;
     return {
       records: {
-      hasLease: (incarnation) =>
-        toBroker.call('look for a lease', () =>
-          [this.cluster, this.#secondCluster].some((each) => each?.hasLease(incarnation) === true),
-        ),
-      // No decision depends on the cause of a death.
-      recordContainerEnds: () => Promise.resolve(),
-      heldIds: (podUid) =>
-        toBroker.call('read held ids', () =>
-          broker.data.broker
-            .heldWithTagPrefix('')
-            .filter(({ tag }) => parseTag(tag)?.podUid === podUid)
-            .flatMap(({ text }) => messageId(text) ?? []),
-        ),
-      cordon: (podUids, forMs) =>
-        toBroker.call('rest', () => broker.change(({ broker: queues }) => queues.cordon(podUids, forMs))),
-      uncordon: (podUids) => toBroker.call('resume', () => broker.change(({ broker: queues }) => queues.uncordon(podUids))),
-      setRules: (rules) =>
-        toBroker.call('set rules', () => broker.change(({ broker: queues }) => queues.setRules(rules))),
-      storeTaskLocations: (answers) =>
-        toBroker.call('answer', () => broker.change(({ inquiries }) => inquiries.answer(answers))),
+        hasLease: (incarnation) =>
+          toBroker.call('look for a lease', () =>
+            [this.cluster, this.#secondCluster].some((each) => each?.hasLease(incarnation) === true),
+          ),
+        // No decision depends on the cause of a death.
+        recordContainerEnds: () => Promise.resolve(),
+        heldIds: (podUid) =>
+          toBroker.call('read held ids', () =>
+            broker.data.broker
+              .heldWithTagPrefix('')
+              .filter(({ tag }) => parseTag(tag)?.podUid === podUid)
+              .flatMap(({ text }) => messageId(text) ?? []),
+          ),
+        cordon: (podUids, forMs) =>
+          toBroker.call('rest', () => broker.change(({ broker: queues }) => queues.cordon(podUids, forMs))),
+        uncordon: (podUids) =>
+          toBroker.call('resume', () => broker.change(({ broker: queues }) => queues.uncordon(podUids))),
+        setRules: (rules) =>
+          toBroker.call('set rules', () => broker.change(({ broker: queues }) => queues.setRules(rules))),
+        storeTaskLocations: (answers) =>
+          toBroker.call('answer', () => broker.change(({ inquiries }) => inquiries.answer(answers))),
       },
       retire: (podUid, end, upTo) =>
         toBroker.call('retire', () => broker.change(({ broker: queues }) => queues.retire(podUid, end, upTo))),
@@ -280,7 +284,9 @@ export class PoolWorld implements PoolPorts {
     const waiting = new Map(queues.map((queue) => [queue, broker.data.broker.count(queue)]));
     const leases = [this.cluster, this.#secondCluster].flatMap((each) => each?.leases(podUids) ?? []);
     const { broker: memoryBroker } = broker.data;
-    const resting = new Map(podUids.map((uid) => [uid, memoryBroker.cordonMsOf(uid)] as const).filter(([, ms]) => ms > 0));
+    const resting = new Map(
+      podUids.map((uid) => [uid, memoryBroker.cordonMsOf(uid)] as const).filter(([, ms]) => ms > 0),
+    );
     const taken = inFlightCountsOf(await memoryBroker.heldTags());
     const unknown = broker.data.inquiries.asked;
     const rules = memoryBroker.traffic.stored();

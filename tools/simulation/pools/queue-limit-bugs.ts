@@ -15,7 +15,9 @@ export const queueLimitBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'workers are not told that a queue is paused',
     within: 50,
     options: {
-      ...{ kinds: [], pools: true, swarm: limitedBy({ paused: true }) },
+      kinds: [],
+      pools: true,
+      swarm: limitedBy({ paused: true }),
       spoil: () => storing((rules) => ({ ...rules, isPaused: false })),
     },
   },
@@ -23,7 +25,9 @@ export const queueLimitBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'maxInFlight is taken for how many tasks may be at workers when one more is taken',
     within: 50,
     options: {
-      ...{ kinds: [], pools: true, swarm: limitedBy({ maxInFlight: 2 }) },
+      kinds: [],
+      pools: true,
+      swarm: limitedBy({ maxInFlight: 2 }),
       spoil: () => storing(({ maxInFlight = 0, ...rules }) => ({ ...rules, maxInFlight: maxInFlight + 1 })),
     },
   },
@@ -31,7 +35,9 @@ export const queueLimitBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'nobody notes when the next task may begin, so that the rate holds for each look at the queue alone',
     within: 50,
     options: {
-      ...{ kinds: [], pools: true, swarm: limitedBy({ rateLimit: '1/s' }) },
+      kinds: [],
+      pools: true,
+      swarm: limitedBy({ rateLimit: '1/s' }),
       spoil: () => patchMethod(MemoryTraffic.prototype, 'recordStart', () => () => undefined),
     },
   },
@@ -44,7 +50,9 @@ export const queueLimitBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'limits that Redis lost are never stored again',
     within: 50,
     options: {
-      ...{ kinds: ['RedisWiped'], pools: true, swarm: limitedBy({ maxInFlight: 2 }) },
+      kinds: ['RedisWiped'],
+      pools: true,
+      swarm: limitedBy({ maxInFlight: 2 }),
       spoil: storedOnce,
     },
   },

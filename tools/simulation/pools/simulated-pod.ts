@@ -91,14 +91,12 @@ export class SimulatedPod {
   rankAt(nowMs: number): RankedPod & { readonly pod: SimulatedPod } {
     const isRunning = this.worker !== undefined;
     return {
-      ...{
-        pod: this,
-        uid: this.uid,
-        isScheduled: isRunning,
-        isRunning,
-        isReady: this.isReady,
-        restarts: this.restarts,
-      },
+      pod: this,
+      uid: this.uid,
+      isScheduled: isRunning,
+      isRunning,
+      isReady: this.isReady,
+      restarts: this.restarts,
       deletionCost: this.deletionCost,
       readyForMs: nowMs - (this.readyAtMs ?? nowMs),
       ageMs: nowMs - this.createdAtMs,

@@ -16,7 +16,10 @@ export const startAheadBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'a pod waits for expected work as long as it takes, whatever startAhead says',
     within: 10,
     options: {
-      ...{ kinds: [], pools: true, canvases, swarm: (drawn) => ({ ...ahead(drawn, 3_000), cancels: 0 }) },
+      kinds: [],
+      pools: true,
+      canvases,
+      swarm: (drawn) => ({ ...ahead(drawn, 3_000), cancels: 0 }),
       kube: (client) =>
         clientWith(client, { told: (text) => text.replaceAll(/"startAhead":"[^"]*"/g, '"startAhead":"1h"') }),
     },
@@ -25,7 +28,10 @@ export const startAheadBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'idleTimeout keeps a pod that was started for work which never came',
     within: 20,
     options: {
-      ...{ kinds: [], pools: true, canvases, swarm: (drawn) => ({ ...ahead(drawn, 60_000), cancels: 1 }) },
+      kinds: [],
+      pools: true,
+      canvases,
+      swarm: (drawn) => ({ ...ahead(drawn, 60_000), cancels: 1 }),
       spoil: () =>
         patchMethod(
           PoolAutoscaler.prototype,

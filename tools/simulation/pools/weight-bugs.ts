@@ -10,7 +10,9 @@ export const weightBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'workers search their queues in one order, so that the last one starves',
     within: 10,
     options: {
-      ...{ kinds: [], pools: true, swarm: withWork([1, 3]) },
+      kinds: [],
+      pools: true,
+      swarm: withWork([1, 3]),
       spoil: () => patchMethod(MemoryTraffic.prototype, 'inOrder', () => (queues) => queues),
     },
   },
@@ -18,7 +20,9 @@ export const weightBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'weights are read the wrong way round',
     within: 10,
     options: {
-      ...{ kinds: [], pools: true, swarm: withWork([3, 1]) },
+      kinds: [],
+      pools: true,
+      swarm: withWork([3, 1]),
       spoil: () =>
         patchMethod(
           MemoryTraffic.prototype,

@@ -7,21 +7,30 @@ import { runSeed, type SeedOptions, type SeedResult } from './run-seed.ts';
 import type { SwarmConfig } from '../world-config/swarm-config.ts';
 
 export const faultFreeConfig: Partial<SwarmConfig> = {
-  ...{ operators: 2, workers: 2, workflows: 1, prefetch: 1, taskMs: 20, latencyMs: 1, reportsStarted: false },
-  ...{ isCelery: false, isElsewhere: false, showResults: false, knowsSlots: true, queueComesLate: false },
-  ...{
-    deletes: 0,
-    cancels: 0,
-    suspends: 0,
-    retries: 0,
-    deadlines: 0,
-    collides: false,
-    faultsEndMs: 60_000,
-    pool: undefined,
-    escalation: undefined,
-    hasLease: false,
-    holdsNothing: false,
-  },
+  operators: 2,
+  workers: 2,
+  workflows: 1,
+  prefetch: 1,
+  taskMs: 20,
+  latencyMs: 1,
+  reportsStarted: false,
+  isCelery: false,
+  isElsewhere: false,
+  showResults: false,
+  knowsSlots: true,
+  queueComesLate: false,
+
+  deletes: 0,
+  cancels: 0,
+  suspends: 0,
+  retries: 0,
+  deadlines: 0,
+  collides: false,
+  faultsEndMs: 60_000,
+  pool: undefined,
+  escalation: undefined,
+  hasLease: false,
+  holdsNothing: false,
 };
 
 /** A small world without random faults: two operators, two workers, one Workflow. */

@@ -62,7 +62,8 @@ export async function runSeed(seed: number, options: SeedOptions = {}): Promise<
   if (first.violation !== undefined || !isPlain) return first;
   if (seed % 40 === 7) return unlessBroken(first, await runWorld(seed, { ...options, swarm: withLimitedCanvases }));
   if (seed % 50 === 1) return mergeResults(first, await runWorld(seed, { ...options, costs: true }), new Set(['P38']));
-  if (seed % 100 === 3) return mergeResults(first, await runWorld(seed, { ...options, keys: true }), keyedQueueInvariants);
+  if (seed % 100 === 3)
+    return mergeResults(first, await runWorld(seed, { ...options, keys: true }), keyedQueueInvariants);
   if (seed % 20 !== 0) return first;
   return mergeResults(first, await runWorld(seed, { ...options, canvasesSent: true }), sentCanvasInvariants);
 }
@@ -95,7 +96,9 @@ function swarmOf(chance: SeededRandom, { kinds, forgets, pools, canvasesSent }: 
   const base = drawSwarmConfig(chance, { kinds, forgets, pools });
   if (canvasesSent === true) {
     const [sent, ofAim] = [withSentCanvases(chance.split('sent'), base), chance.split('aim')];
-    return kinds === undefined && ofAim.happens(targetedFraction) ? withTargetedFaults(sent, drawTargetedKinds(ofAim)) : sent;
+    return kinds === undefined && ofAim.happens(targetedFraction)
+      ? withTargetedFaults(sent, drawTargetedKinds(ofAim))
+      : sent;
   }
   const isOfAllKinds = kinds === undefined && forgets !== true && pools !== true;
   return isOfAllKinds ? maybeWithProgressReports(chance.split('reports'), base) : base;
@@ -106,7 +109,8 @@ function worldOf(seed: number, { costs, keys, ...options }: SeedOptions): World 
   const { kinds: _kinds, forgets: _forgets, pools: _pools, canvasesSent: _sent, ...others } = options;
   const { operators, swarm: change, ...rest } = others;
   const chance = new SeededRandom(seed, 'swarm');
-  const base = keys === true ? withKeyedQueue(swarmOf(chance, { ...options, pools: true }), seed) : swarmOf(chance, options);
+  const base =
+    keys === true ? withKeyedQueue(swarmOf(chance, { ...options, pools: true }), seed) : swarmOf(chance, options);
   const drawn = operators === undefined ? base : withPartitions(chance.split('shares'), base, operators);
   return new World({ ...rest, seed, swarm: change?.(drawn) ?? drawn });
 }

@@ -89,8 +89,13 @@ export type WorldKind = Partial<
 >;
 
 const withoutBugs: SeedOptions = {
-  ...{ ports: undefined, asked: undefined, reader: undefined, shelves: undefined },
-  ...{ kube: undefined, lease: undefined, spoil: undefined },
+  ports: undefined,
+  asked: undefined,
+  reader: undefined,
+  shelves: undefined,
+  kube: undefined,
+  lease: undefined,
+  spoil: undefined,
 };
 
 /** With both, the bug is planted in the worlds of the family. */

@@ -104,12 +104,16 @@ function isLate({ timeMs, begunMs }: SeenRun, { spec }: YearCase, { runs, outage
 function checkBackfill({ backfilled = [], spec }: YearCase, { runs, status }: YearRecord): readonly string[] {
   const own = runs.filter(({ isBackfill }) => isBackfill);
   const times = own.map(({ timeMs }) => timeMs).toSorted((one, other) => one - other);
-  const concurrent = own.map(({ begunMs }) => own.filter((run) => run.begunMs <= begunMs && run.endedMs > begunMs).length);
+  const concurrent = own.map(
+    ({ begunMs }) => own.filter((run) => run.begunMs <= begunMs && run.endedMs > begunMs).length,
+  );
   const maxConcurrent = Math.max(0, ...concurrent);
   const isDone = own.every(({ endedMs }) => endedMs < yearEndMs) === (status.backfill?.state !== 'Running');
   return [
     ...(times.join() === backfilled.join() ? [] : [`the backfill ran ${times.map(formatTime).join(', ')}`]),
-    ...(maxConcurrent === (spec.backfill?.maxRunning ?? 0) ? [] : [`${maxConcurrent} runs of the backfill ran at once`]),
+    ...(maxConcurrent === (spec.backfill?.maxRunning ?? 0)
+      ? []
+      : [`${maxConcurrent} runs of the backfill ran at once`]),
     ...(isDone ? [] : [`the backfill is shown as ${status.backfill?.state ?? ''}`]),
   ];
 }

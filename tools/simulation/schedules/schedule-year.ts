@@ -64,7 +64,14 @@ class ScheduleYear {
     };
     this.#operatorFaults = new YearFaults(timeline, chance.split('fate'), (client) =>
       startYearOperator({
-        ...{ timeline, faults, chance, api, client, server: this.#server, latencyMs: 10, lagMs: 20 },
+        timeline,
+        faults,
+        chance,
+        api,
+        client,
+        server: this.#server,
+        latencyMs: 10,
+        lagMs: 20,
         clockOffsetMs: chance.between(1 - maxSkewMs, maxSkewMs - 1),
         witness: (_, actor) => this.#operatorFaults.onCall(actor),
         failed: (error) => this.#errors.add(`an operator failed: ${String(error)}`),
@@ -96,12 +103,16 @@ class ScheduleYear {
       const { status = {} } = schedules.find(({ metadata }) => metadata.name === each.name) ?? {};
       return checkYear(each, { runs, status, outages });
     });
-    const unstarted = this.#api.objects(collectionPath(resources.workflows)).filter(({ status }) => status === undefined);
+    const unstarted = this.#api
+      .objects(collectionPath(resources.workflows))
+      .filter(({ status }) => status === undefined);
     return {
       violations: [...this.#errors, ...violations, ...unstarted.map(({ metadata }) => `${metadata.name} never began`)],
       runs: [...this.#runs.values()].flat().length,
       skipped: schedules.reduce((sum, { status }) => sum + (status?.skipped ?? 0), 0),
-      ...{ doubles: this.#doubles, outages: outages.length, ...struck },
+      doubles: this.#doubles,
+      outages: outages.length,
+      ...struck,
     };
   }
 
@@ -135,7 +146,8 @@ class ScheduleYear {
     this.#running.delete(uid);
     run.endedMs = this.#nowMs();
     this.#patch(resources.workflows, name, { status: { state, finishedAt: this.#nowText() } });
-    if (isDeletedOnEnd) this.#api.handle({ method: 'DELETE', path: objectPath(resources.workflows, { namespace, name }) });
+    if (isDeletedOnEnd)
+      this.#api.handle({ method: 'DELETE', path: objectPath(resources.workflows, { namespace, name }) });
   }
 
   #patch(resource: Resource, name: string, patch: object): void {

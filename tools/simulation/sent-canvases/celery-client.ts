@@ -134,7 +134,8 @@ export class CeleryClient {
     if (home.data.objectless.data.records.entries.has(name))
       return request !== 'Retry' && home.change(({ objectless }) => objectless.records.request(name, request));
     const inRedis = await home.data.objectless.read(name);
-    if (inRedis !== undefined) return mayRequest(inRedis) && home.change(({ objectless }) => objectless.requestChange(name, request));
+    if (inRedis !== undefined)
+      return mayRequest(inRedis) && home.change(({ objectless }) => objectless.requestChange(name, request));
     const path = objectPath(resources.workflows, { namespace, name });
     const found = api.handle({ method: 'GET', path });
     if (found.status !== 200 || !mayRequest(JSON.parse(found.body) as Workflow)) return false;

@@ -14,7 +14,8 @@ import type { World } from '../world.ts';
 import { neverMs, type SentSwarmConfig } from './sent-canvas-config.ts';
 import { fixedCanvas, type FixedCanvasOptions } from './fixed-canvases.ts';
 
-export interface TakeoverSetting extends FixedCanvasOptions, Partial<Pick<SwarmConfig, 'isElsewhere' | 'reportsStarted'>> {
+export interface TakeoverSetting
+  extends FixedCanvasOptions, Partial<Pick<SwarmConfig, 'isElsewhere' | 'reportsStarted'>> {
   /** `Client` sends directly. The operator starts the canvases of the others. */
   readonly sender: 'Client' | 'SendTask' | 'ArpeggioCelery';
 }

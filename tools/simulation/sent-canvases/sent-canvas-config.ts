@@ -48,7 +48,11 @@ export const neverMs = 24 * 3_600_000;
 /** Lowers limits of the product that no world would reach. The function that it returns restores them. */
 export function lowerProductLimits(sent: SentSwarmConfig | undefined): () => void {
   const { defaultMaxRunning, engineFullUntilMs = 0 } = sent ?? {};
-  const restoreMaxRunning = patchMethod(canvasDefaults as { maxRunning: number }, 'maxRunning', (real) => defaultMaxRunning ?? real);
+  const restoreMaxRunning = patchMethod(
+    canvasDefaults as { maxRunning: number },
+    'maxRunning',
+    (real) => defaultMaxRunning ?? real,
+  );
   const restoreCapacity = patchMethod(
     EngineCapacity.prototype,
     'admit',
@@ -83,7 +87,12 @@ export function withSentCanvases<Config extends BaseConfig>(chance: SeededRandom
     isBurst: false,
     ...(chance.happens(0.85) && { maxRunning: undefined }),
     ...(chance.happens(0.1) && { isBurst: true, canvases: 4, maxRunning: undefined }),
-    ...(chance.happens(0.12) && { defaultMaxRunning: 1, canvases: 4, maxRunning: undefined, workflowAfterMs: undefined }),
+    ...(chance.happens(0.12) && {
+      defaultMaxRunning: 1,
+      canvases: 4,
+      maxRunning: undefined,
+      workflowAfterMs: undefined,
+    }),
   };
   // A greedy task fails permanently, and long outages of the broker are checked in other worlds.
   for (const kind of ['TaskGreedy', 'BrokerAway'] as const) drawn.strengths.delete(kind);

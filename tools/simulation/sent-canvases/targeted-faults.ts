@@ -9,8 +9,16 @@ import { neverMs, type SentSwarmConfig } from './sent-canvas-config.ts';
 export const targetedFraction = 0.4;
 
 const strengths = {
-  ...{ OperatorCrash: 2, OperatorPause: 2, TwoLeaders: 3, AnswerLost: 0.05, RequestLost: 0.05 },
-  ...{ RedisRestart: 2, RedisFull: 2, RedisWiped: 1, RedisFailover: 2, RedisTailLost: 2 },
+  OperatorCrash: 2,
+  OperatorPause: 2,
+  TwoLeaders: 3,
+  AnswerLost: 0.05,
+  RequestLost: 0.05,
+  RedisRestart: 2,
+  RedisFull: 2,
+  RedisWiped: 1,
+  RedisFailover: 2,
+  RedisTailLost: 2,
   Slow: 0.05,
   WorkerDiesBeforeResult: 0.08,
   WorkerDiesBeforeAck: 0.2,
@@ -29,7 +37,10 @@ export function withTargetedFaults(drawn: SwarmConfig, kinds: readonly TargetedF
   return {
     ...drawn,
     strengths: new Map(kinds.map((kind) => [kind, strengths[kind]])),
-    ...{ scheduledFaultsFromMs: 700, faultsEndMs: 6_000, taskMs: 300, operators: 2 },
+    scheduledFaultsFromMs: 700,
+    faultsEndMs: 6_000,
+    taskMs: 300,
+    operators: 2,
   };
 }
 
@@ -39,6 +50,7 @@ export function drivenWorlds(kinds: readonly TargetedFaultKind[], change: Partia
   return {
     canvasesSent: true,
     kinds: [],
-    swarm: (drawn: SwarmConfig) => withTargetedFaults({ ...drawn, isCelery: false, sent: { ...drawn.sent!, ...driven } }, kinds),
+    swarm: (drawn: SwarmConfig) =>
+      withTargetedFaults({ ...drawn, isCelery: false, sent: { ...drawn.sent!, ...driven } }, kinds),
   };
 }

@@ -72,7 +72,10 @@ export class ApiHistory {
 }
 
 /** An object that starts to match the selector is `ADDED` for the watch, and one that stops matching is `DELETED`. */
-function send({ at, labelSelector, listener }: WatchSubscription, { type, object, before, text, at: where }: RecordedWrite): void {
+function send(
+  { at, labelSelector, listener }: WatchSubscription,
+  { type, object, before, text, at: where }: RecordedWrite,
+): void {
   if (!isWithin(where, at)) return;
   const was = type !== 'ADDED' && isSelected(before?.metadata.labels, labelSelector);
   const is = type !== 'DELETED' && isSelected(object.metadata.labels, labelSelector);

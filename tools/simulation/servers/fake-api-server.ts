@@ -51,10 +51,13 @@ export class FakeApiServer {
   handle(request: KubeRequest): ApiResponse {
     try {
       const { body = '' } = request;
-      if (body.length > maxRequestBytes) throw new ApiRefusal(413, 'RequestEntityTooLarge', `limit is ${maxRequestBytes}`);
+      if (body.length > maxRequestBytes)
+        throw new ApiRefusal(413, 'RequestEntityTooLarge', `limit is ${maxRequestBytes}`);
       const at = parseApiPath(request.path);
       const response = this.#respond(at, request);
-      return request.accept?.includes('as=PartialObjectMetadata') === true ? this.#metadataOnly(at, response) : response;
+      return request.accept?.includes('as=PartialObjectMetadata') === true
+        ? this.#metadataOnly(at, response)
+        : response;
     } catch (error) {
       if (error instanceof ApiRefusal) return error.answer;
       if (error instanceof PatchRefused) return errorResponse(422, 'Invalid', error.message);
@@ -89,7 +92,10 @@ export class FakeApiServer {
    * Replays the writes after a version, and then sends new ones. Returns a function that ends the watch. A compacted
    * version yields a single error line.
    */
-  watch(request: Pick<KubeRequest, 'path' | 'query'>, watching: Omit<WatchSubscription, 'at' | 'labelSelector'>): () => void {
+  watch(
+    request: Pick<KubeRequest, 'path' | 'query'>,
+    watching: Omit<WatchSubscription, 'at' | 'labelSelector'>,
+  ): () => void {
     const { resourceVersion = '', labelSelector = '' } = request.query ?? {};
     const watch = { ...watching, at: parseApiPath(request.path), labelSelector: String(labelSelector) };
     return this.#history.watch(Number(resourceVersion), watch);
@@ -150,8 +156,12 @@ export class FakeApiServer {
     const { status: _status, ...rest } = submitted;
     const counted = hasGeneration(at) ? { generation: 1 } : {};
     const metadata = {
-      ...{ ...submitted.metadata, name, namespace: at.namespace, uid: newUid(at.collection) },
-      ...{ ...counted, creationTimestamp: nowText() },
+      ...submitted.metadata,
+      name,
+      namespace: at.namespace,
+      uid: newUid(at.collection),
+      ...counted,
+      creationTimestamp: nowText(),
     };
     return { status: 201, body: this.#write(target, { ...rest, metadata }, undefined) };
   }

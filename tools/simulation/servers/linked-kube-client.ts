@@ -99,7 +99,9 @@ class LinkedKubeClient {
     const isInjected = (kind: FaultKind): boolean => faults.maybeInject(kind, client.name) !== undefined;
     if (body.includes('/status/result"') && isInjected('ApiRefuses')) return errorResponse(422, 'Invalid', 'not this');
     const isDeployment = contentType.startsWith('application/apply-patch') && path.includes('/deployments/');
-    return isDeployment && isInjected('DeploymentRefused') ? errorResponse(403, 'Forbidden', 'exceeded quota') : undefined;
+    return isDeployment && isInjected('DeploymentRefused')
+      ? errorResponse(403, 'Forbidden', 'exceeded quota')
+      : undefined;
   }
 }
 

@@ -60,7 +60,8 @@ export function linkedRunStore(
     if (method === 'registered') return redis.data.runs.registered(args[0] as number);
     if (method === 'takeShard') return takeShard(args[0] as number);
     if (readOnlyMethods.has(method)) return operate(redis.data).then(detached);
-    if (method === 'advance') return observedAdvance(redis, args as [RunKey, AdvanceRequest], { operate, witness, client });
+    if (method === 'advance')
+      return observedAdvance(redis, args as [RunKey, AdvanceRequest], { operate, witness, client });
     return changed(method, args, redis.change(operate));
   };
   const takeShard = (shard: number): Promise<number> => {
@@ -85,7 +86,11 @@ export function linkedRunStore(
 async function observedAdvance(
   redis: FakeRedis,
   [run, request]: [RunKey, AdvanceRequest],
-  { operate, witness, client }: { operate: (data: FakeRedis['data']) => unknown; witness: RunStoreObserver; client: Actor },
+  {
+    operate,
+    witness,
+    client,
+  }: { operate: (data: FakeRedis['data']) => unknown; witness: RunStoreObserver; client: Actor },
 ): Promise<unknown> {
   // The store replaces what it changes, so the earlier value stays intact.
   const { runs } = redis.data;

@@ -99,7 +99,8 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
     for (const entry of entries.values()) if (entry.expiresAtMs <= nowMs) drop(entry);
     for (const entry of this.#entriesIn('Succeeded').toReversed().slice(succeeded).toReversed()) drop(entry);
     for (const entry of this.#entriesIn('Failed').toReversed().slice(failed).toReversed()) drop(entry);
-    for (const entry of [...this.#entriesIn('Succeeded'), ...this.#entriesIn('Failed')]) if (size() <= bytes || !drop(entry)) break;
+    for (const entry of [...this.#entriesIn('Succeeded'), ...this.#entriesIn('Failed')])
+      if (size() <= bytes || !drop(entry)) break;
     return Promise.resolve(before - entries.size);
   }
 

@@ -36,7 +36,13 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
   /** Records share names and requests with the runs of `store`. */
   constructor(store: { readonly data: CanvasRunData }, context: Partial<RecordStoreContext> = {}) {
     this.#store = store;
-    this.#context = { nowMs: () => 0, results: new Map(), hasRun: () => false, expectChord: () => undefined, ...context };
+    this.#context = {
+      nowMs: () => 0,
+      results: new Map(),
+      hasRun: () => false,
+      expectChord: () => undefined,
+      ...context,
+    };
   }
 
   read(runs: readonly string[], parts?: 'WithMessage'): Promise<readonly (RunRecord | undefined)[]> {

@@ -31,7 +31,10 @@ export const families: Readonly<Record<string, Family>> = {
     promise: 'P33',
     bug: 'beginsAnew',
     options: smallWorld(immutableChain(8), {
-      ...{ taskMs: 6_000, faultsEndMs: 60_000, operators: 3, hasNoCheckpoints: false },
+      taskMs: 6_000,
+      faultsEndMs: 60_000,
+      operators: 3,
+      hasNoCheckpoints: false,
       strengths: new Map<FaultKind, number>([
         ['RedisWiped', 6],
         ['RedisFailover', 3],
@@ -50,7 +53,13 @@ function withPool(canvases: readonly Canvas[], change: (pool: PoolSwarmConfig) =
   const plain = { edits: 0, limits: undefined, pause: undefined, beside: undefined, rolloutAtMs: undefined };
   const swarm = (drawn: SwarmConfig): SwarmConfig => ({
     ...drawn,
-    ...{ deletes: 0, cancels: 0, deadlines: 0, suspends: 0, faultsEndMs: 1_000, taskMs: 3_000, hasLease: false },
+    deletes: 0,
+    cancels: 0,
+    deadlines: 0,
+    suspends: 0,
+    faultsEndMs: 1_000,
+    taskMs: 3_000,
+    hasLease: false,
     pool: drawn.pool && change({ ...drawn.pool, ...plain, weights: undefined, pollIntervalMs: 1_000 }),
   });
   return { pools: true, canvases, swarm };

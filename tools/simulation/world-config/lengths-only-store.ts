@@ -12,7 +12,9 @@ export function lengthsOnlyStore(store: RunStore, maxLength = 0): RunStore {
       if (typeof member !== 'function') return member;
       return (...args: unknown[]): unknown => {
         const response: unknown = Reflect.apply(member, target, args);
-        return response instanceof Promise ? response.then((value: unknown) => withLengths(value, maxLength)) : response;
+        return response instanceof Promise
+          ? response.then((value: unknown) => withLengths(value, maxLength))
+          : response;
       };
     },
   });

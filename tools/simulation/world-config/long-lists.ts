@@ -22,7 +22,11 @@ function task(name: string, more: Partial<Task> = {}): Task {
   };
 }
 
-const map = (more: Omit<MapElement, 'kind' | keyof typeof noHandlers>): Element => ({ ...noHandlers, kind: 'map', ...more });
+const map = (more: Omit<MapElement, 'kind' | keyof typeof noHandlers>): Element => ({
+  ...noHandlers,
+  kind: 'map',
+  ...more,
+});
 const inBatches = (over: MapElement['over'], name: string): Element =>
   map({ over, isBare: true, batch: 3, each: task(name, { batched: 'Whole' }) });
 const chainOf = (...members: readonly Element[]): Canvas => ({
@@ -39,7 +43,8 @@ const canvases: readonly Canvas[] = [
   ),
   chainOf(inBatches(14, 'load'), inBatches('input', 'embed'), task('train')),
   chainOf({
-    ...{ ...noHandlers, kind: 'chord' },
+    ...noHandlers,
+    kind: 'chord',
     header: [task('first'), map({ over: 3, each: map({ over: 3, each: task('inner') }) }), task('last')],
     body: task('body', { countdownMs: 2_000 }),
   }),

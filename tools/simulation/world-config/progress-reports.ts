@@ -22,8 +22,16 @@ export function withProgressReports(drawn: SwarmConfig): SwarmConfig {
   return {
     ...drawn,
     ...undisturbed,
-    ...{ reports: true, reportsStarted: true, showResults: true, taskMs: 40_000, prefetch: 1, workers: 4, workflows: 1 },
-    ...{ pool: undefined, escalation: undefined, crowd: undefined },
+    reports: true,
+    reportsStarted: true,
+    showResults: true,
+    taskMs: 40_000,
+    prefetch: 1,
+    workers: 4,
+    workflows: 1,
+    pool: undefined,
+    escalation: undefined,
+    crowd: undefined,
     size: { ...size, ...few, bounds: 0, timers: 0, escalated: 0 },
   };
 }

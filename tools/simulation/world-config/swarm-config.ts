@@ -167,7 +167,10 @@ const longOutagesEndMs = 240_000;
  * Draws the configuration of a world. Each kind of fault is first switched on or off, so that a seed may concentrate on
  * one of them.
  */
-export function drawSwarmConfig(chance: SeededRandom, { kinds, forgets = false, pools = false }: SwarmOptions): SwarmConfig {
+export function drawSwarmConfig(
+  chance: SeededRandom,
+  { kinds, forgets = false, pools = false }: SwarmOptions,
+): SwarmConfig {
   const isCelery = chance.happens(0.3) && !pools;
   const strengths = drawStrengths(chance, kinds);
   addLosses(strengths, chance, { kinds, forgets });
@@ -326,7 +329,8 @@ function addPoolFaults(
     const strength = max * chance.next();
     if (kinds?.includes(kind) ?? isDrawn) strengths.set(kind, strength);
   }
-  const isUnschedulable = kinds?.includes('PoolHomeless') ?? chance.split('homeless').happens(fractionWithUnschedulablePool);
+  const isUnschedulable =
+    kinds?.includes('PoolHomeless') ?? chance.split('homeless').happens(fractionWithUnschedulablePool);
   if (isUnschedulable) strengths.set('PoolHomeless', 1);
 }
 

@@ -24,6 +24,7 @@ export function decodeMessage(text: string): ReturnType<typeof decodeTaskMessage
   const limitText = `more than the worker's limit of ${limits.messageBytes / 1024 ** 2} MiB`;
   return malformed(
     'TooLarge',
-    `the message has ${text.length} characters, ${limitText}: store large arguments elsewhere and pass a ` + 'reference',
+    `the message has ${text.length} characters, ${limitText}: store large arguments elsewhere and pass a ` +
+      'reference',
   );
 }

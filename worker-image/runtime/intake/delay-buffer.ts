@@ -51,7 +51,7 @@ export class DelayBuffer {
    * Holds a message and calls `call` when it is due. Returns the messages that no longer fit, which are those due last.
    */
   hold(due: DelayedMessage, call: (delivery: Delivery) => void): readonly Delivery[] {
-    const { maxMessages: maxMessages, maxTextLength } = this.#limits;
+    const { maxMessages, maxTextLength } = this.#limits;
     const isOver = (): boolean => this.#entries.size > maxMessages || this.#textLength > maxTextLength;
     const wouldBe = this.#textLength + due.delivery.text.length;
     if (

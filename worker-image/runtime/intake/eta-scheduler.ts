@@ -42,7 +42,11 @@ export class EtaScheduler {
     this.#timer = new DueTimer({
       timers: ports,
       release: async () => Math.min(await schedule.release(queues()), POLL_INTERVAL_MS),
-      onError: (error) => ports.log.debug({ err: error }, 'scheduled messages that are due could not be moved to their queues; trying again'),
+      onError: (error) =>
+        ports.log.debug(
+          { err: error },
+          'scheduled messages that are due could not be moved to their queues; trying again',
+        ),
     });
   }
 

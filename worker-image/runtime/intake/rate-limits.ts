@@ -117,7 +117,7 @@ export class RateLimits {
 
   /** If no slot is free, all waiting messages are requeued in order: other workers may have capacity. */
   #startNext(task: string, limit: Limit): void {
-    const { clock, delayed, begin, hasFreeSlot: hasFreeSlot, requeue } = this.#options;
+    const { clock, delayed, begin, hasFreeSlot, requeue } = this.#options;
     if (limit.nextMs <= clock.nowMs()) {
       if (hasFreeSlot()) for (const delivery of delayed.takeLimited(task, 0, 1)) begin(delivery);
       else requeue(delayed.takeLimited(task));

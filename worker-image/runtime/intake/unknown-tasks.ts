@@ -64,7 +64,7 @@ export class UnknownTasks {
   }
 
   async #send(subject: { readonly queue: string; readonly task: string }, query: TaskQuery): Promise<void> {
-    const { locateTask: locateTask, log, nowMs } = this.#ports;
+    const { locateTask, log, nowMs } = this.#ports;
     const fromMs = nowMs();
     query.isRequestPending = true;
     try {
@@ -80,7 +80,10 @@ export class UnknownTasks {
       // reconnect as well.
       query.open = undefined;
       if (isRefused(error)) query.answer = { availability: 'Nowhere', asOfMs: fromMs };
-      log.debug({ ...subject, error: (error as Error).message }, 'could not query the operator for other workers that have an unregistered task');
+      log.debug(
+        { ...subject, error: (error as Error).message },
+        'could not query the operator for other workers that have an unregistered task',
+      );
     } finally {
       query.isRequestPending = false;
     }

@@ -37,7 +37,7 @@ export class AttemptEventBatcher {
     for (let at = 0; at < Math.max(changed.length, Number(isSnapshot)); at += eventLimits.inBatch) {
       const listsRunning =
         isSnapshot && at + eventLimits.inBatch >= changed.length && running.size <= eventLimits.inSnapshot;
-      const runningEvents = listsRunning ? [...running.values()].map(({ event: event }) => event) : undefined;
+      const runningEvents = listsRunning ? [...running.values()].map(({ event }) => event) : undefined;
       batches.push(this.#batchOf(changed.slice(at, at + eventLimits.inBatch), runningEvents, atMs));
     }
     return batches;
@@ -56,13 +56,13 @@ export class AttemptEventBatcher {
   ): AttemptEventBatch {
     const tracebacks = Object.fromEntries(
       attempts
-        .filter(({ event: event, traceback }) => traceback !== undefined && this.#takeTracebackQuota(event))
-        .map(({ event: event, traceback = '' }) => [event.id, truncateText(traceback, eventLimits.tracebackCharacters)]),
+        .filter(({ event, traceback }) => traceback !== undefined && this.#takeTracebackQuota(event))
+        .map(({ event, traceback = '' }) => [event.id, truncateText(traceback, eventLimits.tracebackCharacters)]),
     );
     const lostSinceMs = this.#lostSinceMs;
     this.#lostSinceMs = undefined;
     this.#serial += 1;
-    const events = attempts.map(({ event: event }) => event);
+    const events = attempts.map(({ event }) => event);
     return {
       atMs,
       ...this.#writer,

@@ -138,22 +138,26 @@ export class AttemptEventReporter {
       if (first !== undefined) this.#batches.recordLoss(first.lostSinceMs ?? first.atMs - eventTimes.batchMs);
       // The events are not retried, because results have the same information. The keys for the engine expire by
       // themselves.
-      if (!this.#hasWarned) this.#options.log.warn({ error: errorText(error) }, 'attempt events could not be written to Redis; some task attempts will be missing from the history');
+      if (!this.#hasWarned)
+        this.#options.log.warn(
+          { error: errorText(error) },
+          'attempt events could not be written to Redis; some task attempts will be missing from the history',
+        );
       this.#hasWarned = true;
     }
   }
 
   #latestOf(changed: readonly Attempt[]): ReadonlyMap<string, AttemptEvent> {
     const nowMs = this.#options.nowMs();
-    const ended = changed.filter(({ event: event, reportedAtMs }) => event.attempt !== 'Begun' && reportedAtMs !== undefined);
-    const due = [...this.#running.values()].filter(({ event: event, reportedAtMs }) =>
+    const ended = changed.filter(({ event, reportedAtMs }) => event.attempt !== 'Begun' && reportedAtMs !== undefined);
+    const due = [...this.#running.values()].filter(({ event, reportedAtMs }) =>
       reportedAtMs === undefined
         ? nowMs - event.beganAtMs >= eventTimes.reportBegunAfterMs
         : nowMs - reportedAtMs >= eventTimes.repeatBegunMs,
     );
     for (const attempt of due) attempt.reportedAtMs = nowMs;
     const latest = new Map<string, AttemptEvent>();
-    for (const { event: event, stepId } of [...ended, ...due]) {
+    for (const { event, stepId } of [...ended, ...due]) {
       const id = latestAttemptEventIdOf(stepId);
       if (id !== undefined) latest.set(id, event);
     }

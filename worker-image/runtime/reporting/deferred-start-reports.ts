@@ -43,7 +43,7 @@ export class DeferredStartReports {
 
   #reportDue(): void {
     const now = this.#clock.nowMs();
-    for (const [tag, { atMs, report: report }] of this.#starts) {
+    for (const [tag, { atMs, report }] of this.#starts) {
       if (now - atMs < reportAfterMs) {
         this.#schedule(reportAfterMs - (now - atMs));
         return;

@@ -47,7 +47,10 @@ export function logBackgroundError(log: WorkerLog, { request, ...raised }: Backg
 }
 
 const fixedEntries = {
-  NotRegistered: { level: 'error', text: 'received an unregistered task: no module of this worker exports a task of this name' },
+  NotRegistered: {
+    level: 'error',
+    text: 'received an unregistered task: no module of this worker exports a task of this name',
+  },
   Ignored: { level: 'info', text: 'a task raised Ignore, so no result is stored' },
   Requeued: { level: 'info', text: 'a task raised Reject, so its message was requeued' },
 } as const satisfies Partial<Record<Outcome['kind'], LogEntry>>;
@@ -76,7 +79,9 @@ function logEntryOf(outcome: Outcome): LogEntry | undefined {
     case 'Poisonous':
       return {
         level: 'error',
-        text: `a task will not run again in this queue: ${formatWorkerCount(outcome.deaths)} died while running only ` + 'this task',
+        text:
+          `a task will not run again in this queue: ${formatWorkerCount(outcome.deaths)} died while running only ` +
+          'this task',
       };
   }
 }

@@ -89,7 +89,10 @@ export class TaskEvents {
       this.#waiting = [];
       if (error instanceof BrokerUnavailable && error.isForbidden) {
         this.#isEnabled = false;
-        log.warn({ error: error.message }, 'the broker account is not permitted to publish Celery task events; they are now disabled');
+        log.warn(
+          { error: error.message },
+          'the broker account is not permitted to publish Celery task events; they are now disabled',
+        );
       }
     }
     this.#isSending = false;

@@ -49,17 +49,25 @@ export class TaskSpan {
     if (!this.#context.isSampled) return;
     const { id, task, routingKey, retries } = this.message;
     this.#tracing.add({
-      ...{ ...this.#context, parentId: this.#parent?.spanId, kind: 'Consumer', name: `run ${task}` },
-      ...{ startMs: this.#startMs, endMs, outcome: outcome.kind.toLowerCase(), errorType: errorTypeOf(outcome) },
+      ...this.#context,
+      parentId: this.#parent?.spanId,
+      kind: 'Consumer',
+      name: `run ${task}`,
+      startMs: this.#startMs,
+      endMs,
+      outcome: outcome.kind.toLowerCase(),
+      errorType: errorTypeOf(outcome),
       traceState: this.#traceState,
       attributes: {
-        ...{ 'messaging.message.id': id, 'messaging.destination.name': routingKey, 'celery.task_name': task },
-        ...{
-          'messaging.system': 'celery',
-          'messaging.operation.name': 'process',
-          'messaging.operation.type': 'process',
-        },
-        ...{ 'celery.retries': retries, 'celery.routing_key': routingKey },
+        'messaging.message.id': id,
+        'messaging.destination.name': routingKey,
+        'celery.task_name': task,
+
+        'messaging.system': 'celery',
+        'messaging.operation.name': 'process',
+        'messaging.operation.type': 'process',
+        'celery.retries': retries,
+        'celery.routing_key': routingKey,
       },
     });
   }

@@ -12,7 +12,7 @@ export class BlockedThreads {
   readonly #maxBlocked: number;
   readonly #timers = new Map<ThreadSlot, NodeJS.Timeout>();
 
-  constructor({ log, maxBlocked: maxBlocked }: { readonly log: Pick<WorkerLog, 'warn'> | undefined; readonly maxBlocked: number }) {
+  constructor({ log, maxBlocked }: { readonly log: Pick<WorkerLog, 'warn'> | undefined; readonly maxBlocked: number }) {
     this.#log = log;
     this.#maxBlocked = maxBlocked;
   }
@@ -28,9 +28,15 @@ export class BlockedThreads {
 
   add(slot: ThreadSlot): void {
     const { lastTask } = slot;
-    this.#log?.warn({ lastTask }, 'code that a finished task left running is blocking its thread; the next task will use another thread');
+    this.#log?.warn(
+      { lastTask },
+      'code that a finished task left running is blocking its thread; the next task will use another thread',
+    );
     const terminate = (): void => {
-      this.#log?.warn({ lastTask }, 'code that a finished task left running has blocked its thread for a minute; terminating the thread');
+      this.#log?.warn(
+        { lastTask },
+        'code that a finished task left running has blocked its thread for a minute; terminating the thread',
+      );
       void slot.kill('the thread was blocked');
     };
     this.#timers.set(slot, setTimeout(terminate, GRACE_PERIOD_MS));

@@ -9,7 +9,12 @@ import type { PrintStream } from '../../tasks/calls/call.ts';
 import { frameOf, FrameReader } from '../../tasks/threads/frames.ts';
 import type { BatchGate } from '../../tasks/threads/batch-gate.ts';
 import { killProcessTree, processTreeVariable } from '../../tasks/threads/process-tree.ts';
-import { processFds, type FromTaskThread, type TaskSettings, type ToTaskThread } from '../../tasks/threads/thread-message.ts';
+import {
+  processFds,
+  type FromTaskThread,
+  type TaskSettings,
+  type ToTaskThread,
+} from '../../tasks/threads/thread-message.ts';
 import { ChildDeaths } from './child-death.ts';
 import { ProcessEnded } from './process-ended.ts';
 import { ProcessOutput } from './process-output.ts';

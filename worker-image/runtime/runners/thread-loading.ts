@@ -18,7 +18,14 @@ export async function waitUntilLoaded(worker: TaskChannel): Promise<readonly Tas
   const onMessage = (message: FromTaskThread): void => {
     if (message.kind === 'Left' || message.kind === 'Printed') return;
     if (message.kind === 'Ready') resolve(message.tasks);
-    else reject(new TasksUnusable(message.kind === 'Unusable' ? message.message : 'the task thread sent an unexpected message while loading the task modules'));
+    else
+      reject(
+        new TasksUnusable(
+          message.kind === 'Unusable'
+            ? message.message
+            : 'the task thread sent an unexpected message while loading the task modules',
+        ),
+      );
   };
   const onError = (error: unknown): void => {
     const why =

@@ -273,7 +273,7 @@ export class ThreadSlot {
     if (message.kind === 'Printed') support.print?.(message.text);
     if (message.kind === 'HasValues') support.hasValues?.();
     if (message.kind === 'Question') {
-      const { n, question, request: request } = message;
+      const { n, question, request } = message;
       void support.requestValues?.(request).then((answer) => {
         if (!this.isDead) this.#post({ kind: 'Answer', n, question, answer });
       });

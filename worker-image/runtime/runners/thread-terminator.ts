@@ -50,7 +50,10 @@ export class ThreadTerminator {
       const timer = setTimeout(() => {
         isStuck = true;
         this.#stuck += 1;
-        log?.warn({ task, threads: this.#stuck }, 'a task thread cannot be terminated until its call into native code returns');
+        log?.warn(
+          { task, threads: this.#stuck },
+          'a task thread cannot be terminated until its call into native code returns',
+        );
         resolve();
         if (this.#stuck >= MAX_STUCK_THREADS) onTooManyStuck?.();
       }, TERMINATE_TIMEOUT_MS);

@@ -27,7 +27,11 @@ export function needsPreparing({ request }: TaskCall): boolean {
 
 /** Fetches the values that the arguments refer to. Throws `ValueUnavailable`. */
 export async function prepareCall(call: TaskCall, host: CallHost): Promise<PreparedCall & { given: CallArguments }> {
-  const { [referenceArgumentsHeader]: marked, [streamHeader]: streamedPositions, [binaryHeader]: binary } = call.request.headers;
+  const {
+    [referenceArgumentsHeader]: marked,
+    [streamHeader]: streamedPositions,
+    [binaryHeader]: binary,
+  } = call.request.headers;
   const reader = new ValueReader(String((marked as readonly unknown[])[0]), host.requestValues ?? noValueStore);
   const streamed = new Set<unknown>(Array.isArray(streamedPositions) ? streamedPositions : []);
   const args: unknown[][] = [];

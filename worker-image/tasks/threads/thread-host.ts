@@ -50,8 +50,7 @@ export function openThreadHost(n: number, send: (message: FromTaskThread) => voi
         }
         return controller.signal;
       },
-      requestValues: (request) =>
-        reading.request((question) => post({ kind: 'Question', n, question, request: request })),
+      requestValues: (request) => reading.request((question) => post({ kind: 'Question', n, question, request })),
       hasValues: () => post({ kind: 'HasValues', n }),
       abandon: () => (isAbandoned = true),
       reportBackgroundError: (error) => post({ kind: 'Left', error }),

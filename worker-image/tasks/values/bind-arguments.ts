@@ -58,6 +58,12 @@ function describeMismatch(names: readonly string[], parameters: readonly Paramet
   const twice = parameters.slice(0, positionalCount).find(({ name }) => name !== undefined && names.includes(name));
   if (twice !== undefined) return `the argument ${twice.name} is given twice: by position and by name`;
   const parameterNames = parameters.flatMap(({ name }) => name ?? []);
-  const list = parameterNames.length === 0 ? 'the task has no named parameters' : `the parameters are ${parameterNames.join(', ')}`;
-  return `no parameter is called ${names.join(' or ')}; ${list} (for minified or wrapped code, declare them with ` + 'task({ parameters }))';
+  const list =
+    parameterNames.length === 0
+      ? 'the task has no named parameters'
+      : `the parameters are ${parameterNames.join(', ')}`;
+  return (
+    `no parameter is called ${names.join(' or ')}; ${list} (for minified or wrapped code, declare them with ` +
+    'task({ parameters }))'
+  );
 }

@@ -116,7 +116,9 @@ function encodeParts(key: string, value: object): unknown {
   const kind = Object.prototype.toString.call(value).slice('[object '.length, -1);
   const isVisibleToJson = kind === 'Object' || kind === 'Array' || types.isBoxedPrimitive(value);
   if (isVisibleToJson || Object.keys(value).length > 0) return value;
-  throw new EncodeError(`${describeKey(key)} is a ${kind}, which would be serialized as an empty object; ${adviceFor(value)}`);
+  throw new EncodeError(
+    `${describeKey(key)} is a ${kind}, which would be serialized as an empty object; ${adviceFor(value)}`,
+  );
 }
 
 function adviceFor(value: object): string {
@@ -186,5 +188,7 @@ function reasonOf(error: unknown): string {
   const [first = '', ...others] = error.message.split('\n');
   const closing = others.at(-1)?.replace(/^[\s|-]*/, '');
   if (first.includes('circular')) return `the value has a circular reference: ${closing ?? first}`;
-  return error instanceof RangeError ? 'the value is nested too deeply, or has a circular reference' : `${error.name}: ${first}`;
+  return error instanceof RangeError
+    ? 'the value is nested too deeply, or has a circular reference'
+    : `${error.name}: ${first}`;
 }

@@ -19,9 +19,17 @@ import { decodeValue } from './typed-value.ts';
 import { ValueUnavailable } from './value-unavailable.ts';
 
 const arrayNames = {
-  ...{ U8: 'Uint8Array', I8: 'Int8Array', U16: 'Uint16Array', I16: 'Int16Array', F16: 'Float16Array' },
-  ...{ U32: 'Uint32Array', I32: 'Int32Array', F32: 'Float32Array', F64: 'Float64Array' },
-  ...{ U64: 'BigUint64Array', I64: 'BigInt64Array' },
+  U8: 'Uint8Array',
+  I8: 'Int8Array',
+  U16: 'Uint16Array',
+  I16: 'Int16Array',
+  F16: 'Float16Array',
+  U32: 'Uint32Array',
+  I32: 'Int32Array',
+  F32: 'Float32Array',
+  F64: 'Float64Array',
+  U64: 'BigUint64Array',
+  I64: 'BigInt64Array',
 } as const satisfies Record<Exclude<TensorType, 'BOOL'>, string>;
 
 const typesByName = new Map<string, TensorType>(

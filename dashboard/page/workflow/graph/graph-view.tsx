@@ -14,7 +14,7 @@ interface GraphViewProps {
   readonly workflow: Workflow;
 }
 
-export function GraphView({ route: route, workflow }: GraphViewProps) {
+export function GraphView({ route, workflow }: GraphViewProps) {
   const { uid } = workflow.metadata;
   const { template } = workflow.spec as WorkflowSpec;
   const lacksSteps = template !== undefined && template.resolved === undefined;

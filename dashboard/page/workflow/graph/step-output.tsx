@@ -31,7 +31,8 @@ function UnlistedStepOutput({ namespace, workflow, path }: StepRef) {
   const { value, problem } = useRunTasks({ namespace, workflow, path, isFailedFirst: true, limit: 2 }, undefined);
   if (value === undefined) return <p className="faint">{problem?.message ?? 'Looking for its task…'}</p>;
   const [task, ...others] = value.tasks;
-  if (others.length > 0) return <p className="faint">This step runs once for each item of a map. The Tasks tab lists them all.</p>;
+  if (others.length > 0)
+    return <p className="faint">This step runs once for each item of a map. The Tasks tab lists them all.</p>;
   return (
     <AttemptOutput
       key={task?.taskId}

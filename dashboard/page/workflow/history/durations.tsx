@@ -19,7 +19,10 @@ export function DurationsView({ workflow }: { readonly workflow: Workflow }) {
   if (key === undefined)
     return (
       <Notice title="The run has not ended yet">
-        <p>When the run ends, its steps are compared with earlier runs. The Timeline tab shows how long they have taken so far.</p>
+        <p>
+          When the run ends, its steps are compared with earlier runs. The Timeline tab shows how long they have taken
+          so far.
+        </p>
       </Notice>
     );
   if (value !== undefined) return <Durations run={value} />;
@@ -75,7 +78,7 @@ interface StepRowProps {
   readonly fraction: number;
 }
 
-function StepRow({ step, earlier, fraction: fraction }: StepRowProps) {
+function StepRow({ step, earlier, fraction }: StepRowProps) {
   const { path, name, task, members, cached, seconds } = step;
   const baseline = typicalDurationOf(step, earlier);
   return (

@@ -111,7 +111,7 @@ function Logs({ found, kept, pod, isKept, ...rest }: LogsProps) {
  * Offers a kubectl command only if the page's request failed. The command would not find a deleted pod either, and has
  * no more permissions.
  */
-function NoLog({ problem, keptProblem, emptyMessage: emptyMessage, request: request, kept, pod }: Omit<LogsProps, 'found' | 'isKept'>) {
+function NoLog({ problem, keptProblem, emptyMessage, request, kept, pod }: Omit<LogsProps, 'found' | 'isKept'>) {
   if (problem?.kind === 'Denied') return <p>{problem.message}</p>;
   const why = keptProblem?.kind === 'Missing' ? 'The data API is not installed, or is too old.' : keptProblem?.message;
   const missingReason = describeMissingLog(kept.length).replace(/^./, (first) => first.toUpperCase());

@@ -35,7 +35,7 @@ export function StoredLogs({ logs }: { readonly logs: readonly TaskLogFields[] }
 }
 
 /** The link to the team's external log store, if the pool configures one. */
-export function LogStoreLink({ context: context }: { readonly context: LogLinkContext }) {
+export function LogStoreLink({ context }: { readonly context: LogLinkContext }) {
   const path = listPath('workerpools', context.namespace);
   const { value } = useRemote(path, (signal) => readJson<{ readonly items: readonly LoggingPool[] }>(path, signal));
   const pools = value?.items ?? [];

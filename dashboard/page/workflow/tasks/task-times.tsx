@@ -6,7 +6,8 @@ import { formatTimeSpan } from '../../text/format-time.ts';
 import { taskDurationsOf, type TaskDurations, type TimedTask } from './task-durations.ts';
 
 const unknownStartMessage =
-  'The start time of this task is not known: its attempt is no longer recorded, or its worker is not in a ' + 'WorkerPool.';
+  'The start time of this task is not known: its attempt is no longer recorded, or its worker is not in a ' +
+  'WorkerPool.';
 
 /** The waiting time or running time of a task, for a table cell. */
 export function DurationCell({ task, part }: { readonly task: TimedTask; readonly part: 'waitedMs' | 'ranMs' }) {

@@ -22,7 +22,7 @@ const LIMIT_INCREMENT = 10_000;
 const REFRESH_MS = 5_000;
 
 /** Polling stops when the run's data is final, or when the user has loaded more than the initial number of tasks. */
-export function TasksView({ route: route, isOver }: TasksViewProps) {
+export function TasksView({ route, isOver }: TasksViewProps) {
   const { namespace, name: workflow } = route.parameters;
   const { state, path } = route.query;
   const [limit, setLimit] = useState(INITIAL_LIMIT);
@@ -68,7 +68,7 @@ export function TasksView({ route: route, isOver }: TasksViewProps) {
   );
 }
 
-function StateChips({ route: route }: { readonly route: RouteOf<'workflow'> }) {
+function StateChips({ route }: { readonly route: RouteOf<'workflow'> }) {
   const { state, path } = route.query;
   return (
     <nav className="chips" aria-label="States of tasks">

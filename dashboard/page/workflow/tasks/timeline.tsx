@@ -20,7 +20,7 @@ const MAX_TASKS = 500;
 const REFRESH_MS = 5_000;
 const axisTicks = [0, 0.25, 0.5, 0.75, 1];
 
-export function TimelineView({ route: route, isOver }: TimelineViewProps) {
+export function TimelineView({ route, isOver }: TimelineViewProps) {
   const { namespace, name: workflow } = route.parameters;
   const taskQuery = { namespace, workflow, limit: MAX_TASKS };
   const { value, problem, reload } = useRunTasks(taskQuery, isOver ? undefined : REFRESH_MS);
@@ -49,7 +49,7 @@ export function TimelineView({ route: route, isOver }: TimelineViewProps) {
   );
 }
 
-function Bar({ route: route, task, from, began, to, spans }: TimelineBar & { readonly route: RouteOf<'workflow'> }) {
+function Bar({ route, task, from, began, to, spans }: TimelineBar & { readonly route: RouteOf<'workflow'> }) {
   const { metadata, name, task: label, member, state } = task;
   const { tone, word } = stateStyleOf(state);
   const between = (left: number, right: number) => ({ left: `${left * 100}%`, width: `${(right - left) * 100}%` });

@@ -1,6 +1,11 @@
 // Classifies errors from RabbitMQ and amqplib, and turns them into messages that tell the user what to fix.
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
-import { connectionFailureRules, firstErrorText, type FailureRule, type ServerFailure } from '../../../server-failure.ts';
+import {
+  connectionFailureRules,
+  firstErrorText,
+  type FailureRule,
+  type ServerFailure,
+} from '../../../server-failure.ts';
 import { BrokerUnavailable } from '../../broker.ts';
 
 export type AmqpFailure = ServerFailure;
@@ -26,25 +31,29 @@ const failureRules: readonly FailureRule<AmqpAddress>[] = [
     pattern: /Expected ConnectionOpenOk/,
     reason: 'NotPermitted',
     formatMessage: (address) =>
-      `${describeServer(address)} has no virtual host ${address.vhost}, or this account has no access to it: ` + 'create it (rabbitmqctl add_vhost, set_permissions), or put another virtual host after the port in the URL',
+      `${describeServer(address)} has no virtual host ${address.vhost}, or this account has no access to it: ` +
+      'create it (rabbitmqctl add_vhost, set_permissions), or put another virtual host after the port in the URL',
   },
   {
     pattern: /ConnectionBlocked.*disk/,
     reason: 'WritesRefused',
     formatMessage: (address) =>
-      `${describeServer(address)} is blocking publishers because its disk is almost full: free up disk space, ` + 'or lower disk_free_limit',
+      `${describeServer(address)} is blocking publishers because its disk is almost full: free up disk space, ` +
+      'or lower disk_free_limit',
   },
   {
     pattern: /ConnectionBlocked/,
     reason: 'WritesRefused',
     formatMessage: (address, said) =>
-      `${describeServer(address)} is blocking publishers until workers have consumed enough messages (reason: ` + `${said}): raise its vm_memory_high_watermark, or add workers`,
+      `${describeServer(address)} is blocking publishers until workers have consumed enough messages (reason: ` +
+      `${said}): raise its vm_memory_high_watermark, or add workers`,
   },
   {
     pattern: /home node '.*' of durable queue '.*' .*is down/,
     reason: 'Unreachable',
     formatMessage: (address, said) =>
-      `${describeServer(address)} reports that the queue's node ${/'(.*?)'/.exec(said)?.[1]} is down: restart ` + 'that node. In a cluster, queueType: quorum creates queues that survive the loss of a node',
+      `${describeServer(address)} reports that the queue's node ${/'(.*?)'/.exec(said)?.[1]} is down: restart ` +
+      'that node. In a cluster, queueType: quorum creates queues that survive the loss of a node',
   },
   {
     pattern: /^403 /,
@@ -67,13 +76,16 @@ const failureRules: readonly FailureRule<AmqpAddress>[] = [
     pattern: /ECONNRESET|EPIPE|closed abruptly|Unexpected close/,
     reason: 'Unreachable',
     formatMessage: (address) =>
-      `${describeServer(address)} has closed the ` + `connection${address.tls ? '' : '; if it requires TLS, write amqps://'}`,
+      `${describeServer(address)} has closed the ` +
+      `connection${address.tls ? '' : '; if it requires TLS, write amqps://'}`,
   },
   {
     pattern: /ETIMEDOUT|timeout|EHOSTUNREACH|ENETUNREACH/i,
     reason: 'Unreachable',
     formatMessage: (address) =>
-      `${describeServer(address)} does not ` + `respond${address.tls ? ', or does not use TLS (then write amqp://)' : ''}: restart it if it hangs (its ` + 'log may say why), or check host, port and network policies',
+      `${describeServer(address)} does not ` +
+      `respond${address.tls ? ', or does not use TLS (then write amqp://)' : ''}: restart it if it hangs (its ` +
+      'log may say why), or check host, port and network policies',
   },
   {
     pattern: /CONNECTION.FORCED/,

@@ -51,7 +51,9 @@ export class RabbitEvents {
     const [body, options] = publicationOf(text);
     return new Promise((resolve, reject) => {
       // A server that is low on memory or disk reports that only to connections that have published.
-      const cancel = processTimers.after(CONFIRM_TIMEOUT_MS, () => reject(new BrokerUnavailable('RabbitMQ did not confirm the event in time')));
+      const cancel = processTimers.after(CONFIRM_TIMEOUT_MS, () =>
+        reject(new BrokerUnavailable('RabbitMQ did not confirm the event in time')),
+      );
       const settled = (error: Error | null): void => {
         cancel();
         // The server returns an unroutable message before it confirms it.

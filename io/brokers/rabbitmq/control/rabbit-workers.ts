@@ -112,6 +112,7 @@ async function subscribeToWorkerEvents(
 
 function refusalIn(error: unknown): string | undefined {
   return error instanceof BrokerUnavailable && error.isForbidden
-    ? `the operator's broker account is not permitted to send remote control commands to the workers: ` + errorText(error)
+    ? `the operator's broker account is not permitted to send remote control commands to the workers: ` +
+        errorText(error)
     : undefined;
 }

@@ -35,9 +35,11 @@ export class DeclaredQueues implements SenderPorts {
    */
   async declare(declaration: QueueWish): Promise<string | undefined> {
     const { queue, ...wished } = declaration;
-    const [{ queueDeclarations: queueDeclarations }, text] = [this.#keys, JSON.stringify(wished)];
+    const [{ queueDeclarations }, text] = [this.#keys, JSON.stringify(wished)];
     await withBrokerErrors(
-      writeBounded(this.#client, [text === '{}' ? ['HDEL', queueDeclarations, queue] : ['HSET', queueDeclarations, queue, text]]),
+      writeBounded(this.#client, [
+        text === '{}' ? ['HDEL', queueDeclarations, queue] : ['HSET', queueDeclarations, queue, text],
+      ]),
     );
     await this.#transport.prepare(declaration);
     return text === '{}' ? undefined : this.#transport.compare(declaration);

@@ -93,9 +93,14 @@ function send({ address, broker, ca, guard = {} }: ManagementOptions, path: stri
   const { tls, host, port } = address;
   const { username = 'guest', password = 'guest' } = address.username === undefined ? broker : address;
   const { isRefused = isSpecialAddress } = guard;
-  if (address.isGuarded && isIP(host) !== 0 && isRefused(host)) throw new AddressNotAllowed(`${host} resolves to ${host}`);
+  if (address.isGuarded && isIP(host) !== 0 && isRefused(host))
+    throw new AddressNotAllowed(`${host} resolves to ${host}`);
   const settings: RequestOptions = {
-    ...{ host, port, path: `${address.path}${path}`, auth: `${username}:${password}`, agent: false },
+    host,
+    port,
+    path: `${address.path}${path}`,
+    auth: `${username}:${password}`,
+    agent: false,
     signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
     ...(address.isGuarded ? { lookup: guardedLookup(guard) } : {}),
   };
@@ -110,8 +115,14 @@ function send({ address, broker, ca, guard = {} }: ManagementOptions, path: stri
 
 function refusalOf(address: ManagementAddress, status: number): string {
   if (status === 401 || status === 403)
-    return `${describeServer(address)} rejects the account: give the account the tag management (rabbitmqctl ` + 'set_user_tags), or use another account in the URL';
-  return `${describeServer(address)} responded with HTTP status ${status}: check the URL, and that the plugin ` + 'rabbitmq_management is enabled';
+    return (
+      `${describeServer(address)} rejects the account: give the account the tag management (rabbitmqctl ` +
+      'set_user_tags), or use another account in the URL'
+    );
+  return (
+    `${describeServer(address)} responded with HTTP status ${status}: check the URL, and that the plugin ` +
+    'rabbitmq_management is enabled'
+  );
 }
 
 function describeServer({ host, port }: ManagementAddress): string {

@@ -41,7 +41,8 @@ interface LossySetting {
 }
 
 const recreateQueueAdvice =
-  'delete the queue when it is empty; the operator then recreates it without that argument, unless it is in ' + 'spec.queueArguments';
+  'delete the queue when it is empty; the operator then recreates it without that argument, unless it is in ' +
+  'spec.queueArguments';
 const removeSettingAdvice = (_settings: QueueSettings, policy: string | undefined): string =>
   policy === undefined ? recreateQueueAdvice : 'remove the setting from that policy';
 
@@ -79,7 +80,8 @@ const lossySettings: readonly LossySetting[] = [
   {
     setting: 'delivery-limit',
     reason: 'LowDeliveryLimit',
-    says: (value) => `drops messages that are redelivered more than ${String(value)} times after lost workers or connections`,
+    says: (value) =>
+      `drops messages that are redelivered more than ${String(value)} times after lost workers or connections`,
     wayOut: (_settings, policy) =>
       policy === undefined ? recreateQueueAdvice : `raise the limit in that policy to ${safeDeliveryLimit} or more`,
   },

@@ -33,7 +33,7 @@ export class OperatorParking {
 
   /** See `OperatorBroker.maintainKeyQueues`. */
   async maintain(queue: string): ReturnType<OperatorBroker['maintainKeyQueues']> {
-    const { redisBroker: redisBroker } = this.#options;
+    const { redisBroker } = this.#options;
     const sent = await unparkBatch(this.#options, queue);
     if (sent === 'Lined') {
       this.#keepParking(queue);

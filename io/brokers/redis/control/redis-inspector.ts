@@ -100,7 +100,7 @@ export class RedisInspector implements WorkerInspector {
 }
 
 /** Leaves out operators, which subscribe only to receive revokes. */
-function withoutOperators({ recipients: recipients, replies }: WorkerReplies): WorkerReplies {
+function withoutOperators({ recipients, replies }: WorkerReplies): WorkerReplies {
   const listeners = (replies[0] ?? []).filter(({ nodename }) => nodename === revokeListenerNodename).length;
   const workerReplies = replies.map((all) => all.filter(({ nodename }) => nodename !== revokeListenerNodename));
   return { recipients: recipients - listeners, replies: workerReplies };

@@ -42,7 +42,10 @@ export function subscribeToShutdownNotices({
       // If the connection broke, the next `ready` subscribes again.
       if (isRefused || !(error instanceof Error) || error.name !== 'ReplyError') return;
       isRefused = true;
-      refused(`the operator's Redis account is not permitted to subscribe to the workers' shutdown events: it needs ` + `the ACL rule &${channel}`);
+      refused(
+        `the operator's Redis account is not permitted to subscribe to the workers' shutdown events: it needs ` +
+          `the ACL rule &${channel}`,
+      );
     });
   };
   subscriber.on('ready', subscribe);

@@ -22,7 +22,8 @@ export class RedisTaskHolderQuery {
     const questions = new RedisInspector({ client, prefix });
     const refusalIn = (error: unknown): string | undefined =>
       isNotPermitted(error)
-        ? `the operator's broker account is not permitted to send remote control commands to the workers: it ` + `needs ${questions.requiredPermissions()}`
+        ? `the operator's broker account is not permitted to send remote control commands to the workers: it ` +
+          `needs ${questions.requiredPermissions()}`
         : undefined;
     this.#query = new TaskHolderQuery({ questions, settleMs, refusalIn });
     client.on('ready', () => this.#query.markConnected());

@@ -8,7 +8,7 @@ import type { RedisDepths } from './read-depths.ts';
  * itself.
  */
 export function mergeCeleryDepths(
-  { unackedSets: unackedSets, ...depths }: RedisDepths,
+  { unackedSets, ...depths }: RedisDepths,
   held: readonly InFlightCount[],
 ): Omit<RedisDepths, 'unackedSets'> {
   const taken = [...held, ...depths.leases.flatMap((lease) => earlyAckedTasks(lease, unackedSets))];
@@ -33,7 +33,10 @@ export function mergeCeleryDepths(
  * Tasks that were acknowledged early, and so are in no unacked set. They count as in flight, so that their pod is not
  * removed while they run.
  */
-function earlyAckedTasks({ podUid, early = [] }: WorkerLease, unackedSets: RedisDepths['unackedSets']): readonly InFlightCount[] {
+function earlyAckedTasks(
+  { podUid, early = [] }: WorkerLease,
+  unackedSets: RedisDepths['unackedSets'],
+): readonly InFlightCount[] {
   const incarnation = Math.max(...unackedSets.flatMap(({ name }) => (podUidOf(name) === podUid ? numberOf(name) : [])));
   return [...Map.groupBy(early, (queue) => queue)].map(([queue, tasks]) => {
     return { podUid, incarnation, queue, count: tasks.length };

@@ -74,7 +74,7 @@ export class CeleryInFlightCounter {
   ): Promise<void> {
     const known = new Map<string, HeldMessage>();
     const fresh: (readonly [book: UnackedSet, tag: string])[] = [];
-    for (const { unackedSet: unackedSet, tags } of unackedSets) {
+    for (const { unackedSet, tags } of unackedSets) {
       for (const tag of tags) {
         const message = this.#cache.get(tag);
         if (message === undefined) fresh.push([unackedSet, tag]);

@@ -71,7 +71,7 @@ export async function requeueInFlight(ports: RequeuePorts, held: DeadWorkerMessa
 
 async function findStartedTasks(
   client: Redis,
-  { record: record, tags, mayHaveStarted }: DeadWorkerMessages,
+  { record, tags, mayHaveStarted }: DeadWorkerMessages,
 ): Promise<StartedTasks> {
   const [begun, deaths] = [new Set<string>(), new Set<string>()];
   for await (const part of readUnackedEntries(client, record.unacked, tags)) {
@@ -95,7 +95,7 @@ interface Part {
 
 async function move(
   { client, keys, lists }: RequeuePorts,
-  { record: record, queueOf, restore = (lost) => requeueMoveOf(lost, { keys, lists }) }: DeadWorkerMessages,
+  { record, queueOf, restore = (lost) => requeueMoveOf(lost, { keys, lists }) }: DeadWorkerMessages,
   { part, lossOfTag }: Part,
 ): Promise<number> {
   const args: string[] = [];

@@ -98,7 +98,7 @@ export class RedisSearch implements WaitingSearch {
 
   async #fetch(
     list: string,
-    { wanted, maxFound: maxFound, scannedPage: scannedPage }: { wanted: string[]; maxFound: number; scannedPage: Page },
+    { wanted, maxFound, scannedPage }: { wanted: string[]; maxFound: number; scannedPage: Page },
   ): Promise<SearchStep> {
     const name = this.#options.drops === true ? `${randomUUID()} ${this.#queue.queue}` : '';
     const begunAtMs = performance.now();

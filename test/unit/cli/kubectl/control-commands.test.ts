@@ -29,7 +29,9 @@ async function changed(perform: CommandHandler, words: readonly string[], option
   const refusal = await perform({
     cluster: { namespace: 'ml', client: { call } },
     terminal: { out: () => undefined, err: () => undefined },
-    ...{ words, options, signal: new AbortController().signal },
+    words,
+    options,
+    signal: new AbortController().signal,
   } as unknown as Invocation).then(
     () => undefined,
     (error: unknown) => (error as Error).message,

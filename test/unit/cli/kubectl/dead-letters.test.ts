@@ -17,7 +17,9 @@ async function dropped(words: readonly string[], options: object) {
   const code = await handleDeadLetters({
     cluster: { namespace: 'ml', client: { call } },
     terminal: { out: (text: string) => out.push(text), err: (text: string) => err.push(text) },
-    ...{ words: ['drop', ...words], options, signal: new AbortController().signal },
+    words: ['drop', ...words],
+    options,
+    signal: new AbortController().signal,
   } as unknown as Invocation);
   return { code, out, err };
 }

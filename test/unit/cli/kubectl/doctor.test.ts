@@ -74,7 +74,10 @@ test('a task that died is named once for each cause, also when nothing is broken
     ['WorkerLost', 'its pod was deleted: its worker went with its pod'],
     ['ValueError', 'exit code 1'],
   ].map(([errorType, error], second) => ({
-    ...{ metadata: { name: `f${second}`, namespace: 'ml' }, task: 'hog', errorType, examples: [{ error }] },
+    metadata: { name: `f${second}`, namespace: 'ml' },
+    task: 'hog',
+    errorType,
+    examples: [{ error }],
     lastSeenTime: `2020-01-01T00:00:0${second}Z`,
   }));
   const answer = ({ path }: KubeRequest): object => {

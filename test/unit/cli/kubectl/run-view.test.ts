@@ -11,9 +11,10 @@ const at = (seconds: number): string => new Date(Date.UTC(2026, 11, 23, 8, 0, se
 const plain = (_format: unknown, text: string): string => text;
 
 function workflow(spec: object, status: WorkflowStatus): Workflow {
-  const metadata = { ...{ name: 'nightly', namespace: 'ml', uid: 'u', resourceVersion: '1' }, generation: 1 };
+  const metadata = { name: 'nightly', namespace: 'ml', uid: 'u', resourceVersion: '1', generation: 1 };
   return {
-    ...{ apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow' },
+    apiVersion: 'arpeggio.dev/v1alpha1',
+    kind: 'Workflow',
     metadata: { ...metadata, creationTimestamp: at(0) },
     spec,
     status,
@@ -28,7 +29,10 @@ describe('one run', () => {
   test('says of each step its state in a word, and of the failed one its error', () => {
     const conditions = [
       {
-        ...{ type: 'Succeeded', status: 'False' as const, reason: 'Failed', lastTransitionTime: at(9) },
+        type: 'Succeeded',
+        status: 'False' as const,
+        reason: 'Failed',
+        lastTransitionTime: at(9),
         message: 'spec.chain[1]: task train failed with ValueError: no rows',
       },
     ];
@@ -85,7 +89,11 @@ describe('one run', () => {
   test('folds a wide group, and counts what it hides', () => {
     const group = Array.from({ length: 300 }, () => ({ task: 'load' }));
     const tasks = group.map((_, index) => ({
-      ...{ workflow: 'nightly', step: index + 1, path: `spec.group[${index}]`, task: 'load', attempt: 0 },
+      workflow: 'nightly',
+      step: index + 1,
+      path: `spec.group[${index}]`,
+      task: 'load',
+      attempt: 0,
       state: index === 250 ? 'Failed' : 'Succeeded',
     }));
     const lines = view(workflow({ group }, { state: 'Running' }), tasks, 12);

@@ -57,7 +57,9 @@ async function resultOf(step: string): Promise<unknown> {
   const call = {
     cluster: { namespace: 'ml', client },
     terminal: { out: (text: string) => (out += text) },
-    ...{ words: ['wide', step], options: {}, signal: new AbortController().signal },
+    words: ['wide', step],
+    options: {},
+    signal: new AbortController().signal,
   };
   await showResult(call as unknown as Invocation);
   return JSON.parse(out);

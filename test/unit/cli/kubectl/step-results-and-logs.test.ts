@@ -13,7 +13,10 @@ type Task = Readonly<Record<string, unknown>>;
 /** A written-out group of `square`, with a task in each of these states. */
 const groupOf = (...states: readonly string[]): Task[] =>
   states.map((state, step) => ({
-    ...{ step, path: `spec.group[${step}]`, task: 'square', state },
+    step,
+    path: `spec.group[${step}]`,
+    task: 'square',
+    state,
     ...(state === 'Failed' ? { errorType: 'ValueError' } : {}),
     ...(['Held', 'Skipped', 'PassedOver'].includes(state) ? {} : { taskId: idOf(step) }),
   }));

@@ -38,7 +38,9 @@ test('submit makes the Workflow alone and says so, and an older cluster drops no
       },
     },
     terminal: { out: () => undefined, err: (text: string) => said.push(text) },
-    ...{ words: [file], options: {}, signal: new AbortController().signal },
+    words: [file],
+    options: {},
+    signal: new AbortController().signal,
   };
   expect(await submitRun(call as unknown as Invocation)).toBe(0);
   expect(sent).toMatchObject([

@@ -17,7 +17,9 @@ test('top says what it leaves out and when the cluster does not answer, goes on,
   const call = {
     cluster: { namespace: 'ml', client: { call: async ({ path }: { path: string }) => Promise.resolve(answer(path)) } },
     terminal: { isLive: true, size: () => ({ rows: 24, columns: 80 }), out: (text: string) => drawn.push(text) },
-    ...{ words: [], options: {}, signal: leaving.signal },
+    words: [],
+    options: {},
+    signal: leaving.signal,
   };
   expect(await showTop(call as unknown as Invocation, 1)).toBe(0);
   expect(drawn.filter((text) => text.includes('POOL'))).toHaveLength(4);

@@ -25,11 +25,17 @@ test('a run that is watched has its tasks read again when it has changed', async
   };
   const drawn: string[] = [];
   const terminal = {
-    ...{ isLive: true, size: () => ({ rows: 24, columns: 80 }), style: (_format: unknown, text: string) => text },
-    ...{ out: (text: string) => drawn.push(text), err: () => undefined },
+    isLive: true,
+    size: () => ({ rows: 24, columns: 80 }),
+    style: (_format: unknown, text: string) => text,
+    out: (text: string) => drawn.push(text),
+    err: () => undefined,
   };
   const code = await watchRun({
-    ...{ cluster: { namespace: 'ml', client: { call } }, terminal, words: ['nightly'], options: {} },
+    cluster: { namespace: 'ml', client: { call } },
+    terminal,
+    words: ['nightly'],
+    options: {},
     signal: new AbortController().signal,
   } as unknown as Invocation);
   expect(code).toBe(0);

@@ -7,7 +7,11 @@ import { type WorkerPod, workerRow } from '../../../../dashboard/server/rows/wor
 import { workflowRow } from '../../../../dashboard/server/rows/workflow-row.ts';
 
 const metadata = {
-  ...{ name: 'x', namespace: 'shop', uid: 'u', resourceVersion: '1', generation: 1 },
+  name: 'x',
+  namespace: 'shop',
+  uid: 'u',
+  resourceVersion: '1',
+  generation: 1,
   creationTimestamp: '2026-12-24T00:00:00Z',
 };
 const named = { uid: 'u', namespace: 'shop', name: 'x', createdAt: '2026-12-24T00:00:00Z' };
@@ -19,7 +23,10 @@ type Condition = {
   message: string;
 };
 const condition = (type: string, status: Condition['status'], reason: string, message: string) => ({
-  ...{ type, status, reason, message },
+  type,
+  status,
+  reason,
+  message,
   lastTransitionTime: '2026-12-24T00:00:00Z',
 });
 
@@ -62,7 +69,11 @@ describe('the row of a TaskQueue', () => {
     const status = { conditions, waiting: 3, rateIn: '12/s', rateOut: '30/m' };
     expect(queueRow({ ...base, status } as never)).toEqual({
       ...named,
-      ...{ isReady: true, isPaused: false, waiting: 3, inPerSecond: 12, outPerSecond: 0.5 },
+      isReady: true,
+      isPaused: false,
+      waiting: 3,
+      inPerSecond: 12,
+      outPerSecond: 0.5,
       seen: expect.objectContaining({ status }) as unknown,
     });
   });

@@ -33,20 +33,28 @@ async function aCluster(waiting = 0) {
     workflows: new CountingReflector(workflowGroups, workflows),
     workflowTemplates: new CountingReflector(() => []),
     cronWorkflows: new CountingReflector(() => []),
-    ...{ pods: new CountingReflector(() => []), deployments: new CountingReflector(() => []) },
+    pods: new CountingReflector(() => []),
+    deployments: new CountingReflector(() => []),
   };
   const silent = { subscribe: () => () => undefined, get: () => undefined, in: () => [], isStalled: () => false };
   const onConnection: ((ref: object) => void)[] = [];
   const subscribe = (listener: (ref: object) => void) => onConnection.push(listener);
   const deps = {
-    ...{ reflectors, depths: silent, stalled: silent, stuckPools: silent, nowMs: () => 0, config: {} },
-    ...{ silent, deletedNamespaces: new DeletedNamespaces(), brokerFacts: silent, valueStoreProblems: silent },
-    ...{
-      timers: processTimers,
-      probedPools: silent,
-      canvasQueueLimits: silent,
-      objectless: emptyCanvasRunRegistry(reflectors.workflows),
-    },
+    reflectors,
+    depths: silent,
+    stalled: silent,
+    stuckPools: silent,
+    nowMs: () => 0,
+    config: {},
+    silent,
+    deletedNamespaces: new DeletedNamespaces(),
+    brokerFacts: silent,
+    valueStoreProblems: silent,
+
+    timers: processTimers,
+    probedPools: silent,
+    canvasQueueLimits: silent,
+    objectless: emptyCanvasRunRegistry(reflectors.workflows),
     redisMemoryVerdicts: silent,
     runCosts: { statusCostOf: () => undefined },
     connections: { subscribe, get: () => ({ state: 'Opening' }), listReady: () => [] },

@@ -11,7 +11,9 @@ function dropWhile(code: KubeErrorCode, done: string[]): Promise<unknown> {
   const entry = { mark: 'a'.repeat(12), bytes: 2, head: '{}', tail: undefined };
   const forget = (): Promise<void> => Promise.resolve(void done.push('forgotten'));
   const step: SearchStep = {
-    ...{ found: [{ entry, position: 1, isScheduled: false, ahead: [] }], scanned: 1, stayed: 0 },
+    found: [{ entry, position: 1, isScheduled: false, ahead: [] }],
+    scanned: 1,
+    stayed: 0,
     drop: { queue: 'mail', texts: () => Promise.resolve([]), forget },
   };
   const next = (): Promise<SearchStep> => Promise.resolve(step).finally(() => done.push('taken out'));

@@ -36,8 +36,10 @@ async function watch(
   const bench = jobHarnessOf(
     { stopUnwantedTasks: stopTasksOfDeletedNamespaces },
     {
-      ...{ deletedNamespaces: unwanted, reflectors: { pods: { group: () => [pod] }, workflows } },
-      ...{ client: { call: () => Promise.resolve(namespace) }, objectless: { list: () => [], drivenOutside } },
+      deletedNamespaces: unwanted,
+      reflectors: { pods: { group: () => [pod] }, workflows },
+      client: { call: () => Promise.resolve(namespace) },
+      objectless: { list: () => [], drivenOutside },
     },
   );
   unwanted.subscribe((name) => told.push(name));

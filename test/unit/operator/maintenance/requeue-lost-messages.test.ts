@@ -21,7 +21,10 @@ function watch() {
   let hear: (change: Change<Pod>) => void = () => undefined;
   const pods = { subscribe: (listener: typeof hear) => ((hear = listener), () => undefined), group: () => world.pods };
   const reflectors = { pods, taskQueues: { group: () => world.queues } };
-  const [bench, connection] = [jobHarnessOf({ returnLostMessages: requeueLostMessages }, { reflectors }), { ref, broker }];
+  const [bench, connection] = [
+    jobHarnessOf({ returnLostMessages: requeueLostMessages }, { reflectors }),
+    { ref, broker },
+  ];
   bench.open(connection);
   const readFor = async (ms: number, taken: readonly ReturnType<typeof heldBy>[]): Promise<void> => {
     for (let passedMs = 0; passedMs < ms; passedMs += 250) {

@@ -41,7 +41,10 @@ describe('a lost node', () => {
 function watch(namespace = 'ml') {
   const clock = new ManualClock();
   const world = {
-    ...{ speaks: true, isRedisAway: false, isRedisFull: false, isNodeLost: false },
+    speaks: true,
+    isRedisAway: false,
+    isRedisFull: false,
+    isNodeLost: false,
     retiredAfterS: [] as number[],
     told: 0,
   };

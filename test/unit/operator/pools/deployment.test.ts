@@ -111,8 +111,12 @@ describe('the Deployment of a pool', () => {
 
   test('mounts further keys only for a connection that has them, and keeps them while it is away', () => {
     const data = {
-      ...{ broker: 'sentinel://s:26379/0', results: 'sentinel://s:26379/0', masterName: 'mymaster' },
-      ...{ values: 's3://bucket', valuesAccessKey: 'me', valuesSecretKey: 'secret' },
+      broker: 'sentinel://s:26379/0',
+      results: 'sentinel://s:26379/0',
+      masterName: 'mymaster',
+      values: 's3://bucket',
+      valuesAccessKey: 'me',
+      valuesSecretKey: 'secret',
     };
     const parsed = parseConnection(data);
     const connectionKeys = parsed.ok ? extraKeysOf(parsed.value) : [];

@@ -67,8 +67,11 @@ describe('the time of devices', () => {
 
   test('goes on with another operator, which says what nobody saw', () => {
     const before = {
-      ...{ busySeconds: 100, idleSeconds: 50, unknownSeconds: 5 },
-      ...{ since: '2026-01-01T00:00:00Z', until: '2026-01-01T00:05:00Z' },
+      busySeconds: 100,
+      idleSeconds: 50,
+      unknownSeconds: 5,
+      since: '2026-01-01T00:00:00Z',
+      until: '2026-01-01T00:05:00Z',
     };
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 }, before)];
     // One pod was there all the time, the other one came a minute ago.
@@ -87,8 +90,11 @@ describe("with the worker's own sum, the time of devices", () => {
     };
   };
   const before = {
-    ...{ busySeconds: 0, idleSeconds: 0, unknownSeconds: 0 },
-    ...{ since: '2026-01-01T00:00:00Z', until: '2026-01-01T00:00:00Z' },
+    busySeconds: 0,
+    idleSeconds: 0,
+    unknownSeconds: 0,
+    since: '2026-01-01T00:00:00Z',
+    until: '2026-01-01T00:00:00Z',
   };
 
   test.each([

@@ -93,7 +93,10 @@ test('a task that one pool does not know asks for a pod of another, until that o
 test('however many tasks are not known, the pools of a queue are looked at once', () => {
   const { pools, deps } = world({ pods: one }, { name: 'b', pods: { p9: ['t9', 'tasks:1'] } });
   const asked = Array.from({ length: 100 }, (_, task) => ({
-    ...{ queue: 'default', task: String(task), podUid: 'p1', atMs: 0 },
+    queue: 'default',
+    task: String(task),
+    podUid: 'p1',
+    atMs: 0,
   }));
   let looks = 0;
   const workerPools = { group: () => (looks += 1) > 0 && pools };

@@ -54,23 +54,36 @@ describe('the demand of a queue with rules by key', () => {
     { why: 'keeps the limit of the queue', spec: { ...mutex, maxInFlight: 2 }, lines: { startable: 9 }, waiting: 2 },
     {
       why: 'is one task for merged ones, past the limit of the queue',
-      ...{ spec: { ...mutex, maxInFlight: 2 }, lines: { startable: 1, hasMerged: true }, inFlight: 2, waiting: 1 },
+      spec: { ...mutex, maxInFlight: 2 },
+      lines: { startable: 1, hasMerged: true },
+      inFlight: 2,
+      waiting: 1,
     },
     {
       why: 'is a slot for each key with a backlog, however many tasks a slot may have',
-      ...{ lines: { startable: 3, fullKeys: 2 }, inFlight: 2, tasksPerSlot: 100, waiting: 498 },
+      lines: { startable: 3, fullKeys: 2 },
+      inFlight: 2,
+      tasksPerSlot: 100,
+      waiting: 498,
     },
     {
       why: 'is no more than what waits',
-      ...{ lines: { parked: 3, startable: 3 }, tasksPerSlot: 100, waiting: 3 },
+      lines: { parked: 3, startable: 3 },
+      tasksPerSlot: 100,
+      waiting: 3,
     },
     {
       why: 'has the held tasks if nothing limits a key',
-      ...{ spec: { perKey: { key: 'task' } }, lines: { startable: 1_000 }, waiting: 1_000, held: 1_000_000 },
+      spec: { perKey: { key: 'task' } },
+      lines: { startable: 1_000 },
+      waiting: 1_000,
+      held: 1_000_000,
     },
     {
       why: 'lacks the held tasks while most calls are merged',
-      ...{ spec: { unique: [{ task: 'a' }] }, lines: { startable: 1 }, waiting: 1 },
+      spec: { unique: [{ task: 'a' }] },
+      lines: { startable: 1 },
+      waiting: 1,
     },
   ])('$why', ({ tasksPerSlot, waiting, held = 0, ...seen }) => {
     const own = poolOf('a', tasksPerSlot);

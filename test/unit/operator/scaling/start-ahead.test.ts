@@ -159,8 +159,16 @@ describe('the number of pods', () => {
     ['adds to the tasks that will still run', { tasks: 1, ending: ends(50), expected: [work(30)] }, 2],
     ['does not add to those that will have ended', { tasks: 1, ending: ends(20), expected: [work(30)] }, 1],
     ['adds to a late task of another run', { tasks: 1, ending: ends(0, { isLate: true }), expected: [work(30)] }, 2],
-    ['leaves a preferred pool its part', { room: { elsewhere: 2, maxStarts: 9 }, expected: [work(30, { tasks: 3 })] }, 1],
-    ['keeps to the limit of the queue', { room: { elsewhere: 0, maxStarts: 2 }, expected: [work(30, { tasks: 3 })] }, 2],
+    [
+      'leaves a preferred pool its part',
+      { room: { elsewhere: 2, maxStarts: 9 }, expected: [work(30, { tasks: 3 })] },
+      1,
+    ],
+    [
+      'keeps to the limit of the queue',
+      { room: { elsewhere: 0, maxStarts: 2 }, expected: [work(30, { tasks: 3 })] },
+      2,
+    ],
     ['is 0 for a paused queue', { room: { elsewhere: 0, maxStarts: 0 }, expected: [work(30)] }, 0],
   ])('%s', (_what, second, pods) => {
     expect(live(5, () => second).sizes.at(-1) ?? '0: 0').toMatch(new RegExp(`: ${pods}$`));

@@ -32,7 +32,9 @@ function open() {
   const times = new TaskTimes(depths, { pods: { group: podOf } }, telemetry);
   const report = (done: Readonly<Record<string, readonly [ended: number, workedMs: number] | undefined>>): void => {
     const leases = Object.entries(done).map(([podUid, work]) => ({
-      ...{ podUid, slots: 1, busy: 0 },
+      podUid,
+      slots: 1,
+      busy: 0,
       ...(work === undefined ? {} : { done: { ended: work[0], workedMs: work[1], running: 0 } }),
     }));
     const reading = { waiting: new Map(), held: new Map(), leases };

@@ -55,7 +55,9 @@ test('a place comes back only when the last run that it was lent on to has ended
 
 test('the searches of all queues stay within their share of memory, and their queues say so', async () => {
   const deps = {
-    ...{ config: { memoryBytes: 16_000 }, timers: { nowMs: () => 0 }, objectless: { isLoaded: () => true } },
+    config: { memoryBytes: 16_000 },
+    timers: { nowMs: () => 0 },
+    objectless: { isLoaded: () => true },
     engines: { held: () => new Map() },
   };
   const all = new Map<string, ChildCanvasSearch>();

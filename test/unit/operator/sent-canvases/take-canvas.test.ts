@@ -26,14 +26,12 @@ async function taking(readings: readonly ParsedCanvas[]) {
     client: { call: () => Promise.resolve('{"metadata": {}}') },
   };
   const intake = {
-    ...{
-      deps,
-      remaining: { workflows: 100, isEngineFull: false },
-      storedNames: new Set(),
-      createAttempts: new Set(),
-      recordedWarnings: new Set(),
-      results: new MemoryResultStore(),
-    },
+    deps,
+    remaining: { workflows: 100, isEngineFull: false },
+    storedNames: new Set(),
+    createAttempts: new Set(),
+    recordedWarnings: new Set(),
+    results: new MemoryResultStore(),
     reader: { forget: () => undefined },
     taskOptions: { readWith: () => Promise.resolve({ reading: { reading: remaining.shift(), undeclared: [] } }) },
   } as unknown as IntakeContext;
@@ -75,7 +73,11 @@ test('a canvas whose Workflow may have been created does not start without it wh
   };
   const reading = readCanvas(runMessage(sig('a')), canvasParseContext);
   const intake = {
-    ...{ deps, storedNames: new Set(), createAttempts: new Set(), recordedWarnings: new Set(), reader: { forget: () => undefined } },
+    deps,
+    storedNames: new Set(),
+    createAttempts: new Set(),
+    recordedWarnings: new Set(),
+    reader: { forget: () => undefined },
     taskOptions: { readWith: () => Promise.resolve({ reading: { reading, undeclared: [] } }) },
   };
   const message: WaitingMessage = { text: '', remove: () => Promise.resolve(), deadLetter: () => Promise.resolve() };

@@ -22,7 +22,11 @@ const small = outlineOf({ task: 'a' });
 function fullOperator(isInRedis = false) {
   const workflows = new CountingReflector<Workflow>(() => []);
   const woken: string[] = [];
-  const deps = { config: { memoryBytes: 30_000 }, reflectors: { workflows }, objectless: emptyCanvasRunRegistry(workflows) };
+  const deps = {
+    config: { memoryBytes: 30_000 },
+    reflectors: { workflows },
+    objectless: emptyCanvasRunRegistry(workflows),
+  };
   const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
   workflows.subscribe(({ key }) => admission.onWorkflowChange(key));
   workflows.put(workflow('first', { home: {} }));
@@ -52,7 +56,11 @@ test('a run that an earlier leader stored and did not show is taken over at once
 test('a map that waits counts with its members, so that one free place begins one', () => {
   const workflows = new CountingReflector<Workflow>(() => []);
   const woken: string[] = [];
-  const deps = { config: { memoryBytes: 2 ** 25 }, reflectors: { workflows }, objectless: emptyCanvasRunRegistry(workflows) };
+  const deps = {
+    config: { memoryBytes: 2 ** 25 },
+    reflectors: { workflows },
+    objectless: emptyCanvasRunRegistry(workflows),
+  };
   const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
   const wide = outlineOf({ map: { task: 'a', range: 100_000 } });
   const waits = Array.from({ length: 8 }, (_, index) => {

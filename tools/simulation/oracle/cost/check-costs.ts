@@ -60,7 +60,9 @@ function checkPod(pod: RealPod, use: PoolUsage, findings: Findings): void {
       `${pod.pool} had ${pod[kind]} ${kind} for ${lifeMs} ms, and has ${JSON.stringify(use[kind])}`;
     const missingMs = pod[kind] * (lifeMs - lagMs) - chargedMs;
     findings.assert('P38', chargedMs <= pod[kind] * maxMs + 1, why);
-    findings.assert('P38', missingMs <= 0, why, { PodUnwatched: missingMs > 0 && missingMs <= pod[kind] * unwatchedMsOf(pod) });
+    findings.assert('P38', missingMs <= 0, why, {
+      PodUnwatched: missingMs > 0 && missingMs <= pod[kind] * unwatchedMsOf(pod),
+    });
     findings.assert('P38', use[kind].unknown === 0 || !hasAllEvents(pod), () => `${why()}, though no note was lost`);
   }
 }
@@ -91,7 +93,11 @@ interface RunningTime {
 }
 
 /** No more time may be charged than the tasks ran. Any missing time must be in the `unknown` time of their pods. */
-function checkRunningTime({ pods, pools }: ObservedCosts, { name, chargedMs, isOwn }: RunningTime, findings: Findings): void {
+function checkRunningTime(
+  { pods, pools }: ObservedCosts,
+  { name, chargedMs, isOwn }: RunningTime,
+  findings: Findings,
+): void {
   const ranMsIn = (pod: RealPod): number => slotMsOf(pod.attempts.filter(isOwn));
   const ranMs = sumOf(pods, ranMsIn);
   const missingMsBeyond = (excusedMsOf: (pod: RealPod) => number): number =>
@@ -102,10 +108,15 @@ function checkRunningTime({ pods, pools }: ObservedCosts, { name, chargedMs, isO
   findings.assert('P38', chargedMs <= ranMs + 1, () => `${name} ran for ${ranMs} ms, and ${chargedMs} ms are booked`);
   const unreported = (pod: RealPod): number => unreportedMsOf(pod, isOwn);
   const isAccounted = missingMs <= lagMs;
-  findings.assert('P38', isAccounted, () => `${name} ran for ${ranMs} ms, and ${missingMs} ms are neither booked nor unknown`, {
-    TaskUnreported: !isAccounted && missingMsBeyond(unreported) <= lagMs,
-    PodUnwatched: !isAccounted && missingMsBeyond((pod) => unreported(pod) + pod.slots * unwatchedMsOf(pod)) <= lagMs,
-  });
+  findings.assert(
+    'P38',
+    isAccounted,
+    () => `${name} ran for ${ranMs} ms, and ${missingMs} ms are neither booked nor unknown`,
+    {
+      TaskUnreported: !isAccounted && missingMsBeyond(unreported) <= lagMs,
+      PodUnwatched: !isAccounted && missingMsBeyond((pod) => unreported(pod) + pod.slots * unwatchedMsOf(pod)) <= lagMs,
+    },
+  );
 }
 
 function hasAllEvents({ hasLostEvents, openWrites }: RealPod): boolean {

@@ -15,14 +15,22 @@ export interface CacheUnit {
 type Called = Pick<Execution, 'args' | 'kwargs'> & { readonly chunk?: { readonly items: readonly string[] } };
 
 /** The units of a call with this result. */
-export function cacheUnitsOf(task: Task | undefined, { args, kwargs, chunk }: Called, result?: string): readonly CacheUnit[] {
+export function cacheUnitsOf(
+  task: Task | undefined,
+  { args, kwargs, chunk }: Called,
+  result?: string,
+): readonly CacheUnit[] {
   const { items = [] } = chunk ?? {};
   if (items.length > 0) return ofItems(items, [], result);
   if (task?.batched === undefined) return [{ call: JSON.stringify([args, kwargs]), result }];
   return ofItems(elements(args[0] ?? '') ?? [], [...args.slice(1), kwargs], result);
 }
 
-function ofItems(items: readonly string[], others: readonly string[], result: string | undefined): readonly CacheUnit[] {
+function ofItems(
+  items: readonly string[],
+  others: readonly string[],
+  result: string | undefined,
+): readonly CacheUnit[] {
   const results = elements(result ?? '');
   return items.map((item, at) => ({ call: JSON.stringify([item, others]), result: results?.[at] }));
 }

@@ -19,7 +19,8 @@ export function checkAllArguments(ended: EndedRun, reference: Reference): void {
     const call = reference.calls.get(keyOf(each.step, each.member));
     // A task that was in flight when Redis lost its data is sent again, even if the steps before it then end
     // differently.
-    const leftovers = call === undefined && ended.losses > 0 ? earlierExecutionAllowances(ended, each.step, each.member) : {};
+    const leftovers =
+      call === undefined && ended.losses > 0 ? earlierExecutionAllowances(ended, each.step, each.member) : {};
     const allowed = { ...staleExecutionAllowances(each, ended), ...leftovers };
     ended.findings.assertWith('P4', () => checkArguments(each, call, { ended, reference }), allowed);
   }
@@ -83,7 +84,11 @@ function checkErrback(
   const check = (): void => {
     if (isPlain) checkRequest(each, failedCall, ended);
     else if (told !== undefined)
-      assertSame('P4', `what ${each.task} was told`, told, { task, args: toWireFormat(args), kwargs: toWireFormat([kwargs])[0] });
+      assertSame('P4', `what ${each.task} was told`, told, {
+        task,
+        args: toWireFormat(args),
+        kwargs: toWireFormat([kwargs])[0],
+      });
   };
   // The input of the failed task may be lost, and is then left out. An attempt that was sent again may have failed in
   // another way.
@@ -94,7 +99,8 @@ function checkErrback(
 function checkRequest({ task, args: [request = '', exc] }: Execution, failed: ExpectedCall, ended: EndedRun): void {
   const { step, member } = failed;
   const kept = ended.stored.kept.get(slotOf(ended.workflow.plan, ended.stored.maps, step, member));
-  if (kept !== undefined) assertSame('P4', `the exception that ${task} was told`, exc, toWireFormat([decodeFailure(kept).exc])[0]);
+  if (kept !== undefined)
+    assertSame('P4', `the exception that ${task} was told`, exc, toWireFormat([decodeFailure(kept).exc])[0]);
   const fields = entries(request)!;
   assertSame('P4', `the task that ${task} was told`, fields.get('task'), `"${failed.task}"`);
   assertSame('P4', `the id that ${task} was told`, fields.get('id'), `"${idOf(ended, step, member)}"`);

@@ -97,7 +97,11 @@ function checkHit(ended: EndedRun, call: ExpectedCall): void {
   const why = (): string => `${task} (${keyOf(step, member)}) was taken from the cache and may not be`;
   findings.assert('P5', !workflow.noCache, why);
   const kept = stored.kept.get(slotOf(workflow.plan, stored.maps, step, member)) as string | undefined;
-  const called = { args: toWireFormat(args), kwargs: toWireFormat([kwargs])[0]!, chunk: { items: toWireFormat(items) } };
+  const called = {
+    args: toWireFormat(args),
+    kwargs: toWireFormat([kwargs])[0]!,
+    chunk: { items: toWireFormat(items) },
+  };
   for (const unit of cacheUnitsOf(workflow.tasks.get(task), called, kept)) checkUnit(ended, call, unit);
 }
 
@@ -105,7 +109,8 @@ function checkUnit(ended: EndedRun, call: ExpectedCall, unit: CacheUnit): void {
   const { workflow, stored, cases, findings, losses } = ended;
   const { step, member, task } = call;
   const name = `${task} (${keyOf(step, member)})`;
-  const isEqual = (other: CacheUnit): boolean => other.call === unit.call && (unit.result ?? other.result) === other.result;
+  const isEqual = (other: CacheUnit): boolean =>
+    other.call === unit.call && (unit.result ?? other.result) === other.result;
   const sources = successesOf(cases, task).filter((each) => unitsIn(each).some(isEqual));
   findings.assert('P4', sources.length > 0, () => `${name} was taken from the cache, and no equal call gave that`, {
     EarlierValues: losses > 0,
@@ -139,7 +144,8 @@ function checkMiss(ended: EndedRun, sent: SentMessage, call: ExpectedCall | unde
   const earlier = byUnit.flatMap((sources) => sources.find(isUnexpired) ?? []);
   const beganMs = call === undefined || sent.round > 0 ? -Infinity : readyAtMs(ended, call);
   // If one entry has expired since, the other items of its batch are sent with it.
-  const wasCached = byUnit.flat().every(isUnexpired) && earlier.some((other) => (recordedAtMs(other) ?? Infinity) < beganMs);
+  const wasCached =
+    byUnit.flat().every(isUnexpired) && earlier.some((other) => (recordedAtMs(other) ?? Infinity) < beganMs);
   const why = (): string =>
     `${own.task} (${keyOf(sent.step, sent.member)}) was sent after an equal call or item of ${earlier[0]?.of.key}`;
   findings.assert('P3', earlier.length < Math.max(1, byUnit.length) && !wasCached, why, {
@@ -186,7 +192,10 @@ function wasDisturbed({ workflow, stored, aftermath }: EndedRun, { step, member 
 function wasEntryDisturbed({ aftermath }: EndedRun, source: Source, untilMs = Infinity): boolean {
   const atMs = recordedAtMs(source);
   if (atMs === undefined) return false;
-  return aftermath.overlaps(operatorAffectingFaults, atMs, atMs) || source.of.lossesAtMs.some((each) => each > atMs && each < untilMs);
+  return (
+    aftermath.overlaps(operatorAffectingFaults, atMs, atMs) ||
+    source.of.lossesAtMs.some((each) => each > atMs && each < untilMs)
+  );
 }
 
 /** When the success of this execution was recorded, if that is known. */

@@ -108,7 +108,11 @@ function recordedEnd(
     bodies: executionsOf(ended, { step, member }),
     engines: kind === 'Task' ? engineFailuresOf(workflow, step, isNever) : 'Any',
     mayBeLost: () =>
-      ended.aftermath.overlaps(attemptLossFaults, sentAtMs(), stored.head.round > 0 ? undefined : workflow.endedAtMs.get(at)),
+      ended.aftermath.overlaps(
+        attemptLossFaults,
+        sentAtMs(),
+        stored.head.round > 0 ? undefined : workflow.endedAtMs.get(at),
+      ),
     ended,
   });
 }
@@ -182,6 +186,10 @@ function checkStates(ended: EndedRun, { states }: Evaluation, reference: Referen
     if (map !== -1 && mapInstanceAt(plan, stored.maps, { step: map, member }) === undefined) continue;
     const is = states[slotOf(plan, stored.maps, step, member)];
     const allowed = expected === 'Skipped' ? earlierExecutionAllowances(ended, step, member) : {};
-    ended.findings.assertWith('P4', () => assertSame('P4', `the state of ${path}, item ${member},`, is, expected), allowed);
+    ended.findings.assertWith(
+      'P4',
+      () => assertSame('P4', `the state of ${path}, item ${member},`, is, expected),
+      allowed,
+    );
   }
 }

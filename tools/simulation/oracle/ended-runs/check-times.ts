@@ -50,7 +50,8 @@ function checkSent(ended: EndedRun, reference: Reference, sent: SentMessage): vo
   const isLate = sent.atMs > due.toMs + allowedDelayMs(ended);
   ended.findings.assert('P32', !isLate, () => `${what()} and was due at ${textOf(due.toMs)}`, {
     ...(isLate ? delayAllowancesOf(ended, sent, allowedDelayMs(ended), due.toMs) : {}),
-    LateAfterFault: sent.isAfterFault || (isLate && sent.atMs <= due.toMs + allowedDelayMs(ended) + setLateByMs(ended, due)),
+    LateAfterFault:
+      sent.isAfterFault || (isLate && sent.atMs <= due.toMs + allowedDelayMs(ended) + setLateByMs(ended, due)),
   });
 }
 

@@ -22,7 +22,8 @@ export function delayAllowancesOf(ended: EndedRun, sent: SentMessage, withinMs: 
     Suspended: workflow.resumedAtMs >= sinceMs,
     MaxParallel: inFlight(workflow).length >= (workflow.canvas.maxParallel ?? Infinity),
     QueueFull: cases.flatMap(inFlight).filter(({ queue }) => queue === sent.queue).length >= baseBackpressureLimit(1),
-    BatchesNoted: isOfCachedItems(workflow, sent) && Math.max(dueMs, workflow.resumedAtMs) + statusIntervalMs >= sinceMs,
+    BatchesNoted:
+      isOfCachedItems(workflow, sent) && Math.max(dueMs, workflow.resumedAtMs) + statusIntervalMs >= sinceMs,
     SameCall: cases.some((of) => inFlight(of).some((other) => mayWaitFor([workflow, sent], [of, other]))),
   };
 }

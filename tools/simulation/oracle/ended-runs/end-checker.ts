@@ -95,7 +95,10 @@ export class EndChecker {
     );
     const isInMemory = hasLostValues && [...workflow.lastRetained.keys()].some((at) => !stored.kept.has(at));
     const mayRemember = oracle.findings.excuses('P4', { ResultOnlyInMemory: isInMemory });
-    return { run, stored: mayRemember ? { ...stored, kept: new Map([...workflow.lastRetained, ...stored.kept]) } : stored };
+    return {
+      run,
+      stored: mayRemember ? { ...stored, kept: new Map([...workflow.lastRetained, ...stored.kept]) } : stored,
+    };
   }
 
   /**

@@ -16,7 +16,11 @@ export function checkNoEqualRunning(claim: ClaimRecord, history: KeyHistory, ora
 /** A duplicate must get the outcome of an equal call, which is not older than its caller may expect. */
 export function checkDuplicateOutcome({ call }: ClaimRecord, history: KeyHistory, oracle: Oracle): void {
   const primary = history.claims.find(({ outcome }) => outcome === call.outcome);
-  oracle.assert('P42', primary !== undefined, () => `${call.attempt} gets an outcome that no task had: ${call.outcome}`);
+  oracle.assert(
+    'P42',
+    primary !== undefined,
+    () => `${call.attempt} gets an outcome that no task had: ${call.outcome}`,
+  );
   const [{ model }, sent] = [history, history.sendOrderOf(call)];
   if (primary === undefined || sent === undefined) return;
   const expect = (holds: boolean, what: string, mayDependOnRules = true): void =>

@@ -62,7 +62,8 @@ export class KeyHistory {
     const { broker, oracle, timeline } = this.#world;
     const inFlight = new Set(broker.data.broker.heldWithTagPrefix('').map((each) => each.tag));
     for (const each of this.working)
-      if (!inFlight.has(each.tag) && oracle.aftermath.overlaps(falseDeathFaults, each.atMs)) this.#requeuedWhileRunning.add(each.call.id);
+      if (!inFlight.has(each.tag) && oracle.aftermath.overlaps(falseDeathFaults, each.atMs))
+        this.#requeuedWhileRunning.add(each.call.id);
     const claim = { call: this.#callIn(text), tag, atMs: timeline.nowMs };
     this.claims.push(claim);
     return claim;

@@ -29,7 +29,10 @@ export function decodeKeyedCall(text: string): KeyedCall {
   if (!decoded.ok) throw new Error(`a message that no worker can read: ${decoded.error.message}`);
   const { id, task, retries, argsText, kwargsText, priority, headers } = decoded.value;
   return {
-    ...{ id, task, attempt: `${id}.${retries}`, urgency: Math.floor(priority / 3) },
+    id,
+    task,
+    attempt: `${id}.${retries}`,
+    urgency: Math.floor(priority / 3),
     isRepeat: retries > 0 || (decodeTaskId(id)?.attempt ?? 0) > 0,
     args: parsePythonJson(argsText) as KeyedCall['args'],
     kwargs: parsePythonJson(kwargsText) as KeyedCall['kwargs'],

@@ -78,7 +78,9 @@ export class KeyOrderChecker {
       return { attempt: keyQueue[0]!.attempt, sinceMs: timeline.nowMs, servedCounts: new Map() };
     // A more urgent task bypasses the round-robin, and so does one that a worker has had before.
     const goesFirst =
-      claim.call.urgency < stillWaiting.urgency || history.claimsOf(claim.call).length > 1 || this.#isCopied(claim.call);
+      claim.call.urgency < stillWaiting.urgency ||
+      history.claimsOf(claim.call).length > 1 ||
+      this.#isCopied(claim.call);
     if (goesFirst || timeline.nowMs < known.sinceMs + freedWithinMs) return known;
     const other = history.model.keyOf(claim.call);
     const timesServed = known.servedCounts.set(other, (known.servedCounts.get(other) ?? 0) + 1).get(other)!;

@@ -119,7 +119,8 @@ export class KeyedQueueChecker implements KeyedQueueObserver {
     const isKnown = this.limits?.isStoredAsOf(timeline.nowMs - knownWithinMs) === true;
     const deliveredUpToMs = oracle.aftermath.deliveredUpToMs(anyFault, knownWithinMs);
     oracle.assert('P40', isKnown, () => 'a task was taken under rules that the queue does not have', {
-      LateAfterFault: this.limits?.isStoredAsOf(deliveredUpToMs) === true && deliveredUpToMs < timeline.nowMs - knownWithinMs,
+      LateAfterFault:
+        this.limits?.isStoredAsOf(deliveredUpToMs) === true && deliveredUpToMs < timeline.nowMs - knownWithinMs,
       RulesForgotten: this.limits?.mayBeForgotten === true,
     });
   }

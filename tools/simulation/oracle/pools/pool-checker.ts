@@ -116,7 +116,8 @@ export class PoolChecker {
     // A late reply to an operator whose term is over shows a task that may have ended long ago, and nobody acts on it.
     const isByLeader = this.#world.operators.some(({ actor, isLeading }) => actor === by && isLeading);
     if (isByLeader && queues.some(([, { inFlight = 1 }]) => inFlight > 0)) this.#workedAtMs = atMs;
-    if (queues.some(([, queue]) => totalTasksOf(queue) > 0) || (reading.unknown ?? []).length > 0) this.#ahead.onDemandRead();
+    if (queues.some(([, queue]) => totalTasksOf(queue) > 0) || (reading.unknown ?? []).length > 0)
+      this.#ahead.onDemandRead();
     this.#reads.push({
       atMs,
       queues: new Map(queues),
@@ -156,7 +157,15 @@ export class PoolChecker {
   }
 
   /** Called when a worker that was asked to stop exits or is killed. */
-  onWorkerExit({ name, busy, afterMs }: { readonly name: string; readonly busy: number; readonly afterMs: number }): void {
+  onWorkerExit({
+    name,
+    busy,
+    afterMs,
+  }: {
+    readonly name: string;
+    readonly busy: number;
+    readonly afterMs: number;
+  }): void {
     if (busy === 0) return;
     // Sums of virtual time have rounding errors.
     const holds = afterMs >= this.#swarm.drainMs - 1;
@@ -277,7 +286,8 @@ export class PoolChecker {
 
   #checkDepthWasKnown(was: number, is: number): void {
     // A pool is raised to `minReplicas` whatever its work.
-    const isRaisedToMinimum = was < this.#latestReplicaLimits.minReplicas && is === this.#latestReplicaLimits.minReplicas;
+    const isRaisedToMinimum =
+      was < this.#latestReplicaLimits.minReplicas && is === this.#latestReplicaLimits.minReplicas;
     if (isRaisedToMinimum) return;
     const why = (): string =>
       `the number of pods went from ${was} to ${is} although no depth was known for ${maxReadingAgeMs} ms`;
@@ -290,7 +300,9 @@ export class PoolChecker {
    */
   get maxRecentTasks(): number {
     return Math.max(
-      ...this.#recentReads.map(({ queues }) => [...queues.values()].reduce((sum, queue) => sum + totalTasksOf(queue), 0)),
+      ...this.#recentReads.map(({ queues }) =>
+        [...queues.values()].reduce((sum, queue) => sum + totalTasksOf(queue), 0),
+      ),
     );
   }
 
@@ -303,7 +315,9 @@ export class PoolChecker {
     const { concurrency, tasksPerSlot } = this.#swarm;
     const tasks = this.#recentReads.map(({ queues }) =>
       [...queues]
-        .map(([name, queue]) => this.#limits.get(name)!.maxStartableSoon({ all: totalTasksOf(queue), inFlight: queue.inFlight ?? 0 }))
+        .map(([name, queue]) =>
+          this.#limits.get(name)!.maxStartableSoon({ all: totalTasksOf(queue), inFlight: queue.inFlight ?? 0 }),
+        )
         .reduce((sum, each) => sum + each, 0),
     );
     const byKey = Math.max(...this.#recentReads.map(({ maxByKey }) => maxByKey));
@@ -323,10 +337,15 @@ export class PoolChecker {
     this.#direction = direction;
     this.#reversals = [...this.#reversals.filter((atMs) => atMs > this.#nowMs - flapWindowMs), this.#nowMs];
     const { length } = this.#reversals;
-    this.#assert('P8', length <= maxReversals, () => `the number of pods turned ${length} times within ${flapWindowMs} ms`, {
-      // While operators may disagree about the current limits, each scales the pool into its own.
-      PoolEdited: this.#isEdited,
-    });
+    this.#assert(
+      'P8',
+      length <= maxReversals,
+      () => `the number of pods turned ${length} times within ${flapWindowMs} ms`,
+      {
+        // While operators may disagree about the current limits, each scales the pool into its own.
+        PoolEdited: this.#isEdited,
+      },
+    );
   }
 
   /** The number of pods must be within the limits of the spec, or of an earlier one that an operator may still use. */
@@ -334,7 +353,9 @@ export class PoolChecker {
     // While its connection is being opened, a pool is not scaled up. But it is never scaled down below its minimum.
     const isWithin = (min: number, max: number): boolean => is <= max && (is >= min || is >= was);
     const { minReplicas: least, maxReplicas: most } = this.#latestReplicaLimits;
-    const recentMin = this.#mayBePaused ? 0 : Math.min(...this.#recentReplicaLimits.map(({ minReplicas }) => minReplicas));
+    const recentMin = this.#mayBePaused
+      ? 0
+      : Math.min(...this.#recentReplicaLimits.map(({ minReplicas }) => minReplicas));
     const recentMax = Math.max(...this.#recentReplicaLimits.map(({ maxReplicas }) => maxReplicas));
     const why = (): string => `the number of pods went from ${was} to ${is}, and the bounds are ${least} and ${most}`;
     this.#assert('P8', isWithin(least, most), why, { PoolEdited: this.#isEdited && isWithin(recentMin, recentMax) });
@@ -348,7 +369,9 @@ export class PoolChecker {
   /** The limits that some operator may still use. They count until every operator must know their successors. */
   get #recentReplicaLimits(): readonly ReplicaLimits[] {
     const since = this.#editsAppliedUpToMs;
-    return this.#replicaLimits.filter((_, at) => (this.#replicaLimits[at + 1]?.atMs ?? Infinity) > since).map(({ bounds }) => bounds);
+    return this.#replicaLimits
+      .filter((_, at) => (this.#replicaLimits[at + 1]?.atMs ?? Infinity) > since)
+      .map(({ bounds }) => bounds);
   }
 
   #hasNewReplicaLimits(): boolean {

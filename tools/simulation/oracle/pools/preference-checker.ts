@@ -16,7 +16,10 @@ export class PreferenceChecker {
   /** The replicas of each pool, by its name. */
   readonly #replicas = new Map<string, number>();
 
-  constructor(world: WorldContext, { swarm, judge, second }: { swarm: PoolSwarmConfig; judge: PoolChecker; second: string }) {
+  constructor(
+    world: WorldContext,
+    { swarm, judge, second }: { swarm: PoolSwarmConfig; judge: PoolChecker; second: string },
+  ) {
     this.#world = world;
     this.#swarm = swarm;
     this.#poolChecker = judge;
@@ -35,10 +38,15 @@ export class PreferenceChecker {
     const isSecond = name === this.#second;
     if (isSecond) this.#world.oracle.coverage.add('Pool', 'Leaves work to the next');
     const why = `though the pool that is preferred can do ${capacity} tasks, and there are ${tasks}`;
-    this.#world.oracle.assert('P30', !isSecond || tasks > capacity, () => `${name} went from ${was} to ${is} pods, ${why}`, {
-      // The user may have asked for pods, or for fewer in the preferred pool.
-      PoolEdited: edits > 0 || pause !== undefined,
-      UnevenAfterFault: this.#world.oracle.aftermath.isActive(anyFault),
-    });
+    this.#world.oracle.assert(
+      'P30',
+      !isSecond || tasks > capacity,
+      () => `${name} went from ${was} to ${is} pods, ${why}`,
+      {
+        // The user may have asked for pods, or for fewer in the preferred pool.
+        PoolEdited: edits > 0 || pause !== undefined,
+        UnevenAfterFault: this.#world.oracle.aftermath.isActive(anyFault),
+      },
+    );
   }
 }

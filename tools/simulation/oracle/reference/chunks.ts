@@ -13,7 +13,9 @@ export class Chunks {
 
   constructor(items: readonly string[], size: number, sorted: readonly (readonly number[])[] | undefined) {
     const all = [...items.keys()];
-    const consecutive = Array.from({ length: Math.ceil(all.length / size) }, (_, n) => all.slice(n * size, (n + 1) * size));
+    const consecutive = Array.from({ length: Math.ceil(all.length / size) }, (_, n) =>
+      all.slice(n * size, (n + 1) * size),
+    );
     const indexes = sorted ?? consecutive;
     assertSame(
       'P4',

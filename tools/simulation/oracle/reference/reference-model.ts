@@ -168,7 +168,12 @@ class Interpreter {
     const members = this.#within(element, scope.member).slice(0, outcomes.length);
     const failed = members.filter(([inner, of]) => inner.continues !== true && hasFailed(this.#stateOf(inner, of)));
     const isTooMany = failed.length > allowedFailures(element, outcomes.length);
-    assertSame('P4', `whether step ${this.#stepOf(element)} gave up after ${failed.length} failures`, isStopped, isTooMany);
+    assertSame(
+      'P4',
+      `whether step ${this.#stepOf(element)} gave up after ${failed.length} failures`,
+      isStopped,
+      isTooMany,
+    );
     return { ...this.#combine(outcomes), ...(isStopped ? { state: 'Failed' } : {}) };
   }
 
@@ -338,7 +343,11 @@ class Interpreter {
       const failed = triggersErrbacks(outcome.state) ? this.#failedWithin(element, member) : undefined;
       if (failed === undefined) this.#recordState(task, member, 'Skipped');
       else
-        this.#recordState(task, member, this.#call(task, { ...base, input: undefined }, { failed, mayFollowStop }).state);
+        this.#recordState(
+          task,
+          member,
+          this.#call(task, { ...base, input: undefined }, { failed, mayFollowStop }).state,
+        );
     }
   }
 
@@ -351,7 +360,12 @@ class Interpreter {
     const isUnsent = scope.isStopped === true && own.state === 'Open';
     if (isUnsent && own.wasTried !== true) return skipped;
     this.#calls.set(key, {
-      ...{ task: task.task, step, member: scope.member, after: scope.after ?? [], isCertain, isFinally: false },
+      task: task.task,
+      step,
+      member: scope.member,
+      after: scope.after ?? [],
+      isCertain,
+      isFinally: false,
       ...(incoming === undefined ? uncallable : this.#arguments(task, scope, incoming)),
       ...as,
       turns: scope.turns,

@@ -20,7 +20,12 @@ export function baseBackpressureLimit(slots: number): number {
 }
 
 /** Maximum number of waiting messages, for an operator that assumes any number of slots in the range. */
-export function maxWaiting({ slots: { min: least, max: most }, recentClaims, handedBack, runs }: BackpressureInputs): number {
+export function maxWaiting({
+  slots: { min: least, max: most },
+  recentClaims,
+  handedBack,
+  runs,
+}: BackpressureInputs): number {
   const maxWith = (slots: number): number => {
     const base = baseBackpressureLimit(slots);
     // Runs with little to do may exceed the limit by half the number of slots.

@@ -96,5 +96,7 @@ function checkDeadline(
     );
   if (before.head.cancelled !== '' || request.publishes.every(({ isCleanUp }) => isCleanUp)) return;
   const why = (): string => `a task was sent ${lateMs.toFixed(1)} ms after the deadline`;
-  findings.assert('P32', lateMs <= 100 + 20 * latencyMs, why, { LateAfterFault: aftermath.isActive(operatorAffectingFaults) });
+  findings.assert('P32', lateMs <= 100 + 20 * latencyMs, why, {
+    LateAfterFault: aftermath.isActive(operatorAffectingFaults),
+  });
 }

@@ -19,7 +19,10 @@ interface RunChange {
 }
 
 /** P6: nothing is sent within an element that has aborted, not even by the change that records the abort. */
-export function checkNothingSentAfterAbort({ workflow: { plan }, request, after }: RunChange, findings: Findings): void {
+export function checkNothingSentAfterAbort(
+  { workflow: { plan }, request, after }: RunChange,
+  findings: Findings,
+): void {
   if (plan.hasFailureLimits !== true) return;
   for (const { at, isCleanUp } of request.publishes) {
     const { step, member } = stepMemberOfSlot(after.maps, at);
@@ -45,7 +48,9 @@ export function checkMapParallel({ workflow, after }: RunChange, findings: Findi
       };
       const why = (): string =>
         `${members.length} members of step ${index} are in flight, of ${element.maxParallel} at most`;
-      findings.assert('P16', surplus.length === 0, why, { MembersAgain: surplus.length > 0 && restored.some(hadBegun) });
+      findings.assert('P16', surplus.length === 0, why, {
+        MembersAgain: surplus.length > 0 && restored.some(hadBegun),
+      });
     }
   }
 }

@@ -78,8 +78,10 @@ export class FairnessChecker {
     if (this.#waiting.size === 0) return;
     const { workflow } = sample;
     for (const other of this.#waiting.values()) {
-      const contention = other === workflow || other.isDeleted ? undefined : this.#contentions.get(pairOf(workflow, other));
-      if (contention !== undefined) checkPair({ ...sample, queue: this.#queue, findings: this.#findings }, other, contention);
+      const contention =
+        other === workflow || other.isDeleted ? undefined : this.#contentions.get(pairOf(workflow, other));
+      if (contention !== undefined)
+        checkPair({ ...sample, queue: this.#queue, findings: this.#findings }, other, contention);
     }
   }
 
@@ -166,7 +168,11 @@ function checkHigherPriority(sample: QueueSample, other: WorkflowCase, contentio
   findings.assert('P19', afterMs <= maxCalls * latencyMs, why, allowedIn(sample, other, contention));
 }
 
-function allowedIn({ workflow, isFaultFree }: FairnessSample, other: WorkflowCase, { sinceMs }: Contention): Allowed<'P19'> {
+function allowedIn(
+  { workflow, isFaultFree }: FairnessSample,
+  other: WorkflowCase,
+  { sinceMs }: Contention,
+): Allowed<'P19'> {
   return {
     Suspended: Math.max(workflow.resumedAtMs, other.resumedAtMs) + permitReservedMs >= sinceMs,
     UnevenAfterFault: !isFaultFree,

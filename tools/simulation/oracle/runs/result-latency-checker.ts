@@ -50,6 +50,8 @@ export class ResultLatencyChecker {
     const afterMs = nowMs() - stored.atMs;
     const why = (): string =>
       `${key}: the result of ${attempt} was recorded ${afterMs.toFixed(1)} ms after it was stored`;
-    findings.assert('P39', afterMs <= allowedDelayMs(this.#world), why, { LateAfterFault: aftermath.isActive(resultDelayingFaults) });
+    findings.assert('P39', afterMs <= allowedDelayMs(this.#world), why, {
+      LateAfterFault: aftermath.isActive(resultDelayingFaults),
+    });
   }
 }

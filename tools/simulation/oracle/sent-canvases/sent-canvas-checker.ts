@@ -128,7 +128,8 @@ export class SentCanvasChecker implements SentCanvasHooks {
   isAbandoned(sent: CanvasCase): boolean {
     const { timeline, swarm } = this.#world;
     return (
-      sent.mayBeLost && timeline.nowMs > swarm.faultsEndMs + (sent.hasLostRecord ? lostRecordTimeoutMs : lostCanvasTimeoutMs)
+      sent.mayBeLost &&
+      timeline.nowMs > swarm.faultsEndMs + (sent.hasLostRecord ? lostRecordTimeoutMs : lostCanvasTimeoutMs)
     );
   }
 
@@ -241,7 +242,9 @@ export class SentCanvasChecker implements SentCanvasHooks {
     const { task, runUid, round, attempt } = now;
     const hasLost = sent.lossesAtMs.length > 0 || oracle.aftermath.overlaps(keyLossFaults, sent.sentAtMs);
     const isSameRun = sent.pushed.every((each) => each.runUid === runUid);
-    oracle.assert('P35', isSameRun, () => `${sent.label} has a second run`, { CanvasAgain: sent.lossesAtMs.length > 0 });
+    oracle.assert('P35', isSameRun, () => `${sent.label} has a second run`, {
+      CanvasAgain: sent.lossesAtMs.length > 0,
+    });
     const before = sent.pushed.filter((each) => each.task === task && each.runUid === runUid);
     const original = before.find((each) => each.round === round && each.attempt === attempt);
     const why = (): string => `${task} is sent by ${original?.by ?? ''}, and again by ${now.by}`;
@@ -287,9 +290,14 @@ export class SentCanvasChecker implements SentCanvasHooks {
   #checkFirstId({ canvas }: CanvasCase, { task, id, round, attempt }: PublishedMessage, hasLost: boolean): void {
     const clientId = canvas.tasks.find((each) => each.task === task)?.id;
     if (clientId === undefined || round > 0 || attempt > 0) return;
-    this.#world.oracle.assert('P36', id === clientId, () => `the first attempt of ${task} has the id ${id}, not ${clientId}`, {
-      NewRound: hasLost,
-    });
+    this.#world.oracle.assert(
+      'P36',
+      id === clientId,
+      () => `the first attempt of ${task} has the id ${id}, not ${clientId}`,
+      {
+        NewRound: hasLost,
+      },
+    );
   }
 
   #problemOf(sent: CanvasCase): string | undefined {
@@ -368,7 +376,11 @@ export class SentCanvasChecker implements SentCanvasHooks {
     const { workflowAfterMs = 0 } = this.#sent;
     if (fate.isPromoted || fate.failing !== undefined || statusOf(heard.get(id) ?? '') !== 'SUCCESS') return false;
     const maxDurationMs = canvas.tasks.length * (2 * swarm.taskMs + 10 * swarm.latencyMs);
-    const isFaultFree = !oracle.aftermath.overlaps(anyFault, sentAtMs, (pushed.at(-1)?.atMs ?? sentAtMs) + workflowAfterMs);
+    const isFaultFree = !oracle.aftermath.overlaps(
+      anyFault,
+      sentAtMs,
+      (pushed.at(-1)?.atMs ?? sentAtMs) + workflowAfterMs,
+    );
     return workflowAfterMs === neverMs || (maxDurationMs < workflowAfterMs && isFaultFree);
   }
 

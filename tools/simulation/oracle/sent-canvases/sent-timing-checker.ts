@@ -46,7 +46,10 @@ export class SentTimingChecker {
     const readyMs = Math.max(...needed.flat(), ...task.needs.flatMap((need) => this.#endsOf(sent, need)));
     const overMs = dueAtMs - readyMs - waitMs;
     oracle.assert('P32', overMs <= 2 * allowedDelayMs(swarm), () => `${name} was sent ${overMs} ms after its time`, {
-      LateAfterFault: oracle.aftermath.overlaps(sent.recordStates.size > 0 ? drivenRunDelayingFaults : resultDelayingFaults, readyMs),
+      LateAfterFault: oracle.aftermath.overlaps(
+        sent.recordStates.size > 0 ? drivenRunDelayingFaults : resultDelayingFaults,
+        readyMs,
+      ),
       QueueFull: this.#inFlightSince(readyMs + waitMs) >= baseBackpressureLimit(1),
     });
   }

@@ -113,7 +113,14 @@ export class PoisonChecker {
   #historyOf(text: string): DeathHistory {
     const key = `${messageId(text)}/${/"retries":\s*(\d+)/.exec(text)?.[1]}`;
     const lossesBefore = this.#world.oracle.brokerLosses;
-    const history = this.#histories.get(key) ?? { alone: 0, among: 0, asked: 0, unheard: 0, uncounted: 0, lossesBefore };
+    const history = this.#histories.get(key) ?? {
+      alone: 0,
+      among: 0,
+      asked: 0,
+      unheard: 0,
+      uncounted: 0,
+      lossesBefore,
+    };
     this.#histories.set(key, history);
     return history;
   }
