@@ -144,7 +144,7 @@ function unknownCommand(word: string): string {
   const near = nearestWord(word, commands);
   return (
     `there is no command ${word}; ` +
-    `${near === undefined ? `the commands are ${commands.join(', ')}` : `did you mean ${near}?`}`
+    (near === undefined ? `the commands are ${commands.join(', ')}` : `did you mean ${near}?`)
   );
 }
 

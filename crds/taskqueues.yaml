@@ -33,31 +33,31 @@ spec:
         - name: Waiting
           type: integer
           jsonPath: .status.waiting
-          description: Messages in the broker that no worker has taken.
+          description: Messages in the broker that no worker has received yet.
         - name: Held
           type: integer
           jsonPath: .status.held
-          description: Messages of Workflows that are due, and stay in the operator until a worker can start them soon.
+          description: Workflow tasks that are due, but that the operator holds back until a worker can start them soon.
         - name: In-Flight
           type: integer
           jsonPath: .status.inFlight
-          description: Messages taken and not finished.
+          description: Messages that workers have received and not finished.
         - name: Dead
           type: integer
           jsonPath: .status.dead
-          description: Messages that will never run, kept with the reason.
+          description: 'Dead letters: messages that will never run, stored with the reason.'
         - name: Oldest
           type: date
           jsonPath: .status.oldestSince
-          description: The minimum time that the oldest waiting or held task has waited.
+          description: A lower bound on how long the oldest waiting or held task has waited.
         - name: In
           type: string
           jsonPath: .status.rateIn
-          description: Tasks that arrived, over the last minute.
+          description: The rate at which tasks arrived over the last minute.
         - name: Out
           type: string
           jsonPath: .status.rateOut
-          description: Tasks that workers took or that were withdrawn, over the last minute.
+          description: The rate at which tasks were consumed by workers or withdrawn over the last minute.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
@@ -80,7 +80,7 @@ spec:
         - name: Connection
           type: string
           jsonPath: .spec.connection
-          description: The Secret that says where the broker is.
+          description: The Secret with the connection settings of the broker.
           priority: 1
         - name: Message
           type: string
@@ -92,7 +92,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A TaskQueue is a queue of Celery tasks. It says which broker holds the queue and which tasks go there.
+          description: A TaskQueue is a queue of Celery tasks. It defines which broker holds the queue and which tasks are routed to it.
           required:
             - spec
           properties:
@@ -111,20 +111,20 @@ spec:
               properties:
                 connection:
                   default: arpeggio
-                  description: The name of a Secret of type arpeggio.dev/connection in this namespace. The Secret says where the broker and the result store are.
+                  description: The name of a Secret of type arpeggio.dev/connection in this namespace. The Secret has the addresses of the broker and the result store.
                   type: string
                   minLength: 1
                   maxLength: 253
                   pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
                 queueName:
-                  description: The name of the queue in the broker, as Celery clients know it. The default is the name of this object. It may hold any characters except , * ? $ " and the backslash.
+                  description: The name of the queue in the broker, as Celery clients use it. The default is the name of this object. It may contain any characters except , * ? $ " and the backslash.
                   type: string
                   minLength: 1
                   maxLength: 200
                   pattern: ^[^\x00-\x20\x7f,*?$"\\-]( *[^\x00-\x20\x7f,*?$"\\])*$
                   x-kubernetes-validations:
                     - rule: '!self.matches(''^(arp|unacked|unacked_index|unacked_mutex):'')'
-                      message: may not begin like the keys of the workers (arp:, unacked:, unacked_index:, unacked_mutex:); choose another
+                      message: must not start with a prefix of the workers' Redis keys (arp:, unacked:, unacked_index:, unacked_mutex:); choose another name
                   nullable: true
                 queueType:
                   description: 'Only for RabbitMQ: the type of the queue, if the operator has to create it. The default is that of the virtual host, usually classic. Celery applications must declare the same type.'
@@ -143,35 +143,35 @@ spec:
                   type: object
                   properties:
                     x-dead-letter-exchange:
-                      description: The exchange that gets the messages that expire, are rejected or do not fit.
+                      description: The exchange that receives messages that expire, are rejected or overflow the queue.
                       type: string
                       maxLength: 255
                       nullable: true
                     x-dead-letter-routing-key:
-                      description: The routing key of these messages. The default is their own.
+                      description: The routing key of dead-lettered messages. The default is their own.
                       type: string
                       maxLength: 255
                       nullable: true
                     x-message-ttl:
-                      description: After so many milliseconds a waiting message is dropped.
+                      description: Milliseconds after which a waiting message is dropped.
                       type: integer
                       minimum: 0
                       format: int64
                       nullable: true
                     x-expires:
-                      description: After so many milliseconds without use the queue is deleted.
+                      description: Milliseconds without use after which the queue is deleted.
                       type: integer
                       minimum: 1
                       format: int64
                       nullable: true
                     x-max-length:
-                      description: The most waiting messages.
+                      description: The maximum number of waiting messages.
                       type: integer
                       minimum: 0
                       format: int64
                       nullable: true
                     x-max-length-bytes:
-                      description: The most bytes of waiting messages.
+                      description: The maximum total size of waiting messages, in bytes.
                       type: integer
                       minimum: 0
                       format: int64
@@ -184,35 +184,35 @@ spec:
                         - reject-publish
                         - reject-publish-dlx
                     x-delivery-limit:
-                      description: 'Only for quorum queues: how often a message may come back before it is dropped. -1: no limit.'
+                      description: 'Only for quorum queues: how often a message may be redelivered before it is dropped. -1: no limit.'
                       type: integer
                       minimum: -1
                       format: int64
                       nullable: true
                     x-single-active-consumer:
-                      description: If true, only one worker at a time gets messages. With perKey or unique, that does not hold among Celery workers.
+                      description: If true, only one worker at a time receives messages. With perKey or unique, this does not apply to Celery workers.
                       type: boolean
                       nullable: true
                     x-queue-type:
-                      description: 'Refused: write queueType.'
+                      description: 'Not allowed: use spec.queueType.'
                       type: string
                       maxLength: 255
                       nullable: true
                     x-max-priority:
-                      description: 'Refused: write maxPriority.'
+                      description: 'Not allowed: use spec.maxPriority.'
                       type: integer
                       format: int64
                       nullable: true
                   x-kubernetes-validations:
                     - rule: '!has(self.x__dash__queue__dash__type)'
-                      message: 'x-queue-type has a field of its own: write queueType in spec'
+                      message: 'x-queue-type cannot be set as a queue argument: use spec.queueType instead'
                     - rule: '!has(self.x__dash__max__dash__priority)'
-                      message: 'x-max-priority has a field of its own: write maxPriority in spec'
+                      message: 'x-max-priority cannot be set as a queue argument: use spec.maxPriority instead'
                   description: 'Only for RabbitMQ: further arguments of the queue, if the operator has to create it. Write them as in queue_arguments of the Celery application, which must declare the same. Arguments that are not listed here are passed on unchecked.'
                   x-kubernetes-preserve-unknown-fields: true
                   nullable: true
                 routes:
-                  description: 'The names of the tasks that go to this queue, as in Celery task_routes. A name can be a glob: * matches any characters, and ? matches one. An exact name wins over a glob. Among globs, the longer literal prefix wins. Two queues that claim a task equally get the condition reason RouteConflict.'
+                  description: 'The names of the tasks that are routed to this queue, as in Celery task_routes. A name can be a glob: * matches any characters, and ? matches one. An exact name wins over a glob. Among globs, the longer literal prefix wins. Two queues that match a task equally get the condition reason RouteConflict.'
                   maxItems: 1000
                   type: array
                   items:
@@ -251,7 +251,7 @@ spec:
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                     maxBackoff:
                       description: The longest wait between two attempts. The default is 10m.
@@ -259,7 +259,7 @@ spec:
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                     jitter:
                       description: Whether each wait is shortened at random by up to half, so that many retries do not start together. The default is true.
@@ -277,11 +277,11 @@ spec:
                       nullable: true
                   nullable: true
                 paused:
-                  description: If true, no worker takes a task from this queue. Running tasks continue, and new tasks wait. Pods that have no other work may be removed.
+                  description: If true, workers do not consume from this queue. Running tasks continue, and new tasks wait. Pods that have no other work may be removed.
                   type: boolean
                   nullable: true
                 maxInFlight:
-                  description: How many tasks of this queue workers may have at the same time, across all pods. Other tasks wait in the queue, and no pods are started for them.
+                  description: The maximum number of tasks of this queue that are in flight at once, across all pods. Other tasks wait in the queue, and no pods are started for them.
                   type: integer
                   minimum: 1
                   maximum: 10000
@@ -300,9 +300,9 @@ spec:
                       type: string
                       maxLength: 255
                       pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)( +\| +(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*))*$
-                      description: 'Where a message has its key: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for the name of the task. Of alternatives such as kwargs.tenant | args[0], the first that has a value counts. Messages without the key share one key that has no limits. Those whose arguments cannot be read, such as pickled ones, count as one key with limits.'
+                      description: 'The path of the key in a message: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for the name of the task. With alternatives such as kwargs.tenant | args[0], the first that has a value is used. Messages without the key share one key that has no limits. Those whose arguments cannot be read, such as pickled ones, count as one key with limits.'
                     maxInFlight:
-                      description: How many tasks of one key workers may have at the same time. 1 makes it a mutex.
+                      description: The maximum number of tasks of one key that are in flight at once. 1 makes it a mutex.
                       type: integer
                       minimum: 1
                       maximum: 10000
@@ -315,7 +315,7 @@ spec:
                       pattern: ^(\d*[1-9]\d*(\.\d+)?|0+\.\d*[1-9]\d*)(\/[smh])?$
                       nullable: true
                     strictOrder:
-                      description: 'The next task of a key waits until the previous one has ended for good, including its retries and their countdowns. Needs maxInFlight: 1.'
+                      description: 'The next task of a key waits until the previous one has finished, including its retries and their countdowns. Needs maxInFlight: 1.'
                       type: boolean
                       nullable: true
                   required:
@@ -323,7 +323,7 @@ spec:
                   x-kubernetes-validations:
                     - rule: '!has(self.strictOrder) || !self.strictOrder || (has(self.maxInFlight) && self.maxInFlight == 1)'
                       message: 'strictOrder runs the tasks of a key one at a time; set maxInFlight: 1 in perKey too'
-                  description: Lets the keys of this queue, such as tenants, take turns, and limits each. Within a key the order stays. The queue's own limits hold as well.
+                  description: Serves the keys of this queue, such as tenants, round-robin, and limits each key. Order is preserved within a key. The queue's own limits also apply.
                   nullable: true
                 unique:
                   maxItems: 100
@@ -338,9 +338,9 @@ spec:
                         description: The name of the task.
                         x-kubernetes-validations:
                           - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
                       key:
-                        description: What makes two calls equal, as a path like that of perKey. The default is all arguments. A call without this key is merged with no other, and neither are calls with different keys of perKey.
+                        description: The value that identifies equal calls, as a path like perKey.key. The default is all arguments. Calls without this key are never merged, nor are calls with different perKey keys.
                         type: string
                         maxLength: 255
                         pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)( +\| +(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*))*$
@@ -355,56 +355,56 @@ spec:
                           pattern: ^([^*]+\*?|\*)$
                         nullable: true
                       includeScheduled:
-                        description: A call with a countdown or eta counts as waiting from the moment it is sent. By default it counts once it is due.
+                        description: If true, a call with a countdown or eta is deduplicated from the moment it is sent. By default that starts once it is due.
                         type: boolean
                         nullable: true
                       keep:
-                        description: 'First, the default: a new call is merged into an equal one that waits or runs. Last: it replaces one that waits, and runs after one that runs.'
+                        description: 'First, the default: a new call is merged into an equal call that is waiting or running. Last: a new call replaces a waiting one, and runs after a running one.'
                         type: string
                         enum:
                           - First
                           - Last
                       debounce:
-                        description: A call waits until no equal one has come for this long.
+                        description: A call is delayed until no equal call has arrived for this duration.
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                       maxDelay:
-                        description: How long debounce may hold a call back in all. The default is 10 times debounce.
+                        description: The maximum total time that debounce may delay a call. The default is 10 times debounce.
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                     required:
                       - task
                     x-kubernetes-validations:
                       - rule: '!has(self.maxDelay) || has(self.debounce)'
-                        message: maxDelay limits debounce; set that too
+                        message: maxDelay requires debounce; set debounce too, or remove maxDelay
                     description: A task whose equal calls are merged.
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - task
-                  description: Tasks whose equal calls run once. The caller of a merged call gets the outcome of the one that runs.
+                  description: 'Deduplicated tasks: equal calls are merged and run once. The caller of a merged call gets the outcome of the one that runs.'
                   nullable: true
                 maxParked:
                   type: string
                   maxLength: 8
                   pattern: ^[1-9][0-9]{0,5}(Ki|Mi|Gi)$
-                  description: 'With perKey or unique: the size of all parked messages at which further ones stay in RabbitMQ, in their order. On both brokers, Workflows then send no more than to any other queue. The default is 192Mi.'
+                  description: 'With perKey or unique: the maximum total size of parked messages (those in per-key queues in Redis). Further messages stay in RabbitMQ, in order. At this limit, on both brokers, Workflows send no more than to any other queue. The default is 192Mi.'
                   nullable: true
                 etaWaitsIn:
-                  description: 'Where a message waits for its eta or countdown. Redis, the default: in a schedule, where it needs no pod. Worker: in the memory of a worker, as in Celery, where it passes paused and rateLimit. A change to Worker returns all scheduled messages to the queue.'
+                  description: 'Where a message waits for its eta or countdown. Redis, the default: in Redis, where it needs no pod. Worker: in the memory of a worker, as in Celery, where it bypasses paused and rateLimit. A change to Worker returns all scheduled messages to the queue.'
                   type: string
                   enum:
                     - Redis
                     - Worker
                 inFlightRecord:
-                  description: 'Only for Celery pools on RabbitMQ: when a worker records in Redis that it runs a task. Batched, the default: a busy worker writes every 50 ms, so a death or a duplicate delivery in that time may go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces the pods of the Celery pools that serve the queue.'
+                  description: 'Only for Celery pools on RabbitMQ: when a worker records in Redis that it runs a task. Batched, the default: a busy worker writes every 50 ms, so a worker crash or a duplicate delivery in that time may go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces the pods of the Celery pools that serve the queue.'
                   type: string
                   enum:
                     - Batched
@@ -416,16 +416,16 @@ spec:
                       type: string
                       maxLength: 8
                       pattern: ^[1-9][0-9]{0,5}(Ki|Mi)$
-                      description: The size of the largest result that still goes through Redis, such as 256Ki or 1Mi.
+                      description: The size threshold, such as 256Ki or 1Mi. Results up to this size are still stored in Redis.
                   required:
                     - above
-                  description: Stores large results of this queue's tasks in the object store or on the volume that the connection names in its key values. Only a reference is sent on, but the receiving task sees the value. This field has no effect if the connection names neither.
+                  description: Stores large results of this queue's tasks in the object store or on the volume set by the key values of the connection Secret. Only a reference is passed on, but the receiving task sees the value. This field has no effect if the connection has neither.
                   nullable: true
                 deadLetters:
                   type: object
                   properties:
                     keepFailed:
-                      description: If true, the message of a task that fails for good becomes a dead letter with the reason Failed, so that it can be sent again. Tasks of Workflows are left out, because retryFailed runs them again.
+                      description: If true, the message of a task that fails permanently becomes a dead letter with the reason Failed, so that it can be sent again. Tasks of Workflows are excluded, because retryFailed runs them again.
                       type: boolean
                       nullable: true
                     maxKept:
@@ -436,14 +436,14 @@ spec:
                       format: int64
                       nullable: true
                     ttl:
-                      description: How long a dead letter is kept after it died, such as 7d. Without this field, only maxKept limits them.
+                      description: How long a dead letter is kept, such as 7d. Without this field, only maxKept limits retention.
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
-                  description: Which messages are kept as dead letters, beside those that no worker could handle, and their limits. Those beyond a limit are dropped within a minute.
+                  description: Which messages are kept as dead letters, besides those that no worker could handle, and their retention limits. Dead letters over a limit are deleted within a minute.
                   nullable: true
                 weight:
                   description: The share of this queue when several queues of one WorkerPool have work. A queue with weight 3 starts three times as many tasks as one with weight 1. The default is 1. Celery pools on RabbitMQ ignore it.
@@ -453,56 +453,56 @@ spec:
                   format: int64
                   nullable: true
                 canvases:
-                  description: Makes this a queue of canvases; {} is enough. Celery clients send canvases with send_task('arpeggio.run', [canvas]), and the operator creates a Workflow for each. No worker may take from this queue. To set this field, you need the right to create Workflows.
+                  description: Makes this a queue of canvases; {} is enough. Celery clients send canvases with send_task('arpeggio.run', [canvas]), and the operator creates a Workflow for each. No worker may consume from this queue. To set this field, you need permission to create Workflows.
                   type: object
                   properties:
                     maxRunning:
-                      description: How many of these canvases may run at the same time. Further messages wait in the queue. A run lends its place to one canvas at a time that its tasks send. Runs that only wait for a countdown or an eta do not count. Without this field canvases begin at once, and at most 100 live ones have a Workflow, or 1000 with workflowAfter. The others get theirs later.
+                      description: How many canvases from this queue may run at once. Further messages wait in the queue. A run shares its permit with one canvas at a time that its tasks send. Runs that only wait for a countdown or an eta do not count. Without this field canvases start immediately, and at most 100 unfinished runs have a Workflow, or 1000 with workflowAfter. The others get a Workflow later.
                       type: integer
                       minimum: 1
                       maximum: 10000
                       format: int64
                       nullable: true
                     maxFinished:
-                      description: How many of these Workflows are kept after they have ended. If there are more, the oldest are deleted early. The default is 1000.
+                      description: How many finished Workflows of this queue's canvases are kept. If there are more, the oldest are deleted early. The default is 1000.
                       type: integer
                       minimum: 0
                       maximum: 10000
                       format: int64
                       nullable: true
                     ttlAfterFinished:
-                      description: How long each of these Workflows is kept after it has ended, unless the client sets another time. The default is 24h.
+                      description: How long the Workflow of a canvas is kept after it has ended, unless the client sets another time. The default is 24h.
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                     driver:
-                      description: 'Who sends the steps of a small canvas that has no Workflow. With Workers, the default, each worker sends the next step as in Celery, so runs go on without an operator. With Operator, the operator sends every step: it restores runs after a loss of Redis data, takes turns between teams, and records every run in the history. A queue with maxRunning always uses Operator.'
+                      description: 'Who sends the steps of a small canvas that has no Workflow. With Workers, the default, each worker sends the next step as in Celery, so runs continue while the operator is down. With Operator, the operator sends every step: it restores runs after a loss of Redis data, serves teams round-robin, and records every run in the history. A queue with maxRunning always uses Operator.'
                       type: string
                       enum:
                         - Workers
                         - Operator
                     workflowAfter:
-                      description: With this field a run lives in Redis alone. It gets its Workflow when its tasks have run for this long, such as 10s, when it fails, or when it is asked for. Time in a queue does not count. Without this field, each canvas gets a Workflow.
+                      description: If set, a run is stored only in Redis at first. A Workflow is created for it when its tasks have run for this long, such as 10s, when it fails, or on request. Time in a queue does not count. Without this field, each canvas gets a Workflow.
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                   nullable: true
               x-kubernetes-validations:
                 - rule: '!has(self.maxPriority) || !has(self.queueType) || self.queueType == ''classic'''
-                  message: 'maxPriority is for classic queues: RabbitMQ refuses it for a quorum queue, which has priorities by itself'
+                  message: 'maxPriority is valid only for classic queues: RabbitMQ refuses it for a quorum queue, which has built-in priorities'
                 - rule: '!has(self.canvases) || (!has(self.maxInFlight) && !has(self.rateLimit))'
-                  message: maxInFlight and rateLimit are for tasks; for canvases, canvases.maxRunning limits the Workflows
+                  message: maxInFlight and rateLimit cannot be combined with canvases; use canvases.maxRunning to limit the running Workflows
                 - rule: '!has(self.canvases) || (!has(self.perKey) && !has(self.unique))'
-                  message: perKey and unique are for tasks; set them on the queues to which the tasks of these canvases go
+                  message: perKey and unique cannot be combined with canvases; set them on the queues to which the tasks of the canvases are sent
                 - rule: '!has(self.canvases) || !has(self.weight)'
-                  message: weight is for queues of WorkerPools, and no pool serves a queue of canvases
-              description: A queue, and the tasks that go there.
+                  message: 'weight cannot be combined with canvases: it applies to queues of WorkerPools, and no pool serves a queue of canvases'
+              description: A queue, and the tasks that are routed to it.
               default: {}
             status:
               type: object
@@ -513,7 +513,7 @@ spec:
                   minimum: 0
                   format: int64
                 conditions:
-                  description: 'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker takes them. TakesCanvases, only with canvases: no bound holds a canvas back. RedisMemoryAvailable: each Redis of the connection uses less than 80 % of its maxmemory.'
+                  description: 'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker consumes them. TakesCanvases, only with canvases: no limit delays new canvases. RedisMemoryAvailable: each Redis of the connection uses less than 80 % of its maxmemory.'
                   maxItems: 16
                   type: array
                   items:
@@ -522,14 +522,14 @@ spec:
                       type:
                         type: string
                         maxLength: 316
-                        description: The statement this condition makes about the object, such as Ready or Succeeded.
+                        description: The type of the condition, such as Ready or Succeeded.
                       status:
                         type: string
                         enum:
                           - 'True'
                           - 'False'
                           - Unknown
-                        description: Whether the statement holds. Unknown means that it is not decided yet.
+                        description: Whether the condition is true. Unknown means that it is not decided yet.
                       reason:
                         type: string
                         minLength: 1
@@ -568,7 +568,7 @@ spec:
                   type: string
                   maxLength: 253
                 movedFrom:
-                  description: Where the queue was before connection or queueName changed. No pool serves these places. An empty place is listed for an hour after the change.
+                  description: The locations of the queue before connection or queueName changed. No pool serves them. An empty location is listed for an hour after the change.
                   maxItems: 8
                   type: array
                   items:
@@ -588,7 +588,7 @@ spec:
                         format: date-time
                         description: When the operator saw the change.
                       waiting:
-                        description: Tasks that wait there, also for their eta. Absent while it is not known.
+                        description: Tasks still waiting in the old queue, including scheduled ones. Absent while it is not known.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -597,27 +597,27 @@ spec:
                       - connection
                       - queueName
                       - at
-                    description: A place that the queue had.
+                    description: A former location of the queue.
                 waiting:
-                  description: Messages in the broker that no worker has taken. Absent while it is not known.
+                  description: Messages in the broker that no worker has received yet. Absent while it is not known.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 parked:
-                  description: 'With perKey or unique: how many of the waiting messages are sorted by key in Redis, merged ones included. Absent while it is not known.'
+                  description: 'With perKey or unique: how many of the waiting messages are in per-key queues in Redis, merged ones included. Absent while it is not known.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 startable:
-                  description: How many of the parked tasks their keys let begin within 10 s. With more than 100 keys it is an estimate.
+                  description: How many of the parked tasks could start within 10 s under the limits of their keys. With more than 100 keys it is an estimate.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 merged:
-                  description: 'With unique: how many calls were merged into others since the queue got its rules.'
+                  description: 'With unique: how many duplicate calls were merged since the rules of the queue were set.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -629,7 +629,7 @@ spec:
                   maximum: 2147483647
                   format: int64
                 keyed:
-                  description: 'Present with missingKey: how many messages a rule with a key has read in that time, with or without it.'
+                  description: 'Present with missingKey: how many messages were checked for a key in the same period, whether they had one or not.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -653,7 +653,7 @@ spec:
                         type: integer
                         minimum: 0
                         maximum: 2147483647
-                        description: How many equal calls have stayed separate since the last merge.
+                        description: How many equal calls were not merged since the last merge.
                         format: int64
                     required:
                       - task
@@ -661,7 +661,7 @@ spec:
                       - calls
                     description: A task whose equal calls are not merged.
                 held:
-                  description: Messages of Workflows that are due, and stay in the operator until a worker can start them soon. They count towards scaling. Absent while it is not known.
+                  description: Due tasks of Workflows that the operator holds back until a worker can start them soon. They count towards scaling. Absent while it is not known.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -673,7 +673,7 @@ spec:
                   maximum: 2147483647
                   format: int64
                 inFlight:
-                  description: Messages that workers have taken and not finished. Absent while it is not known. With RabbitMQ, workers outside WorkerPools count only if the connection Secret has the key management.
+                  description: Messages that workers have received and not finished. Absent while it is not known. With RabbitMQ, workers outside WorkerPools count only if the connection Secret has a management key.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -685,7 +685,7 @@ spec:
                   maximum: 2147483647
                   format: int64
                 oldestSince:
-                  description: 'The oldest waiting or held task has waited since this time or longer: an operator that has just started does not know earlier times. Absent if no task waits. Also absent if workers outside WorkerPools serve the queue, because the tasks that they take are not counted.'
+                  description: 'The oldest waiting or held task has waited since this time or longer: an operator that has just started has no earlier data. Absent if no task waits. Also absent if workers outside WorkerPools serve the queue, because the tasks that they consume are not counted.'
                   type: string
                   maxLength: 64
                   format: date-time
@@ -694,11 +694,11 @@ spec:
                   type: string
                   maxLength: 20
                 rateOut:
-                  description: How many tasks were taken by workers or withdrawn, per minute (5/m) or per second (12/s), over the last minute. It is updated with the other numbers, and otherwise once a minute. It is absent in the same cases as oldestSince.
+                  description: How many tasks were consumed by workers or withdrawn, per minute (5/m) or per second (12/s), over the last minute. It is updated with the other numbers, and otherwise once a minute. It is absent in the same cases as oldestSince.
                   type: string
                   maxLength: 20
                 rateTaken:
-                  description: How many of rateOut were taken by workers. Present only if other tasks were withdrawn or dropped in that minute.
+                  description: The part of rateOut that workers consumed. Present only if other tasks were withdrawn or dropped in that minute.
                   type: string
                   maxLength: 20
                 workers:
@@ -707,4 +707,4 @@ spec:
                   minimum: 0
                   maximum: 2147483647
                   format: int64
-              description: What the operator last saw of the queue.
+              description: The observed state of the queue.

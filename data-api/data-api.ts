@@ -85,7 +85,7 @@ function servedResources(history: HistoryDeps & { readonly gateway: QueueGateway
   const { client, gateway } = history;
   const canvasRuns = new CanvasRunGateway(client, gateway);
   const workflows = new WorkflowNames(client, canvasRuns);
-  const contents = { door: gateway, workflows, gone: new RecentlyDeleted() };
+  const contents = { gateway, workflows, gone: new RecentlyDeleted() };
   const tasks = [new DeadLetters(contents), new QueuedTasks(client, contents), new TaskResults(contents)];
   const runs = new RunGateway(gateway, history, canvasRuns);
   const withStarts = withRecordedStarts.bind(undefined, client);

@@ -29,7 +29,7 @@ export async function runLeading(options: LeadingOptions, signal: AbortSignal): 
   if (config.partitionsNamespaces !== false && (await mayPartition(leaseLocation, log, signal))) {
     const partition = new LocalPartition(Object.values(reflectors) as readonly WatchCache[], processTimers);
     const lease = { ...leaseLocation, pod: config.podName, unique: randomBytes(6).toString('hex') };
-    const shared = { lease, share: partition, config, log, connected, timers: processTimers };
+    const shared = { lease, partition, config, log, connected, timers: processTimers };
     return runPartitioned({ ...shared, lead: (term, isCertain) => lead(term, isCertain, partition) }, signal);
   }
   const { durationSeconds } = leaseTimes;

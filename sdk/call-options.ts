@@ -214,6 +214,6 @@ export function unknownOption(name: string, known: readonly string[]): TypeError
   const suggestion = nearestWord(name, known);
   return new TypeError(
     `there is no option ${name}; ` +
-      `${suggestion === undefined ? `the options are ${known.join(', ')}` : `write ${suggestion}`}`,
+      (suggestion === undefined ? `the options are ${known.join(', ')}` : `write ${suggestion}`),
   );
 }

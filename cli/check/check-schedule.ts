@@ -44,9 +44,9 @@ export function checkSchedule(
 function checkCronSteps(manifest: Manifest, { cron = [] }: CronWorkflowSpec): readonly Finding[] {
   return cron.flatMap((line, at) => {
     const texts = line.trim().split(/\s+/);
-    return Object.values(cronFields).flatMap(({ name, least, most }, position) => {
+    return Object.values(cronFields).flatMap(({ name, min, max }, position) => {
       const step = Number(/\/(\d+)/.exec(texts[position] ?? '')?.[1] ?? 1);
-      if (step <= most - least + 1) return [];
+      if (step <= max - min + 1) return [];
       const message =
         `the cron step ${step} exceeds the range of the ${name} field, so only the first value matches; for a ` +
         'fixed interval, use spec.every';

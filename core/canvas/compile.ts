@@ -66,7 +66,7 @@ function addElement(draft: Draft, element: Element, context: StepContext, depend
   const links = addHandlers(draft, element.link, { ...context, role: 'Link' }, index);
   const linkErrors = addHandlers(draft, element.linkError, { ...context, role: 'LinkError' }, index);
   const { path, role, parent, map, input } = context;
-  const common = { index, path, role, parent, map, input, links, linkErrors, valueWanted: isValueUsed };
+  const common = { index, path, role, parent, map, input, links, linkErrors, isValueNeeded: isValueUsed };
   draft.steps[index] = {
     ...common,
     onFailure: element.onFailure,
@@ -92,7 +92,7 @@ function referredStep(draft: Draft, name: string, path: string): number {
   return step;
 }
 
-type CommonKeys = 'index' | 'path' | 'role' | 'parent' | 'map' | 'input' | 'links' | 'linkErrors' | 'valueWanted';
+type CommonKeys = 'index' | 'path' | 'role' | 'parent' | 'map' | 'input' | 'links' | 'linkErrors' | 'isValueNeeded';
 type InnerOf<S> = S extends PlanStep ? Omit<S, CommonKeys | 'onFailure' | 'name' | 'when' | 'dependsOn'> : never;
 type Inner = InnerOf<PlanStep>;
 
@@ -131,7 +131,7 @@ function addParallelMembers(
     const memberContext = {
       ...context,
       path: pathOf(i),
-      valueWanted: context.isValueNeeded || consumed.has(draft.steps.length),
+      isValueNeeded: context.isValueNeeded || consumed.has(draft.steps.length),
     };
     const parents = graph.parents[i] ?? [];
     return parents.length === 0

@@ -56,7 +56,7 @@ export function translateCanvas(
   try {
     const written = readSteps(typeof canvas === 'string' ? JsonPart.of(canvas) : canvas, options, warnings);
     const rendered = isForYaml ? renderForYaml(written, run, warnings) : renderForWorkflow(written, run);
-    return rendered.ok ? ok({ ...rendered.value, notes: warnings.messages, ...stampsOf(written.root) }) : rendered;
+    return rendered.ok ? ok({ ...rendered.value, warnings: warnings.messages, ...stampsOf(written.root) }) : rendered;
   } catch (error) {
     if (error instanceof Untranslatable) return fail(error.message);
     throw error;

@@ -23,10 +23,11 @@ export function showCanvasRun(
   const { name, uid, creationTimestamp, labels = {}, annotations, generation, resourceVersion } = metadata;
   const { namespace, taskId, queue } = sent;
   const { checkpoint: _checkpoint, ...shown } = status ?? {};
+  const shownMetadata = { name, namespace, uid, creationTimestamp, labels, annotations, generation, resourceVersion };
   return {
     apiVersion: dataApiGroupVersion,
     kind: 'CanvasRun',
-    metadata: { name, namespace, uid, creationTimestamp, labels, annotations, generation, resourceVersion },
+    metadata: shownMetadata,
     taskId,
     queue,
     spec,

@@ -32,7 +32,7 @@ export function showQueuedTask(
   const { entry, position, isScheduled, ahead, parked } = waiting;
   const { namespace, name: queue } = taskQueue.metadata;
   const { task, id, args, kwargs, eta, expires, workflowUid } = messageFactsOf(messageOfEntry(entry), options);
-  const facts = { namespace, place: { queue, mark: entry.mark }, labels: { queue, task }, createdAt: undefined };
+  const facts = { namespace, entryRef: { queue, mark: entry.mark }, labels: { queue, task }, createdAt: undefined };
   return {
     ...apiObject('QueuedTask', facts),
     queue,

@@ -26,7 +26,7 @@ export function skipPassedTimes(
 ): { readonly status: CronWorkflowStatus; readonly hasMore: boolean } {
   const edit = editOf(status, wanted);
   if (off === undefined && edit === undefined) return { status, hasMore: false };
-  const span = { afterMs: msOf(status.cursor ?? ''), throughMs: nowMs, most: timesPerPass };
+  const span = { afterMs: msOf(status.cursor ?? ''), throughMs: nowMs, maxCount: timesPerPass };
   const passed = timesInForce(status, span);
   const why = { reason: off ?? 'Edited', nowMs };
   const hasMore = passed.length === timesPerPass;

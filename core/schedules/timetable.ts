@@ -92,7 +92,7 @@ function readRule(text: string, { days, clockChanges }: Timing, zone: TimeZone):
   const isEither = expression.hasTwoKindsOfDays && days === 'Either';
   if (!isEither && !hasDate(expression)) return fail('never matches, because none of its months has such a day');
   return ok({
-    line: expression,
+    expression,
     zone,
     isEither,
     isOnce: clockChanges === undefined ? expression.isFixed : clockChanges === 'Once',

@@ -138,12 +138,12 @@ function sourcesOf(
   limit: number,
 ): readonly RunListSource[] {
   // One more than the limit shows that there is a next page.
-  const query = { most: Math.max(MIN_BATCH_SIZE, Math.min(MAX_BATCH_SIZE, limit + 1)), skipsSmall, smallWith };
+  const query = { limit: Math.max(MIN_BATCH_SIZE, Math.min(MAX_BATCH_SIZE, limit + 1)), skipsSmall, smallWith };
   const sources = shelves.flatMap((listName) =>
     locations.map((location) => ({
-      shelf: listName,
-      place: location,
-      asked: query,
+      listName,
+      location,
+      query,
       key: `${canvasRunListNames.indexOf(listName)}/${location.namespace}/${location.connection}`,
     })),
   );

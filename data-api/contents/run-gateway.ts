@@ -122,14 +122,14 @@ export class RunGateway {
     const opened = await this.#locate(snapshotOf(workflow, plan.value, undefined));
     if (!opened.ok || opened.value.location === undefined) return opened;
     const { location } = opened.value;
-    if (known !== undefined && known.rev === (await readRevision(location))) return ok({ run: known, place: location });
+    if (known !== undefined && known.rev === (await readRevision(location))) return ok({ run: known, location });
     const read = (await this.#readWorkerDriven(workflow)) ?? (await readSlots(location));
     if (read === undefined) return fail(missingStateMessage(workflow));
     if (read.head.planVersion !== planVersion)
       return fail(`Workflow ${name} is run by another version of Arpeggio, so this version cannot read its tasks`);
     const run = snapshotOf(workflow, plan.value, read);
     this.#snapshots.add(run);
-    return ok({ run, place: location });
+    return ok({ run, location });
   }
 
   /**
@@ -155,11 +155,11 @@ export class RunGateway {
 
   async #locate(run: RunSnapshot): Promise<Result<OpenRun, string>> {
     const { namespace, workflow, home, identity } = run;
-    if (home === undefined) return ok({ run, place: undefined });
+    if (home === undefined) return ok({ run, location: undefined });
     const connected = await this.#gateway.connect({ namespace, name: home });
     if (!connected.ok) return fail(`Workflow ${workflow}: ${connected.error}`);
     const { results: client, settings } = connected.value;
-    return ok({ run, place: { client, prefix: settings.resultKeyPrefix, uid: identity.uid } });
+    return ok({ run, location: { client, prefix: settings.resultKeyPrefix, uid: identity.uid } });
   }
 }
 

@@ -135,7 +135,7 @@ async function findIn({ kept, namespace }: RecordLocation, name: string): Promis
   if (running.length > 0) return running;
   const beganAtMs = /\.\d+\.(\d+)$/.exec(name)?.[1];
   const clues = [JSON.stringify(name), ...(beganAtMs === undefined ? [] : [`,${beganAtMs},`])];
-  const search = { sinceMs: 0, untilMs: Infinity, most: 1, clues, isWanted };
+  const search = { sinceMs: 0, untilMs: Infinity, maxMatches: 1, clues, isWanted };
   const inRings = (await Promise.all(attemptRings.map((ring) => searchRing(kept, ring, search)))).flat();
   const [ended] = latestAttemptsOf(inRings.length > 0 ? inRings : await searchTaskSamples(kept, undefined, search), 1);
   if (ended === undefined) return [];

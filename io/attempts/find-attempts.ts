@@ -72,7 +72,7 @@ export async function latestAttempts(
   { sinceMs = 0, untilMs = Infinity } = {},
 ): Promise<ReadonlyMap<string, EndedAttempt>> {
   const wanted = new Set(ids);
-  const search = { sinceMs, untilMs, most: Infinity, isWanted: ({ id }: EndedAttempt) => wanted.has(id) };
+  const search = { sinceMs, untilMs, maxMatches: Infinity, isWanted: ({ id }: EndedAttempt) => wanted.has(id) };
   // The ids of one run share a prefix.
   const clues = [...new Set(ids.map((id) => JSON.stringify(id).slice(0, 9)))];
   const found = await Promise.all(attemptRings.map((ring) => searchRing(store, ring, { ...search, clues })));

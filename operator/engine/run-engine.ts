@@ -196,8 +196,8 @@ export class RunEngine {
     if (!isNew) this.#dispatcher.sweepSoon();
     const { plan, router, settings, recordsRoundsInStatus } = order;
     const shared = {
-      window: this.#backpressure,
-      room: this.#dispatcher.inboxBudget,
+      backpressure: this.#backpressure,
+      inboxBudget: this.#dispatcher.inboxBudget,
       narrowRunActivity: this.#narrowRunActivity,
     };
     const ports = {

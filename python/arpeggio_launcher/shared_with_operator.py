@@ -1411,32 +1411,32 @@ DESCRIPTION_MARK = "arpeggio: the app is "
 # The verdicts on the settings of an app (core/celery/settings/app-settings.ts)
 KNOWN_SETTINGS = ["broker_url","broker_read_url","broker_write_url","broker_host","broker_port","broker_user","broker_password","broker_vhost","broker_transport","broker_use_ssl","result_backend","redis_host","redis_port","redis_db","redis_username","redis_password","redis_backend_use_ssl","result_backend_always_retry","redis_socket_timeout","broker_connection_retry_on_startup","broker_connection_max_retries","broker_heartbeat","control_queue_exclusive","control_queue_durable","task_acks_late","task_publish_retry_policy","worker_concurrency","worker_autoscaler","worker_pool","worker_prefetch_multiplier","worker_enable_prefetch_count_reduction","worker_eta_task_limit","worker_cancel_long_running_tasks_on_connection_loss","worker_soft_shutdown_timeout","worker_enable_soft_shutdown_on_idle","beat_schedule_filename","task_acks_on_failure_or_timeout","task_acks_on_failure","task_acks_on_timeout","task_reject_on_worker_lost","task_default_rate_limit","worker_disable_rate_limits","accept_content","result_serializer","security_key","security_key_password","security_certificate","security_cert_store","security_digest","task_ignore_result","result_expires","result_failure_expires","worker_enable_remote_control","control_exchange","worker_max_tasks_per_child","worker_max_memory_per_child","worker_direct","worker_state_db","beat_scheduler","cache_backend","cache_backend_options","result_exchange","result_exchange_type","result_persistent","database_url","database_engine_options","database_engine_callback","database_short_lived_sessions","database_table_schemas","database_table_names","database_create_tables_at_setup","arangodb_backend_settings","couchbase_backend_settings","mongodb_backend_settings","dynamodb_endpoint_url","azureblockblob_container_name","azureblockblob_base_path","azureblockblob_retry_initial_backoff_sec","azureblockblob_retry_increment_base","azureblockblob_retry_max_attempts","azureblockblob_connection_timeout","azureblockblob_read_timeout","cassandra_servers","cassandra_port","cassandra_keyspace","cassandra_table","cassandra_entry_ttl","cassandra_read_consistency","cassandra_write_consistency","cassandra_auth_provider","cassandra_auth_kwargs","cassandra_options","cassandra_bundle_path","cassandra_secure_bundle_path","cosmosdbsql_database_name","cosmosdbsql_collection_name","cosmosdbsql_consistency_level","cosmosdbsql_max_retry_attempts","cosmosdbsql_max_retry_wait_time","elasticsearch_retry_on_timeout","elasticsearch_max_retries","elasticsearch_timeout","elasticsearch_save_meta_as_text","gcs_bucket","gcs_project","gcs_base_path","gcs_ttl","gcs_threadpool_maxsize","firestore_project","s3_access_key_id","s3_secret_access_key","s3_bucket","s3_base_path","s3_endpoint_url","s3_region","enable_utc","timezone","imports","include","override_backends","beat_schedule","beat_max_loop_interval","beat_sync_every","beat_cron_starting_deadline","beat_enable_remote_control","beat_remote_control_max_tick_age","broker_transport_options","broker_connection_timeout","broker_connection_retry","broker_channel_error_retry","broker_failover_strategy","broker_heartbeat_checkrate","broker_login_method","broker_native_delayed_delivery_queue_type","broker_pool_limit","broker_pool_acquire_timeout","control_queue_ttl","control_queue_expires","event_exchange","event_serializer","event_queue_prefix","event_queue_ttl","event_queue_expires","event_queue_exclusive","event_queue_durable","redis_max_connections","redis_socket_connect_timeout","redis_retry_on_timeout","redis_socket_keepalive","redis_client_name","redis_backend_health_check_interval","redis_backend_credential_provider","result_accept_content","result_cache_max","result_compression","result_extended","result_chord_expires","result_chord_retry_interval","result_chord_join_timeout","result_backend_transport_options","result_backend_thread_safe","result_backend_max_retries","result_backend_base_sleep_between_retries_ms","result_backend_max_sleep_between_retries_ms","task_queues","task_routes","task_default_queue","task_default_queue_type","task_default_exchange","task_default_exchange_type","task_default_routing_key","task_default_delivery_mode","task_default_priority","task_queue_max_priority","task_inherit_parent_priority","task_create_missing_queues","task_create_missing_queue_type","task_create_missing_queue_exchange_type","task_protocol","task_serializer","task_compression","task_publish_retry","task_send_sent_event","task_annotations","task_time_limit","task_soft_time_limit","task_track_started","task_retry_on_worker_lost","task_store_errors_even_if_ignored","task_allow_error_cb_on_chord_header","task_remote_tracebacks","task_repr_maxlevels","task_always_eager","task_eager_propagates","task_store_eager_result","worker_pool_start_method","worker_pool_putlocks","worker_pool_restarts","worker_proc_alive_timeout","worker_lost_wait","worker_disable_prefetch","worker_deduplicate_successful_tasks","worker_detect_quorum_queues","worker_send_task_events","worker_agent","worker_consumer","worker_timer","worker_timer_precision","worker_hijack_root_logger","worker_log_color","worker_log_format","worker_log_datefmt","worker_task_log_format","worker_task_log_datefmt","worker_redirect_stdouts","worker_redirect_stdouts_level","broker_transport_options.visibility_timeout","broker_transport_options.ack_emulation","broker_transport_options.unacked_key","broker_transport_options.unacked_index_key","broker_transport_options.unacked_mutex_key","broker_transport_options.global_keyprefix","broker_transport_options.sep","broker_transport_options.priority_steps","broker_transport_options.master_name","broker_transport_options.sentinel_kwargs","broker_transport_options.socket_timeout","broker_transport_options.fanout_prefix","broker_transport_options.confirm_publish","broker_transport_options.polling_interval","broker_transport_options.unacked_mutex_expire","broker_transport_options.unacked_restore_limit","broker_transport_options.unacked_restore_interval","broker_transport_options.unacked_restore_throttle","broker_transport_options.queue_order_strategy","broker_transport_options.fanout_patterns","broker_transport_options.body_encoding","broker_transport_options.deadletter_queue","broker_transport_options.client_name","broker_transport_options.max_connections","broker_transport_options.health_check_interval","broker_transport_options.retry_on_timeout","broker_transport_options.socket_connect_timeout","broker_transport_options.socket_keepalive","broker_transport_options.socket_keepalive_options","broker_transport_options.min_other_sentinels","broker_transport_options.max_retries","broker_transport_options.interval_start","broker_transport_options.interval_step","broker_transport_options.interval_max","broker_transport_options.connect_retries_timeout","broker_transport_options.errback","broker_transport_options.callback","broker_transport_options.client_properties","broker_transport_options.confirm_timeout","broker_transport_options.read_timeout","broker_transport_options.write_timeout","broker_transport_options.socket_settings","broker_transport_options.channel_max","broker_transport_options.frame_max","broker_transport_options.locale","result_backend_transport_options.global_keyprefix","result_backend_transport_options.master_name","result_backend_transport_options.sentinel_kwargs","result_backend_transport_options.retry_policy","result_backend_transport_options.result_chord_ordered","result_backend_transport_options.additional_connection_errors","result_backend_transport_options.min_other_sentinels","result_backend_transport_options.visibility_timeout"]
 REPLACED_SETTINGS = {
-    "broker_url": "broker of the connection",
-    "broker_read_url": "broker of the connection",
-    "broker_write_url": "broker of the connection",
-    "broker_host": "broker of the connection",
-    "broker_port": "broker of the connection",
-    "broker_user": "broker of the connection",
-    "broker_password": "broker of the connection",
-    "broker_vhost": "broker of the connection",
-    "broker_transport": "broker of the connection",
-    "broker_use_ssl": "the scheme and ca.crt of the connection",
-    "result_backend": "results of the connection",
-    "redis_host": "results of the connection",
-    "redis_port": "results of the connection",
-    "redis_db": "results of the connection",
-    "redis_username": "results of the connection",
-    "redis_password": "results of the connection",
-    "redis_backend_use_ssl": "the scheme and ca.crt of the connection",
+    "broker_url": "the connection's broker",
+    "broker_read_url": "the connection's broker",
+    "broker_write_url": "the connection's broker",
+    "broker_host": "the connection's broker",
+    "broker_port": "the connection's broker",
+    "broker_user": "the connection's broker",
+    "broker_password": "the connection's broker",
+    "broker_vhost": "the connection's broker",
+    "broker_transport": "the connection's broker",
+    "broker_use_ssl": "the connection's URL scheme and ca.crt",
+    "result_backend": "the connection's results URL",
+    "redis_host": "the connection's results URL",
+    "redis_port": "the connection's results URL",
+    "redis_db": "the connection's results URL",
+    "redis_username": "the connection's results URL",
+    "redis_password": "the connection's results URL",
+    "redis_backend_use_ssl": "the connection's URL scheme and ca.crt",
     "result_backend_always_retry": "True",
     "redis_socket_timeout": "15 seconds",
-    "broker_connection_retry_on_startup": "retries without end",
-    "broker_connection_max_retries": "retries without end",
+    "broker_connection_retry_on_startup": "unlimited retries",
+    "broker_connection_max_retries": "unlimited retries",
     "broker_heartbeat": "30 seconds",
     "control_queue_exclusive": "an exclusive, transient queue",
     "control_queue_durable": "an exclusive, transient queue",
     "task_acks_late": "spec.acks",
-    "task_publish_retry_policy": "retries until the broker is back",
+    "task_publish_retry_policy": "retries until the broker is available",
     "worker_concurrency": "spec.concurrency",
     "worker_autoscaler": "spec.autoscaling",
     "worker_pool": "celery.pool",
@@ -1448,21 +1448,21 @@ REPLACED_SETTINGS = {
     "worker_enable_soft_shutdown_on_idle": "spec.drainTimeout",
     "beat_schedule_filename": "a record in Redis",
     "broker_transport_options.visibility_timeout": "ten years",
-    "broker_transport_options.ack_emulation": "a record of messages for each pod",
-    "broker_transport_options.unacked_key": "a record of messages for each pod",
-    "broker_transport_options.unacked_index_key": "a record of messages for each pod",
-    "broker_transport_options.unacked_mutex_key": "a record of messages for each pod",
-    "broker_transport_options.global_keyprefix": "keyPrefix of the connection",
-    "broker_transport_options.sep": "prioritySeparator and prioritySteps of the connection",
-    "broker_transport_options.priority_steps": "prioritySeparator and prioritySteps of the connection",
-    "broker_transport_options.master_name": "the Sentinels of the connection",
-    "broker_transport_options.sentinel_kwargs": "the Sentinels of the connection",
+    "broker_transport_options.ack_emulation": "a record of in-flight messages for each pod",
+    "broker_transport_options.unacked_key": "a record of in-flight messages for each pod",
+    "broker_transport_options.unacked_index_key": "a record of in-flight messages for each pod",
+    "broker_transport_options.unacked_mutex_key": "a record of in-flight messages for each pod",
+    "broker_transport_options.global_keyprefix": "the connection's keyPrefix",
+    "broker_transport_options.sep": "the connection's prioritySeparator and prioritySteps",
+    "broker_transport_options.priority_steps": "the connection's prioritySeparator and prioritySteps",
+    "broker_transport_options.master_name": "the connection's Sentinel settings",
+    "broker_transport_options.sentinel_kwargs": "the connection's Sentinel settings",
     "broker_transport_options.socket_timeout": "15 seconds",
-    "broker_transport_options.fanout_prefix": "the number of the database",
+    "broker_transport_options.fanout_prefix": "the database number",
     "broker_transport_options.confirm_publish": "True",
-    "result_backend_transport_options.global_keyprefix": "resultKeyPrefix of the connection",
-    "result_backend_transport_options.master_name": "the Sentinels of the connection",
-    "result_backend_transport_options.sentinel_kwargs": "the Sentinels of the connection",
+    "result_backend_transport_options.global_keyprefix": "the connection's resultKeyPrefix",
+    "result_backend_transport_options.master_name": "the connection's Sentinel settings",
+    "result_backend_transport_options.sentinel_kwargs": "the connection's Sentinel settings",
 }
 
 # Keys of Redis, below the prefix of the books (io/brokers/broker-keys.ts). A name follows a last colon.
@@ -1510,7 +1510,7 @@ CANVAS_HEADER = "arpeggio_canvas"
 UNIQUE_HEADER = "arpeggio_unique"
 MERGED_HEADER = "arpeggio_merged"
 MAX_MERGED_RESULT_BYTES = 8388608
-UNSHARED_ADVICE = "With keep: Last no older call runs after it, so read the result of that task"
+UNSHARED_ADVICE = "With keep: Last, older duplicates never run, so read the result of that task instead"
 REPLACED_CALLS_HEADER = "arpeggio_replaced_calls"
 MERGED_INTO_FIELD = "merged_into"
 REVOKE_UNIQUE_COMMAND = "revoke_unique"
@@ -1535,7 +1535,7 @@ SENT_ANEW_HEADER = "arpeggio_sent_anew"
 BEAT_SENDING_HEADER = "arpeggio_beat_copy"
 TELLING_HEADERS = ["task","parent_id","replaced_task_nesting","eta"]
 
-# Large values (core/celery/large-value.ts). Their keys stand below the prefix of the results.
+# Large values (core/celery/values/large-value.ts). Their keys stand below the prefix of the results.
 VALUES_ABOVE_HEADER = "arpeggio_values_above"
 VALUES_IN_HEADER = "arpeggio_values_in"
 CACHE_FOLDER_START = "cache-"
@@ -1551,9 +1551,9 @@ TENSOR_KEY = "$tensor"
 STREAM_HEADER = "arpeggio_stream"
 LIST_AHEAD_BYTES = 16777216
 VALUE_READ_CONCURRENCY = 8
-UNREAD_RESULTS = "an argument cannot be had"
+UNREAD_RESULTS = "an argument could not be loaded"
 GONE_RESULTS = "results of its list are not in the Redis of the run"
-BINARY_NEEDS_STORE = "its step has binary, and the connection of this worker has no value store; add the key values to the Secret of the connection, or remove binary"
+BINARY_NEEDS_STORE = "the step sets binary, but this worker's connection has no value store; add the key values to the connection Secret, or remove binary"
 VALUE_URL_KEY = "arpeggio.dev/value"
 VALUE_MARK_KEY = "arpeggio.dev/mark"
 VALUE_RUNS_KEY = "arp:values"
@@ -1563,38 +1563,38 @@ VOLUME_TROUBLE_MS = 90000
 VOLUME_PATH = "/etc/arpeggio/values"
 GONE_VALUE = "is not there any more: a person or a lifecycle rule deleted it; create the Workflow again"
 STORE_WAYS_OUT = {
-    "NoSuchBucket": "make the bucket, or name another one in the key values",
-    "AccessDenied": "let the account get, put, list and delete the objects below the prefix of the key values, and use the bucket's KMS key if it has one",
-    "InvalidAccessKeyId": "see to the key valuesAccessKey, and to the region or endpoint in the key values",
-    "SignatureDoesNotMatch": "see to the key valuesSecretKey",
+    "NoSuchBucket": "create the bucket, or set another one in the key values of the connection Secret",
+    "AccessDenied": "allow the account to get, put, list and delete objects under the prefix in the key values of the connection Secret, and to use the bucket's KMS key if it has one",
+    "InvalidAccessKeyId": "check the key valuesAccessKey of the connection Secret, and the region or endpoint in its key values",
+    "SignatureDoesNotMatch": "check the key valuesSecretKey of the connection Secret",
     "RequestTimeTooSkewed": "the clocks of this machine and of the store differ by more than 15 minutes",
-    "AuthorizationHeaderMalformed": "name the bucket's region in the key values, with ?region=",
-    "PermanentRedirect": "name the bucket's region in the key values, with ?region=",
-    "IllegalLocationConstraintException": "name the bucket's region in the key values, with ?region=",
-    "TemporaryRedirect": "a new bucket needs time; if this lasts, name the bucket's region in the key values, with ?region=",
-    "ExpiredToken": "the keys of the pod's identity have expired: see to the clock of its node",
-    "InvalidToken": "the pod's identity is not valid in this region: see to ?region= in the key values",
-    "InvalidObjectState": "the value was archived: let no lifecycle rule archive the objects below the prefix",
-    "AllAccessDisabled": "AWS has closed the account or the bucket; ask its support",
-    "AccountProblem": "AWS has closed the account or the bucket; ask its support",
-    "KMS": "enable the bucket's KMS key, and let the account use it",
-    "XMinioStorageFull": "it is full: enlarge it, or delete Workflows that have ended",
-    "XMinioAdminBucketQuotaExceeded": "it is full: enlarge it, or delete Workflows that have ended",
-    "QuotaExceeded": "it is full: enlarge it, or delete Workflows that have ended",
+    "AuthorizationHeaderMalformed": "add the bucket's region as ?region= to the key values of the connection Secret",
+    "PermanentRedirect": "add the bucket's region as ?region= to the key values of the connection Secret",
+    "IllegalLocationConstraintException": "add the bucket's region as ?region= to the key values of the connection Secret",
+    "TemporaryRedirect": "a new bucket takes time to become available; if this persists, add the bucket's region as ?region= to the key values of the connection Secret",
+    "ExpiredToken": "the pod's temporary credentials have expired: check the clock of its node",
+    "InvalidToken": "the pod's credentials are not valid in this region: check ?region= in the key values of the connection Secret",
+    "InvalidObjectState": "the value was archived: exclude the objects under the prefix from lifecycle rules that archive them",
+    "AllAccessDisabled": "AWS has disabled the account or the bucket; contact AWS support",
+    "AccountProblem": "AWS has disabled the account or the bucket; contact AWS support",
+    "KMS": "enable the bucket's KMS key, and allow the account to use it",
+    "XMinioStorageFull": "the store is full: increase its capacity, or delete finished Workflows",
+    "XMinioAdminBucketQuotaExceeded": "the store is full: increase its capacity, or delete finished Workflows",
+    "QuotaExceeded": "the store is full: increase its capacity, or delete finished Workflows",
 }
 OTHER_WAYS_OUT = {
-    "ofStore": "it is overloaded or broken, or the network to it is slow",
-    "ofRequest": "see to the key values of the connection, and to the rights of its account",
+    "ofStore": "the store is overloaded or failing, or the network to it is slow",
+    "ofRequest": "check the key values of the connection Secret, and the permissions of its account",
 }
 PASSING_CODES = ["RequestTimeout","IncompleteBody","OperationAborted","TemporaryRedirect","KMS.ThrottlingException"]
 ISSUER_WAYS_OUT = {
     "InvalidIdentityToken": "add the cluster's OIDC provider to IAM, with the audience of the pod's token",
-    "ExpiredTokenException": "the pod's token has expired: see to the clock and the kubelet of its node",
+    "ExpiredTokenException": "the pod's token has expired: check the clock and the kubelet of its node",
     "RegionDisabledException": "activate STS for this region in the settings of the AWS account",
-    "IDPCommunicationError": "it does not reach the cluster's OIDC provider; this usually passes",
-    "Throttling": "it is overloaded or broken; this usually passes",
-    "busy": "it is overloaded or broken; this usually passes",
-    "other": "let the role trust the pod's service account",
+    "IDPCommunicationError": "STS cannot reach the cluster's OIDC provider; this is usually temporary",
+    "Throttling": "the service is overloaded or failing; this is usually temporary",
+    "busy": "the service is overloaded or failing; this is usually temporary",
+    "other": "allow the pod's service account in the trust policy of the IAM role",
 }
 AWS_DOMAINS = {
     "cn-": "amazonaws.com.cn",
@@ -1607,23 +1607,23 @@ AWS_DOMAINS = {
 USUAL_AWS_DOMAIN = "amazonaws.com"
 VOLUME_TROUBLES = {
     "ENOSPC": {
-        "says": "is full: enlarge it, or delete Workflows that have ended",
+        "says": "is full: expand it, or delete finished Workflows",
         "isRefusal": False,
     },
     "EDQUOT": {
-        "says": "is full: enlarge it, or delete Workflows that have ended",
+        "says": "is full: expand it, or delete finished Workflows",
         "isRefusal": False,
     },
     "EACCES": {
-        "says": "may not be used by this worker: let the group 65532 write to its top folder",
+        "says": "is not accessible to this worker: give the group 65532 write permission on its root directory",
         "isRefusal": True,
     },
     "EPERM": {
-        "says": "may not be used by this worker: let the group 65532 write to its top folder",
+        "says": "is not accessible to this worker: give the group 65532 write permission on its root directory",
         "isRefusal": True,
     },
     "EROFS": {
-        "says": "is read-only: let workers write to it",
+        "says": "is read-only: make it writable for the workers",
         "isRefusal": True,
     },
     "ENOENT": {
@@ -1637,7 +1637,7 @@ RECORD_KEY = "arp:record"
 RECORD_BYTES_KEY = "arp:record:bytes"
 RESULT_KEY = "celery-task-meta-"
 REPLACES_HEADER = "arpeggio_replaces"
-NO_IDENTITY = "the key values has identity=pod, and this pod has no identity: give its service account a role, by IRSA or EKS Pod Identity, and restart it"
+NO_IDENTITY = "the key values of the connection Secret has identity=pod, but this pod has no AWS identity: give its service account an IAM role, with IRSA or EKS Pod Identity, and restart the pod"
 RENEW_KEYS_BEFORE_MS = 300000
 FOLLOWS_HEADER = "arpeggio_follows"
 CLEARED_FIELD = "arpeggio_cleared"

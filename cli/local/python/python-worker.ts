@@ -150,7 +150,7 @@ export class PythonWorker {
     const request = {
       incarnation: 'python.1',
       queues: queues.names,
-      most: maxMessages,
+      maxMessages,
       atWork: 0,
       firstTag: this.#claimed,
     };

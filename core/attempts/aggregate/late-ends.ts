@@ -18,13 +18,13 @@ export interface ClassifiedEnds {
 export function classifyEnds(ended: readonly EndedAttempt[], before: readonly string[]): ClassifiedEnds {
   if (before.length === 0 && !ended.some(isAbandoned)) return { first: ended, late: [], abandoned: [] };
   const counted = new Set(before);
-  const classified = { first: [] as EndedAttempt[], late: [] as EndedAttempt[], givenUp: [] as string[] };
+  const classified = { first: [] as EndedAttempt[], late: [] as EndedAttempt[], abandoned: [] as string[] };
   for (const attempt of ended) {
     const name = attemptName(attempt);
     (counted.has(name) ? classified.late : classified.first).push(attempt);
     if (counted.has(name) || !isAbandoned(attempt)) continue;
     counted.add(name);
-    classified.givenUp.push(name);
+    classified.abandoned.push(name);
   }
   return classified;
 }

@@ -47,7 +47,7 @@ export function translateRoutes(value: unknown): Result<TranslatedRoutes, string
   }));
   const queues = taskQueuesOfApp(routed, { ...app, leftOut: (warning) => warnings.add(warning, warning) });
   warnAboutGlobOrder(routes, warnings);
-  return ok({ queues, notes: warnings.messages });
+  return ok({ queues, warnings: warnings.messages });
 }
 
 const routingSettings = ['task_routes', 'task_queues', 'task_default_queue', 'task_queue_max_priority'];

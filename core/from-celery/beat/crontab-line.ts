@@ -67,9 +67,9 @@ function textValues(text: string, field: CronField): readonly number[] {
 
 function numberOf(text: string): number {
   if (/^\+?\d+(_\d+)*$/.test(text)) return Number(text.replaceAll('_', ''));
-  for (const { words, least } of [month, weekday]) {
+  for (const { words, min } of [month, weekday]) {
     const at = words.findIndex((word) => word.slice(0, 3) === text.slice(0, 3).toLowerCase());
-    if (at !== -1) return least + at;
+    if (at !== -1) return min + at;
   }
   return Number.NaN;
 }

@@ -55,7 +55,7 @@ export function translateBeat(value: unknown, servesHighestFirst: boolean): Resu
   return ok({
     schedules: each.flatMap((one) => (one.ok ? [one.value] : [])),
     leftOut: each.flatMap((one) => (one.ok ? [] : [one.error])),
-    notes: warnings.messages,
+    warnings: warnings.messages,
   });
 }
 

@@ -73,7 +73,7 @@ function aheadOfParked(parked: Parked): string {
   if (parked.reason === 'Debounce') return 'its debounce period';
   if (parked.reason === 'Eta') return 'its eta';
   return (
-    `${parked.reason === 'EqualTask' ? 'duplicate of' : 'merged into'} ` + parked.survivor ?? 'a task that has ended'
+    `${parked.reason === 'EqualTask' ? 'duplicate of' : 'merged into'} ${parked.survivor ?? 'a task that has ended'}`
   );
 }
 

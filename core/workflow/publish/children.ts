@@ -82,7 +82,7 @@ function resultOf(step: PlanStep, context: MemberContext, parent: ResultTuple | 
     case 'Map': {
       // A map has client ids only if it is a wide group that was collapsed into a map.
       const [each, length] = [stepAt(plan, step.each), step.over.from === 'Range' ? step.over.stop : 0];
-      const members = Array.from({ length }, (_, at) => ({ step: each, place: { plan, member: at } }));
+      const members = Array.from({ length }, (_, at) => ({ step: each, context: { plan, member: at } }));
       return groupOf(members, parent);
     }
   }
@@ -100,7 +100,7 @@ interface Member {
 }
 
 function membersOf(steps: readonly number[], context: MemberContext): readonly Member[] {
-  return steps.map((index) => ({ step: stepAt(context.plan, index), place: context }));
+  return steps.map((index) => ({ step: stepAt(context.plan, index), context }));
 }
 
 function groupOf(members: readonly Member[], parent: ResultTuple | null): ResultTuple | undefined {

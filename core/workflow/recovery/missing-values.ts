@@ -62,7 +62,7 @@ interface Search {
 export function missingValues(plan: Plan, state: RunState, { nowTicks, isSameRound }: MissingContext): MissingValues {
   // Every condition counts as true here, because any step that may run needs its inputs.
   const { states, stage } = evaluate(plan, state, { nowTicks, judge: () => 'Holds' });
-  const found = { again: new Set<number>(), folded: new Set<number>(), answers: new Map<number, boolean>() };
+  const found = { again: new Set<number>(), mapsToReset: new Set<number>(), answers: new Map<number, boolean>() };
   const search: Search = { plan, state, isSameRound, states, ...found };
   const callLost = new Set<number>();
   // The final result is needed until the run has ended. After that it has been reported.

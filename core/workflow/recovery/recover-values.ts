@@ -40,8 +40,8 @@ export function recoverValues(
 /** Whether any result is missing that should be retained. A quick check, because most runs need no full search. */
 function lacksResults(plan: Plan, { slots, kept, maps }: StoredRun): boolean {
   let lacks = false;
-  forEachTaskSlot(plan, maps, ({ isValueNeeded: valueWanted }, _member, at) => {
-    lacks ||= valueWanted && slotStateAt(slots, at) === 'Succeeded' && !kept.has(at);
+  forEachTaskSlot(plan, maps, ({ isValueNeeded }, _member, at) => {
+    lacks ||= isValueNeeded && slotStateAt(slots, at) === 'Succeeded' && !kept.has(at);
   });
   return lacks;
 }

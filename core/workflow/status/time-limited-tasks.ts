@@ -48,7 +48,7 @@ function timeLimitedSteps(plan: Plan): TimeLimitedSteps {
   const found = stepsByPlan.get(plan);
   if (found !== undefined) return found;
   const limited = plan.steps.filter((step) => step.kind === 'Task').filter(hasTimeLimit);
-  const steps = { literal: limited.filter(({ map }) => map === -1), folded: limited.filter(({ map }) => map !== -1) };
+  const steps = { literal: limited.filter(({ map }) => map === -1), inMaps: limited.filter(({ map }) => map !== -1) };
   stepsByPlan.set(plan, steps);
   return steps;
 }

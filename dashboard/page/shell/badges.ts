@@ -25,9 +25,9 @@ export function useBadges(): Partial<Record<PageName, Badge>> {
     const running = (liveLists.workflows ?? []).filter((row) => runCategoryOf(row) === 'running').length;
     const dead = (liveLists.queues ?? []).reduce((sum, queue) => sum + (queue.dead ?? 0), 0);
     return {
-      ...(troubles === 0 ? {} : { overview: { count: troubles, words: 'need attention', tone: 'bad' } as const }),
-      ...(running === 0 ? {} : { workflows: { count: running, words: 'running', tone: 'busy' } as const }),
-      ...(dead === 0 ? {} : { letters: { count: dead, words: 'kept', tone: 'busy' } as const }),
+      ...(troubles === 0 ? {} : { overview: { count: troubles, label: 'need attention', tone: 'bad' } as const }),
+      ...(running === 0 ? {} : { workflows: { count: running, label: 'running', tone: 'busy' } as const }),
+      ...(dead === 0 ? {} : { letters: { count: dead, label: 'kept', tone: 'busy' } as const }),
     };
   }, [liveLists, definitions, minute]);
 }

@@ -95,7 +95,7 @@ export class MemoryBroker implements Broker {
         const request = inspectRequest(method, about, { routingKey: 'memory', ticket: method });
         return [method, workers.map(({ nodename, answer }) => ({ nodename, answer: answer(request) }))] as const;
       });
-      return Promise.resolve({ heard: workers.length, replies: new Map(replies) });
+      return Promise.resolve({ recipients: workers.length, replies: new Map(replies) });
     });
   }
 

@@ -266,8 +266,8 @@ export class RedisCanvasRunStore implements CanvasRunStore {
     const batch = names.slice(0, readBatchSize);
     const texts = (await this.#run(scripts.read, [limits.fetchedBytes, ...batch])) as readonly string[];
     return batch.slice(0, texts.length / 5).map((name, at) => {
-      const [head = '', spec = '', state = '', uid = '', apart = ''] = texts.slice(at * 5, at * 5 + 5);
-      return { name, head, spec, state, uid, apart };
+      const [head = '', spec = '', state = '', uid = '', offloadedCanvas = ''] = texts.slice(at * 5, at * 5 + 5);
+      return { name, head, spec, state, uid, offloadedCanvas };
     });
   }
 

@@ -124,10 +124,10 @@ function observeWork(
   });
   const sources = sourcesOf(reading, deps);
   const demand = findDemand({ pool, queues }, sharingPools, sources);
-  const unknownTasks = { ref: queues.ref, asked: reading.unknown ?? [] };
+  const unknownTasks = { ref: queues.ref, reports: reading.unknown ?? [] };
   const needsOnePod =
     deps.probedPools.has(keyOf(pool)) ||
-    (unknownTasks.asked.length > 0 &&
+    (unknownTasks.reports.length > 0 &&
       mayKnowUnknownTask(pool, unknownTasks, { reflectors, defaultImage: config.workerImage }));
   const slots = slotsOf(pods, reading);
   const reporting = reportingPods(pods, reading.leases);

@@ -95,7 +95,7 @@ export class StartAheadScaler {
     const { expected, ending } = limitMs > 0 && queues.ok ? this.#deps.forecasts.of(queues.value) : noForecast;
     const { tasks, cameAtMs: workCameAtMs } = this.#recordWork(seen, nowMs);
     const { capacities = new Map(), areRunsKnown: isComplete = true } = outlook ?? {};
-    const present = { tasks, slots: wanted * pool.spec.concurrency, ending, taskMs, rooms: capacities };
+    const present = { tasks, slots: wanted * pool.spec.concurrency, ending, taskMs, capacities };
     const size =
       spec.kind === 'Auto'
         ? { tasksPerPod: spec.slotsPerReplica * spec.tasksPerSlot, maxReplicas: spec.maxReplicas }

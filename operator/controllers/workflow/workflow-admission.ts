@@ -126,7 +126,7 @@ export class WorkflowAdmission {
       this.#stopWaiting(key);
       return;
     }
-    const claim = { line: admissionQueueOf(workflow), bytes: runBytes };
+    const claim = { queue: admissionQueueOf(workflow), bytes: runBytes };
     if (workflow.status?.home !== undefined && workflow.status.finishedAt === undefined) this.#runs.hold(key, claim);
     return claim;
   }

@@ -247,7 +247,7 @@ export class LiveRun {
     const due = dueAttemptsOf(this.#sendable, { routes, suspended: isPaused(this), maxParallel });
     this.blocked = due.blocked;
     const granted = this.#inFlight.granted(due, this.inbox.hasFailure ? 0 : size.publishes);
-    const input = { decision, due, granted, ledger: this.#memory.backlogCounts };
+    const input = { decision, due, granted, backlogCounts: this.#memory.backlogCounts };
     const { changes, isEmpty, ...planned } = planPass(this, input, this.#ports);
     this.#inFlight.keep(planned.awaitingTexts);
     this.#inFlight.releaseUnused(planned.notSent);

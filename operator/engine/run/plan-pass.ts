@@ -52,7 +52,7 @@ export function planPass(
   const changes = {
     records: [...decision.records, ...built.records],
     expansions: decision.expansions,
-    ledger: backlogChanges(backlogCounts, due, published),
+    backlogCounts: backlogChanges(backlogCounts, due, published),
     publishes,
   };
   return {

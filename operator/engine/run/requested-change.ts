@@ -9,7 +9,7 @@ import type { PassOutcome } from './pass.ts';
 import type { RunStateCache } from './run-state-cache.ts';
 import type { RunSettings } from '../ports/run-settings.ts';
 
-const nothing = { records: [], publishes: [], expansions: [], ledger: [] };
+const nothing = { records: [], publishes: [], expansions: [], backlogCounts: [] };
 
 /**
  * A requested cancel or new round that is not recorded yet. It is written first, in a call of its own. `nowMs` is the

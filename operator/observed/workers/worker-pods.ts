@@ -44,8 +44,8 @@ export function workerPodsOf(
       template: labels[templateLabel] ?? '',
       // The worker process has exited, so nothing works on what it had claimed. The next process requeues that.
       held: waitingReason === undefined ? (held.get(uid) ?? 0) : 0,
-      isResting: cordonMs >= minCordonMs,
-      canRest: !cannotCordon.has(uid),
+      isCordoned: cordonMs >= minCordonMs,
+      canBeCordoned: !cannotCordon.has(uid),
       cost: costOf(annotations),
     };
   });

@@ -57,7 +57,7 @@ describe('names', () => {
       ],
     };
     const { steps } = planOfSpec(spec);
-    expect(steps.map(({ isValueNeeded: valueWanted }) => valueWanted)).toEqual([true, true, true, true, true]);
+    expect(steps.map(({ isValueNeeded }) => isValueNeeded)).toEqual([true, true, true, true, true]);
     expect(steps[4]).toMatchObject({ args: [[{ step: 1 }]] });
   });
 

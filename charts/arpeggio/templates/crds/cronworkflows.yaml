@@ -30,7 +30,7 @@ spec:
         - name: Schedule
           type: string
           jsonPath: .status.schedule
-          description: The cron lines or the interval.
+          description: The cron expressions or the interval.
         - name: State
           type: string
           jsonPath: .status.state
@@ -46,7 +46,7 @@ spec:
         - name: Last-Outcome
           type: string
           jsonPath: .status.lastOutcome.state
-          description: How the latest ended run ended.
+          description: The outcome of the latest finished run.
         - name: Running
           type: integer
           jsonPath: .status.running
@@ -54,7 +54,7 @@ spec:
         - name: Skipped
           type: integer
           jsonPath: .status.skipped
-          description: Times that got no run.
+          description: The number of scheduled runs that were skipped.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
@@ -62,7 +62,7 @@ spec:
         - name: Time-Zone
           type: string
           jsonPath: .spec.timeZone
-          description: The time zone of the cron lines.
+          description: The time zone of the cron expressions.
           priority: 1
         - name: Backfill
           type: string
@@ -79,12 +79,12 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: 'A CronWorkflow is a schedule: it starts a Workflow at the times of cron lines, or at an interval.'
+          description: A CronWorkflow starts Workflows periodically, on a cron schedule or at a fixed interval.
           required:
             - spec
           x-kubernetes-validations:
             - rule: self.metadata.name.size() <= 63
-              message: the name of a CronWorkflow may have 63 characters at most, for it stands in a label of its Workflows
+              message: the name of a CronWorkflow must be at most 63 characters, because it is used as a label value on its Workflows
           properties:
             apiVersion:
               type: string
@@ -100,7 +100,7 @@ spec:
               type: object
               properties:
                 cron:
-                  description: 'Cron lines of five fields: minute, hour, day of the month, month, weekday. Shorthands such as @daily work, too. A time that several lines name runs once.'
+                  description: 'Cron expressions of five fields: minute, hour, day of the month, month, weekday. Shorthands such as @daily work, too. A time that matches several expressions runs once.'
                   minItems: 1
                   maxItems: 32
                   type: array
@@ -115,41 +115,41 @@ spec:
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                      message: is no duration; write 90s, 1h30m or 7d
+                      message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 offset:
-                  description: 'Shifts the times of every. With every: 1h and offset: 5m, runs begin five minutes past each hour of UTC.'
+                  description: 'Shifts the start times of the interval. With every: 1h and offset: 5m, runs begin five minutes past each hour of UTC.'
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                      message: is no duration; write 90s, 1h30m or 7d
+                      message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 timeZone:
-                  description: The time zone of the cron lines, such as Europe/Berlin. The default is UTC.
+                  description: The time zone of the cron expressions, such as Europe/Berlin. The default is UTC.
                   type: string
                   minLength: 1
                   maxLength: 64
                   nullable: true
                 days:
-                  description: 'Required if a cron line names days of the month and weekdays. Both: a day must match both, as in Celery. Either: one is enough, as in cron.'
+                  description: 'Required if a cron expression restricts both the day of the month and the weekday. Both: a day must match both, as in Celery. Either: one is enough, as in cron.'
                   type: string
                   enum:
                     - Both
                     - Either
                 clockChanges:
-                  description: 'What cron lines do when the clocks change. Once: a repeated time runs at its first occurrence, and a skipped time when the gap ends. Follow: a time runs as often as the clocks show it. The default is Follow for a line whose minute or hour begins with *, and Once for others.'
+                  description: 'How cron expressions handle daylight saving time changes. Once: a repeated time runs at its first occurrence, and a skipped time when the gap ends. Follow: a time runs as often as the clocks show it. The default is Follow if the minute or hour begins with *, and otherwise Once.'
                   type: string
                   enum:
                     - Once
                     - Follow
                 jitter:
-                  description: Delays each run by less than this, to spread the load of many schedules. A run is never delayed up to the next time of its schedule.
+                  description: Delays each run by less than this, to spread the load of many schedules. A run is never delayed until the next one is due.
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                      message: is no duration; write 90s, 1h30m or 7d
+                      message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 overlap:
                   description: 'What happens when a run is due and an earlier one has not ended. Allow, the default: both run. Skip: the new one is skipped. Wait: it begins when the earlier one has ended. Replace: the earlier one is cancelled first.'
@@ -160,7 +160,7 @@ spec:
                     - Wait
                     - Replace
                 missed:
-                  description: 'Which runs begin late, for example after the operator was down. Latest, the default: only the latest. All: the latest 100, in order. None: no run that is more than a minute late.'
+                  description: 'Which missed runs are started late, for example after the operator was down. Latest, the default: only the latest. All: the latest 100, in order. None: no run that is more than a minute late.'
                   type: string
                   enum:
                     - Latest
@@ -172,10 +172,10 @@ spec:
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                      message: is no duration; write 90s, 1h30m or 7d
+                      message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 suspend:
-                  description: If true, no run begins, and a backfill pauses. Running Workflows continue. The times that pass are skipped, and not made up for.
+                  description: If true, no run begins, and a backfill pauses. Running Workflows continue. Runs that come due are skipped, and not started later.
                   type: boolean
                   nullable: true
                 history:
@@ -198,23 +198,23 @@ spec:
                       nullable: true
                   nullable: true
                 backfill:
-                  description: Runs each time of a past span once, in order, beside the usual runs. It skips none, also if that time has run before. Another from or to begins a new backfill.
+                  description: Starts one run for each scheduled time in a past time range, in order, alongside the regular runs. Times that have run before run again. Changing from or to starts a new backfill.
                   type: object
                   properties:
                     from:
                       type: string
                       maxLength: 64
-                      description: 'The start of the span, included. Example: 2027-01-01T00:00:00Z.'
+                      description: 'The start of the time range, inclusive. Example: 2027-01-01T00:00:00Z.'
                       x-kubernetes-validations:
                         - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                          message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
+                          message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
                     to:
                       type: string
                       maxLength: 64
-                      description: The end of the span, included. Times that are still to come are left to the schedule.
+                      description: The end of the time range, inclusive. Future times are left to the regular schedule.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                          message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
+                          message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
                     maxRunning:
                       description: How many runs of the backfill may run at once. The default is 1.
                       type: integer
@@ -235,7 +235,7 @@ spec:
                   nullable: true
                 workflow:
                   type: object
-                  description: 'The spec of each Workflow: its tasks, or a template with parameters. In it, {$schedule: time} stands for the time of the run, and {$schedule: previousTime} for that of the run before. The operator checks it and reports mistakes in the condition Ready.'
+                  description: 'The spec of each Workflow: its tasks, or a template with parameters. In it, {$schedule: time} is replaced by the time of the run, and {$schedule: previousTime} by that of the previous run. The operator checks it and reports mistakes in the condition Ready.'
                   x-kubernetes-preserve-unknown-fields: true
               required:
                 - workflow
@@ -243,12 +243,12 @@ spec:
                 - rule: has(self.cron) != has(self.every)
                   message: 'give exactly one of cron and every, such as cron: ["0 3 * * *"] or every: 10m'
                 - rule: '!has(self.offset) || has(self.every)'
-                  message: offset is for every; a cron line names its minute
+                  message: offset is valid only with the field every; with cron, set the minute in the cron expression
                 - rule: has(self.cron) || !(has(self.timeZone) || has(self.days) || has(self.clockChanges))
-                  message: timeZone, days and clockChanges are for cron; every counts real time, and offset shifts it
+                  message: timeZone, days and clockChanges are valid only with cron; the field every is a fixed interval, which offset can shift
                 - rule: '!has(self.missed) || self.missed != ''All'' || !has(self.overlap) || self.overlap in [''Allow'', ''Wait'']'
                   message: 'missed: All needs overlap: Allow or Wait, because late runs would skip or cancel each other'
-              description: When to start a Workflow, and which.
+              description: The schedule, and the Workflow to start.
             status:
               type: object
               properties:
@@ -267,14 +267,14 @@ spec:
                       type:
                         type: string
                         maxLength: 316
-                        description: The statement this condition makes about the object, such as Ready or Succeeded.
+                        description: The type of the condition, such as Ready or Succeeded.
                       status:
                         type: string
                         enum:
                           - 'True'
                           - 'False'
                           - Unknown
-                        description: Whether the statement holds. Unknown means that it is not decided yet.
+                        description: Whether the condition is true. Unknown means that it is not decided yet.
                       reason:
                         type: string
                         minLength: 1
@@ -309,7 +309,7 @@ spec:
                   type: string
                   maxLength: 64
                 schedule:
-                  description: The cron lines or the interval, for the SCHEDULE column.
+                  description: The cron expressions or the interval, for the SCHEDULE column.
                   type: string
                   maxLength: 128
                 nextRun:
@@ -318,7 +318,7 @@ spec:
                   maxLength: 64
                   format: date-time
                 timeZoneEdition:
-                  description: 'With spec.timeZone: the edition of the time zone database by which the times are found, such as 2026c.'
+                  description: 'With spec.timeZone: the version of the time zone database used to compute the times, such as 2026c.'
                   type: string
                   maxLength: 64
                 lastRun:
@@ -333,7 +333,7 @@ spec:
                     workflow:
                       type: string
                       maxLength: 253
-                      description: The name of its Workflow.
+                      description: The name of the run's Workflow.
                   required:
                     - time
                     - workflow
@@ -349,11 +349,11 @@ spec:
                     workflow:
                       type: string
                       maxLength: 253
-                      description: The name of its Workflow.
+                      description: The name of the run's Workflow.
                     state:
                       type: string
                       maxLength: 64
-                      description: The state of its Workflow, or Deleted if that was deleted before its end was seen.
+                      description: The state of the run's Workflow, or Deleted if it was deleted before the operator saw it end.
                   required:
                     - time
                     - workflow
@@ -375,27 +375,27 @@ spec:
                     workflow:
                       type: string
                       maxLength: 253
-                      description: The name of its Workflow.
+                      description: The name of the run's Workflow.
                     message:
                       type: string
                       maxLength: 600
-                      description: How the latest of them ended.
+                      description: How the latest of these runs ended.
                   required:
                     - runs
                     - workflow
                     - message
                 behind:
-                  description: The unfinished run because of which later times are skipped or wait.
+                  description: The unfinished run that causes later runs to be skipped or delayed.
                   type: object
                   properties:
                     workflow:
                       type: string
                       maxLength: 253
-                      description: The name of its Workflow.
+                      description: The name of the run's Workflow.
                     skipped:
                       type: integer
                       minimum: 0
-                      description: How many times were skipped because of it.
+                      description: How many runs were skipped because of this run.
                       format: int64
                   required:
                     - workflow
@@ -421,11 +421,11 @@ spec:
                       workflow:
                         type: string
                         maxLength: 253
-                        description: The name of its Workflow.
+                        description: The name of the run's Workflow.
                       uid:
                         type: string
                         maxLength: 36
-                        description: The UID of its Workflow.
+                        description: The UID of the run's Workflow.
                       backfill:
                         description: 'For a run of a backfill: the generation of that backfill.'
                         type: integer
@@ -458,12 +458,12 @@ spec:
                   minimum: 0
                   format: int64
                 skipped:
-                  description: How many of its times got no run.
+                  description: How many scheduled runs were skipped.
                   type: integer
                   minimum: 0
                   format: int64
                 skips:
-                  description: The skipped times, by reason.
+                  description: The skipped runs, by reason.
                   maxItems: 32
                   type: array
                   items:
@@ -472,68 +472,68 @@ spec:
                       reason:
                         type: string
                         maxLength: 64
-                        description: Why these times got no run, such as Overlap or Missed.
+                        description: Why these runs were skipped, such as Overlap or Missed.
                       count:
                         type: integer
                         minimum: 0
-                        description: How many times were skipped for this reason.
+                        description: How many runs were skipped for this reason.
                         format: int64
                       lastTime:
                         type: string
                         maxLength: 64
                         format: date-time
-                        description: The latest of these times.
+                        description: The scheduled time of the latest skipped run.
                       skippedAt:
                         type: string
                         maxLength: 64
                         format: date-time
-                        description: When the operator skipped it.
+                        description: When the operator skipped that run.
                     required:
                       - reason
                       - count
                       - lastTime
                       - skippedAt
-                    description: The times that were skipped for one reason.
+                    description: The runs that were skipped for one reason.
                 backfill:
-                  description: How far spec.backfill has come.
+                  description: The progress of spec.backfill.
                   type: object
                   properties:
                     state:
                       type: string
                       maxLength: 64
-                      description: 'Running, Done, or Restored: it came back from a backup and does not run again.'
+                      description: 'Running, Done, or Restored: the backfill was restored from a backup and does not run again.'
                     generation:
                       type: integer
                       minimum: 0
-                      description: The metadata.generation that asked for it. The names of its Workflows end with it.
+                      description: The metadata.generation that requested the backfill. The names of its Workflows end with this number.
                       format: int64
                     from:
                       type: string
                       maxLength: 64
-                      description: The start of the span, as in spec.
+                      description: The start of the time range, as in spec.
                     to:
                       type: string
                       maxLength: 64
-                      description: The end of the span, as in spec.
+                      description: The end of the time range, as in spec.
                     through:
                       type: string
                       maxLength: 64
                       format: date-time
-                      description: The end of the span, or the moment from which the schedule itself goes on.
+                      description: The end of the time range, or the time at which the regular schedule takes over.
                     cursor:
                       type: string
                       maxLength: 64
                       format: date-time
-                      description: Each time of the span up to this one has its run.
+                      description: Runs have been started for all scheduled times up to this one.
                     started:
                       type: integer
                       minimum: 0
-                      description: How many runs it has started.
+                      description: How many runs the backfill has started.
                       format: int64
                     failed:
                       type: integer
                       minimum: 0
-                      description: How many of them ended without success.
+                      description: How many runs of the backfill did not succeed.
                       format: int64
                   required:
                     - state
@@ -545,16 +545,16 @@ spec:
                     - started
                     - failed
                 cursor:
-                  description: Each time up to this one has been started or skipped.
+                  description: All runs scheduled up to this time have been started or skipped.
                   type: string
                   maxLength: 64
                   format: date-time
                 timing:
-                  description: The latest valid times of the spec. The operator notices an edit by comparing them.
+                  description: The latest valid timing fields of the spec. The operator detects an edit by comparing them.
                   type: object
                   properties:
                     cron:
-                      description: 'Cron lines of five fields: minute, hour, day of the month, month, weekday. Shorthands such as @daily work, too. A time that several lines name runs once.'
+                      description: 'Cron expressions of five fields: minute, hour, day of the month, month, weekday. Shorthands such as @daily work, too. A time that matches several expressions runs once.'
                       minItems: 1
                       maxItems: 32
                       type: array
@@ -568,23 +568,23 @@ spec:
                       maxLength: 32
                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$
                     offset:
-                      description: 'Shifts the times of every. With every: 1h and offset: 5m, runs begin five minutes past each hour of UTC.'
+                      description: 'Shifts the start times of the interval. With every: 1h and offset: 5m, runs begin five minutes past each hour of UTC.'
                       type: string
                       maxLength: 32
                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$
                     timeZone:
-                      description: The time zone of the cron lines, such as Europe/Berlin. The default is UTC.
+                      description: The time zone of the cron expressions, such as Europe/Berlin. The default is UTC.
                       type: string
                       minLength: 1
                       maxLength: 64
                     days:
-                      description: 'Required if a cron line names days of the month and weekdays. Both: a day must match both, as in Celery. Either: one is enough, as in cron.'
+                      description: 'Required if a cron expression restricts both the day of the month and the weekday. Both: a day must match both, as in Celery. Either: one is enough, as in cron.'
                       type: string
                       enum:
                         - Both
                         - Either
                     clockChanges:
-                      description: 'What cron lines do when the clocks change. Once: a repeated time runs at its first occurrence, and a skipped time when the gap ends. Follow: a time runs as often as the clocks show it. The default is Follow for a line whose minute or hour begins with *, and Once for others.'
+                      description: 'How cron expressions handle daylight saving time changes. Once: a repeated time runs at its first occurrence, and a skipped time when the gap ends. Follow: a time runs as often as the clocks show it. The default is Follow if the minute or hour begins with *, and otherwise Once.'
                       type: string
                       enum:
                         - Once

@@ -42,15 +42,15 @@ spec:
         - name: Busy
           type: integer
           jsonPath: .status.slots.busy
-          description: Slots that run a task.
+          description: Worker slots that are running a task.
         - name: Free
           type: integer
           jsonPath: .status.slots.free
-          description: Slots that wait for a task.
+          description: Worker slots that are idle.
         - name: Why
           type: string
           jsonPath: .status.why
-          description: Why it does not get its pods, what is wrong with its beat, or else the reason for the latest scaling decision.
+          description: Why the pool is missing pods, what is wrong with its beat, or else the reason for the latest scaling decision.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
@@ -89,12 +89,12 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A WorkerPool runs identical worker pods for one or more TaskQueues. It chooses their kind of node, and can scale them with the work.
+          description: A WorkerPool runs identical worker pods for one or more TaskQueues. It selects their nodes, and can scale them with the load.
           required:
             - spec
           x-kubernetes-validations:
             - rule: self.metadata.name.size() <= 63
-              message: the name of a WorkerPool may have 63 characters at most, for it stands in a label of its pods
+              message: the name of a WorkerPool must be at most 63 characters, because it is used as a label value on its pods
           properties:
             apiVersion:
               type: string
@@ -137,8 +137,8 @@ spec:
                       maxLength: 255
                       x-kubernetes-validations:
                         - rule: self.matches('^[^ /-][^ /]*$') && !self.endsWith('.py')
-                          message: 'is no Celery app; write it as after celery -A: proj, or proj.celery:app'
-                      description: The Celery app in the image, as celery -A names it, such as proj or proj.celery:app. It is imported from the working directory of the image.
+                          message: is not a valid Celery app; use the same value as for celery -A, such as proj or proj.celery:app
+                      description: The Celery app in the image, as passed to celery -A, such as proj or proj.celery:app. It is imported from the working directory of the image.
                     pool:
                       default: prefork
                       description: How the worker runs tasks in parallel, as in celery worker --pool. prefork uses processes, threads uses threads, and solo runs one task at a time. gevent and eventlet use greenlets, and must be installed in the image.
@@ -160,7 +160,7 @@ spec:
                         maxLength: 1024
                       nullable: true
                     keep:
-                      description: 'What the app and its image keep as their own. ResultBackend: the app''s result_backend stays, such as django-db, and tasks of Workflows store their results in the connection too. Entrypoint: the image''s ENTRYPOINT runs once, and gets the worker''s command as its arguments. Home: HOME is that of the image instead of /tmp, as Poetry and pip --user need it.'
+                      description: 'Settings of the app and its image that the operator must not override. ResultBackend: the app keeps its result_backend, such as django-db, and tasks of Workflows also store their results in the connection. Entrypoint: the image''s ENTRYPOINT runs once, with the worker''s command as its arguments. Home: HOME is that of the image instead of /tmp, which Poetry and pip --user require.'
                       maxItems: 3
                       type: array
                       items:
@@ -171,24 +171,24 @@ spec:
                           - Home
                       nullable: true
                     canvasQueue:
-                      description: Canvases that tasks start go through Arpeggio, by this queue. Give the broker's name of a TaskQueue with canvases, such as workflows. The workers install arpeggio_celery in the app; the image does not need that package.
+                      description: The queue through which canvases started by tasks are sent to Arpeggio. Use the broker's name of a TaskQueue with spec.canvases, such as workflows. The workers install arpeggio_celery in the app; the image does not need that package.
                       type: string
                       minLength: 1
                       maxLength: 255
                       nullable: true
                     beat:
-                      description: 'Runs the app''s celery beat in one more pod, which has no GPU and stays while the pool has no workers. Each due entry is sent once, also through rollouts and kills. Write beat: {} for the defaults.'
+                      description: 'Runs the app''s celery beat in a separate pod, which has no GPU and keeps running when the pool scales to zero. Each due entry is sent once, even across rollouts and killed pods. Write beat: {} for the defaults.'
                       type: object
                       properties:
                         scheduler:
-                          description: The scheduler, as celery beat -S names it. django is that of django-celery-beat. The default is beat_scheduler of the app.
+                          description: The scheduler, as passed to celery beat -S. Use django for django-celery-beat. The default is beat_scheduler of the app.
                           type: string
                           minLength: 1
                           maxLength: 255
                           pattern: ^[A-Za-z_][\w.:-]*$
                           nullable: true
                         resources:
-                          description: CPU and memory of the pod. By default it requests 10m and 64Mi, and has the limits of the workers for both.
+                          description: CPU and memory of the beat pod. By default it requests 10m and 64Mi, and has the same limits as the workers.
                           type: object
                           properties:
                             requests:
@@ -215,7 +215,7 @@ spec:
                               nullable: true
                           nullable: true
                         nodeSelector:
-                          description: Labels that the node of the pod must carry. The default is that of the workers, unless they have devices.
+                          description: The node selector of the beat pod. The default is the workers' selector, unless they use devices such as GPUs.
                           type: object
                           additionalProperties:
                             type: string
@@ -223,7 +223,7 @@ spec:
                           maxProperties: 64
                           nullable: true
                         tolerations:
-                          description: The node taints that the pod tolerates. The default is that of the workers, unless they have devices.
+                          description: The tolerations of the beat pod. The default is the workers' tolerations, unless they use devices such as GPUs.
                           maxItems: 32
                           type: array
                           items:
@@ -273,7 +273,7 @@ spec:
                       maxLength: 20
                       x-kubernetes-validations:
                         - rule: self.matches('^[1-9][0-9]*(Ki|Mi|Gi)$')
-                          message: 'is no size; write 500Mi or 2Gi. Celery''s own option counts in Ki: its 12000 is 12000Ki here'
+                          message: is not a valid size; write 500Mi or 2Gi. Celery's own option is in KiB, so 12000 in Celery is 12000Ki here
                       nullable: true
                     args:
                       description: More options of celery worker, such as [--loglevel=INFO, -O, fair].
@@ -285,11 +285,11 @@ spec:
                         maxLength: 1024
                       x-kubernetes-validations:
                         - rule: self.all(each, !each.matches('^(--(app)(=.*)?|-[A].*)$'))
-                          message: 'leave out --app, -A: the app stands in celery.app'
+                          message: 'leave out --app, -A: set celery.app'
                         - rule: self.all(each, !each.matches('^(--(broker|result-backend)(=.*)?|-[b].*)$'))
-                          message: 'leave out --broker, --result-backend, -b: the connection of the queues says where the broker is'
+                          message: 'leave out --broker, --result-backend, -b: the queues'' connection Secret sets the broker and the result backend'
                         - rule: self.all(each, !each.matches('^(--(queues|exclude-queues)(=.*)?|-[QX].*)$'))
-                          message: 'leave out --queues, --exclude-queues, -Q, -X: the queues stand in spec.queues'
+                          message: 'leave out --queues, --exclude-queues, -Q, -X: list the queues in spec.queues'
                         - rule: self.all(each, !each.matches('^(--(concurrency|autoscale)(=.*)?|-[c].*)$'))
                           message: 'leave out --concurrency, --autoscale, -c: set spec.concurrency, and spec.autoscaling for more pods'
                         - rule: self.all(each, !each.matches('^(--(pool)(=.*)?|-[P].*)$'))
@@ -303,17 +303,17 @@ spec:
                         - rule: self.all(each, !each.matches('^(--(hostname)(=.*)?|-[n].*)$'))
                           message: 'leave out --hostname, -n: each worker is named after its pod'
                         - rule: self.all(each, !each.matches('^(--(detach|pidfile)(=.*)?|-[D].*)$'))
-                          message: 'leave out --detach, --pidfile, -D: Kubernetes looks after the process'
+                          message: 'leave out --detach, --pidfile, -D: Kubernetes manages the process'
                         - rule: self.all(each, !each.matches('^(--(beat)(=.*)?|-[B].*)$'))
                           message: 'leave out --beat, -B: every pod would send the schedule again; set celery.beat'
                         - rule: self.all(each, !each.matches('^(--(purge|discard)(=.*)?)$'))
-                          message: 'leave out --purge, --discard: every new pod would delete the tasks that wait'
+                          message: 'leave out --purge, --discard: every new pod would delete the waiting tasks'
                       nullable: true
                   required:
                     - app
                   x-kubernetes-validations:
                     - rule: self.pool == 'prefork' || !(has(self.maxTasksPerChild) || has(self.maxMemoryPerChild))
-                      message: 'maxTasksPerChild and maxMemoryPerChild need pool: prefork, for the other pools have no processes to replace'
+                      message: 'maxTasksPerChild and maxMemoryPerChild need pool: prefork, because the other pool types have no child processes to replace'
                   nullable: true
                 image:
                   description: The image of the workers. With runtime TypeScript, build it FROM the Arpeggio worker image, with the task modules in /app/tasks. The default is workerImage of the Helm chart. That image must then contain tasks, and the plain worker image has none. With runtime Celery, use any image in which Celery and your Celery app are installed.
@@ -374,7 +374,7 @@ spec:
                       format: int64
                       nullable: true
                     products:
-                      description: The acceptable device models, as the node label names them. The label is nvidia.com/gpu.product, nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other makers it is <resource>.product. The default is any model.
+                      description: The acceptable device models, as values of the node label. The label is nvidia.com/gpu.product, nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other vendors it is <resource>.product. The default is any model.
                       minItems: 1
                       maxItems: 32
                       type: array
@@ -385,7 +385,7 @@ spec:
                       x-kubernetes-list-type: set
                       nullable: true
                     productLabel:
-                      description: The node label that products is compared with, instead of that of the maker. An autoscaler starts a node only for a label that it knows, such as karpenter.k8s.aws/instance-gpu-name or cloud.google.com/gke-accelerator.
+                      description: The node label that products is compared with, instead of the vendor's. An autoscaler starts a node only for a label that it recognizes, such as karpenter.k8s.aws/instance-gpu-name or cloud.google.com/gke-accelerator.
                       type: string
                       minLength: 1
                       maxLength: 317
@@ -468,7 +468,7 @@ spec:
                   type: object
                   properties:
                     nodeAffinity:
-                      description: On which nodes the pods run.
+                      description: The nodes on which the pods may run.
                       type: object
                       properties:
                         requiredDuringSchedulingIgnoredDuringExecution:
@@ -493,7 +493,7 @@ spec:
                                           type: string
                                           minLength: 1
                                           maxLength: 317
-                                          description: The label.
+                                          description: The label key.
                                         operator:
                                           type: string
                                           enum:
@@ -531,7 +531,7 @@ spec:
                                 type: integer
                                 minimum: 1
                                 maximum: 100
-                                description: How much this wish counts, from 1 to 100.
+                                description: The weight of this preference, from 1 to 100.
                                 format: int64
                               preference:
                                 type: object
@@ -547,7 +547,7 @@ spec:
                                           type: string
                                           minLength: 1
                                           maxLength: 317
-                                          description: The label.
+                                          description: The label key.
                                         operator:
                                           type: string
                                           enum:
@@ -577,7 +577,7 @@ spec:
                           nullable: true
                       nullable: true
                     podAffinity:
-                      description: Near which pods of this namespace they run.
+                      description: Schedules the pods near other pods of this namespace.
                       type: object
                       properties:
                         requiredDuringSchedulingIgnoredDuringExecution:
@@ -609,7 +609,7 @@ spec:
                                           type: string
                                           minLength: 1
                                           maxLength: 317
-                                          description: The label.
+                                          description: The label key.
                                         operator:
                                           type: string
                                           enum:
@@ -630,18 +630,18 @@ spec:
                                         - key
                                         - operator
                                     nullable: true
-                                description: The other pods. Those of a pool have the label arpeggio.dev/pool with its name.
+                                description: Selects the other pods. Pods of a pool have the label arpeggio.dev/pool with its name.
                               topologyKey:
                                 type: string
                                 minLength: 1
                                 maxLength: 317
-                                description: The node label whose values are the places, such as topology.kubernetes.io/zone.
+                                description: The node label that defines the topology domains, such as topology.kubernetes.io/zone.
                             required:
                               - labelSelector
                               - topologyKey
                           nullable: true
                         preferredDuringSchedulingIgnoredDuringExecution:
-                          description: Rules that the scheduler tries to keep.
+                          description: Rules that the scheduler tries to satisfy.
                           maxItems: 16
                           type: array
                           items:
@@ -651,7 +651,7 @@ spec:
                                 type: integer
                                 minimum: 1
                                 maximum: 100
-                                description: How much this wish counts, from 1 to 100.
+                                description: The weight of this preference, from 1 to 100.
                                 format: int64
                               podAffinityTerm:
                                 type: object
@@ -678,7 +678,7 @@ spec:
                                               type: string
                                               minLength: 1
                                               maxLength: 317
-                                              description: The label.
+                                              description: The label key.
                                             operator:
                                               type: string
                                               enum:
@@ -699,12 +699,12 @@ spec:
                                             - key
                                             - operator
                                         nullable: true
-                                    description: The other pods. Those of a pool have the label arpeggio.dev/pool with its name.
+                                    description: Selects the other pods. Pods of a pool have the label arpeggio.dev/pool with its name.
                                   topologyKey:
                                     type: string
                                     minLength: 1
                                     maxLength: 317
-                                    description: The node label whose values are the places, such as topology.kubernetes.io/zone.
+                                    description: The node label that defines the topology domains, such as topology.kubernetes.io/zone.
                                 required:
                                   - labelSelector
                                   - topologyKey
@@ -715,7 +715,7 @@ spec:
                           nullable: true
                       nullable: true
                     podAntiAffinity:
-                      description: Away from which pods of this namespace they run.
+                      description: Schedules the pods away from other pods of this namespace.
                       type: object
                       properties:
                         requiredDuringSchedulingIgnoredDuringExecution:
@@ -747,7 +747,7 @@ spec:
                                           type: string
                                           minLength: 1
                                           maxLength: 317
-                                          description: The label.
+                                          description: The label key.
                                         operator:
                                           type: string
                                           enum:
@@ -768,18 +768,18 @@ spec:
                                         - key
                                         - operator
                                     nullable: true
-                                description: The other pods. Those of a pool have the label arpeggio.dev/pool with its name.
+                                description: Selects the other pods. Pods of a pool have the label arpeggio.dev/pool with its name.
                               topologyKey:
                                 type: string
                                 minLength: 1
                                 maxLength: 317
-                                description: The node label whose values are the places, such as topology.kubernetes.io/zone.
+                                description: The node label that defines the topology domains, such as topology.kubernetes.io/zone.
                             required:
                               - labelSelector
                               - topologyKey
                           nullable: true
                         preferredDuringSchedulingIgnoredDuringExecution:
-                          description: Rules that the scheduler tries to keep.
+                          description: Rules that the scheduler tries to satisfy.
                           maxItems: 16
                           type: array
                           items:
@@ -789,7 +789,7 @@ spec:
                                 type: integer
                                 minimum: 1
                                 maximum: 100
-                                description: How much this wish counts, from 1 to 100.
+                                description: The weight of this preference, from 1 to 100.
                                 format: int64
                               podAffinityTerm:
                                 type: object
@@ -816,7 +816,7 @@ spec:
                                               type: string
                                               minLength: 1
                                               maxLength: 317
-                                              description: The label.
+                                              description: The label key.
                                             operator:
                                               type: string
                                               enum:
@@ -837,12 +837,12 @@ spec:
                                             - key
                                             - operator
                                         nullable: true
-                                    description: The other pods. Those of a pool have the label arpeggio.dev/pool with its name.
+                                    description: Selects the other pods. Pods of a pool have the label arpeggio.dev/pool with its name.
                                   topologyKey:
                                     type: string
                                     minLength: 1
                                     maxLength: 317
-                                    description: The node label whose values are the places, such as topology.kubernetes.io/zone.
+                                    description: The node label that defines the topology domains, such as topology.kubernetes.io/zone.
                                 required:
                                   - labelSelector
                                   - topologyKey
@@ -863,27 +863,27 @@ spec:
                       maxSkew:
                         type: integer
                         minimum: 1
-                        description: By how much the numbers of pods in two places may differ.
+                        description: The maximum difference in pod count between two topology domains.
                         format: int64
                       topologyKey:
                         type: string
                         minLength: 1
                         maxLength: 317
-                        description: The node label whose values are the places, such as topology.kubernetes.io/zone.
+                        description: The node label that defines the topology domains, such as topology.kubernetes.io/zone.
                       whenUnsatisfiable:
                         type: string
                         enum:
                           - DoNotSchedule
                           - ScheduleAnyway
-                        description: Whether a pod waits rather than break the rule.
+                        description: Whether a pod stays pending or is scheduled anyway if maxSkew cannot be met.
                       minDomains:
-                        description: The least number of places to spread over.
+                        description: The minimum number of topology domains to spread over.
                         type: integer
                         minimum: 1
                         format: int64
                         nullable: true
                       labelSelector:
-                        description: The pods that count. The default is those of this pool.
+                        description: The pods to count. The default is those of this pool.
                         type: object
                         properties:
                           matchLabels:
@@ -905,7 +905,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 317
-                                  description: The label.
+                                  description: The label key.
                                 operator:
                                   type: string
                                   enum:
@@ -1008,7 +1008,7 @@ spec:
                   maximum: 2147483647
                   x-kubernetes-validations:
                     - rule: self != 0
-                      message: pools never run as root (0). For files that only root may use, end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which serves Celery pools, or mount a volume at a folder that is written to and holds no code
+                      message: pools never run as root (0). If the image has files that only root can access, end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which works for Celery pools, or mount a volume at a folder that needs to be writable and contains no code
                   format: int64
                   nullable: true
                 env:
@@ -1103,7 +1103,7 @@ spec:
                       - rule: '!(has(self.value) && has(self.valueFrom))'
                         message: give either value or valueFrom
                       - rule: '!self.name.startsWith(''ARPEGGIO_'')'
-                        message: names that begin with ARPEGGIO_ are set by the operator
+                        message: names that begin with ARPEGGIO_ are reserved for the operator
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
@@ -1172,9 +1172,9 @@ spec:
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
-                            message: 'is no name of a volume: small letters, digits and - only, with a letter or digit at both ends'
+                            message: 'is not a valid volume name: use only lowercase letters, digits and -, with a letter or digit at both ends'
                           - rule: '!(self in [''tmp'', ''connection'']) && !self.startsWith(''arpeggio-'')'
-                            message: is the name of a volume of the operator; choose another
+                            message: is reserved for the operator's own volumes; choose another name
                         description: Name of the volume in the pod.
                       mountPath:
                         type: string
@@ -1182,10 +1182,10 @@ spec:
                         maxLength: 255
                         x-kubernetes-validations:
                           - rule: self.matches('^(/[^/:]+)+$') && !self.matches('/[.][.]?(/|$)')
-                            message: is no folder; write its whole path, such as /models
+                            message: is not a valid mount path; use an absolute path, such as /models
                           - rule: '!self.matches(''^/(proc|sys|etc/arpeggio)(/|$)'')'
-                            message: is a folder of the system or the operator; choose another
-                        description: The folder where the worker finds the files, such as /models. A volume at /tmp or /dev/shm replaces the one that the operator adds.
+                            message: is reserved for the system or the operator; choose another path
+                        description: The path at which the worker mounts the volume, such as /models. A volume at /tmp or /dev/shm replaces the one that the operator adds.
                       subPath:
                         description: A folder or file within the volume, instead of the whole volume.
                         type: string
@@ -1324,7 +1324,7 @@ spec:
                           - reference
                         nullable: true
                       csi:
-                        description: A volume that a CSI driver makes for each pod, such as one with secrets of a vault.
+                        description: A volume that a CSI driver creates for each pod, such as one with secrets from a vault.
                         type: object
                         properties:
                           driver:
@@ -1333,7 +1333,7 @@ spec:
                             maxLength: 63
                             description: The CSI driver, such as secrets-store.csi.k8s.io.
                           readOnly:
-                            description: Whether the driver gives the volume read-only.
+                            description: Whether the driver provides the volume read-only.
                             type: boolean
                             nullable: true
                           fsType:
@@ -1481,7 +1481,7 @@ spec:
                                                 description: A field of the pod, such as status.hostIP, spec.nodeName or metadata.labels['team'].
                                             required:
                                               - fieldPath
-                                            description: What the file holds.
+                                            description: The pod field that the file contains.
                                         required:
                                           - path
                                           - fieldRef
@@ -1499,13 +1499,13 @@ spec:
                                       maxLength: 1024
                                       description: The name of the file below mountPath.
                                     audience:
-                                      description: Who accepts the token. The default is the API server.
+                                      description: The audience of the token. The default is the API server.
                                       type: string
                                       minLength: 1
                                       maxLength: 1024
                                       nullable: true
                                     expirationSeconds:
-                                      description: How long each token holds. The default is an hour.
+                                      description: How long each token is valid. The default is an hour.
                                       type: integer
                                       minimum: 600
                                       format: int64
@@ -1543,7 +1543,7 @@ spec:
                                       description: A field of the pod, such as status.hostIP, spec.nodeName or metadata.labels['team'].
                                   required:
                                     - fieldPath
-                                  description: What the file holds.
+                                  description: The pod field that the file contains.
                               required:
                                 - path
                                 - fieldRef
@@ -1595,7 +1595,7 @@ spec:
                                             description: A size, such as 100Gi.
                                         required:
                                           - storage
-                                        description: What the volume needs at least.
+                                        description: The minimum resources of the volume.
                                     required:
                                       - requests
                                     description: The size of the volume.
@@ -1635,7 +1635,7 @@ spec:
                         maxLength: 15
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]+(-[a-z0-9]+)*$') && self.matches('[a-z]')
-                            message: 'is no name of a port: small letters, digits and single - between them, with at least one letter'
+                            message: 'is not a valid port name: use lowercase letters, digits and single - between them, with at least one letter'
                         description: The name by which a PodMonitor, a Service or livenessProbe finds the port, such as metrics.
                       containerPort:
                         type: integer
@@ -1645,7 +1645,7 @@ spec:
                         format: int64
                       protocol:
                         default: TCP
-                        description: Its protocol.
+                        description: The protocol of the port.
                         type: string
                         enum:
                           - TCP
@@ -1659,10 +1659,10 @@ spec:
                     - name
                   x-kubernetes-validations:
                     - rule: self.all(a, self.exists_one(b, a.containerPort == b.containerPort && a.protocol == b.protocol))
-                      message: 'two ports have the same containerPort and protocol: take one away'
+                      message: 'two ports have the same containerPort and protocol: remove one'
                   nullable: true
                 livenessProbe:
-                  description: The app's own check of a worker. If it fails, the worker finishes its tasks and starts again. It must also pass while the worker takes no tasks. With runtime Celery it begins when the worker is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.
+                  description: A liveness probe for the worker container. If it fails, the worker finishes its tasks and restarts. It must also pass while the worker is not consuming tasks. With runtime Celery it begins when the worker is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.
                   type: object
                   properties:
                     exec:
@@ -1696,10 +1696,10 @@ spec:
                           x-kubernetes-int-or-string: true
                           x-kubernetes-validations:
                             - rule: type(self) == string || (self >= 1 && self <= 65535)
-                              message: 'is no port: write 1 to 65535'
+                              message: 'is not a valid port: use a number from 1 to 65535'
                           description: The number of the port, or its name in spec.ports.
                         scheme:
-                          description: The default is HTTP.
+                          description: HTTP or HTTPS. The default is HTTP.
                           type: string
                           enum:
                             - HTTP
@@ -1719,7 +1719,7 @@ spec:
                               value:
                                 type: string
                                 maxLength: 4096
-                                description: Its value.
+                                description: The value of the header.
                             required:
                               - name
                               - value
@@ -1738,13 +1738,13 @@ spec:
                           x-kubernetes-int-or-string: true
                           x-kubernetes-validations:
                             - rule: type(self) == string || (self >= 1 && self <= 65535)
-                              message: 'is no port: write 1 to 65535'
+                              message: 'is not a valid port: use a number from 1 to 65535'
                           description: The number of the port, or its name in spec.ports.
                       required:
                         - port
                       nullable: true
                     grpc:
-                      description: A health check of gRPC that must succeed.
+                      description: A gRPC health check that must succeed.
                       type: object
                       properties:
                         port:
@@ -1754,7 +1754,7 @@ spec:
                           description: The number of the port.
                           format: int64
                         service:
-                          description: The service to ask about.
+                          description: The name of the gRPC service to check.
                           type: string
                           maxLength: 255
                           nullable: true
@@ -1762,42 +1762,42 @@ spec:
                         - port
                       nullable: true
                     initialDelaySeconds:
-                      description: The time from the start of the container to the first try.
+                      description: The time from the start of the container to the first probe.
                       type: integer
                       minimum: 0
                       maximum: 604800
                       format: int64
                       nullable: true
                     periodSeconds:
-                      description: The time between two tries. The default is 10.
+                      description: The time between probes. The default is 10.
                       type: integer
                       minimum: 1
                       maximum: 604800
                       format: int64
                       nullable: true
                     timeoutSeconds:
-                      description: How long a try may take. The default is 1.
+                      description: The timeout of a probe. The default is 1.
                       type: integer
                       minimum: 1
                       maximum: 604800
                       format: int64
                       nullable: true
                     failureThreshold:
-                      description: After how many failed tries in a row the worker is stopped. The default is 3.
+                      description: The number of consecutive failed probes after which the worker is stopped. The default is 3.
                       type: integer
                       minimum: 1
                       maximum: 2147483647
                       format: int64
                       nullable: true
                     successThreshold:
-                      description: Kubernetes allows only 1.
+                      description: Consecutive successes required. Kubernetes allows only 1.
                       type: integer
                       minimum: 1
                       maximum: 1
                       format: int64
                       nullable: true
                     terminationGracePeriodSeconds:
-                      description: How long the worker then has to finish its tasks before it is killed. By default it has drainTimeout.
+                      description: How long the worker may finish its tasks after the probe fails, before it is killed. The default is drainTimeout.
                       type: integer
                       minimum: 1
                       maximum: 604800
@@ -1843,7 +1843,7 @@ spec:
                           maxLength: 32768
                         nullable: true
                       args:
-                        description: Its arguments. The default is the image's CMD.
+                        description: The program's arguments. The default is the image's CMD.
                         maxItems: 64
                         type: array
                         items:
@@ -1942,7 +1942,7 @@ spec:
                             - rule: '!(has(self.value) && has(self.valueFrom))'
                               message: give either value or valueFrom
                             - rule: '!self.name.startsWith(''ARPEGGIO_'')'
-                              message: names that begin with ARPEGGIO_ are set by the operator
+                              message: names that begin with ARPEGGIO_ are reserved for the operator
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys:
                           - name
@@ -2026,13 +2026,13 @@ spec:
                             nullable: true
                         nullable: true
                       runAsUser:
-                        description: Its user ID, never 0 (root).
+                        description: The container's user ID, never 0 (root).
                         type: integer
                         minimum: 1
                         maximum: 2147483647
                         x-kubernetes-validations:
                           - rule: self != 0
-                            message: pools never run as root (0). For files that only root may use, end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which serves Celery pools, or mount a volume at a folder that is written to and holds no code
+                            message: pools never run as root (0). If the image has files that only root can access, end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which works for Celery pools, or mount a volume at a folder that needs to be writable and contains no code
                         format: int64
                         nullable: true
                       volumeMounts:
@@ -2051,7 +2051,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              description: The folder where the container finds the files.
+                              description: The path at which the container mounts the volume.
                             subPath:
                               description: A folder or file within the volume.
                               type: string
@@ -2115,13 +2115,13 @@ spec:
                               - port
                             nullable: true
                           periodSeconds:
-                            description: The time between two tries. The default is 10.
+                            description: The time between probes. The default is 10.
                             type: integer
                             minimum: 1
                             format: int64
                             nullable: true
                           failureThreshold:
-                            description: How many tries may fail. The default is 3.
+                            description: How many probes may fail. The default is 3.
                             type: integer
                             minimum: 1
                             format: int64
@@ -2135,7 +2135,7 @@ spec:
                     - name
                   nullable: true
                 initContainers:
-                  description: Containers that run to their end, in this order, before the worker starts.
+                  description: Containers that run to completion, in this order, before the worker starts.
                   maxItems: 8
                   type: array
                   items:
@@ -2170,7 +2170,7 @@ spec:
                           maxLength: 32768
                         nullable: true
                       args:
-                        description: Its arguments. The default is the image's CMD.
+                        description: The program's arguments. The default is the image's CMD.
                         maxItems: 64
                         type: array
                         items:
@@ -2269,7 +2269,7 @@ spec:
                             - rule: '!(has(self.value) && has(self.valueFrom))'
                               message: give either value or valueFrom
                             - rule: '!self.name.startsWith(''ARPEGGIO_'')'
-                              message: names that begin with ARPEGGIO_ are set by the operator
+                              message: names that begin with ARPEGGIO_ are reserved for the operator
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys:
                           - name
@@ -2353,13 +2353,13 @@ spec:
                             nullable: true
                         nullable: true
                       runAsUser:
-                        description: Its user ID, never 0 (root).
+                        description: The container's user ID, never 0 (root).
                         type: integer
                         minimum: 1
                         maximum: 2147483647
                         x-kubernetes-validations:
                           - rule: self != 0
-                            message: pools never run as root (0). For files that only root may use, end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which serves Celery pools, or mount a volume at a folder that is written to and holds no code
+                            message: pools never run as root (0). If the image has files that only root can access, end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which works for Celery pools, or mount a volume at a folder that needs to be writable and contains no code
                         format: int64
                         nullable: true
                       volumeMounts:
@@ -2378,7 +2378,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              description: The folder where the container finds the files.
+                              description: The path at which the container mounts the volume.
                             subPath:
                               description: A folder or file within the volume.
                               type: string
@@ -2442,13 +2442,13 @@ spec:
                               - port
                             nullable: true
                           periodSeconds:
-                            description: The time between two tries. The default is 10.
+                            description: The time between probes. The default is 10.
                             type: integer
                             minimum: 1
                             format: int64
                             nullable: true
                           failureThreshold:
-                            description: How many tries may fail. The default is 3.
+                            description: How many probes may fail. The default is 3.
                             type: integer
                             minimum: 1
                             format: int64
@@ -2476,7 +2476,7 @@ spec:
                   maximum: 1000
                   format: int64
                 prefetch:
-                  description: 'Celery''s worker_prefetch_multiplier: how many tasks a Celery worker takes for each slot, including the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait behind long ones. The default is the smallest value that works well with the Celery version of the image.'
+                  description: 'Celery''s worker_prefetch_multiplier: how many tasks a Celery worker reserves for each slot, including the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait behind long ones. The default is the smallest value that works well with the Celery version of the image.'
                   type: integer
                   minimum: 1
                   maximum: 1000
@@ -2489,7 +2489,7 @@ spec:
                     - Late
                     - Early
                 ownProcess:
-                  description: If true, a TypeScript worker runs each task in a process instead of a thread. A crash of native code then fails only that task, and a time limit ends it with all that it has started. The options inline and ownProcess of a task win over this.
+                  description: If true, a TypeScript worker runs each task in a process instead of a thread. A crash of native code then fails only that task, and a time limit also kills its child processes. The task options inline and ownProcess override this.
                   type: boolean
                   nullable: true
                 maxTasksPerChild:
@@ -2505,10 +2505,10 @@ spec:
                   maxLength: 20
                   x-kubernetes-validations:
                     - rule: self.matches('^[1-9][0-9]*(Ki|Mi|Gi)$')
-                      message: 'is no size; write 500Mi or 2Gi. Celery''s own option counts in Ki: its 12000 is 12000Ki here'
+                      message: is not a valid size; write 500Mi or 2Gi. Celery's own option is in KiB, so 12000 in Celery is 12000Ki here
                   nullable: true
                 keepLogs:
-                  description: Whose logs outlive the pod. Failures, the default, keeps the last 16 KiB of each attempt that did not succeed, in the Redis of the results. All also keeps those of successes. None keeps no logs.
+                  description: Which task logs are stored to outlive the pod. Failures, the default, stores the last 16 KiB of each unsuccessful attempt in the results Redis. All also stores those of successful attempts. None stores no logs.
                   type: string
                   enum:
                     - Failures
@@ -2542,39 +2542,39 @@ spec:
                       description: How long a task may wait for a slot, such as 30s. The operator measures how long tasks take, and computes the tasks for each slot from that. The start of a new pod adds to the wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses tasksPerSlot 1.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                         - rule: '!self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$") || [duration(self.replace(''d'', ''h'')) - duration(self.replace(''d'', ''ns''))].all(d, [d + d + d + d].all(q, duration(self.replace(''d'', ''ns'')) + q + q + q + q + q + q <= duration(''24h'')))'
-                          message: targetWait may be 24h at most
+                          message: targetWait must be at most 24h
                       type: string
                       maxLength: 32
                       nullable: true
                     scaleDownDelay:
                       default: 60s
-                      description: How long fewer pods must have been enough before pods are removed, such as 30s or 10m. The delay is at least a second. Idle pods are removed then, and busy pods when they have finished. Scaling up never waits.
+                      description: How long the load must stay low before pods are removed, such as 30s or 10m. The delay is at least a second. Idle pods are removed then, and busy pods when they have finished. Scaling up never waits.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                         - rule: '!self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$") || [duration(self.replace(''d'', ''h'')) - duration(self.replace(''d'', ''ns''))].all(d, [d + d + d + d].all(q, duration(self.replace(''d'', ''ns'')) + q + q + q + q + q + q <= duration(''24h'')))'
-                          message: scaleDownDelay may be 24h at most
+                          message: scaleDownDelay must be at most 24h
                       type: string
                       maxLength: 32
                     idleTimeout:
                       description: How long one pod stays after the last task, such as 30m. Use it for pods that take minutes to start. The default is the value of scaleDownDelay.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                         - rule: '!self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$") || [duration(self.replace(''d'', ''h'')) - duration(self.replace(''d'', ''ns''))].all(d, [d + d + d + d].all(q, duration(self.replace(''d'', ''ns'')) + q + q + q + q + q + q <= duration(''168h'')))'
-                          message: idleTimeout may be 168h at most
+                          message: idleTimeout must be at most 168h
                       type: string
                       maxLength: 32
                       nullable: true
                     startAhead:
-                      description: Starts pods so that they are ready when work is expected, and keeps one that is needed again shortly. The value, such as 10m, is the longest time for which a pod waits for work that does not come, its start included. Give at least twice status.podStart.usual. Expected are timers, delayed messages, schedules, and steps of Workflows by the times of earlier runs. By default pods start only for work that is due.
+                      description: Starts pods early so that they are ready for expected work, and keeps a pod that will be needed again shortly. The value, such as 10m, is the maximum time, including startup, that a pod waits for work that does not arrive. Use at least twice status.podStart.usual. Work is predicted from timers, delayed messages, schedules, and the step times of earlier Workflow runs. By default pods start only for work that is due.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                         - rule: '!self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$") || [duration(self.replace(''d'', ''h'')) - duration(self.replace(''d'', ''ns''))].all(d, [d + d + d + d].all(q, duration(self.replace(''d'', ''ns'')) + q + q + q + q + q + q <= duration(''24h'')))'
-                          message: startAhead may be 24h at most
+                          message: startAhead must be at most 24h
                       type: string
                       maxLength: 32
                       nullable: true
@@ -2582,7 +2582,7 @@ spec:
                     - maxReplicas
                   x-kubernetes-validations:
                     - rule: self.minReplicas <= self.maxReplicas
-                      message: minReplicas may not be above maxReplicas
+                      message: minReplicas must not be greater than maxReplicas
                     - rule: '!has(self.targetWait) || self.tasksPerSlot == 1'
                       message: 'give either targetWait or tasksPerSlot: with targetWait, the operator computes the tasks for each slot'
                   nullable: true
@@ -2605,12 +2605,12 @@ spec:
                   nullable: true
                 drainTimeout:
                   default: 1h
-                  description: How long a stopping pod may take to finish its running tasks, such as 30s or 2h. After that, unfinished tasks go back to their queues.
+                  description: How long a stopping pod may take to finish its running tasks, such as 30s or 2h. After that, unfinished tasks are requeued.
                   x-kubernetes-validations:
                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                      message: is no duration; write 90s, 1h30m or 7d
+                      message: must be a duration like 90s, 1h30m or 7d
                     - rule: '!self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$") || [duration(self.replace(''d'', ''h'')) - duration(self.replace(''d'', ''ns''))].all(d, [d + d + d + d].all(q, duration(self.replace(''d'', ''ns'')) + q + q + q + q + q + q <= duration(''168h'')))'
-                      message: drainTimeout may be 168h at most
+                      message: drainTimeout must be at most 168h
                   type: string
                   maxLength: 32
               required:
@@ -2621,19 +2621,19 @@ spec:
                 - rule: self.runtime == 'Celery' || !has(self.celery)
                   message: 'celery needs runtime: Celery; set that, or leave celery out'
                 - rule: self.runtime != 'Celery' || has(self.celery)
-                  message: 'runtime: Celery needs celery.app: the app as celery -A names it, such as proj'
+                  message: 'runtime: Celery needs celery.app: set it to the value that you pass to celery -A, such as proj'
                 - rule: self.runtime != 'Celery' || has(self.image)
-                  message: 'runtime: Celery needs image: the one that holds your Celery app'
+                  message: 'runtime: Celery needs image: set it to the image that contains your Celery app'
                 - rule: self.runtime != 'Celery' || !(has(self.maxTasksPerChild) || has(self.maxMemoryPerChild))
-                  message: 'with runtime: Celery, write celery.maxTasksPerChild and celery.maxMemoryPerChild'
+                  message: 'with runtime: Celery, use celery.maxTasksPerChild and celery.maxMemoryPerChild instead of the top-level fields'
                 - rule: self.runtime != 'Celery' || !has(self.ownProcess)
-                  message: 'ownProcess is for TypeScript; with runtime: Celery, tasks run in processes with celery.pool: prefork'
+                  message: 'ownProcess applies only to runtime: TypeScript; with runtime: Celery, set celery.pool: prefork to run tasks in processes'
                 - rule: self.runtime == 'Celery' || !(has(self.prefetch) || has(self.acks))
-                  message: 'prefetch and acks need runtime: Celery; a TypeScript worker takes a task when it has room for it, and acknowledges it when its result is stored'
+                  message: 'prefetch and acks need runtime: Celery; a TypeScript worker fetches a task when it has a free slot, and acknowledges it when its result is stored'
                 - rule: '!has(self.accelerator) || !has(self.accelerator.perTask) || (has(self.celery) && self.celery.pool == ''prefork'')'
-                  message: 'accelerator.perTask needs runtime: Celery with celery.pool: prefork; elsewhere all tasks of a pod run in one process, which sees all its devices: leave perTask out, set accelerator.count: 1 and let the pool have more pods'
+                  message: 'accelerator.perTask needs runtime: Celery with celery.pool: prefork; otherwise all tasks of a pod run in one process, which sees all its devices: remove perTask, set accelerator.count: 1 and give the pool more pods'
                 - rule: '!has(self.accelerator) || !has(self.accelerator.perTask) || self.concurrency * self.accelerator.perTask == self.accelerator.count'
-                  message: with accelerator.perTask, concurrency x perTask has to be accelerator.count, so that every device has one task
+                  message: with accelerator.perTask, concurrency x perTask must equal accelerator.count, so that each device is used by one task
                 - rule: '!has(self.accelerator) || !has(self.accelerator.perTask) || self.accelerator.resource.startsWith(''nvidia.com/'') || self.accelerator.resource.startsWith(''amd.com/'')'
                   message: 'accelerator.perTask works with devices of nvidia.com and amd.com; for others leave it out and set accelerator.count: 1'
                 - rule: '!has(self.celery) || self.celery.pool != ''solo'' || self.concurrency == 1'
@@ -2643,11 +2643,11 @@ spec:
                 - rule: self.runtime != 'Celery' || !has(self.env) || self.env.all(each, each.name != 'REMAP_SIGTERM')
                   message: 'leave REMAP_SIGTERM out of env: tasks would be lost whenever a pod stops'
                 - rule: self.runtime == 'Celery' || !has(self.ports) || self.ports.all(each, each.name != 'health' && (each.containerPort != 8080 || each.protocol != 'TCP'))
-                  message: 'a TypeScript worker has the port 8080 with the name health itself: choose another number and another name in ports'
+                  message: 'a TypeScript worker already uses port 8080 with the name health: choose another number and another name in ports'
                 - rule: '!(has(self.livenessProbe) && has(self.livenessProbe.httpGet) && type(self.livenessProbe.httpGet.port) == string) || (self.runtime != ''Celery'' && self.livenessProbe.httpGet.port == ''health'') || (has(self.ports) && self.ports.exists(each, each.name == self.livenessProbe.httpGet.port))'
-                  message: 'livenessProbe.httpGet.port is no name in ports: add the port there, or write its number without quotes'
+                  message: 'livenessProbe.httpGet.port does not match a name in ports: add the port there, or write its number without quotes'
                 - rule: '!(has(self.livenessProbe) && has(self.livenessProbe.tcpSocket) && type(self.livenessProbe.tcpSocket.port) == string) || (self.runtime != ''Celery'' && self.livenessProbe.tcpSocket.port == ''health'') || (has(self.ports) && self.ports.exists(each, each.name == self.livenessProbe.tcpSocket.port))'
-                  message: 'livenessProbe.tcpSocket.port is no name in ports: add the port there, or write its number without quotes'
+                  message: 'livenessProbe.tcpSocket.port does not match a name in ports: add the port there, or write its number without quotes'
               description: The workers, their queues and their kind of node.
             status:
               type: object
@@ -2658,24 +2658,24 @@ spec:
                   minimum: 0
                   format: int64
                 keyRulesVersion:
-                  description: 'Present while its workers are too old for some options of perKey and unique. 0: they are from before 0.4.0 and support none. 1: they are of 0.4.0.'
+                  description: 'Present while the pool''s workers are too old for some options of perKey and unique. 0: they are older than version 0.4.0 and support none. 1: they are version 0.4.0.'
                   type: integer
                   minimum: 0
                   format: int64
                 continuesCanvases:
-                  description: Whether its workers send the next steps of small canvases themselves, which needs 0.5.0. Absent until a worker of its own image has run. Unless it is true, the operator sends every step of a canvas that uses one of its queues.
+                  description: Whether the pool's workers send the next steps of small canvases themselves, which needs version 0.5.0. Absent until a worker has run with the pool's image. Unless it is true, the operator sends every step of a canvas that uses one of the pool's queues.
                   type: boolean
                 rolledOutGeneration:
-                  description: The latest metadata.generation with which the pool was ready and had no pods of an earlier one. While it is the current one, pods that start only follow the work.
+                  description: 'The latest metadata.generation that was fully rolled out: the pool was ready and had no older pods. While it is the current generation, starting pods are due to scaling, not to a rollout.'
                   type: integer
                   minimum: 0
                   format: int64
                 why:
-                  description: 'For the WHY column: the reason why the pool does not get its pods, what is wrong with its beat, or else the reason of its latest scaling decision.'
+                  description: 'For the WHY column: the reason why the pool is missing pods, what is wrong with its beat, or else the reason for its latest scaling decision.'
                   type: string
                   maxLength: 64
                 conditions:
-                  description: 'Ready: the pool does what its spec says. ScalingLimited: the work needs more pods than maxReplicas allows. PodsSchedulable: every pod found a node. SettingsSafe, with runtime Celery: no setting of the app loses, repeats or hides work. BeatSending, with celery.beat: a pod sends the schedule.'
+                  description: 'Ready: the pool matches its spec. ScalingLimited: the load needs more pods than maxReplicas allows. PodsSchedulable: every pod is scheduled. SettingsSafe, with runtime Celery: no setting of the app loses, duplicates or hides tasks. BeatSending, with celery.beat: a pod is sending the periodic tasks.'
                   maxItems: 16
                   type: array
                   items:
@@ -2684,14 +2684,14 @@ spec:
                       type:
                         type: string
                         maxLength: 316
-                        description: The statement this condition makes about the object, such as Ready or Succeeded.
+                        description: The type of the condition, such as Ready or Succeeded.
                       status:
                         type: string
                         enum:
                           - 'True'
                           - 'False'
                           - Unknown
-                        description: Whether the statement holds. Unknown means that it is not decided yet.
+                        description: Whether the condition is true. Unknown means that it is not decided yet.
                       reason:
                         type: string
                         minLength: 1
@@ -2745,13 +2745,13 @@ spec:
                       type: integer
                       minimum: 0
                       maximum: 2147483647
-                      description: Slots that run a task.
+                      description: Slots that are running a task.
                       format: int64
                     free:
                       type: integer
                       minimum: 0
                       maximum: 2147483647
-                      description: Slots that wait for a task.
+                      description: Slots that are idle.
                       format: int64
                   required:
                     - busy
@@ -2764,7 +2764,7 @@ spec:
                       type: integer
                       minimum: 0
                       maximum: 2147483647
-                      description: Seconds in which a task ran, added up over all devices.
+                      description: Seconds spent running tasks, summed over all devices.
                       format: int64
                     idleSeconds:
                       type: integer
@@ -2776,7 +2776,7 @@ spec:
                       type: integer
                       minimum: 0
                       maximum: 2147483647
-                      description: Seconds in which devices were reserved and no operator watched, or the broker did not answer.
+                      description: Seconds in which devices were reserved but usage is unknown, because no operator was watching or the broker did not respond.
                       format: int64
                     since:
                       type: string
@@ -2801,7 +2801,7 @@ spec:
                     usual:
                       type: string
                       maxLength: 32
-                      description: The median of latest, such as 61.2s.
+                      description: The median of the recent startup times, such as 61.2s.
                     latest:
                       maxItems: 5
                       type: array
@@ -2809,7 +2809,7 @@ spec:
                         type: string
                         maxLength: 32
                       x-kubernetes-list-type: atomic
-                      description: The times of the latest pods, the newest first.
+                      description: The startup times of the latest pods, the newest first.
                   required:
                     - usual
                     - latest
@@ -2832,11 +2832,11 @@ spec:
                           id:
                             type: string
                             maxLength: 400
-                            description: Tells this work from all other.
+                            description: The unique id of this prediction.
                           work:
                             type: string
                             maxLength: 400
-                            description: The work in words, such as train of Workflow nightly-1.
+                            description: A description of the expected work, such as train of Workflow nightly-1.
                           workflow:
                             description: The Workflow whose step is expected, if there is one.
                             type: string
@@ -2844,28 +2844,28 @@ spec:
                           source:
                             type: string
                             maxLength: 64
-                            description: 'Why it is expected: Timer, DelayedMessage, Schedule, Beat or History.'
+                            description: 'The source of the prediction: Timer, DelayedMessage, Schedule, Beat or History.'
                           expectedAt:
                             type: string
                             maxLength: 64
                             format: date-time
-                            description: When the work was expected at the time of since.
+                            description: When the work was expected, as predicted at the time in the field since.
                           pods:
                             type: integer
                             minimum: 0
                             maximum: 2147483647
-                            description: How many pods the pool has for it now.
+                            description: How many pods are reserved for this work now.
                             format: int64
                           since:
-                            description: Since when it has these pods. Absent while it has none.
+                            description: When these pods were reserved. Absent while there are none.
                             type: string
                             maxLength: 64
                             format: date-time
                           kept:
-                            description: True if these pods were there already, and would have been removed.
+                            description: True if these pods already existed, and would otherwise have been removed.
                             type: boolean
                           spent:
-                            description: For how long it had pods before. This counts towards startAhead.
+                            description: How long pods were reserved for this work earlier. This counts towards startAhead.
                             type: string
                             maxLength: 32
                         required:
@@ -2876,7 +2876,7 @@ spec:
                           - pods
                         description: Work that is expected.
                       x-kubernetes-list-type: atomic
-                      description: The expected work that has pods, or had some and has not come yet.
+                      description: The expected work for which pods are reserved, or were reserved and that has not arrived yet.
                   required:
                     - pods
                     - guesses
@@ -2907,22 +2907,22 @@ spec:
                           schedule:
                             type: string
                             maxLength: 300
-                            description: 'When it is due: every 5m, or minute, hour, day, month, weekday and the time zone.'
+                            description: 'When the entry is due: an interval such as every 5m, or cron fields (minute, hour, day, month, weekday) and the time zone.'
                           lastRunAt:
-                            description: When it was last sent. Absent before its first run.
+                            description: When the entry was last sent. Absent before its first run.
                             type: string
                             maxLength: 64
                             format: date-time
                           lastTaskId:
-                            description: The id of the task that was sent then.
+                            description: The id of the task that was last sent.
                             type: string
                             maxLength: 300
                           lastQueue:
-                            description: The queue to which it was sent then, by its name in the broker.
+                            description: The queue to which the task was last sent, by its name in the broker.
                             type: string
                             maxLength: 300
                           nextRunAt:
-                            description: When it is due next. Absent after a single run, and if a class of the app decides that.
+                            description: When the entry is due next. Absent after a one-off entry has run, and if a custom schedule class of the app decides the time.
                             type: string
                             maxLength: 64
                             format: date-time
@@ -2936,35 +2936,35 @@ spec:
                             type: integer
                             minimum: 0
                             maximum: 2147483647
-                            description: 'How many due times got no task: several passed while no beat could send, or the task could not be sent.'
+                            description: How many scheduled runs were missed, because several came due while beat was unavailable, or the task could not be sent.
                             format: int64
                           lastMissedAt:
-                            description: The latest of those times.
+                            description: The scheduled time of the latest missed run.
                             type: string
                             maxLength: 64
                             format: date-time
                           error:
-                            description: Why the latest run could not be sent. The next run that is sent removes it.
+                            description: Why the latest run could not be sent. Cleared when a run is sent.
                             type: string
                             maxLength: 300
                           failing:
-                            description: The latest runs whose task has failed in a pool. The next run that ends otherwise removes it.
+                            description: The latest consecutive runs whose task failed in a WorkerPool. Cleared by the next run that does not fail.
                             type: object
                             properties:
                               runs:
                                 type: integer
                                 minimum: 0
                                 maximum: 2147483647
-                                description: How many in a row. Of an entry that is sent every few seconds, not all are counted.
+                                description: The number of consecutive failed runs. For an entry that is sent every few seconds, not all are counted.
                                 format: int64
                               taskId:
                                 type: string
                                 maxLength: 300
-                                description: The id of the latest of them.
+                                description: The task id of the latest failed run.
                               error:
                                 type: string
                                 maxLength: 300
-                                description: 'Its error. With the chart''s showResults: false, only the class.'
+                                description: 'The error of the latest failed run. With the chart''s showResults: false, only the exception class.'
                             required:
                               - runs
                               - taskId
@@ -2976,7 +2976,7 @@ spec:
                           - sent
                           - missed
                       x-kubernetes-list-type: atomic
-                      description: The entries by name. Of more than 200, those with errors, failures and missed runs are listed, and then those that are due first.
+                      description: The schedule entries, sorted by name. If there are more than 200, those with errors, failures or missed runs take priority, then those that are due soonest.
                   required:
                     - entryCount
                     - entries
@@ -2988,7 +2988,7 @@ spec:
                       type: integer
                       minimum: 0
                       maximum: 2147483647
-                      description: The number of pods that was decided on.
+                      description: The desired number of pods.
                       format: int64
                     reason:
                       type: string
@@ -2998,7 +2998,7 @@ spec:
                       type: string
                       maxLength: 64
                       format: date-time
-                      description: When it was decided.
+                      description: When the decision was made.
                     message:
                       description: 'With the reason StartAhead: the work for which pods were started or kept. Otherwise with targetWait: how the tasks for each slot were computed, or why they are not known yet.'
                       type: string
@@ -3013,19 +3013,19 @@ spec:
                           maximum: 2147483647
                           format: int64
                         held:
-                          description: Messages of Workflows that were due, and stayed in the operator until a worker could start them soon. Absent when it was not known.
+                          description: Due tasks of Workflows that the operator held back until a worker could start them soon. Absent when it was not known.
                           type: integer
                           minimum: 0
                           maximum: 2147483647
                           format: int64
                         inFlight:
-                          description: Messages taken and not finished. Absent when it was not known.
+                          description: Messages that workers had received and not finished. Absent when it was not known.
                           type: integer
                           minimum: 0
                           maximum: 2147483647
                           format: int64
                         slotsPerReplica:
-                          description: Slots of one pod.
+                          description: The number of task slots of one pod.
                           type: integer
                           minimum: 0
                           maximum: 2147483647
@@ -3079,7 +3079,7 @@ spec:
                         type: integer
                         minimum: 0
                         maximum: 2147483647
-                        description: The number of pods that was decided on.
+                        description: The desired number of pods.
                         format: int64
                       reason:
                         type: string
@@ -3089,11 +3089,11 @@ spec:
                         type: string
                         maxLength: 64
                         format: date-time
-                        description: When it was decided.
+                        description: When the decision was made.
                     required:
                       - replicas
                       - reason
                       - at
                   x-kubernetes-list-type: atomic
-              description: What the operator last saw of the pool.
+              description: The observed state of the pool.
 {{- end }}

@@ -34,7 +34,7 @@ spec:
         - name: Progress
           type: string
           jsonPath: .status['detailedProgress','progress']
-          description: Finished tasks and all tasks, with the progress that running tasks report.
+          description: Finished tasks out of all tasks, with the progress that running tasks report.
         - name: Failed
           type: integer
           jsonPath: .status.failed
@@ -42,7 +42,7 @@ spec:
         - name: Step
           type: string
           jsonPath: .status.step
-          description: What is running now.
+          description: The step that is running now.
         - name: Failed-Handler
           type: string
           jsonPath: .status.failedHandler
@@ -63,22 +63,22 @@ spec:
         - name: Slot-Seconds
           type: number
           jsonPath: .status.cost.slotSeconds.running
-          description: Seconds of slots in which its tasks ran.
+          description: Worker slot time spent running the run's tasks, in seconds.
           priority: 1
         - name: Slot-Idle
           type: number
           jsonPath: .status.cost.slotSeconds.idle
-          description: Seconds of slots whose pod started or waited for it.
+          description: Worker slot time that pods spent starting up or idling for the run, in seconds.
           priority: 1
         - name: GPU-Seconds
           type: number
           jsonPath: .status.cost.gpuSeconds.running
-          description: Seconds of GPUs on which its tasks ran.
+          description: GPU time spent running the run's tasks, in seconds.
           priority: 1
         - name: GPU-Idle
           type: number
           jsonPath: .status.cost.gpuSeconds.idle
-          description: Seconds of GPUs whose pod started or waited for it.
+          description: GPU time that pods spent starting up or idling for the run, in seconds.
           priority: 1
         - name: Message
           type: string
@@ -110,12 +110,12 @@ spec:
               type: object
               properties:
                 task:
-                  description: The name of a single task. Write it exactly as the workers registered it. The other fields of the task stand beside it.
+                  description: The name of a single task. Write it exactly as the workers registered it. Set the other task fields next to this field.
                   type: string
                   maxLength: 255
                   x-kubernetes-validations:
                     - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                      message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                      message: must be a task name without * ? [ ] or leading or trailing spaces
                   nullable: true
                 args:
                   maxItems: 1000
@@ -140,7 +140,7 @@ spec:
                   pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
                   nullable: true
                 priority:
-                  description: From 0 to 9, where 9 is the most urgent. This holds on every broker. Without this field, the task is sent as Celery sends a task without a priority.
+                  description: From 0 to 9, where 9 is the most urgent. This applies to every broker. If unset, the task is sent as Celery sends a task without a priority.
                   type: integer
                   minimum: 0
                   maximum: 9
@@ -151,7 +151,7 @@ spec:
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                      message: is no duration; write 90s, 1h30m or 7d
+                      message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 eta:
                   description: 'The earliest time to run the task. Example: 2027-01-31T08:00:00Z.'
@@ -159,18 +159,18 @@ spec:
                   maxLength: 64
                   x-kubernetes-validations:
                     - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                      message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
+                      message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
                   nullable: true
                 expires:
-                  description: The latest start of the task. Write a time, or a duration that counts from the moment when the task becomes due. If no worker has started the task by then, it fails with Expired.
+                  description: The latest time the task may start. Write a timestamp, or a duration that counts from when the task becomes due. If no worker has started the task by then, it fails with Expired.
                   type: string
                   maxLength: 64
                   x-kubernetes-validations:
                     - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
-                      message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
+                      message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                   nullable: true
                 retry:
-                  description: Run the task again when it failed. Without this field, the task runs again only if it was lost with its worker.
+                  description: Retries the task if it fails. Without this field, the task runs again only if it was lost with its worker.
                   type: object
                   properties:
                     maxRetries:
@@ -185,7 +185,7 @@ spec:
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                     maxBackoff:
                       description: The longest wait between two attempts. The default is 10m.
@@ -193,7 +193,7 @@ spec:
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                     jitter:
                       description: Whether each wait is shortened at random by up to half, so that many retries do not start together. The default is true.
@@ -234,15 +234,15 @@ spec:
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                      message: is no duration; write 90s, 1h30m or 7d
+                      message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 softTimeLimit:
-                  description: Celery's soft_time_limit. The worker tells an attempt that runs longer to stop by itself. It must be below timeLimit.
+                  description: Celery's soft_time_limit. The worker signals an attempt that runs longer to stop. It must be below timeLimit.
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                      message: is no duration; write 90s, 1h30m or 7d
+                      message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 waitLimit:
                   description: The longest wait for a worker. It counts from the moment when the attempt is due. After it, the attempt fails with WaitLimitExceeded.
@@ -250,7 +250,7 @@ spec:
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                      message: is no duration; write 90s, 1h30m or 7d
+                      message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 cache:
                   description: Use the result of an earlier equal call. A task with the same name, version and arguments that succeeded in this namespace is not run again. Equal calls at the same time run once.
@@ -259,32 +259,32 @@ spec:
                     ttl:
                       type: string
                       maxLength: 32
-                      description: How long a result is kept, such as 7d. The task also uses no result that is older than this.
+                      description: How long a result is cached, such as 7d. The task also ignores results older than this.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                     version:
-                      description: Only results of the same version are used. Change it when the code or the data behind the task change. The default is the empty text.
+                      description: Only cached results of the same version are used. Change it when the code or data of the task change. The default is an empty string.
                       type: string
                       maxLength: 255
                       nullable: true
                     sameImage:
-                      description: Use no result of another image. What counts is the name of the image in the WorkerPools of the queue.
+                      description: Ignore cached results from other images. Compares the image names in the queue's WorkerPools.
                       type: boolean
                       nullable: true
                   required:
                     - ttl
                   nullable: true
                 stream:
-                  description: If true, the task gets lists item by item. This holds for the result of the previous step and for each argument that is a $result. In place of a list the task gets an iterator in Python, and an async iterator in TypeScript.
+                  description: If true, the task gets lists item by item. This applies to the result of the previous step and to each argument that is a $result. In place of a list the task gets an iterator in Python, and an async iterator in TypeScript.
                   type: boolean
                   nullable: true
                 binary:
-                  description: If true, bytes and arrays in the result travel in binary. This holds for NumPy arrays and typed arrays, and the next task gets them as what they were. The connection needs a value store.
+                  description: If true, bytes and arrays in the result are kept binary. This applies to NumPy arrays and typed arrays, which the next task gets with their types. The connection needs a value store.
                   type: boolean
                   nullable: true
                 maxFailures:
-                  description: 'How many elements of group may fail: a count, or a share such as 2%. Each of them gives null. With one more, nothing more is sent, running tasks are stopped, and the group fails with TooManyFailures. Without this field, all run, and one failure fails the group.'
+                  description: 'How many elements of group may fail: a count, or a percentage like 2%. Their results are null. Above that, no more tasks are sent, running ones are stopped, and the group fails with TooManyFailures. If unset, all run, and one failure fails the group.'
                   x-kubernetes-int-or-string: true
                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
                   minimum: 0
@@ -301,7 +301,7 @@ spec:
                         maxLength: 255
                         x-kubernetes-validations:
                           - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
                       args:
                         maxItems: 1000
                         type: array
@@ -335,7 +335,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                         description: A delay, such as 90s. See kubectl explain workflow.spec.countdown.
                       eta:
@@ -343,7 +343,7 @@ spec:
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                            message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
+                            message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
                         nullable: true
                         description: The earliest time to run the task. See kubectl explain workflow.spec.eta.
                       expires:
@@ -351,9 +351,9 @@ spec:
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
-                            message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
+                            message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
-                        description: The latest start of the task. See kubectl explain workflow.spec.expires.
+                        description: The latest time the task may start. See kubectl explain workflow.spec.expires.
                       retry:
                         type: object
                         properties:
@@ -367,14 +367,14 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                             nullable: true
                           maxBackoff:
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                             nullable: true
                           jitter:
                             type: boolean
@@ -404,13 +404,13 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
+                        description: Retries the task if it fails. See kubectl explain workflow.spec.retry.
                       timeLimit:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                         description: Celery's time_limit. See kubectl explain workflow.spec.timeLimit.
                       softTimeLimit:
@@ -418,7 +418,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                         description: Celery's soft_time_limit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
@@ -426,7 +426,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                         description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                       chain:
@@ -447,7 +447,7 @@ spec:
                         x-kubernetes-int-or-string: true
                         pattern: ^(100|\d\d?(\.\d{1,3})?)%$
                         minimum: 0
-                        description: 'How many elements of group may fail: a count, or a share such as 2%. See kubectl explain workflow.spec.maxFailures.'
+                        description: 'How many elements of group may fail: a count, or a percentage like 2%. See kubectl explain workflow.spec.maxFailures.'
                       chord:
                         description: 'Instead of task: a chord.'
                         type: object
@@ -495,7 +495,7 @@ spec:
                         maxLength: 255
                         x-kubernetes-validations:
                           - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
                       args:
                         maxItems: 1000
                         type: array
@@ -524,21 +524,21 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                       eta:
                         type: string
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                            message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
+                            message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
                         nullable: true
                       expires:
                         type: string
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
-                            message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
+                            message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
                       retry:
                         type: object
@@ -553,14 +553,14 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                             nullable: true
                           maxBackoff:
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                             nullable: true
                           jitter:
                             type: boolean
@@ -595,21 +595,21 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                       softTimeLimit:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                       waitLimit:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                       chain:
                         maxItems: 10000
@@ -668,12 +668,12 @@ spec:
                     type: object
                     properties:
                       name:
-                        description: 'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} stands for the result of this element, and {$result: name.key} for a field of it. A when condition can use steps.name.'
+                        description: 'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} refers to the result of this element, and {$result: name.key} to a field of it. A when condition can use steps.name.'
                         type: string
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches(r"^[A-Za-z_][A-Za-z0-9_]*$")
-                            message: 'is no name: letters, digits and _ only, and no digit at the front'
+                            message: must contain only letters, digits and _, and not start with a digit
                         nullable: true
                       when:
                         description: A condition in CEL. It can use result, steps.NAME.result, steps.NAME.state and run. If it is false, the element is passed over, and its input becomes its result.
@@ -682,13 +682,13 @@ spec:
                         minLength: 1
                         nullable: true
                       onFailure:
-                        description: What happens if this element fails. With Continue, the Workflow goes on as if the element had returned null. The default is Fail.
+                        description: What happens if this element fails. With Continue, the Workflow proceeds as if the element returned null. The default is Fail.
                         type: string
                         enum:
                           - Fail
                           - Continue
                       dependsOn:
-                        description: The names of the members of its group that this member waits for. It gets the result of one, or the list of the results of several. If one fails, it is skipped. It can stand only on a member of a group or of the header of a chord.
+                        description: The names of the members of its group that this member waits for. It receives the result of one, or a list of the results of several. It is skipped if one fails. Valid only on a member of a group or of a chord header.
                         maxItems: 1000
                         type: array
                         items:
@@ -700,7 +700,7 @@ spec:
                         maxLength: 255
                         x-kubernetes-validations:
                           - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
                         nullable: true
                         description: The name of a single task. See kubectl explain workflow.spec.task.
                       args:
@@ -736,7 +736,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                         description: A delay, such as 90s. See kubectl explain workflow.spec.countdown.
                       eta:
@@ -744,7 +744,7 @@ spec:
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                            message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
+                            message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
                         nullable: true
                         description: The earliest time to run the task. See kubectl explain workflow.spec.eta.
                       expires:
@@ -752,9 +752,9 @@ spec:
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
-                            message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
+                            message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
-                        description: The latest start of the task. See kubectl explain workflow.spec.expires.
+                        description: The latest time the task may start. See kubectl explain workflow.spec.expires.
                       retry:
                         type: object
                         properties:
@@ -768,14 +768,14 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                             nullable: true
                           maxBackoff:
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                             nullable: true
                           jitter:
                             type: boolean
@@ -805,13 +805,13 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
+                        description: Retries the task if it fails. See kubectl explain workflow.spec.retry.
                       timeLimit:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                         description: Celery's time_limit. See kubectl explain workflow.spec.timeLimit.
                       softTimeLimit:
@@ -819,7 +819,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                         description: Celery's soft_time_limit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
@@ -827,7 +827,7 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                         description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                       cache:
@@ -838,7 +838,7 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                           version:
                             type: string
                             maxLength: 255
@@ -857,12 +857,12 @@ spec:
                       binary:
                         type: boolean
                         nullable: true
-                        description: If true, bytes and arrays in the result travel in binary. See kubectl explain workflow.spec.binary.
+                        description: If true, bytes and arrays in the result are kept binary. See kubectl explain workflow.spec.binary.
                       maxFailures:
                         x-kubernetes-int-or-string: true
                         pattern: ^(100|\d\d?(\.\d{1,3})?)%$
                         minimum: 0
-                        description: 'How many elements of group may fail: a count, or a share such as 2%. See kubectl explain workflow.spec.maxFailures.'
+                        description: 'How many elements of group may fail: a count, or a percentage like 2%. See kubectl explain workflow.spec.maxFailures.'
                       link:
                         maxItems: 64
                         type: array
@@ -1752,7 +1752,7 @@ spec:
                             x-kubernetes-int-or-string: true
                             pattern: ^(100|\d\d?(\.\d{1,3})?)%$
                             minimum: 0
-                            description: 'How many elements of the header may fail: a count, or a share such as 2%. See kubectl explain workflow.spec.chord.maxFailures.'
+                            description: 'How many elements of the header may fail: a count, or a percentage like 2%. See kubectl explain workflow.spec.chord.maxFailures.'
                         required:
                           - header
                           - body
@@ -1766,7 +1766,7 @@ spec:
                             maxLength: 255
                             x-kubernetes-validations:
                               - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                                message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                                message: must be a task name without * ? [ ] or leading or trailing spaces
                             nullable: true
                           args:
                             maxItems: 1000
@@ -1793,21 +1793,21 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                             nullable: true
                           eta:
                             type: string
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                                message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
+                                message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
                             nullable: true
                           expires:
                             type: string
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
-                                message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
+                                message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                             nullable: true
                           retry:
                             type: object
@@ -1822,14 +1822,14 @@ spec:
                                 maxLength: 32
                                 x-kubernetes-validations:
                                   - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                    message: is no duration; write 90s, 1h30m or 7d
+                                    message: must be a duration like 90s, 1h30m or 7d
                                 nullable: true
                               maxBackoff:
                                 type: string
                                 maxLength: 32
                                 x-kubernetes-validations:
                                   - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                    message: is no duration; write 90s, 1h30m or 7d
+                                    message: must be a duration like 90s, 1h30m or 7d
                                 nullable: true
                               jitter:
                                 type: boolean
@@ -1864,21 +1864,21 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                             nullable: true
                           softTimeLimit:
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                             nullable: true
                           waitLimit:
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                             nullable: true
                           cache:
                             type: object
@@ -1888,7 +1888,7 @@ spec:
                                 maxLength: 32
                                 x-kubernetes-validations:
                                   - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                    message: is no duration; write 90s, 1h30m or 7d
+                                    message: must be a duration like 90s, 1h30m or 7d
                               version:
                                 type: string
                                 maxLength: 255
@@ -1924,18 +1924,18 @@ spec:
                             minimum: 1
                             maximum: 100000
                             nullable: true
-                            description: The most items in one call. See kubectl explain workflow.spec.map.batch.
+                            description: The maximum items per call. See kubectl explain workflow.spec.map.batch.
                           maxParallel:
                             type: integer
                             minimum: 1
                             maximum: 100000
                             nullable: true
-                            description: The most members under way at the same time. See kubectl explain workflow.spec.map.maxParallel.
+                            description: The maximum number of members in progress. See kubectl explain workflow.spec.map.maxParallel.
                           maxFailures:
                             x-kubernetes-int-or-string: true
                             pattern: ^((100|\d\d?(\.\d{1,3})?)%( of items)?|\d{1,6} items?)$
                             minimum: 0
-                            description: 'How many items, chunks or batches may fail: a count, or a share such as 2%. See kubectl explain workflow.spec.map.maxFailures.'
+                            description: 'How many items, chunks or batches may fail: a count, or a percentage like 2%. See kubectl explain workflow.spec.map.maxFailures.'
                           each:
                             type: object
                             properties:
@@ -2186,7 +2186,7 @@ spec:
                         maxLength: 64
                         pattern: ^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                         nullable: true
-                        description: The latest start of the task. See kubectl explain workflow.spec.expires.
+                        description: The latest time the task may start. See kubectl explain workflow.spec.expires.
                       retry:
                         type: object
                         properties:
@@ -2233,7 +2233,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
+                        description: Retries the task if it fails. See kubectl explain workflow.spec.retry.
                       timeLimit:
                         type: string
                         maxLength: 32
@@ -2277,12 +2277,12 @@ spec:
                       binary:
                         type: boolean
                         nullable: true
-                        description: If true, bytes and arrays in the result travel in binary. See kubectl explain workflow.spec.binary.
+                        description: If true, bytes and arrays in the result are kept binary. See kubectl explain workflow.spec.binary.
                       maxFailures:
                         x-kubernetes-int-or-string: true
                         pattern: ^(100|\d\d?(\.\d{1,3})?)%$
                         minimum: 0
-                        description: 'How many elements of group may fail: a count, or a share such as 2%. See kubectl explain workflow.spec.maxFailures.'
+                        description: 'How many elements of group may fail: a count, or a percentage like 2%. See kubectl explain workflow.spec.maxFailures.'
                       link:
                         maxItems: 64
                         type: array
@@ -4883,7 +4883,7 @@ spec:
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches(r"^[A-Za-z_][A-Za-z0-9_]*$")
-                              message: 'is no name: letters, digits and _ only, and no digit at the front'
+                              message: must contain only letters, digits and _, and not start with a digit
                           nullable: true
                         when:
                           type: string
@@ -4907,7 +4907,7 @@ spec:
                           maxLength: 255
                           x-kubernetes-validations:
                             - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                              message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                              message: must be a task name without * ? [ ] or leading or trailing spaces
                           nullable: true
                         args:
                           maxItems: 1000
@@ -4937,21 +4937,21 @@ spec:
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                              message: is no duration; write 90s, 1h30m or 7d
+                              message: must be a duration like 90s, 1h30m or 7d
                           nullable: true
                         eta:
                           type: string
                           maxLength: 64
                           x-kubernetes-validations:
                             - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                              message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
+                              message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
                           nullable: true
                         expires:
                           type: string
                           maxLength: 64
                           x-kubernetes-validations:
                             - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
-                              message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
+                              message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                           nullable: true
                         retry:
                           type: object
@@ -4966,14 +4966,14 @@ spec:
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                  message: is no duration; write 90s, 1h30m or 7d
+                                  message: must be a duration like 90s, 1h30m or 7d
                               nullable: true
                             maxBackoff:
                               type: string
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                  message: is no duration; write 90s, 1h30m or 7d
+                                  message: must be a duration like 90s, 1h30m or 7d
                               nullable: true
                             jitter:
                               type: boolean
@@ -5008,21 +5008,21 @@ spec:
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                              message: is no duration; write 90s, 1h30m or 7d
+                              message: must be a duration like 90s, 1h30m or 7d
                           nullable: true
                         softTimeLimit:
                           type: string
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                              message: is no duration; write 90s, 1h30m or 7d
+                              message: must be a duration like 90s, 1h30m or 7d
                           nullable: true
                         waitLimit:
                           type: string
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                              message: is no duration; write 90s, 1h30m or 7d
+                              message: must be a duration like 90s, 1h30m or 7d
                           nullable: true
                         cache:
                           type: object
@@ -5032,7 +5032,7 @@ spec:
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                  message: is no duration; write 90s, 1h30m or 7d
+                                  message: must be a duration like 90s, 1h30m or 7d
                             version:
                               type: string
                               maxLength: 255
@@ -5949,7 +5949,7 @@ spec:
                               maxLength: 255
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                                  message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                                  message: must be a task name without * ? [ ] or leading or trailing spaces
                               nullable: true
                             args:
                               maxItems: 1000
@@ -5976,21 +5976,21 @@ spec:
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                  message: is no duration; write 90s, 1h30m or 7d
+                                  message: must be a duration like 90s, 1h30m or 7d
                               nullable: true
                             eta:
                               type: string
                               maxLength: 64
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                                  message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
+                                  message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
                               nullable: true
                             expires:
                               type: string
                               maxLength: 64
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
-                                  message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
+                                  message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                               nullable: true
                             retry:
                               type: object
@@ -6005,14 +6005,14 @@ spec:
                                   maxLength: 32
                                   x-kubernetes-validations:
                                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                      message: is no duration; write 90s, 1h30m or 7d
+                                      message: must be a duration like 90s, 1h30m or 7d
                                   nullable: true
                                 maxBackoff:
                                   type: string
                                   maxLength: 32
                                   x-kubernetes-validations:
                                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                      message: is no duration; write 90s, 1h30m or 7d
+                                      message: must be a duration like 90s, 1h30m or 7d
                                   nullable: true
                                 jitter:
                                   type: boolean
@@ -6047,21 +6047,21 @@ spec:
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                  message: is no duration; write 90s, 1h30m or 7d
+                                  message: must be a duration like 90s, 1h30m or 7d
                               nullable: true
                             softTimeLimit:
                               type: string
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                  message: is no duration; write 90s, 1h30m or 7d
+                                  message: must be a duration like 90s, 1h30m or 7d
                               nullable: true
                             waitLimit:
                               type: string
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                  message: is no duration; write 90s, 1h30m or 7d
+                                  message: must be a duration like 90s, 1h30m or 7d
                               nullable: true
                             cache:
                               type: object
@@ -6071,7 +6071,7 @@ spec:
                                   maxLength: 32
                                   x-kubernetes-validations:
                                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                      message: is no duration; write 90s, 1h30m or 7d
+                                      message: must be a duration like 90s, 1h30m or 7d
                                 version:
                                   type: string
                                   maxLength: 255
@@ -6281,7 +6281,7 @@ spec:
                           message: give exactly one of task, chain, group, chord, map
                       description: The element that runs when every element of the header has succeeded. It gets the list of their results, in the order of the header. For its fields see kubectl explain workflow.spec.chain.
                     maxFailures:
-                      description: 'How many elements of the header may fail: a count, or a share such as 2%. Each of them gives null. With one more, nothing more is sent, running tasks are stopped, and the chord fails with TooManyFailures. Without this field, all run, and one failure fails the chord.'
+                      description: 'How many elements of the header may fail: a count, or a percentage like 2%. Their results are null. Above that, no more tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.'
                       x-kubernetes-int-or-string: true
                       pattern: ^(100|\d\d?(\.\d{1,3})?)%$
                       minimum: 0
@@ -6294,12 +6294,12 @@ spec:
                   type: object
                   properties:
                     task:
-                      description: The task to call for every item. It gets the item first, then args. The other fields of the task stand beside it.
+                      description: The task to call for every item. It gets the item first, then args. Set the other task fields next to this field.
                       type: string
                       maxLength: 255
                       x-kubernetes-validations:
                         - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                          message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                          message: must be a task name without * ? [ ] or leading or trailing spaces
                       nullable: true
                     args:
                       description: 'Positional arguments after the item: any JSON.'
@@ -6330,7 +6330,7 @@ spec:
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                       description: A delay, such as 90s. See kubectl explain workflow.spec.countdown.
                     eta:
@@ -6338,7 +6338,7 @@ spec:
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                          message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
+                          message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
                       nullable: true
                       description: The earliest time to run the task. See kubectl explain workflow.spec.eta.
                     expires:
@@ -6346,9 +6346,9 @@ spec:
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
-                          message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
+                          message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                       nullable: true
-                      description: The latest start of the task. See kubectl explain workflow.spec.expires.
+                      description: The latest time the task may start. See kubectl explain workflow.spec.expires.
                     retry:
                       type: object
                       properties:
@@ -6362,14 +6362,14 @@ spec:
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                              message: is no duration; write 90s, 1h30m or 7d
+                              message: must be a duration like 90s, 1h30m or 7d
                           nullable: true
                         maxBackoff:
                           type: string
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                              message: is no duration; write 90s, 1h30m or 7d
+                              message: must be a duration like 90s, 1h30m or 7d
                           nullable: true
                         jitter:
                           type: boolean
@@ -6399,13 +6399,13 @@ spec:
                             - Retry
                             - Fail
                       nullable: true
-                      description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
+                      description: Retries the task if it fails. See kubectl explain workflow.spec.retry.
                     timeLimit:
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                       description: Celery's time_limit. See kubectl explain workflow.spec.timeLimit.
                     softTimeLimit:
@@ -6413,7 +6413,7 @@ spec:
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                       description: Celery's soft_time_limit. See kubectl explain workflow.spec.softTimeLimit.
                     waitLimit:
@@ -6421,7 +6421,7 @@ spec:
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                          message: is no duration; write 90s, 1h30m or 7d
+                          message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                       description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                     cache:
@@ -6432,7 +6432,7 @@ spec:
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                              message: is no duration; write 90s, 1h30m or 7d
+                              message: must be a duration like 90s, 1h30m or 7d
                         version:
                           type: string
                           maxLength: 255
@@ -6451,7 +6451,7 @@ spec:
                     binary:
                       type: boolean
                       nullable: true
-                      description: If true, bytes and arrays in the result travel in binary. See kubectl explain workflow.spec.binary.
+                      description: If true, bytes and arrays in the result are kept binary. See kubectl explain workflow.spec.binary.
                     over:
                       description: 'The items: a list of any JSON, or {$result: name} for the list that an earlier step returned. Without over and range, the items are the result of the previous step, which must be a list.'
                       x-kubernetes-preserve-unknown-fields: true
@@ -6470,19 +6470,19 @@ spec:
                       maximum: 100000
                       nullable: true
                     batch:
-                      description: The most items in one call. The task gets them as one list, and must return a list with one result for each. The map joins these lists. It needs task, and cannot be combined with chunk or unpack.
+                      description: The maximum items per call. The task gets them as one list, and must return a list with one result for each. The map joins these lists. It needs task, and cannot be combined with chunk or unpack.
                       type: integer
                       minimum: 1
                       maximum: 100000
                       nullable: true
                     maxParallel:
-                      description: The most members under way at the same time. A member is an item, a chunk or a batch. The others wait in order, and no pod starts for them. The default is no limit.
+                      description: The maximum number of members in progress. A member is an item, a chunk or a batch. The others wait in order, and no pod starts for them. The default is no limit.
                       type: integer
                       minimum: 1
                       maximum: 100000
                       nullable: true
                     maxFailures:
-                      description: 'How many items, chunks or batches may fail: a count, or a share such as 2%. Each of them gives null. With one more, nothing more is sent, running tasks are stopped, and the map fails with TooManyFailures. Without this field, all run, and one failure fails the map. To count the items of failed chunks or batches, write 100 items or 2% of items.'
+                      description: 'How many items, chunks or batches may fail: a count, or a percentage like 2%. Their results are null. Above that, no more tasks are sent, running ones are stopped, and the map fails with TooManyFailures. If unset, all run, and one failure fails the map. To count the items of failed chunks or batches, write 100 items or 2% of items.'
                       x-kubernetes-int-or-string: true
                       pattern: ^((100|\d\d?(\.\d{1,3})?)%( of items)?|\d{1,6} items?)$
                       minimum: 0
@@ -6494,7 +6494,7 @@ spec:
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches(r"^[A-Za-z_][A-Za-z0-9_]*$")
-                              message: 'is no name: letters, digits and _ only, and no digit at the front'
+                              message: must contain only letters, digits and _, and not start with a digit
                           nullable: true
                         when:
                           type: string
@@ -6518,7 +6518,7 @@ spec:
                           maxLength: 255
                           x-kubernetes-validations:
                             - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                              message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                              message: must be a task name without * ? [ ] or leading or trailing spaces
                           nullable: true
                         args:
                           maxItems: 1000
@@ -6548,21 +6548,21 @@ spec:
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                              message: is no duration; write 90s, 1h30m or 7d
+                              message: must be a duration like 90s, 1h30m or 7d
                           nullable: true
                         eta:
                           type: string
                           maxLength: 64
                           x-kubernetes-validations:
                             - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                              message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
+                              message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
                           nullable: true
                         expires:
                           type: string
                           maxLength: 64
                           x-kubernetes-validations:
                             - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
-                              message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
+                              message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                           nullable: true
                         retry:
                           type: object
@@ -6577,14 +6577,14 @@ spec:
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                  message: is no duration; write 90s, 1h30m or 7d
+                                  message: must be a duration like 90s, 1h30m or 7d
                               nullable: true
                             maxBackoff:
                               type: string
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                  message: is no duration; write 90s, 1h30m or 7d
+                                  message: must be a duration like 90s, 1h30m or 7d
                               nullable: true
                             jitter:
                               type: boolean
@@ -6619,21 +6619,21 @@ spec:
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                              message: is no duration; write 90s, 1h30m or 7d
+                              message: must be a duration like 90s, 1h30m or 7d
                           nullable: true
                         softTimeLimit:
                           type: string
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                              message: is no duration; write 90s, 1h30m or 7d
+                              message: must be a duration like 90s, 1h30m or 7d
                           nullable: true
                         waitLimit:
                           type: string
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                              message: is no duration; write 90s, 1h30m or 7d
+                              message: must be a duration like 90s, 1h30m or 7d
                           nullable: true
                         cache:
                           type: object
@@ -6643,7 +6643,7 @@ spec:
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                  message: is no duration; write 90s, 1h30m or 7d
+                                  message: must be a duration like 90s, 1h30m or 7d
                             version:
                               type: string
                               maxLength: 255
@@ -7566,7 +7566,7 @@ spec:
                     - rule: '(has(self.task) ? 1 : 0) + (has(self.each) ? 1 : 0) == 1'
                       message: give exactly one of task, each
                     - rule: has(self.task) || !(has(self.chunk) || has(self.kwargs) || has(self.queue) || has(self.priority) || has(self.countdown) || has(self.eta) || has(self.expires) || has(self.retry) || has(self.timeLimit) || has(self.softTimeLimit) || has(self.waitLimit) || has(self.cache) || has(self.stream) || has(self.binary))
-                      message: args, kwargs, queue, chunk and the other fields of a task go with task; with each, give them to the tasks within
+                      message: args, kwargs, queue, chunk and the other task fields require task; in a map with each, set them on its tasks
                     - rule: '!(has(self.countdown) && has(self.eta))'
                       message: give either countdown or eta
                   nullable: true
@@ -7581,7 +7581,7 @@ spec:
                         maxLength: 255
                         x-kubernetes-validations:
                           - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
                       args:
                         maxItems: 1000
                         type: array
@@ -7610,21 +7610,21 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                       eta:
                         type: string
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
-                            message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
+                            message: must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00
                         nullable: true
                       expires:
                         type: string
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|[smhd]))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
-                            message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
+                            message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
                       retry:
                         type: object
@@ -7639,14 +7639,14 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                             nullable: true
                           maxBackoff:
                             type: string
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                                message: is no duration; write 90s, 1h30m or 7d
+                                message: must be a duration like 90s, 1h30m or 7d
                             nullable: true
                           jitter:
                             type: boolean
@@ -7681,21 +7681,21 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                       softTimeLimit:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                       waitLimit:
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                            message: is no duration; write 90s, 1h30m or 7d
+                            message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                     required:
                       - task
@@ -7713,7 +7713,7 @@ spec:
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                      message: is no duration; write 90s, 1h30m or 7d
+                      message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 ttlAfterFinished:
                   description: How long the Workflow is kept after it has ended. Without this field, it is never deleted. May be changed.
@@ -7721,24 +7721,24 @@ spec:
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
-                      message: is no duration; write 90s, 1h30m or 7d
+                      message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 suspend:
                   description: If true, no more tasks are sent. Tasks that were already sent continue. May be changed.
                   type: boolean
                   nullable: true
                 cancel:
-                  description: If true, waiting tasks are withdrawn and running tasks are asked to stop. linkError and finally still run. May be changed, but goes back to false only if retryFailed is raised at the same time.
+                  description: If true, waiting tasks are withdrawn and running tasks are asked to stop. linkError and finally still run. May be changed, but reset to false only if retryFailed is increased at the same time.
                   type: boolean
                   nullable: true
                 retryFailed:
-                  description: Raise this number after the run has ended to run its failed, lost and cancelled tasks again. May be changed, but never lowered.
+                  description: Increase this number after the run has ended to run its failed, lost and cancelled tasks again. May be changed, but never lowered.
                   type: integer
                   minimum: 0
                   maximum: 4094
                   nullable: true
                 retryItems:
-                  description: If true, raising retryFailed also runs the items of maps again whose failure was allowed, and then all steps after them. That also works after Succeeded. May be changed.
+                  description: If true, increasing retryFailed also reruns map items whose failure was tolerated, and then all steps after them. That also works after Succeeded. May be changed.
                   type: boolean
                   nullable: true
                 maxParallel:
@@ -7756,12 +7756,12 @@ spec:
                   type: boolean
                   nullable: true
                 celeryCanvas:
-                  description: The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ids and headers from it, and the other fields only show it. Remove it from a copy in which you change tasks.
+                  description: The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ids and headers from it; the other fields are only for display. Remove it from a copy in which you change tasks.
                   type: string
                   maxLength: 1500000
                   nullable: true
                 template:
-                  description: 'Instead of an element: the WorkflowTemplate to run, and values for its parameters. Fields of the whole run may stand beside it, and win over those of the template.'
+                  description: 'Instead of an element: the WorkflowTemplate to run, and values for its parameters. Fields of the whole run may also be set, and override those of the template.'
                   type: object
                   properties:
                     name:
@@ -7775,7 +7775,7 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
                     resolved:
-                      description: The operator writes this field when it copies the template into spec, before the run begins. Later changes of the template do not reach this Workflow.
+                      description: The operator writes this field when it copies the template into spec, before the run begins. Later changes of the template do not affect this Workflow.
                       type: object
                       properties:
                         generation:
@@ -7809,15 +7809,15 @@ spec:
                 - rule: '!(has(self.template) && !has(self.template.resolved)) || !(has(self.task) || has(self.chain) || has(self.group) || has(self.chord) || has(self.map))'
                   message: give either a template or an element
                 - rule: has(self.task) || !(has(self.kwargs) || has(self.immutable) || has(self.queue) || has(self.priority) || has(self.countdown) || has(self.eta) || has(self.expires) || has(self.retry) || has(self.timeLimit) || has(self.softTimeLimit) || has(self.waitLimit) || has(self.cache) || has(self.stream) || has(self.binary))
-                  message: args, kwargs, queue, retry and the other fields of a task go with a task only; give them to the tasks within
+                  message: args, kwargs, queue, retry and the other task fields are valid only on a task; set them on the nested tasks
                 - rule: '!(has(self.countdown) && has(self.eta))'
                   message: give either countdown or eta
                 - rule: '(has(self.retryFailed) ? self.retryFailed : 0) >= (has(oldSelf.retryFailed) ? oldSelf.retryFailed : 0)'
-                  message: the number of retryFailed never falls; raise it to run what failed again
+                  message: retryFailed cannot be decreased; increase it to run the failed tasks again
                 - rule: '!(has(oldSelf.cancel) && oldSelf.cancel) || (has(self.cancel) && self.cancel) || (has(self.retryFailed) ? self.retryFailed : 0) > (has(oldSelf.retryFailed) ? oldSelf.retryFailed : 0)'
-                  message: a cancel stays; to go on, set cancel to false and raise retryFailed in one change
+                  message: cancel cannot be undone on its own; to resume, set cancel to false and increase retryFailed in the same update
                 - rule: '!(has(self.cancel) && self.cancel) || (has(self.retryFailed) ? self.retryFailed : 0) == (has(oldSelf.retryFailed) ? oldSelf.retryFailed : 0)'
-                  message: while cancel is true retryFailed begins no round, and its number would be used up; set cancel to false and raise retryFailed in one change
+                  message: retryFailed cannot be changed while cancel is true, because no retry would start; set cancel to false and increase retryFailed in the same update
             status:
               type: object
               properties:
@@ -7836,14 +7836,14 @@ spec:
                       type:
                         type: string
                         maxLength: 316
-                        description: The statement this condition makes about the object, such as Ready or Succeeded.
+                        description: The type of the condition, such as Ready or Succeeded.
                       status:
                         type: string
                         enum:
                           - 'True'
                           - 'False'
                           - Unknown
-                        description: Whether the statement holds. Unknown means that it is not decided yet.
+                        description: Whether the condition is true. Unknown means that it is not decided yet.
                       reason:
                         type: string
                         minLength: 1
@@ -7879,7 +7879,7 @@ spec:
                   maxLength: 64
                   pattern: ^[A-Z][A-Za-z]*$
                 progress:
-                  description: Finished tasks and all tasks, such as 3/5.
+                  description: Finished tasks out of all tasks, such as 3/5.
                   type: string
                   maxLength: 64
                 detailedProgress:
@@ -7917,13 +7917,13 @@ spec:
                   maximum: 2147483647
                   format: int64
                 cachedByOtherImage:
-                  description: Those of them whose results another image made, or an unknown one. Absent while there are none.
+                  description: Cached tasks whose results came from a different or unknown image. Absent while there are none.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 held:
-                  description: Tasks that are due and not sent. The cause is that no worker can start them soon, that maxParallel or suspend holds them back, that no queue takes them, or that they wait for the cache.
+                  description: Tasks that are due and not sent, because no worker can start them soon, maxParallel or suspend holds them back, no queue accepts them, or they are waiting for the cache.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -7939,7 +7939,7 @@ spec:
                   maxLength: 64
                   format: date-time
                 silentWorker:
-                  description: A worker that has a task of this Workflow and no longer reports. If there are several, this is the first.
+                  description: An unresponsive worker that holds a task of this Workflow. If there are several, this is the first.
                   type: object
                   properties:
                     path:
@@ -7958,9 +7958,9 @@ spec:
                       type: string
                       maxLength: 64
                       format: date-time
-                      description: When the worker last reported.
+                      description: When the worker last reported that it is alive.
                     againAt:
-                      description: When its tasks go back to their queues, unless the worker or its node reports before then. Absent while the node answers.
+                      description: When the worker's tasks are requeued, unless the worker or its node responds before then. Absent while the node is responding.
                       type: string
                       maxLength: 64
                       format: date-time
@@ -7974,11 +7974,11 @@ spec:
                   type: string
                   maxLength: 253
                 unservedQueue:
-                  description: A TaskQueue in which tasks of this Workflow wait for a worker. No WorkerPool serves the queue, and no worker has taken from it for 10 s.
+                  description: A TaskQueue in which tasks of this Workflow wait for a worker. No WorkerPool serves the queue, and no worker has consumed from it for 10 s.
                   type: string
                   maxLength: 253
                 stuckPool:
-                  description: A WorkerPool whose pods are needed by waiting tasks of this Workflow. No worker has taken from their queue for 10 s, and no WorkerPool that serves it can run its pods. The condition Succeeded says why.
+                  description: A WorkerPool whose pods are needed by waiting tasks of this Workflow. No worker has consumed from their queue for 10 s, and no WorkerPool that serves it can run its pods. The condition Succeeded says why.
                   type: string
                   maxLength: 253
                 step:
@@ -7991,7 +7991,7 @@ spec:
                   maxLength: 64
                   format: date-time
                 finishedAt:
-                  description: When the Workflow ended. It is removed when retryFailed begins a new round.
+                  description: When the Workflow ended. It is removed when retryFailed restarts the run.
                   type: string
                   maxLength: 64
                   format: date-time
@@ -8004,41 +8004,41 @@ spec:
                   type: string
                   maxLength: 32
                 cost:
-                  description: The seconds of slots and GPUs that the run has used, in all rounds. It has only settled if no worker has recorded its tasks, or if it took or used less than a second; the PastWorkflow then has the numbers.
+                  description: The worker slot and GPU seconds that the run has used, including retries. Only the field settled is present if no worker has recorded its tasks, or if it took or used less than a second; the PastWorkflow then has the numbers.
                   type: object
                   properties:
                     slotSeconds:
-                      description: The time of slots, added up over all slots. A task takes one slot.
+                      description: Worker slot time, summed over all slots. A task uses one slot.
                       type: object
                       properties:
                         running:
                           type: number
                           minimum: 0
-                          description: Seconds in which tasks ran, also attempts that failed or were lost.
+                          description: Seconds spent running tasks, including attempts that failed or were lost.
                         idle:
                           type: number
                           minimum: 0
-                          description: Seconds in which a pod started or waited for these tasks, and ran nothing.
+                          description: Seconds that pods spent starting or waiting idle for these tasks.
                       required:
                         - running
                         - idle
                     gpuSeconds:
-                      description: The time of GPUs or other devices, added up over all devices. Tasks that share a GPU share its time.
+                      description: GPU or other device time, summed over all devices. Tasks that share a GPU share its time.
                       type: object
                       properties:
                         running:
                           type: number
                           minimum: 0
-                          description: Seconds in which tasks ran, also attempts that failed or were lost.
+                          description: Seconds spent running tasks, including attempts that failed or were lost.
                         idle:
                           type: number
                           minimum: 0
-                          description: Seconds in which a pod started or waited for these tasks, and ran nothing.
+                          description: Seconds that pods spent starting or waiting idle for these tasks.
                       required:
                         - running
                         - idle
                     steps:
-                      description: The same for the 50 costliest steps. A step is missing if no worker has recorded an attempt of it.
+                      description: The usage of each of the 50 costliest steps. A step is missing if no worker has recorded an attempt of it.
                       maxItems: 50
                       type: array
                       items:
@@ -8060,27 +8060,27 @@ spec:
                               running:
                                 type: number
                                 minimum: 0
-                                description: Seconds in which tasks ran, also attempts that failed or were lost.
+                                description: Seconds spent running tasks, including attempts that failed or were lost.
                               idle:
                                 type: number
                                 minimum: 0
-                                description: Seconds in which a pod started or waited for these tasks, and ran nothing.
+                                description: Seconds that pods spent starting or waiting idle for these tasks.
                             required:
                               - running
                               - idle
-                            description: The time of slots, added up over all slots. A task takes one slot.
+                            description: Worker slot time, summed over all slots. A task uses one slot.
                           gpuSeconds:
-                            description: The time of GPUs or other devices, added up over all devices. Tasks that share a GPU share its time.
+                            description: GPU or other device time, summed over all devices. Tasks that share a GPU share its time.
                             type: object
                             properties:
                               running:
                                 type: number
                                 minimum: 0
-                                description: Seconds in which tasks ran, also attempts that failed or were lost.
+                                description: Seconds spent running tasks, including attempts that failed or were lost.
                               idle:
                                 type: number
                                 minimum: 0
-                                description: Seconds in which a pod started or waited for these tasks, and ran nothing.
+                                description: Seconds that pods spent starting or waiting idle for these tasks.
                             required:
                               - running
                               - idle
@@ -8091,7 +8091,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     settled:
                       type: boolean
-                      description: False while the numbers lag behind. It becomes true when the Workflow ends, or about two seconds later.
+                      description: Whether the cost figures are final. It becomes true when the Workflow ends, or about two seconds later.
                   required:
                     - settled
                 result:
@@ -8123,23 +8123,23 @@ spec:
                   maxLength: 12
                   pattern: ^[0-9a-f]{12}$
                 runUid:
-                  description: The UID of the run, if it began before this Workflow was made. Otherwise the run has the Workflow's.
+                  description: The UID of the run, if it began before this Workflow was created. Otherwise the run has the Workflow's UID.
                   type: string
                   maxLength: 36
                 round:
-                  description: The round of the run, counted from 0. retryFailed and a loss of data raise it. It is part of the task ids.
+                  description: How often the run was restarted, by retryFailed or after a loss of data. This number is part of the task ids.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 retried:
-                  description: The value of spec.retryFailed that the latest round answered. A greater value in spec asks for another round.
+                  description: The value of spec.retryFailed that the operator last acted on. A greater value in spec requests another retry.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 rev:
-                  description: The run's revision when this status was written. Every change of the run raises it.
+                  description: The run's revision when this status was written. Every change of the run increments it.
                   type: integer
                   minimum: 0
                   format: int64
@@ -8172,9 +8172,9 @@ spec:
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
-                        description: 'The state of the step. Waiting: it waits for earlier steps. Scheduled: it waits for its time. Held: it is due and not sent yet. Queued: no worker was seen to start it. Running: a worker runs it. Retrying: its worker retries it by itself. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or maxFailures says to go on. Lost: it was lost with its worker. PassedOver: its condition was false, or a task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or an element around it was passed over or had no items. Cancelled: it was cancelled.'
+                        description: 'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is due and not sent yet. Queued: it was sent and not seen to start. Running: a worker runs it. Retrying: its worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or maxFailures allows that. Lost: it was lost with its worker. PassedOver: its condition was false, or a task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or an enclosing element was passed over or had no items. Cancelled: it was cancelled.'
                       member:
-                        description: 'For a map with only one task still under way: the member of that task. The worker shown is the one of this task.'
+                        description: 'For a map with only one unfinished task: the member of that task. The field worker then refers to this task.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -8231,23 +8231,23 @@ spec:
                         maximum: 2147483647
                         format: int64
                       cachedFrom:
-                        description: 'The Workflow that made the cached result. For a map: that of the latest hit. Absent if it is not known.'
+                        description: 'The Workflow that produced the cached result. For a map: that of the latest hit. Absent if it is not known.'
                         type: string
                         maxLength: 253
                       cachedItems:
-                        description: 'For a map with chunk or batch: the items of those tasks.'
+                        description: 'For a map with chunk or batch: the number of items in the cached tasks.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int64
                       cachedByOtherImage:
-                        description: How many of the cached tasks have results of an image that the pools of their queue do not ask for.
+                        description: How many of the cached results came from an image that the queue's pools do not use.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int64
                       otherImage:
-                        description: The latest such image.
+                        description: The latest image counted in cachedByOtherImage.
                         type: string
                         maxLength: 512
                       waitsFor:
@@ -8255,7 +8255,7 @@ spec:
                         type: string
                         maxLength: 253
                       queue:
-                        description: The TaskQueue in which the task waits, or from which it was taken. Absent if the task succeeded.
+                        description: The TaskQueue in which the task waits, or from which it was consumed. Absent if the task succeeded.
                         type: string
                         maxLength: 253
                       pool:
@@ -8342,7 +8342,7 @@ spec:
                         type: string
                         maxLength: 1024
                       queue:
-                        description: The TaskQueue in which the task waits, or from which it was taken. Absent if the task succeeded.
+                        description: The TaskQueue in which the task waits, or from which it was consumed. Absent if the task succeeded.
                         type: string
                         maxLength: 253
                       pool:
@@ -8393,7 +8393,7 @@ spec:
                         maxLength: 255
                         description: The Celery task id of the attempt that is still running.
                       queue:
-                        description: The TaskQueue in which the task waits, or from which it was taken. Absent if the task succeeded.
+                        description: The TaskQueue in which the task waits, or from which it was consumed. Absent if the task succeeded.
                         type: string
                         maxLength: 253
                       pool:
@@ -8410,7 +8410,7 @@ spec:
                       - task
                       - taskId
                 lost:
-                  description: The cost of data losses in Redis so far. Absent if no data was lost.
+                  description: The work that was repeated because Redis lost data. Absent if no data was lost.
                   type: object
                   properties:
                     times:
@@ -8469,7 +8469,7 @@ spec:
                         pattern: ^[A-Z][A-Za-z]*$
                         description: The state of the handler.
                       taskId:
-                        description: Its Celery task id.
+                        description: The handler's Celery task id.
                         type: string
                         maxLength: 255
                       type:
@@ -8477,11 +8477,11 @@ spec:
                         type: string
                         maxLength: 255
                       message:
-                        description: Why it did not run or did not succeed.
+                        description: Why the handler did not run or did not succeed.
                         type: string
                         maxLength: 1024
                       queue:
-                        description: The TaskQueue in which the task waits, or from which it was taken. Absent if the task succeeded.
+                        description: The TaskQueue in which the task waits, or from which it was consumed. Absent if the task succeeded.
                         type: string
                         maxLength: 253
                       pool:

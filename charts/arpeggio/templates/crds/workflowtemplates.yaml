@@ -34,7 +34,7 @@ spec:
         - name: Parameters
           type: string
           jsonPath: .status.parameters
-          description: The names of its parameters. Those with a default stand in brackets.
+          description: The names of the parameters. Those with a default are in brackets.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
@@ -49,7 +49,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A WorkflowTemplate is the spec of a Workflow with typed parameters. Each run gives its own values.
+          description: A WorkflowTemplate is the spec of a Workflow with typed parameters. Each run supplies its own values.
           required:
             - spec
           properties:
@@ -76,10 +76,10 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 63
-                        description: 'The name. In the other fields of spec, {$parameter: name} stands for the value.'
+                        description: 'The name of the parameter. In the other fields of spec, {$parameter: name} is replaced by its value.'
                         x-kubernetes-validations:
                           - rule: self.matches(r"^[A-Za-z_][A-Za-z0-9_]*$")
-                            message: 'is no name: letters, digits and _ only, and no digit at the front'
+                            message: must contain only letters, digits and _, and not start with a digit
                       type:
                         type: string
                         enum:
@@ -91,7 +91,7 @@ spec:
                           - object
                         description: The type of the value, as in JSON Schema. An integer is also a number.
                       default:
-                        description: The value for runs that give none. Without this field, every run must give a value.
+                        description: The value for runs that set none. Without this field, every run must set a value.
                         x-kubernetes-preserve-unknown-fields: true
                       enum:
                         description: The only values that are allowed.
@@ -102,7 +102,7 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       description:
-                        description: What the value means. The form of the dashboard shows it.
+                        description: What the value means. It is shown in the dashboard's form.
                         type: string
                         maxLength: 1024
                         nullable: true
@@ -112,15 +112,15 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
-                  description: The values that each run can choose.
+                  description: The parameters that each run can set.
                   nullable: true
                 task:
-                  description: The name of a single task. Write it exactly as the workers registered it. The other fields of the task stand beside it.
+                  description: The name of a single task. Write it exactly as the workers registered it. Set the other task fields next to this field.
                   type: string
                   maxLength: 255
                   x-kubernetes-validations:
                     - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                      message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                      message: must be a task name without * ? [ ] or leading or trailing spaces
                   nullable: true
                 args:
                   description: 'Positional arguments: any JSON. The result of the previous step comes before them, unless immutable is true.'
@@ -136,7 +136,7 @@ spec:
                   description: The TaskQueue for the task. It must be in this namespace. Without this field, the routes of the TaskQueues decide, and then defaultQueue.
                   x-kubernetes-preserve-unknown-fields: true
                 priority:
-                  description: From 0 to 9, where 9 is the most urgent. This holds on every broker. Without this field, the task is sent as Celery sends a task without a priority.
+                  description: From 0 to 9, where 9 is the most urgent. This applies to every broker. If unset, the task is sent as Celery sends a task without a priority.
                   x-kubernetes-preserve-unknown-fields: true
                 countdown:
                   description: A delay, such as 90s. It counts from the moment when the task becomes due. The task waits in the operator, not in a worker.
@@ -145,10 +145,10 @@ spec:
                   description: 'The earliest time to run the task. Example: 2027-01-31T08:00:00Z.'
                   x-kubernetes-preserve-unknown-fields: true
                 expires:
-                  description: The latest start of the task. Write a time, or a duration that counts from the moment when the task becomes due. If no worker has started the task by then, it fails with Expired.
+                  description: The latest time the task may start. Write a timestamp, or a duration that counts from when the task becomes due. If no worker has started the task by then, it fails with Expired.
                   x-kubernetes-preserve-unknown-fields: true
                 retry:
-                  description: Run the task again when it failed. Without this field, the task runs again only if it was lost with its worker.
+                  description: Retries the task if it fails. Without this field, the task runs again only if it was lost with its worker.
                   type: object
                   properties:
                     maxRetries:
@@ -190,7 +190,7 @@ spec:
                   description: Celery's time_limit. The worker kills an attempt that runs longer.
                   x-kubernetes-preserve-unknown-fields: true
                 softTimeLimit:
-                  description: Celery's soft_time_limit. The worker tells an attempt that runs longer to stop by itself. It must be below timeLimit.
+                  description: Celery's soft_time_limit. The worker signals an attempt that runs longer to stop. It must be below timeLimit.
                   x-kubernetes-preserve-unknown-fields: true
                 waitLimit:
                   description: The longest wait for a worker. It counts from the moment when the attempt is due. After it, the attempt fails with WaitLimitExceeded.
@@ -200,28 +200,28 @@ spec:
                   type: object
                   properties:
                     ttl:
-                      description: How long a result is kept, such as 7d. The task also uses no result that is older than this.
+                      description: How long a result is cached, such as 7d. The task also ignores results older than this.
                       x-kubernetes-preserve-unknown-fields: true
                     version:
-                      description: Only results of the same version are used. Change it when the code or the data behind the task change. The default is the empty text.
+                      description: Only cached results of the same version are used. Change it when the code or data of the task change. The default is an empty string.
                       x-kubernetes-preserve-unknown-fields: true
                     sameImage:
-                      description: Use no result of another image. What counts is the name of the image in the WorkerPools of the queue.
+                      description: Ignore cached results from other images. Compares the image names in the queue's WorkerPools.
                       type: boolean
                       nullable: true
                   required:
                     - ttl
                   nullable: true
                 stream:
-                  description: If true, the task gets lists item by item. This holds for the result of the previous step and for each argument that is a $result. In place of a list the task gets an iterator in Python, and an async iterator in TypeScript.
+                  description: If true, the task gets lists item by item. This applies to the result of the previous step and to each argument that is a $result. In place of a list the task gets an iterator in Python, and an async iterator in TypeScript.
                   type: boolean
                   nullable: true
                 binary:
-                  description: If true, bytes and arrays in the result travel in binary. This holds for NumPy arrays and typed arrays, and the next task gets them as what they were. The connection needs a value store.
+                  description: If true, bytes and arrays in the result are kept binary. This applies to NumPy arrays and typed arrays, which the next task gets with their types. The connection needs a value store.
                   type: boolean
                   nullable: true
                 maxFailures:
-                  description: 'How many elements of group may fail: a count, or a share such as 2%. Each of them gives null. With one more, nothing more is sent, running tasks are stopped, and the group fails with TooManyFailures. Without this field, all run, and one failure fails the group.'
+                  description: 'How many elements of group may fail: a count, or a percentage like 2%. Their results are null. Above that, no more tasks are sent, running ones are stopped, and the group fails with TooManyFailures. If unset, all run, and one failure fails the group.'
                   x-kubernetes-preserve-unknown-fields: true
                 link:
                   description: Callbacks, as Celery link. These tasks get the result when this element has succeeded. They do not change that result.
@@ -236,7 +236,7 @@ spec:
                         maxLength: 255
                         x-kubernetes-validations:
                           - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
                       args:
                         x-kubernetes-preserve-unknown-fields: true
                         description: 'Positional arguments: any JSON. See kubectl explain workflowtemplate.spec.args.'
@@ -261,7 +261,7 @@ spec:
                         description: The earliest time to run the task. See kubectl explain workflowtemplate.spec.eta.
                       expires:
                         x-kubernetes-preserve-unknown-fields: true
-                        description: The latest start of the task. See kubectl explain workflowtemplate.spec.expires.
+                        description: The latest time the task may start. See kubectl explain workflowtemplate.spec.expires.
                       retry:
                         type: object
                         properties:
@@ -292,7 +292,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Run the task again when it failed. See kubectl explain workflowtemplate.spec.retry.
+                        description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.retry.
                       timeLimit:
                         x-kubernetes-preserve-unknown-fields: true
                         description: Celery's time_limit. See kubectl explain workflowtemplate.spec.timeLimit.
@@ -318,7 +318,7 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
-                        description: 'How many elements of group may fail: a count, or a share such as 2%. See kubectl explain workflowtemplate.spec.maxFailures.'
+                        description: 'How many elements of group may fail: a count, or a percentage like 2%. See kubectl explain workflowtemplate.spec.maxFailures.'
                       chord:
                         description: 'Instead of task: a chord.'
                         type: object
@@ -366,7 +366,7 @@ spec:
                         maxLength: 255
                         x-kubernetes-validations:
                           - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
                       args:
                         x-kubernetes-preserve-unknown-fields: true
                       kwargs:
@@ -475,24 +475,24 @@ spec:
                     type: object
                     properties:
                       name:
-                        description: 'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} stands for the result of this element, and {$result: name.key} for a field of it. A when condition can use steps.name.'
+                        description: 'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} refers to the result of this element, and {$result: name.key} to a field of it. A when condition can use steps.name.'
                         type: string
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches(r"^[A-Za-z_][A-Za-z0-9_]*$")
-                            message: 'is no name: letters, digits and _ only, and no digit at the front'
+                            message: must contain only letters, digits and _, and not start with a digit
                         nullable: true
                       when:
                         description: A condition in CEL. It can use result, steps.NAME.result, steps.NAME.state and run. If it is false, the element is passed over, and its input becomes its result.
                         x-kubernetes-preserve-unknown-fields: true
                       onFailure:
-                        description: What happens if this element fails. With Continue, the Workflow goes on as if the element had returned null. The default is Fail.
+                        description: What happens if this element fails. With Continue, the Workflow proceeds as if the element returned null. The default is Fail.
                         type: string
                         enum:
                           - Fail
                           - Continue
                       dependsOn:
-                        description: The names of the members of its group that this member waits for. It gets the result of one, or the list of the results of several. If one fails, it is skipped. It can stand only on a member of a group or of the header of a chord.
+                        description: The names of the members of its group that this member waits for. It receives the result of one, or a list of the results of several. It is skipped if one fails. Valid only on a member of a group or of a chord header.
                         maxItems: 1000
                         type: array
                         items:
@@ -504,7 +504,7 @@ spec:
                         maxLength: 255
                         x-kubernetes-validations:
                           - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
                         nullable: true
                         description: The name of a single task. See kubectl explain workflowtemplate.spec.task.
                       args:
@@ -531,7 +531,7 @@ spec:
                         description: The earliest time to run the task. See kubectl explain workflowtemplate.spec.eta.
                       expires:
                         x-kubernetes-preserve-unknown-fields: true
-                        description: The latest start of the task. See kubectl explain workflowtemplate.spec.expires.
+                        description: The latest time the task may start. See kubectl explain workflowtemplate.spec.expires.
                       retry:
                         type: object
                         properties:
@@ -562,7 +562,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Run the task again when it failed. See kubectl explain workflowtemplate.spec.retry.
+                        description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.retry.
                       timeLimit:
                         x-kubernetes-preserve-unknown-fields: true
                         description: Celery's time_limit. See kubectl explain workflowtemplate.spec.timeLimit.
@@ -593,10 +593,10 @@ spec:
                       binary:
                         type: boolean
                         nullable: true
-                        description: If true, bytes and arrays in the result travel in binary. See kubectl explain workflowtemplate.spec.binary.
+                        description: If true, bytes and arrays in the result are kept binary. See kubectl explain workflowtemplate.spec.binary.
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
-                        description: 'How many elements of group may fail: a count, or a share such as 2%. See kubectl explain workflowtemplate.spec.maxFailures.'
+                        description: 'How many elements of group may fail: a count, or a percentage like 2%. See kubectl explain workflowtemplate.spec.maxFailures.'
                       link:
                         maxItems: 64
                         type: array
@@ -1272,7 +1272,7 @@ spec:
                                   - map
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
-                            description: 'How many elements of the header may fail: a count, or a share such as 2%. See kubectl explain workflowtemplate.spec.chord.maxFailures.'
+                            description: 'How many elements of the header may fail: a count, or a percentage like 2%. See kubectl explain workflowtemplate.spec.chord.maxFailures.'
                         required:
                           - header
                           - body
@@ -1286,7 +1286,7 @@ spec:
                             maxLength: 255
                             x-kubernetes-validations:
                               - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                                message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                                message: must be a task name without * ? [ ] or leading or trailing spaces
                             nullable: true
                           args:
                             x-kubernetes-preserve-unknown-fields: true
@@ -1369,13 +1369,13 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                           batch:
                             x-kubernetes-preserve-unknown-fields: true
-                            description: The most items in one call. See kubectl explain workflowtemplate.spec.map.batch.
+                            description: The maximum items per call. See kubectl explain workflowtemplate.spec.map.batch.
                           maxParallel:
                             x-kubernetes-preserve-unknown-fields: true
-                            description: The most members under way at the same time. See kubectl explain workflowtemplate.spec.map.maxParallel.
+                            description: The maximum number of members in progress. See kubectl explain workflowtemplate.spec.map.maxParallel.
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
-                            description: 'How many items, chunks or batches may fail: a count, or a share such as 2%. See kubectl explain workflowtemplate.spec.map.maxFailures.'
+                            description: 'How many items, chunks or batches may fail: a count, or a percentage like 2%. See kubectl explain workflowtemplate.spec.map.maxFailures.'
                           each:
                             type: object
                             properties:
@@ -1565,7 +1565,7 @@ spec:
                         description: The earliest time to run the task. See kubectl explain workflowtemplate.spec.eta.
                       expires:
                         x-kubernetes-preserve-unknown-fields: true
-                        description: The latest start of the task. See kubectl explain workflowtemplate.spec.expires.
+                        description: The latest time the task may start. See kubectl explain workflowtemplate.spec.expires.
                       retry:
                         type: object
                         properties:
@@ -1596,7 +1596,7 @@ spec:
                               - Retry
                               - Fail
                         nullable: true
-                        description: Run the task again when it failed. See kubectl explain workflowtemplate.spec.retry.
+                        description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.retry.
                       timeLimit:
                         x-kubernetes-preserve-unknown-fields: true
                         description: Celery's time_limit. See kubectl explain workflowtemplate.spec.timeLimit.
@@ -1627,10 +1627,10 @@ spec:
                       binary:
                         type: boolean
                         nullable: true
-                        description: If true, bytes and arrays in the result travel in binary. See kubectl explain workflowtemplate.spec.binary.
+                        description: If true, bytes and arrays in the result are kept binary. See kubectl explain workflowtemplate.spec.binary.
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
-                        description: 'How many elements of group may fail: a count, or a share such as 2%. See kubectl explain workflowtemplate.spec.maxFailures.'
+                        description: 'How many elements of group may fail: a count, or a percentage like 2%. See kubectl explain workflowtemplate.spec.maxFailures.'
                       link:
                         maxItems: 64
                         type: array
@@ -3550,7 +3550,7 @@ spec:
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches(r"^[A-Za-z_][A-Za-z0-9_]*$")
-                              message: 'is no name: letters, digits and _ only, and no digit at the front'
+                              message: must contain only letters, digits and _, and not start with a digit
                           nullable: true
                         when:
                           x-kubernetes-preserve-unknown-fields: true
@@ -3571,7 +3571,7 @@ spec:
                           maxLength: 255
                           x-kubernetes-validations:
                             - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                              message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                              message: must be a task name without * ? [ ] or leading or trailing spaces
                           nullable: true
                         args:
                           x-kubernetes-preserve-unknown-fields: true
@@ -4329,7 +4329,7 @@ spec:
                               maxLength: 255
                               x-kubernetes-validations:
                                 - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                                  message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                                  message: must be a task name without * ? [ ] or leading or trailing spaces
                               nullable: true
                             args:
                               x-kubernetes-preserve-unknown-fields: true
@@ -4544,7 +4544,7 @@ spec:
                           message: give exactly one of task, chain, group, chord, map
                       description: The element that runs when every element of the header has succeeded. It gets the list of their results, in the order of the header. For its fields see kubectl explain workflowtemplate.spec.chain.
                     maxFailures:
-                      description: 'How many elements of the header may fail: a count, or a share such as 2%. Each of them gives null. With one more, nothing more is sent, running tasks are stopped, and the chord fails with TooManyFailures. Without this field, all run, and one failure fails the chord.'
+                      description: 'How many elements of the header may fail: a count, or a percentage like 2%. Their results are null. Above that, no more tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.'
                       x-kubernetes-preserve-unknown-fields: true
                   required:
                     - header
@@ -4555,12 +4555,12 @@ spec:
                   type: object
                   properties:
                     task:
-                      description: The task to call for every item. It gets the item first, then args. The other fields of the task stand beside it.
+                      description: The task to call for every item. It gets the item first, then args. Set the other task fields next to this field.
                       type: string
                       maxLength: 255
                       x-kubernetes-validations:
                         - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                          message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                          message: must be a task name without * ? [ ] or leading or trailing spaces
                       nullable: true
                     args:
                       description: 'Positional arguments after the item: any JSON.'
@@ -4582,7 +4582,7 @@ spec:
                       description: The earliest time to run the task. See kubectl explain workflowtemplate.spec.eta.
                     expires:
                       x-kubernetes-preserve-unknown-fields: true
-                      description: The latest start of the task. See kubectl explain workflowtemplate.spec.expires.
+                      description: The latest time the task may start. See kubectl explain workflowtemplate.spec.expires.
                     retry:
                       type: object
                       properties:
@@ -4613,7 +4613,7 @@ spec:
                             - Retry
                             - Fail
                       nullable: true
-                      description: Run the task again when it failed. See kubectl explain workflowtemplate.spec.retry.
+                      description: Retries the task if it fails. See kubectl explain workflowtemplate.spec.retry.
                     timeLimit:
                       x-kubernetes-preserve-unknown-fields: true
                       description: Celery's time_limit. See kubectl explain workflowtemplate.spec.timeLimit.
@@ -4644,7 +4644,7 @@ spec:
                     binary:
                       type: boolean
                       nullable: true
-                      description: If true, bytes and arrays in the result travel in binary. See kubectl explain workflowtemplate.spec.binary.
+                      description: If true, bytes and arrays in the result are kept binary. See kubectl explain workflowtemplate.spec.binary.
                     over:
                       description: 'The items: a list of any JSON, or {$result: name} for the list that an earlier step returned. Without over and range, the items are the result of the previous step, which must be a list.'
                       x-kubernetes-preserve-unknown-fields: true
@@ -4659,13 +4659,13 @@ spec:
                       description: The number of items in one message. One worker runs them one after the other. It needs task, and cannot be combined with args or kwargs.
                       x-kubernetes-preserve-unknown-fields: true
                     batch:
-                      description: The most items in one call. The task gets them as one list, and must return a list with one result for each. The map joins these lists. It needs task, and cannot be combined with chunk or unpack.
+                      description: The maximum items per call. The task gets them as one list, and must return a list with one result for each. The map joins these lists. It needs task, and cannot be combined with chunk or unpack.
                       x-kubernetes-preserve-unknown-fields: true
                     maxParallel:
-                      description: The most members under way at the same time. A member is an item, a chunk or a batch. The others wait in order, and no pod starts for them. The default is no limit.
+                      description: The maximum number of members in progress. A member is an item, a chunk or a batch. The others wait in order, and no pod starts for them. The default is no limit.
                       x-kubernetes-preserve-unknown-fields: true
                     maxFailures:
-                      description: 'How many items, chunks or batches may fail: a count, or a share such as 2%. Each of them gives null. With one more, nothing more is sent, running tasks are stopped, and the map fails with TooManyFailures. Without this field, all run, and one failure fails the map. To count the items of failed chunks or batches, write 100 items or 2% of items.'
+                      description: 'How many items, chunks or batches may fail: a count, or a percentage like 2%. Their results are null. Above that, no more tasks are sent, running ones are stopped, and the map fails with TooManyFailures. If unset, all run, and one failure fails the map. To count the items of failed chunks or batches, write 100 items or 2% of items.'
                       x-kubernetes-preserve-unknown-fields: true
                     each:
                       type: object
@@ -4675,7 +4675,7 @@ spec:
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches(r"^[A-Za-z_][A-Za-z0-9_]*$")
-                              message: 'is no name: letters, digits and _ only, and no digit at the front'
+                              message: must contain only letters, digits and _, and not start with a digit
                           nullable: true
                         when:
                           x-kubernetes-preserve-unknown-fields: true
@@ -4696,7 +4696,7 @@ spec:
                           maxLength: 255
                           x-kubernetes-validations:
                             - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                              message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                              message: must be a task name without * ? [ ] or leading or trailing spaces
                           nullable: true
                         args:
                           x-kubernetes-preserve-unknown-fields: true
@@ -5471,7 +5471,7 @@ spec:
                         maxLength: 255
                         x-kubernetes-validations:
                           - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
-                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                            message: must be a task name without * ? [ ] or leading or trailing spaces
                       args:
                         x-kubernetes-preserve-unknown-fields: true
                       kwargs:
@@ -5547,7 +5547,7 @@ spec:
                 showResult:
                   description: Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true.
                   x-kubernetes-preserve-unknown-fields: true
-              description: 'The spec of a Workflow, and its parameters. {$parameter: name} stands for a value, in args, kwargs and over, and in each field that shows no type. The API server checks two levels of nested elements. The operator checks the rest and reports mistakes in the condition Ready.'
+              description: 'The spec of a Workflow, and its parameters. {$parameter: name} is a placeholder for a value, allowed in args, kwargs, over and any field that shows no type. The API server checks two levels of nested elements. The operator checks the rest and reports mistakes in the condition Ready.'
               x-kubernetes-validations:
                 - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                   message: give exactly one of task, chain, group, chord, map
@@ -5560,7 +5560,7 @@ spec:
                   minimum: 0
                   format: int64
                 conditions:
-                  description: Ready is True if Workflows can be made from the template.
+                  description: Ready is True if Workflows can be created from the template.
                   maxItems: 16
                   type: array
                   items:
@@ -5569,14 +5569,14 @@ spec:
                       type:
                         type: string
                         maxLength: 316
-                        description: The statement this condition makes about the object, such as Ready or Succeeded.
+                        description: The type of the condition, such as Ready or Succeeded.
                       status:
                         type: string
                         enum:
                           - 'True'
                           - 'False'
                           - Unknown
-                        description: Whether the statement holds. Unknown means that it is not decided yet.
+                        description: Whether the condition is true. Unknown means that it is not decided yet.
                       reason:
                         type: string
                         minLength: 1
@@ -5607,10 +5607,10 @@ spec:
                   x-kubernetes-list-map-keys:
                     - type
                 parameters:
-                  description: The names of the parameters, for the PARAMETERS column. Those with a default stand in brackets.
+                  description: The names of the parameters, for the PARAMETERS column. Those with a default are in brackets.
                   type: string
                   maxLength: 4224
-              description: What the operator found when it checked the template.
+              description: The result of validating the template.
               default:
                 observedGeneration: 0
 {{- end }}

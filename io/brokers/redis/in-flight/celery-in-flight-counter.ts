@@ -45,22 +45,22 @@ export class CeleryInFlightCounter {
   async count(read: readonly UnackedSetTags[], nowMs: number): Promise<readonly InFlightCount[]> {
     const unackedSets = (await this.#largeSets.complete(read, nowMs)).flatMap(({ name, tags }) => {
       const unackedSet = parseUnackedSet(name);
-      return unackedSet === undefined ? [] : [{ book: unackedSet, tags }];
+      return unackedSet === undefined ? [] : [{ unackedSet, tags }];
     });
     const newest = new Map<string, number>();
-    for (const { book } of unackedSets) newest.set(book.podUid, Math.max(book.n, newest.get(book.podUid) ?? 0));
+    for (const { unackedSet } of unackedSets) newest.set(unackedSet.podUid, Math.max(unackedSet.n, newest.get(unackedSet.podUid) ?? 0));
     await this.#refreshCache(unackedSets);
-    return unackedSets.flatMap(({ book, tags }) => {
+    return unackedSets.flatMap(({ unackedSet, tags }) => {
       const counts = new Map<string, number>();
       for (const tag of tags) {
         const message = this.#cache.get(tag);
         if (message === undefined) continue;
         counts.set(message.queue, (counts.get(message.queue) ?? 0) + (message.dueMs > nowMs ? 0 : 1));
       }
-      const isOver = book.n < (newest.get(book.podUid) ?? 0);
+      const isOver = unackedSet.n < (newest.get(unackedSet.podUid) ?? 0);
       return [...counts].map(([queue, count]) => ({
-        podUid: book.podUid,
-        incarnation: book.n,
+        podUid: unackedSet.podUid,
+        incarnation: unackedSet.n,
         queue,
         count,
         ...(isOver ? { isOver } : {}),
@@ -73,7 +73,7 @@ export class CeleryInFlightCounter {
     unackedSets: readonly { readonly unackedSet: UnackedSet; readonly tags: readonly string[] }[],
   ): Promise<void> {
     const known = new Map<string, HeldMessage>();
-    const fresh: (readonly [book: UnackedSet, tag: string])[] = [];
+    const fresh: (readonly [unackedSet: UnackedSet, tag: string])[] = [];
     for (const { unackedSet, tags } of unackedSets) {
       for (const tag of tags) {
         const message = this.#cache.get(tag);

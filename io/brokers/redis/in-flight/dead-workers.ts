@@ -39,7 +39,7 @@ export class DeadWorkers {
     if (last === undefined) return 0;
     const held = {
       incarnation: `${podUid}.${last.n}`,
-      book: keys,
+      record: keys,
       tags,
       queueOf: ([tag]: readonly [string, string]) => Promise.resolve(parseTag(tag)?.queue),
       mayHaveStarted: (text: string, scoreMs: number) => hadStarted(text, latestOf(scoreMs) + RENEW_INTERVAL_MS),

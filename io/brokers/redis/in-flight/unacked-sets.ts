@@ -70,7 +70,7 @@ export class UnackedSets {
     const tags = index.filter((tag) => tag !== LAST_REPORT_MEMBER).sort(byClaimOrder);
     const held = {
       incarnation: `${podUid}.${n}`,
-      book: record,
+      record,
       tags,
       queueOf: ([, entry]: readonly [string, string]) => this.#queueOf(name, entry),
       mayHaveStarted: (text: string, scoreMs: number) => mayHaveStarted(text, scoreMs, reportedMs),
