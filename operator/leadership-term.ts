@@ -85,7 +85,7 @@ export async function runTerm(
       log,
       signal: term,
       telemetry,
-      share: partition,
+      partition,
       timers,
     });
     setup.wire(running);
@@ -108,7 +108,7 @@ function createTermDeps({ isCertain, onTerm: _onTerm, tracing, ...shared }: Term
   const { client, config, log, reflectors, term, partition, timers, ports } = shared;
   const mayShare = mayShareIn(config.sharedConnections);
   const connections = new ConnectionRegistry(
-    { client, allowedHosts: config.allowedHosts, mayShare, log, share: partition, timers, open: ports.open },
+    { client, allowedHosts: config.allowedHosts, mayShare, log, partition, timers, open: ports.open },
     (ref) => queuesOf(reflectors, ref).length > 0,
   );
   const [depths, memoryBudgets] = [new Depths(), memoryLimitsFor(config.memoryBytes)];

@@ -66,7 +66,7 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
   const consumerOptions = {
     db: connection.broker.db,
     prefix,
-    told: priorityLists,
+    priorityLists,
     queues,
     podUid,
     results: resultsLocation,
@@ -80,7 +80,7 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
     openConsumer({ client, openBlocking, logicalClock, ...consumerOptions, ...publisherOptions }),
   );
   const { consumer, findLost, publishEvents } = opened;
-  const broker = new RedisBroker({ client, prefix, told: priorityLists });
+  const broker = new RedisBroker({ client, prefix, priorityLists });
   const causes = new DeathCauses(client, new BrokerKeys(prefix));
   await withRetries(() => causes.began(consumer.incarnation, Date.now()));
   const restored = await withRetries(() => broker.requeueFromDeadWorkers(podUid));

@@ -53,7 +53,7 @@ export type Outcome =
       readonly kind: 'Lost';
       readonly message: string;
       /** The message for logs, without user data. Default: `message`. */
-      readonly told?: string;
+      readonly logMessage?: string;
       /** The task alone exhausted the memory limit of its thread. */
       readonly isOutOfMemory?: boolean;
       /** Why it died, without user data. */

@@ -71,9 +71,9 @@ export interface BrokerDepths {
   /** The number of waiting messages by queue, over all priorities and including parked messages. */
   readonly waiting: ReadonlyMap<string, number>;
   /** The requested queues that have per-key queues. A queue gets them at its first maintenance under key rules. */
-  readonly lines?: ReadonlyMap<string, KeyQueuesDepth>;
+  readonly keyQueues?: ReadonlyMap<string, KeyQueuesDepth>;
   /** All queues that have per-key queues, including those that were not requested. */
-  readonly linedQueues?: ReadonlySet<string>;
+  readonly keyedQueues?: ReadonlySet<string>;
   /**
    * How many messages the workers of WorkerPools have claimed so far, by queue. Workers of version 0.1.0 are not
    * counted.
@@ -100,7 +100,7 @@ export interface BrokerDepths {
   readonly taken?: readonly InFlightCount[];
   readonly leases: readonly WorkerLease[];
   /** The pods that were cordoned when `taken` was read, each with the milliseconds until its cordon expires. */
-  readonly resting: ReadonlyMap<string, number>;
+  readonly cordoned: ReadonlyMap<string, number>;
   /** Tasks that workers recently received but have not registered. */
   readonly unknown: readonly UnknownTaskReport[];
   /** The traffic rules that workers enforce, by queue. */

@@ -9,7 +9,7 @@ import { RabbitEvents } from './rabbitmq/control/rabbit-events.ts';
 import { openRedisConsumer, type RedisConsumerOptions } from './redis/redis-consumer.ts';
 import { RedisEvents } from './redis/control/redis-events.ts';
 
-export interface ConsumerSettings extends Omit<RedisConsumerOptions, 'courier'> {
+export interface ConsumerSettings extends Omit<RedisConsumerOptions, 'workerPublisher'> {
   /** The address of the RabbitMQ broker. Absent when Redis is the broker. */
   readonly amqp: AmqpAddress | undefined;
   readonly ca: string | undefined;

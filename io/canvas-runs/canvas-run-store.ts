@@ -42,13 +42,13 @@ export type CanvasRunWrite =
    * Adds a new run. Refused if a run or a worker-driven run's record has the name, or if one of the last
    * `maxRecentNames` runs had it within `recentNameTtlMs`.
    */
-  | { readonly is: 'Add'; readonly run: StoredCanvasRun; readonly apart?: string | undefined }
+  | { readonly is: 'Add'; readonly run: StoredCanvasRun; readonly offloadedCanvas?: string | undefined }
   /** Writes a run as live, whatever the store has under its name. */
   | { readonly is: 'Restore'; readonly run: StoredCanvasRun }
   /**
    * Replaces the record of a worker-driven run, whose claims are refused from then on. Refused if there is no record.
    */
-  | { readonly is: 'Adopt'; readonly run: StoredCanvasRun; readonly apart?: string | undefined }
+  | { readonly is: 'Adopt'; readonly run: StoredCanvasRun; readonly offloadedCanvas?: string | undefined }
   /** Converts a legacy small run of 0.4.0 into a live run. Refused unless it still has this state. */
   | { readonly is: 'TakeOver'; readonly run: StoredCanvasRun; readonly state: string }
   /** Replaces the mutable part of a live run. */

@@ -18,7 +18,7 @@ interface RegistryOptions extends ConnectionSupervisorOptions {
    * This operator's partition. Connections of other namespaces stay `Opening`, because another operator leads there.
    * Default: all namespaces.
    */
-  readonly share?: Partition | undefined;
+  readonly partition?: Partition | undefined;
 }
 
 interface Entry {
@@ -49,7 +49,7 @@ export class ConnectionRegistry {
    * change.
    */
   get(ref: ConnectionRef): ConnectionState {
-    if (this.#isClosed || this.#options.share?.has(ref.namespace) === false) return { state: 'Opening' };
+    if (this.#isClosed || this.#options.partition?.has(ref.namespace) === false) return { state: 'Opening' };
     const entry = this.#entries.get(connectionKeyOf(ref)) ?? this.#open(ref);
     entry.requestedAtMs = this.#timers.nowMs();
     return entry.keeper.state;

@@ -67,7 +67,7 @@ export async function openConnection(
     runId: broker.value.server.runId,
     db: operatorBroker.db,
     prefix: keyPrefix,
-    told: settings.priorityLists,
+    priorityLists: settings.priorityLists,
     openSubscriber: () => openSubscriber(ref, settings, operatorBroker),
     cluster,
   });

@@ -44,7 +44,7 @@ export interface ControllerOptions {
   readonly log: Log;
   readonly signal: AbortSignal;
   /** This operator's partition. Keys of other namespaces are skipped. Default: all namespaces. */
-  readonly share?: Partition | undefined;
+  readonly partition?: Partition | undefined;
   /** Default: the timers of the process. */
   readonly timers?: Timers;
   /** Default: no metrics are recorded. */
@@ -53,7 +53,14 @@ export interface ControllerOptions {
 
 /** Runs a controller until it is closed. A failure with one object does not affect the others. */
 export function runController(controller: Controller, options: ControllerOptions): ControllerLoop {
-  const { concurrency, log, signal, share = allNamespaces, timers = processTimers, telemetry = noTelemetry } = options;
+  const {
+    concurrency,
+    log,
+    signal,
+    partition = allNamespaces,
+    timers = processTimers,
+    telemetry = noTelemetry,
+  } = options;
   const reconcile = async (key: string): Promise<Requeue | undefined> => {
     const begunAtMs = timers.nowMs();
     let outcome: 'done' | 'failed' = 'failed';
@@ -76,7 +83,7 @@ export function runController(controller: Controller, options: ControllerOptions
     // Time slicing applies only with real timers, because work takes no time on a simulated clock.
     ...(timers === processTimers ? { slice: eventLoopSlice() } : {}),
     work: async (key) => {
-      if (signal.aborted || !share.has(nameOf(key).namespace)) return;
+      if (signal.aborted || !partition.has(nameOf(key).namespace)) return;
       const { requeueAfterMs } = (await reconcile(key)) ?? {};
       if (requeueAfterMs !== undefined) queue.addAfter(key, requeueAfterMs);
     },

@@ -55,12 +55,12 @@ export function translateRecord(record: RunRecord, context: ReadingContext): Tra
   const reading = readCanvas(message, { queue, queues, declared, nowMs: 0, servesHighestFirst });
   if (reading.is !== 'Workflow' || reading.small === undefined || reading.wanted.metadata.name !== name)
     return undefined;
-  const { wanted, notes, apart, small } = reading;
-  const run = { wanted, notes, apart, bytes: message.length, isWanted: false, isOwed };
+  const { wanted, warnings, offloadedCanvas, small } = reading;
+  const run = { wanted, warnings, offloadedCanvas, bytes: message.length, isWanted: false, isOwed };
   const workflow = newRunOf(run, queue.spec, { uid, nowMs });
   const plan = sentPlanOf(workflow, small.canvas);
   return record.steps.every(({ step }) => plan.steps[step]?.kind === 'Task')
-    ? { workflow, plan, offloadedCanvas: apart }
+    ? { workflow, plan, offloadedCanvas }
     : undefined;
 }
 

@@ -97,7 +97,7 @@ async function adopt(
   const stored = await (isFinished ? storeFinished(workflow, record, state, scope) : storeLive(workflow, state, scope));
   const run = change(record.isCancelled ? cancel(stored) : stored);
   const isAdopted = await liveRuns.change(record.name, (live) =>
-    live ? undefined : { is: 'Adopt', run, apart: offloadedCanvas },
+    live ? undefined : { is: 'Adopt', run, offloadedCanvas },
   );
   if (!isAdopted || isFinished) return;
   reportSteps(record, context, engine.ports);

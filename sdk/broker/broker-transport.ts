@@ -56,7 +56,7 @@ class BrokerTransport implements Transport {
     this.#resultsRedis = new ClientRedis(results, ca);
     this.#brokerRedis = amqp === undefined ? new ClientRedis(broker, ca) : this.#resultsRedis;
     const redis = { client: this.#brokerRedis.client, prefix: keyPrefix };
-    const lists = new QueueLists({ ...redis, told: priorityLists });
+    const lists = new QueueLists({ ...redis, priorityLists });
     this.#broker = new RedisBroker({ ...redis, lists });
     this.#keyQueues = new RedisKeyQueues({ ...redis, lists });
     this.#store = new RedisResultStore({ client: this.#resultsRedis.client, openSubscriber, prefix });

@@ -22,7 +22,7 @@ export class RedisSender {
   constructor(redis: ClientRedis, { keyPrefix: prefix, priorityLists }: Connection) {
     this.#redis = redis;
     this.#keys = new BrokerKeys(prefix);
-    this.#lists = new QueueLists({ client: redis.client, prefix, told: priorityLists });
+    this.#lists = new QueueLists({ client: redis.client, prefix, priorityLists });
   }
 
   /**

@@ -52,22 +52,22 @@ describe.each<[string, object]>([
   ],
 ])('what a client hides by %s', (_, canvas) => {
   test('is not in the Workflow, which has the same steps and no warning', () => {
-    const { workflow, apart, notes } = read(canvas);
+    const { workflow, offloadedCanvas, warnings: notes } = read(canvas);
     expect(visibleIn(workflow)).not.toContain(secret);
     expect(notes).toEqual([]);
-    const [real, shown] = [planOfSent(workflow, apart), planOfSent(withOutlinedSpec(workflow))];
+    const [real, shown] = [planOfSent(workflow, offloadedCanvas), planOfSent(withOutlinedSpec(workflow))];
     expect(JSON.stringify(real.steps)).toContain(secret);
     expect(shown.steps.map(({ path }) => path)).toEqual(real.steps.map(({ path }) => path));
   });
 });
 
 test('a task gets its arguments and the given text, and all else is shown', async () => {
-  const { workflow, apart } = read(chain([logIn({ task_id: 'first' }), sig('next', ['plain'])]));
+  const { workflow, offloadedCanvas } = read(chain([logIn({ task_id: 'first' }), sig('next', ['plain'])]));
   expect(workflow.spec).toMatchObject({
     chain: [{ args: ['ann'], kwargs: { '(not shown)': true } }, { args: ['plain'] }],
   });
   expect([...stepsByClientId(workflow)]).toEqual([['first', 1]]);
-  const [first = '', next = ''] = await rawMessagesOf(planOfSent(workflow, apart));
+  const [first = '', next = ''] = await rawMessagesOf(planOfSent(workflow, offloadedCanvas));
   const { body, headers } = JSON.parse(first) as { body: string; headers: object };
   expect(atob(body)).toContain(`["ann"],{"password":"${secret}"}`);
   expect(headers).toMatchObject({ argsrepr: '(...)', kwargsrepr: '{***}' });
@@ -76,8 +76,8 @@ test('a task gets its arguments and the given text, and all else is shown', asyn
 });
 
 test('each member of a wide group gets its own text', async () => {
-  const { workflow, apart } = read(group(times(25, (at) => unlock(secret, { argsrepr: `(${at})` }))));
-  const messages = await rawMessagesOf(planOfSent(workflow, apart));
+  const { workflow, offloadedCanvas } = read(group(times(25, (at) => unlock(secret, { argsrepr: `(${at})` }))));
+  const messages = await rawMessagesOf(planOfSent(workflow, offloadedCanvas));
   expect(messages.map((raw) => JSON.parse(raw) as unknown)).toMatchObject(
     times(25, (at) => ({ headers: { argsrepr: `(${at})` } })),
   );
@@ -85,15 +85,18 @@ test('each member of a wide group gets its own text', async () => {
 
 test('a Workflow never runs with the marks in place of its arguments', () => {
   const { workflow } = read(logIn());
-  for (const apart of [undefined, read(logIn({}, 'other')).apart])
-    expect(planWorkflow(workflow, apart)).toHaveProperty('error', expect.stringContaining('send the canvas again'));
+  for (const offloadedCanvas of [undefined, read(logIn({}, 'other')).offloadedCanvas])
+    expect(planWorkflow(workflow, offloadedCanvas)).toHaveProperty(
+      'error',
+      expect.stringContaining('send the canvas again'),
+    );
 });
 
 test('a call that hides arguments leaves no key in the cache by which to check a guess, and says so', () => {
   const cached = { arpeggio_cache: { ttl: 60 } };
   const hiding = [logIn(cached), unlock(secret, { ...cached, headers: { argsrepr: '' } })];
-  const { workflow, apart, notes } = read(chain([...hiding, unlock('1234', cached)]));
-  const tasks = planOfSent(workflow, apart).steps.filter((step) => step.kind === 'Task');
+  const { workflow, offloadedCanvas, warnings: notes } = read(chain([...hiding, unlock('1234', cached)]));
+  const tasks = planOfSent(workflow, offloadedCanvas).steps.filter((step) => step.kind === 'Task');
   expect(tasks.map(({ cache }) => cache?.ttlMs)).toEqual([undefined, undefined, 60_000]);
   expect(notes).toEqual([expect.stringMatching(/^canvas.tasks\[0] runs without its cache.*remove kwargsrepr/)]);
 });

@@ -104,16 +104,19 @@ describe('a wide group', () => {
     expect(of('last')[0]?.argsText).toBe(`[[${times(30, () => 7).join(', ')}]]`);
   });
 
-  test('that no object has room for is read by a thread, and planned only with the text that is kept apart', async () => {
+  test('that no object has room for is read by a thread, and planned only with the text that is kept offloadedCanvas', async () => {
     const members = times(30_000, (at) =>
       sig('a', [], { kwargs: { at, key: crypto.randomUUID() }, options: { task_id: crypto.randomUUID() } }),
     );
     const reading = await new CanvasReader().read(runMessage(chord(members, sig('last'))), canvasParseContext);
-    const [workflow, apart] = [workflowOf(reading), 'apart' in reading ? reading.apart : undefined];
+    const [workflow, offloadedCanvas] = [
+      workflowOf(reading),
+      'offloadedCanvas' in reading ? reading.offloadedCanvas : undefined,
+    ];
     expect(JSON.stringify(workflow).length).toBeLessThan(1_000);
     expect(members[29_999]).toHaveProperty(
       'options.task_id',
-      sentMessageOf(planOf(workflow, apart), { step: 2, member: 29_999 })?.id,
+      sentMessageOf(planOf(workflow, offloadedCanvas), { step: 2, member: 29_999 })?.id,
     );
     expect(() => planOf(workflow)).toThrow('send the canvas again');
   }, 120_000);

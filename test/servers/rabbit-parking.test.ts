@@ -70,7 +70,7 @@ async function lab(
   const tendUntil = (lines: object) =>
     until(async () => {
       await broker.maintainKeyQueues(queue);
-      expect((await read()).lines?.get(queue)).toMatchObject(lines);
+      expect((await read()).keyQueues?.get(queue)).toMatchObject(lines);
     });
   const worker = async (podUid = 'pod'): Promise<RabbitConsumer> => {
     const results = { db: 0, prefix, expiresSeconds: 60 };
@@ -149,7 +149,7 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
       await broker.maintainKeyQueues(queue);
       expect(Number(await client.hget(`${keys.keyQueues(queue)}state`, 'bytes'))).toBeGreaterThanOrEqual(5_000);
     });
-    expect((await read()).lines?.get(queue)?.parked).toBeLessThan(5_000 / textOf('a0').length + 3);
+    expect((await read()).keyQueues?.get(queue)?.parked).toBeLessThan(5_000 / textOf('a0').length + 3);
     const [one, taken] = [await worker(), [] as Delivery[]];
     await until(async () => {
       await broker.maintainKeyQueues(queue);
@@ -169,11 +169,11 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
     const returnAll = () =>
       until(async () => {
         await broker.maintainKeyQueues(queue);
-        expect((await read()).linedQueues).toEqual(new Set());
+        expect((await read()).keyedQueues).toEqual(new Set());
       });
     await returnAll();
     await one.requeue(held);
-    expect((await read()).linedQueues).toEqual(new Set([queue]));
+    expect((await read()).keyedQueues).toEqual(new Set([queue]));
     await returnAll();
     const [feed, got] = [transport.feed([queue]), [] as { text: string }[]];
     await until(async () => expect(got.push(...(await feed.take(601)))).toBe(601));

@@ -120,7 +120,7 @@ describe.each([
     await send('a b c d e f');
     await until(async () => {
       await broker.maintainKeyQueues(queue);
-      const { lines } = await broker.readDepths({ queues: [queue], podUids: [] });
+      const { keyQueues: lines } = await broker.readDepths({ queues: [queue], podUids: [] });
       expect(lines?.get(queue)).toMatchObject({ parked: 6, unsorted: 0 });
     });
     const [first, second] = [await worker('first'), await worker('second')];

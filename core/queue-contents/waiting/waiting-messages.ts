@@ -72,9 +72,7 @@ function aheadOfParked(parked: Parked): string {
   if (parked.reason === 'Suspended') return 'its Workflow is suspended';
   if (parked.reason === 'Debounce') return 'its debounce period';
   if (parked.reason === 'Eta') return 'its eta';
-  return (
-    `${parked.reason === 'EqualTask' ? 'duplicate of' : 'merged into'} ${parked.survivor ?? 'a task that has ended'}`
-  );
+  return `${parked.reason === 'EqualTask' ? 'duplicate of' : 'merged into'} ${parked.survivor ?? 'a task that has ended'}`;
 }
 
 export function aheadText({ ahead = [], position, scheduled, parked }: QueuedTaskFields): string | undefined {

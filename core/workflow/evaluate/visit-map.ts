@@ -31,7 +31,7 @@ export function visitMap(walk: EvaluationWalk, step: MapStep, { spot, admission,
   const row: ParallelMembers = {
     count,
     slotOf: (member) => base + member * width,
-    places: walk.abortedStep === undefined ? step.maxParallel : undefined,
+    permits: walk.abortedStep === undefined ? step.maxParallel : undefined,
     isInner: step.map !== -1,
     evaluateRange: (within, first, end, permits) =>
       admitInOrder({ first, end, admission }, permits, (items) =>

@@ -13,7 +13,7 @@ export interface ParallelMembers {
   /** The first slot of a member. */
   readonly slotOf: (member: number) => number;
   /** How many members may be in progress at once. Default: all. */
-  readonly places?: number | undefined;
+  readonly permits?: number | undefined;
   /** Whether this is an inner map. There may be thousands of these, so even their last members form a block. */
   readonly isInner?: boolean;
   /** Evaluates the members from `first` up to, not including, `end`, with the permits that earlier ones have left. */
@@ -23,8 +23,8 @@ export interface ParallelMembers {
 /** Returns the summary of the members' states, and adds their due tasks to the walk. */
 export function visitParallelMembers(walk: EvaluationWalk, row: ParallelMembers, admission: Readiness): MemberSummary {
   const { blocks } = walk;
-  const { places = Infinity } = row;
-  if (blocks === undefined) return row.evaluateRange(walk, 0, row.count, places);
+  const { permits = Infinity } = row;
+  if (blocks === undefined) return row.evaluateRange(walk, 0, row.count, permits);
   const summary = newMemberSummary();
   let first = 0;
   // A block ends at the first slot of the next member, which a group does not know for its last members.
@@ -33,14 +33,14 @@ export function visitParallelMembers(walk: EvaluationWalk, row: ParallelMembers,
     first < end;
     first += blocks.members
   ) {
-    const block = blockAt(walk, blocks, { row, first, admission, permits: Math.max(0, places - summary.unfinished) });
+    const block = blockAt(walk, blocks, { row, first, admission, permits: Math.max(0, permits - summary.unfinished) });
     if (block.due !== undefined) walk.due.addAll(block.due);
     walk.openHandlers += block.openHandlers;
     walk.stopping += block.stopping;
     walk.nextDueTicks = earlier(walk.nextDueTicks, block.nextDueTicks);
     mergeSummary(summary, block.summary);
   }
-  if (first < row.count) mergeSummary(summary, row.evaluateRange(walk, first, row.count, places - summary.unfinished));
+  if (first < row.count) mergeSummary(summary, row.evaluateRange(walk, first, row.count, permits - summary.unfinished));
   return summary;
 }
 

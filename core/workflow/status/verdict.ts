@@ -107,7 +107,10 @@ function handlersText(input: VerdictInput): string {
 function cancellingText(input: VerdictInput): string {
   const { running } = input.summary;
   const why = input.cancelled === 'DeadlineExceeded' ? 'its deadline passed' : 'spec.cancel is true';
-  return `${progressText(input)}; ${why}, so running tasks were asked to stop: ${running} ` + (running === 1 ? 'task' : 'tasks');
+  return (
+    `${progressText(input)}; ${why}, so running tasks were asked to stop: ${running} ` +
+    (running === 1 ? 'task' : 'tasks')
+  );
 }
 
 /** Describes the cost of data loss, for the condition and for an Event. */

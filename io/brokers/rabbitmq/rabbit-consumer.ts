@@ -37,7 +37,7 @@ const SKIP_REDIS_CLAIM_MS = 50;
  */
 const FIRST_TAG_NUMBER = 1e12;
 
-export interface RabbitConsumerOptions extends Omit<RedisConsumerOptions, 'courier'> {
+export interface RabbitConsumerOptions extends Omit<RedisConsumerOptions, 'workerPublisher'> {
   readonly transport: AmqpTransport;
   readonly resultPrefix: string;
   readonly acknowledgeAfterMs?: number;
@@ -57,7 +57,7 @@ export interface RabbitConsumer extends Consumer {
 export async function openRabbitConsumer(options: RabbitConsumerOptions): Promise<RabbitConsumer> {
   const taken = new ClaimedMessages({ ...options, keys: new BrokerKeys(options.prefix) });
   const workerPublisher = openWorkerPublisher(options, taken);
-  const returned = await openRedisConsumer({ ...options, courier: workerPublisher });
+  const returned = await openRedisConsumer({ ...options, workerPublisher });
   return new ConsumerOnRabbit(options, returned, taken, workerPublisher);
 }
 

@@ -140,12 +140,12 @@ async function readDepths(ports: DepthsPorts, request: DepthsRequest): Promise<B
     queuesToUnpark(ports),
   ]);
   const counts = new Map([...counted].map(([queue, each]) => [queue, parking.countsOf(queue, each)]));
-  const keyedQueues = new Set([...(read.linedQueues ?? []), ...toUnpark]);
+  const keyedQueues = new Set([...(read.keyedQueues ?? []), ...toUnpark]);
   const returned = [...read.waiting].flatMap(([queue, count]) => (count > 0 && !keyedQueues.has(queue) ? [queue] : []));
   // A missing queue has no count: its depth is unknown, not zero.
   const sums = [...counts].map(([queue, { waiting }]) => [queue, waiting + (read.waiting.get(queue) ?? 0)] as const);
   const listeners = new Map([...counts].map((each) => [each[0], each[1].listeners]));
-  const keyQueueDepths = { lines: parking.keyQueueDepthsOf(read, counts), linedQueues: keyedQueues };
+  const keyQueueDepths = { keyQueues: parking.keyQueueDepthsOf(read, counts), keyedQueues };
   return {
     ...read,
     ...keyQueueDepths,

@@ -37,7 +37,7 @@ export interface QueueListsOptions {
   readonly client: Redis;
   readonly prefix: string;
   /** The list names of Celery applications, if the connection defines them. */
-  readonly told?: PriorityLists | undefined;
+  readonly priorityLists?: PriorityLists | undefined;
 }
 
 /** The list names of one connection's queues. */
@@ -48,10 +48,10 @@ export class QueueLists {
   readonly #learnedSeparators = new Map<string, ReadonlySet<string>>();
   readonly #learnedAtMs = new Map<string, number>();
 
-  constructor({ client, prefix, told }: QueueListsOptions) {
+  constructor({ client, prefix, priorityLists }: QueueListsOptions) {
     this.#client = client;
     this.#keys = new BrokerKeys(prefix);
-    this.#configured = told;
+    this.#configured = priorityLists;
   }
 
   /** The list for a message to Arpeggio's workers, and to Celery workers as the connection describes them. */

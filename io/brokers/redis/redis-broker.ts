@@ -59,7 +59,7 @@ export interface RedisBrokerOptions {
    * configured names.
    */
   readonly lists?: QueueLists;
-  readonly told?: PriorityLists | undefined;
+  readonly priorityLists?: PriorityLists | undefined;
   /** See `RedisTaskHolderQueryOptions`. */
   readonly settleMs?: number;
 }
@@ -82,10 +82,10 @@ export class RedisBroker implements Broker {
   readonly #schedule: RedisSchedule;
   readonly #keyQueues: RedisKeyQueues;
 
-  constructor({ client, prefix, settleMs, told, lists }: RedisBrokerOptions) {
+  constructor({ client, prefix, settleMs, priorityLists, lists }: RedisBrokerOptions) {
     this.#client = client;
     this.#keys = new BrokerKeys(prefix);
-    this.#lists = lists ?? new QueueLists({ client, prefix, told });
+    this.#lists = lists ?? new QueueLists({ client, prefix, priorityLists });
     const ports = { client, keys: this.#keys, lists: this.#lists };
     this.#deadWorkers = new DeadWorkers(ports);
     this.#unackedSets = new UnackedSets(ports);

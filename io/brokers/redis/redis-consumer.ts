@@ -38,13 +38,13 @@ export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSub
   /** Opens one more client for a blocking call or a subscription. */
   readonly openBlocking: () => Redis;
   /** The list names of Celery applications, if the connection defines them. */
-  readonly told?: PriorityLists | undefined;
+  readonly priorityLists?: PriorityLists | undefined;
   /** The wire names of the queues. */
   readonly queues: readonly string[];
   readonly podUid: string;
   readonly results: ResultsLocation;
   /** The publisher for RabbitMQ, if that is the broker. Redis then has only requeued and parked messages. */
-  readonly courier?: WorkerPublisher;
+  readonly workerPublisher?: WorkerPublisher;
 }
 
 export interface RedisConsumer extends Consumer {
@@ -108,10 +108,16 @@ class ConsumerOnRedis implements RedisConsumer {
     this.#keys = new BrokerKeys(options.prefix);
     this.incarnation = incarnation;
     this.#lists = lists;
-    this.#claims = new RedisClaims({ ...options, keys: this.#keys, lists, incarnation, parks: 'courier' in options });
+    this.#claims = new RedisClaims({
+      ...options,
+      keys: this.#keys,
+      lists,
+      incarnation,
+      parks: 'workerPublisher' in options,
+    });
     this.#keyQueues = new RedisKeyQueues({ ...options, lists });
     this.#settlements = new RedisSettlements({ ...options, keys: this.#keys, lists });
-    const schedule = new RedisSchedule({ ...options, lists, sendDue: options.courier?.sendDue });
+    const schedule = new RedisSchedule({ ...options, lists, sendDue: options.workerPublisher?.sendDue });
     this.schedule = afterStoring(schedule, (tags) => {
       for (const tag of tags) this.#inFlight.delete(tag);
     });
@@ -230,7 +236,7 @@ class ConsumerOnRedis implements RedisConsumer {
   }
 
   async #findOrphans(): Promise<readonly Delivery[]> {
-    const { client, podUid, courier } = this.#options;
+    const { client, podUid, workerPublisher } = this.#options;
     const { unacked } = this.#keys;
     const incarnationNumber = Number(this.incarnation.slice(podUid.length + 1));
     const voidBelow = this.#isReplyMissing ? this.#nextTagNumber : undefined;
@@ -241,7 +247,9 @@ class ConsumerOnRedis implements RedisConsumer {
     });
     const recorded = (await withBrokerErrors(listTags.run(client, [unacked], [request]))) as readonly string[];
     const isOrphan = (tag: string): boolean =>
-      (parseTag(tag)?.n ?? Infinity) <= incarnationNumber && !this.#inFlight.has(tag) && courier?.hasTag(tag) !== true;
+      (parseTag(tag)?.n ?? Infinity) <= incarnationNumber &&
+      !this.#inFlight.has(tag) &&
+      workerPublisher?.hasTag(tag) !== true;
     const orphans: Delivery[] = [];
     for await (const part of readUnackedEntries(client, unacked, recorded.filter(isOrphan).sort(byClaimOrder)))
       orphans.push(

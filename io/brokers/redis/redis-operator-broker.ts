@@ -39,7 +39,7 @@ export interface RedisOperatorBrokerOptions {
   /** The connection's `keyPrefix`, `''` for none. */
   readonly prefix: string;
   /** The list names of Celery applications, if the connection defines them. */
-  readonly told?: PriorityLists | undefined;
+  readonly priorityLists?: PriorityLists | undefined;
   /** Opens a client that is used only for a subscription. */
   readonly openSubscriber: () => Redis;
   /** See `RedisTaskHolderQueryOptions`. */
@@ -58,8 +58,8 @@ export const redisTraits: BrokerTraits = {
 };
 
 export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): OperatorBroker {
-  const { client, db, prefix, told, openSubscriber, settleMs } = options;
-  const lists = new QueueLists({ client, prefix, told });
+  const { client, db, prefix, priorityLists, openSubscriber, settleMs } = options;
+  const lists = new QueueLists({ client, prefix, priorityLists });
   const broker = new RedisBroker({ client, prefix, lists, ...(settleMs === undefined ? {} : { settleMs }) });
   const addressOf = addressesOf({ db, prefix, lists });
   const schedule = new RedisSchedule({ client, prefix, lists });
@@ -82,9 +82,9 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
     // A Redis list exists as soon as it has a message.
     prepare: undefined,
     readQueueFacts: undefined,
-    ...queueReaders({ client, prefix, told }),
+    ...queueReaders({ client, prefix, priorityLists }),
     readdress: (queue) => readdress(client, lists, queue),
-    openCanvases: () => new RedisCanvases({ client, openSubscriber, db, prefix, told }),
+    openCanvases: () => new RedisCanvases({ client, openSubscriber, db, prefix, priorityLists }),
     addressOf,
     findFailure: () => Promise.resolve(undefined),
     close: () => Promise.resolve(),

@@ -40,7 +40,7 @@ export interface WorkerPublisher {
 export interface RedisSettlementsOptions extends SettlementPorts {
   readonly client: Redis;
   readonly results: ResultsLocation;
-  readonly courier?: WorkerPublisher;
+  readonly workerPublisher?: WorkerPublisher;
 }
 
 /**
@@ -57,10 +57,10 @@ export class RedisSettlements {
   }
 
   async perform(settlements: readonly Settlement[]): Promise<void> {
-    const { results, courier } = this.#options;
-    const isOneCall = courier === undefined && 'db' in results;
+    const { results, workerPublisher } = this.#options;
+    const isOneCall = workerPublisher === undefined && 'db' in results;
     const remaining = isOneCall ? settlements : await this.#storeRetries(settlements);
-    const forRedis = await courier?.send(remaining.flatMap(({ publications }) => publications));
+    const forRedis = await workerPublisher?.send(remaining.flatMap(({ publications }) => publications));
     const batch = forRedis === undefined ? remaining : remaining.map((each) => withOnlyPublications(each, forRedis));
     if ('db' in results) return this.#call(batch, { ...results, isHere: true });
     const writes = batch.flatMap((each) => each.results);

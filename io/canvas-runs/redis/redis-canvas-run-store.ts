@@ -297,5 +297,10 @@ function argumentsOf(write: CanvasRunWrite): readonly ScriptArgument[] {
   if (write.is === 'End')
     return [...start, endListOf(run), write.expiresAtMs, run.objectless.isOwed === true ? '1' : ''];
   if (write.is === 'TakeOver') return [...start, specText(run), run.metadata.uid, write.state];
-  return [...start, specText(run), run.metadata.uid, (write.is === 'Restore' ? undefined : write.apart) ?? ''];
+  return [
+    ...start,
+    specText(run),
+    run.metadata.uid,
+    (write.is === 'Restore' ? undefined : write.offloadedCanvas) ?? '',
+  ];
 }

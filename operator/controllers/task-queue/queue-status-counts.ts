@@ -45,7 +45,7 @@ export function statusCountsOf({ spec }: TaskQueue, queueName: string, observati
 }
 
 function keyQueueCountsOf(
-  { lines }: DepthReading,
+  { keyQueues: lines }: DepthReading,
   queueName: string,
   { unique = [] }: TaskQueue['spec'],
 ): StatusCounts {

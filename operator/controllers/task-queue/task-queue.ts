@@ -167,7 +167,7 @@ function warningsOf(state: ConnectionState, movedFrom: readonly FormerLocation[]
 function headerWarningsOf(queue: TaskQueue, { depths, reflectors }: ControllerDeps): readonly ConnectionFailure[] {
   const { metadata, spec } = queue;
   if (spec.unique === undefined) return [];
-  const { lines, leases = [] } = depths.get({ namespace: metadata.namespace, name: spec.connection }) ?? {};
+  const { keyQueues: lines, leases = [] } = depths.get({ namespace: metadata.namespace, name: spec.connection }) ?? {};
   const outdated = poolsNaming(reflectors, metadata.namespace, [metadata.name]).find((pool) =>
     hasFirstVersionWorker(pool, reflectors.pods.group(keyOf(pool)), leases),
   );
@@ -180,10 +180,10 @@ function readFactsOf(
   { depths, reflectors }: Pick<ControllerDeps, 'depths' | 'reflectors'>,
 ): Pick<TaskQueueFacts, 'isFull' | 'priorityLists' | 'keyRulesProblem'> {
   const [ref, queueName] = [{ namespace: queue.metadata.namespace, name: queue.spec.connection }, wireNameOf(queue)];
-  const { full, lists, lines, untended } = depths.get(ref) ?? {};
+  const { full, lists, keyQueues: lines, failingMaintenance } = depths.get(ref) ?? {};
   const [isServed, isMaintenanceFailing] = [
     isServedByPool(reflectors, { ref, queueName }),
-    untended?.has(queueName) === true,
+    failingMaintenance?.has(queueName) === true,
   ];
   const keyRulesProblem = findKeyRulesProblem(queue.spec, {
     isServed,

@@ -211,7 +211,7 @@ function concernsOf(
  * Undefined while a ready worker has not reported yet, because the sum would count its slots as zero. A cordoned worker
  * has no free slots.
  */
-function slotsOf(pods: readonly Pod[], { leases, resting }: DepthReading): PoolObservation['slots'] {
+function slotsOf(pods: readonly Pod[], { leases, cordoned: resting }: DepthReading): PoolObservation['slots'] {
   const leaseByPod = new Map(leases.map((lease) => [lease.podUid, lease]));
   const hasNotReported = (pod: Pod): boolean => podFactsOf(pod).isReady && !leaseByPod.has(pod.metadata.uid ?? '');
   if (pods.filter(isLivePod).some(hasNotReported)) return undefined;

@@ -34,13 +34,14 @@ export function loadsOf(queueNames: ReadonlySet<string>, sources: LoadSources): 
 function applyQueueLimits(queue: string, load: QueueLoad, { reading, tasksPerSlotOf }: LoadSources): QueueLoad {
   const stored = reading.rules?.get(queue);
   if (stored === undefined) return load;
-  const [rules, keyQueues] = [parseTrafficRules(stored.text), reading.lines?.get(queue)];
+  const [rules, keyQueues] = [parseTrafficRules(stored.text), reading.keyQueues?.get(queue)];
   if (rules.byKey === undefined) return startingSoon(load, rules, stored.nextInMs);
   const byKey = startableKeyedLoad(load, { rules: rules.byKey, keyQueues, tasksPerSlot: tasksPerSlotOf(queue) });
   const soon = startingSoon(byKey, rules, stored.nextInMs);
   // Merged duplicates bypass the limits of their queue, so they need a worker. A worker also parks messages when the
   // operator cannot.
-  const needsOneWorker = keyQueues?.hasMerged === true || (load.waiting > 0 && reading.untended?.has(queue) === true);
+  const needsOneWorker =
+    keyQueues?.hasMerged === true || (load.waiting > 0 && reading.failingMaintenance?.has(queue) === true);
   return needsOneWorker ? { ...soon, waiting: Math.max(1, soon.waiting) } : soon;
 }
 

@@ -237,7 +237,8 @@ export class Backpressure {
   }
 
   #queueOf(name: string): QueueLimiter {
-    const queue = this.#queues.get(name) ?? Object.assign(new QueueLimiter(), { keyedLoad: this.#keyedFacts.get(name) });
+    const queue =
+      this.#queues.get(name) ?? Object.assign(new QueueLimiter(), { keyedLoad: this.#keyedFacts.get(name) });
     this.#queues.set(name, queue);
     return queue;
   }

@@ -23,7 +23,7 @@ export interface EngineRegistryOptions extends EngineOnRedisOptions {
   readonly timers: Timers;
 }
 
-type Reading = Pick<DepthReading, 'waiting' | 'held' | 'lines' | 'rules'>;
+type Reading = Pick<DepthReading, 'waiting' | 'held' | 'keyQueues' | 'rules'>;
 type OpenListener = (connection: OpenConnection, engine: RunEngine) => void;
 
 /** When a connection is reopened it gets a new engine, which loads the runs again. */

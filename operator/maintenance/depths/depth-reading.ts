@@ -15,11 +15,11 @@ export interface DepthReading {
   /** The number of waiting messages, including those parked in per-key queues. */
   readonly waiting: ReadonlyMap<string, number>;
   /** The depths of keyed queues, whose messages wait in per-key queues. */
-  readonly lines?: ReadonlyMap<string, KeyQueuesDepth>;
+  readonly keyQueues?: ReadonlyMap<string, KeyQueuesDepth>;
   /** The names of all keyed queues, including those that have no TaskQueue. */
-  readonly linedQueues?: ReadonlySet<string>;
+  readonly keyedQueues?: ReadonlySet<string>;
   /** The keyed queues whose messages the operator keeps failing to sort into per-key queues, or to move back. */
-  readonly untended?: ReadonlySet<string>;
+  readonly failingMaintenance?: ReadonlySet<string>;
   readonly held: ReadonlyMap<string, number>;
   /** Tasks of Workflows that are not due yet, by queue. Absent when unknown. */
   readonly scheduled?: ReadonlyMap<string, number>;
@@ -46,7 +46,7 @@ export interface DepthReading {
   readonly taken?: readonly InFlightCount[];
   readonly leases: readonly WorkerLease[];
   /** The pods that were cordoned when `taken` was read, each with the milliseconds until it takes tasks again. */
-  readonly resting?: ReadonlyMap<string, number>;
+  readonly cordoned?: ReadonlyMap<string, number>;
   /** Tasks that workers claimed recently but have not registered. */
   readonly unknown?: readonly UnknownTaskReport[];
   /** The traffic rules that workers obey, by queue. */
@@ -70,14 +70,14 @@ export function changedQueues(before: DepthReading | undefined, after: DepthRead
 }
 
 function isQueueUnchanged(queue: string, before: DepthReading, after: DepthReading): boolean {
-  const [one, other] = [before, after].map(({ waiting, held, scheduled, schedule, dead, full, rules, lines }) => {
+  const [one, other] = [before, after].map(({ waiting, held, scheduled, schedule, dead, full, rules, keyQueues }) => {
     const rule = rules?.get(queue);
     // Pods for the next task must start in time, even if nothing else changes on the queue.
     const isSoon = isNextSoon(rule?.nextInMs ?? 0);
     const counts = [waiting, held, scheduled, schedule?.counts, dead].map((each) => each?.get(queue));
-    return [...counts, full?.has(queue) ?? false, rule?.text, isSoon, JSON.stringify(lines?.get(queue))];
+    return [...counts, full?.has(queue) ?? false, rule?.text, isSoon, JSON.stringify(keyQueues?.get(queue))];
   });
-  const isMaintenanceUnchanged = before.untended?.has(queue) === after.untended?.has(queue);
+  const isMaintenanceUnchanged = before.failingMaintenance?.has(queue) === after.failingMaintenance?.has(queue);
   return isMaintenanceUnchanged && one?.every((value, at) => value === other?.[at]) === true;
 }
 
@@ -110,8 +110,8 @@ export function changedPods(before: DepthReading | undefined, after: DepthReadin
     return known.done?.running !== done?.running || known.isLoading !== isLoading;
   });
   const [wasCordoned = new Map<string, number>(), isCordoned = new Map<string, number>()] = [
-    before?.resting,
-    after.resting,
+    before?.cordoned,
+    after.cordoned,
   ];
   const toggled = [...wasCordoned.keys(), ...isCordoned.keys()].filter(
     (podUid) => wasCordoned.has(podUid) !== isCordoned.has(podUid),

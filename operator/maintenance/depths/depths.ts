@@ -18,7 +18,7 @@ export interface DepthChange {
  */
 export class Depths {
   /** The keyed queues whose maintenance keeps failing. They are copied to `untended` of the next reading. */
-  readonly untended = new ConnectionFindings<ReadonlySet<string>>();
+  readonly failingMaintenance = new ConnectionFindings<ReadonlySet<string>>();
   readonly #readings = new Map<string, DepthReading>();
   readonly #listeners = new Set<(change: DepthChange) => void>();
 

@@ -28,8 +28,11 @@ export function keyedQueues({ rules }: Pick<DepthReading, 'rules'>): ReadonlyMap
  * The number of waiting messages in a queue, excluding those that wait for a permit of their key, for a debounce, or
  * for their primary call.
  */
-export function waitingForWorkers(reading: Pick<DepthReading, 'waiting' | 'lines' | 'rules'>, queue: string): number {
-  const [waiting = 0, keyQueues] = [reading.waiting.get(queue), reading.lines?.get(queue)];
+export function waitingForWorkers(
+  reading: Pick<DepthReading, 'waiting' | 'keyQueues' | 'rules'>,
+  queue: string,
+): number {
+  const [waiting = 0, keyQueues] = [reading.waiting.get(queue), reading.keyQueues?.get(queue)];
   return keyQueues === undefined || !keyedQueues(reading).has(queue)
     ? waiting
     : waiting - keyQueues.parked + keyQueues.startable;
@@ -37,10 +40,10 @@ export function waitingForWorkers(reading: Pick<DepthReading, 'waiting' | 'lines
 
 /** Collects what backpressure needs to know about each keyed queue. */
 export function keyedQueueFactsOf(
-  reading: Pick<DepthReading, 'waiting' | 'lines' | 'rules'>,
+  reading: Pick<DepthReading, 'waiting' | 'keyQueues' | 'rules'>,
 ): ReadonlyMap<string, KeyedQueueLoad> {
   const facts = new Map<string, KeyedQueueLoad>();
-  for (const [queue, { parked, isFull = false, keyless = 0 }] of reading.lines ?? []) {
+  for (const [queue, { parked, isFull = false, keyless = 0 }] of reading.keyQueues ?? []) {
     const [rules, unsorted] = [keyedQueues(reading).get(queue), (reading.waiting.get(queue) ?? parked) - parked];
     if (rules !== undefined) facts.set(queue, { isRoundRobin: rules.key !== undefined, isFull, unsorted, keyless });
   }
@@ -49,8 +52,8 @@ export function keyedQueueFactsOf(
 
 /** Whether messages have just arrived that cannot trigger a scale-up until they are sorted into per-key queues. */
 export function hasNewUnsorted(before: DepthReading | undefined, after: DepthReading): boolean {
-  const isUnsorted = ({ waiting, lines }: DepthReading, queue: string): boolean =>
-    (waiting.get(queue) ?? 0) > (lines?.get(queue)?.parked ?? 0);
+  const isUnsorted = ({ waiting, keyQueues }: DepthReading, queue: string): boolean =>
+    (waiting.get(queue) ?? 0) > (keyQueues?.get(queue)?.parked ?? 0);
   const isBusy = (queue: string): boolean => after.taken?.some((taken) => taken.queue === queue) === true;
   return [...keyedQueues(after).keys()].some(
     (queue) => isUnsorted(after, queue) && !(before !== undefined && isUnsorted(before, queue)) && !isBusy(queue),

@@ -17,9 +17,9 @@ export const countKeyedMessages: Job = ({ telemetry, reflectors }) => ({
     };
     return {
       see: ({ reading }) => {
-        if (reading?.lines === undefined) return;
-        for (const [queue, totals] of previous === undefined ? [] : reading.lines) count(queue, totals);
-        previous = reading.lines;
+        if (reading?.keyQueues === undefined) return;
+        for (const [queue, totals] of previous === undefined ? [] : reading.keyQueues) count(queue, totals);
+        previous = reading.keyQueues;
       },
     };
   },

@@ -41,7 +41,7 @@ export const maintainKeyedQueues: Job = (deps) => ({
       see: ({ reading }) => {
         if (reading === undefined) return;
         maintainer.onReading(reading);
-        const orphaned = [...(reading.linedQueues ?? [])].filter((queue) =>
+        const orphaned = [...(reading.keyedQueues ?? [])].filter((queue) =>
           hasOrphanedRules(queue, reading, scope, deps),
         );
         const none = new Map(orphaned.map((queue) => [queue, undefined]));
@@ -89,10 +89,10 @@ class KeyedQueueMaintainer {
       const isReturning = hasWorkLeft && !keyedQueues(reading).has(queue);
       if (!wanted.has(queue) && !isReturning) this.#queues.delete(queue);
     }
-    for (const queue of wanted) this.#schedule(queue, reading.lines?.get(queue)?.unsorted);
+    for (const queue of wanted) this.#schedule(queue, reading.keyQueues?.get(queue)?.unsorted);
     if (this.#queues.size > 0) this.#scope.runWithin(this.#nextInMs());
     const failing = [...this.#queues].flatMap(([queue, { failed }]) => (failed >= FAILURE_THRESHOLD ? queue : []));
-    this.#scope.report(this.#deps.depths.untended, failing.length === 0 ? undefined : new Set(failing));
+    this.#scope.report(this.#deps.depths.failingMaintenance, failing.length === 0 ? undefined : new Set(failing));
   }
 
   async run(): Promise<number> {
@@ -111,7 +111,7 @@ class KeyedQueueMaintainer {
     const [{ ref }, keyed] = [this.#scope.connection, keyedQueues(reading)];
     return new Set([
       ...[...keyed.keys()].filter((queueName) => isServedByPool(this.#deps.reflectors, { ref, queueName })),
-      ...[...(reading.linedQueues ?? [])].filter((queue) => !keyed.has(queue)),
+      ...[...(reading.keyedQueues ?? [])].filter((queue) => !keyed.has(queue)),
     ]);
   }
 

@@ -88,7 +88,7 @@ async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthRea
   const begunAtMs = timers.nowMs();
   const reading = await ports.readDepths(connection, { queues: wireNamesOf(reflectors, ref), podUids, held });
   telemetry?.depthsRead(ref.namespace, (timers.nowMs() - begunAtMs) / 1_000);
-  return { ...reading, ...defined({ scheduled, untended: depths.untended.get(ref) }) };
+  return { ...reading, ...defined({ scheduled, failingMaintenance: depths.failingMaintenance.get(ref) }) };
 }
 
 export const findStalledQueues: Job = ({ stalled }) => ({

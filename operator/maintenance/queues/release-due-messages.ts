@@ -55,7 +55,7 @@ async function syncScheduleSwitches(
     if (!retired.has(queue)) await broker.schedule.setEnabled(queue, false);
     retired.add(queue);
     // The queue's connection must stay open until `tendLines` has moved the parked messages back.
-    if (depths.get(ref)?.linedQueues?.has(queue) === true) continue;
+    if (depths.get(ref)?.keyedQueues?.has(queue) === true) continue;
     if ((await broker.contentsOf(queue).waiting.countScheduled()) > 0) continue;
     known.delete(queue);
     retired.delete(queue);

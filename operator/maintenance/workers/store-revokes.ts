@@ -44,7 +44,7 @@ export const storeRevokes: Job = ({ nowMs }) => ({
   },
 });
 
-function activityOf({ waiting, taken, lines, schedule }: DepthReading): ReadonlyMap<string, QueueActivity> {
+function activityOf({ waiting, taken, keyQueues: lines, schedule }: DepthReading): ReadonlyMap<string, QueueActivity> {
   const atWorkers = new Set(taken?.map(({ queue }) => queue));
   const activity = (queue: string, count: number): QueueActivity => {
     if (count === 0 && taken !== undefined && !atWorkers.has(queue)) return 'Idle';

@@ -26,7 +26,7 @@ export interface WorkerPod extends ScaleInPod {
 /** Returns the live pods among these. Undefined while it is unknown what workers have claimed. */
 export function workerPodsOf(
   pods: readonly Pod[],
-  { taken, leases, resting }: DepthReading,
+  { taken, leases, cordoned: resting }: DepthReading,
 ): readonly WorkerPod[] | undefined {
   if (taken === undefined) return undefined;
   const held = new Map<string, number>();

@@ -159,11 +159,12 @@ export class CanvasRunRegistry {
    * and the engine is full. Rejects when the store fails.
    */
   async add(queue: TaskQueue, added: NewRun): Promise<boolean> {
-    const { wanted, apart, small, isEngineFull = false } = added;
+    const { wanted, offloadedCanvas, small, isEngineFull = false } = added;
     const { namespace = '', name } = wanted.metadata;
     const connectionRuns = this.#connect({ namespace, name: queue.spec.connection });
     const run = newRunOf(added, queue.spec, { uid: connectionRuns.newUid(), nowMs: this.#options.nowMs() });
-    const addToEngine = (): Promise<boolean> => connectionRuns.liveRuns.change(name, () => ({ is: 'Add', run, apart }));
+    const addToEngine = (): Promise<boolean> =>
+      connectionRuns.liveRuns.change(name, () => ({ is: 'Add', run, offloadedCanvas }));
     const canvas =
       small && run.objectless.isWanted !== true ? { queue, run, small, isEngineFull, addToEngine } : undefined;
     if (canvas !== undefined && (await connectionRuns.starter?.start(canvas)) === true) return true;

@@ -12,9 +12,9 @@ import type { SmallCanvas } from '../intake/read-canvas.ts';
 export interface NewRun {
   /** The Workflow that the run would have. */
   readonly wanted: KubeObject;
-  readonly notes: readonly string[];
+  readonly warnings: readonly string[];
   /** The offloaded canvas, if it has hidden arguments or is too large for the Workflow. */
-  readonly apart?: string | undefined;
+  readonly offloadedCanvas?: string | undefined;
   /** Whether the run is promoted to a Workflow immediately. Default: true if `apart` is set. */
   readonly isWanted?: boolean;
   /** The size of the canvas's message. Default: 0. */
@@ -27,7 +27,7 @@ export interface NewRun {
 }
 
 export function newRunOf(
-  { wanted, notes, apart, bytes = 0, isWanted = apart !== undefined, isOwed }: NewRun,
+  { wanted, warnings, offloadedCanvas, bytes = 0, isWanted = offloadedCanvas !== undefined, isOwed }: NewRun,
   { connection, canvases: { workflowAfter = '0s' } = {} }: TaskQueueSpec,
   { uid, nowMs }: { readonly uid: string; readonly nowMs: number },
 ): StoredCanvasRun {
@@ -38,7 +38,7 @@ export function newRunOf(
     metadata: { ...(wanted as Workflow).metadata, ...added },
     objectless: {
       connection,
-      notes,
+      notes: warnings,
       bytes,
       isWanted,
       ...defined({ isOwed: isOwed === true || undefined, workflowAfterMs: parseDurationMs(workflowAfter) }),

@@ -130,7 +130,10 @@ export class CanvasIntake {
   ): Promise<readonly TakeOutcome[]> {
     if (waiting.length === 0) return [];
     const { queue, ports, inner } = pass;
-    const remaining = { workflows: Math.min(capacity.places, waiting.length), isEngineFull: capacity.engineRuns <= 0 };
+    const remaining = {
+      workflows: Math.min(capacity.workflows, waiting.length),
+      isEngineFull: capacity.engineRuns <= 0,
+    };
     const quota = remaining.workflows;
     const withForget = (message: WaitingMessage): WaitingMessage => ({
       ...message,
@@ -178,6 +181,6 @@ function isStillLimited(limit: CanvasLimitReason | undefined, { runs, engineRuns
   return limit !== 'WorkflowsForbidden' && engineRuns <= CANVAS_BATCH_SIZE;
 }
 
-function createsWorkflows({ spec }: TaskQueue, { places }: CanvasQueueCapacity): boolean {
-  return places > 0 && spec.canvases?.workflowAfter === undefined;
+function createsWorkflows({ spec }: TaskQueue, { workflows }: CanvasQueueCapacity): boolean {
+  return workflows > 0 && spec.canvases?.workflowAfter === undefined;
 }

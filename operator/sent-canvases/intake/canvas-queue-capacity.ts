@@ -37,7 +37,7 @@ export interface CanvasQueueCapacity {
   /** How many more runs the engine accepts. The last batch may exceed it. At zero, only small canvases are taken. */
   readonly engineRuns: number;
   /** How many of the new runs may get their Workflow immediately. */
-  readonly places: number;
+  readonly workflows: number;
   /** The limit that keeps canvases in the queue, if one is reached. */
   readonly bound: CanvasLimitReason | undefined;
   /** Whether runs that have already left the queue wait for the operator's memory. */
@@ -58,13 +58,13 @@ export function capacityOf(queue: TaskQueue, loads: QueueRunCounts, kind: 'Any' 
   const runs = kind === 'Inner' ? Infinity : maxRunning - objects.running - objectless.running;
   const { engineRuns, bound } = engineCapacityOf(loads, kind === 'Inner' ? 2 : 1);
   const lacksMemory = objects.unadmitted + objectless.unadmitted > 0;
-  const places = Math.min(engineRuns, workflowQuotaOf(queue, loads, lacksMemory));
+  const workflows = Math.min(engineRuns, workflowQuotaOf(queue, loads, lacksMemory));
   // Only the engine can count running runs, so `maxRunning` requires it.
   const needsEngine = maxRunning !== Infinity;
   return {
     runs: needsEngine ? Math.min(runs, engineRuns) : runs,
     engineRuns,
-    places,
+    workflows,
     bound: runs <= 0 ? 'MaxRunning' : bound,
     lacksMemory,
   };

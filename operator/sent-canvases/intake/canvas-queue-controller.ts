@@ -70,7 +70,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
 
 /** A queue is reconciled when its spec, depth or connection changes, and when one of its runs frees capacity. */
 function subscribeToChanges(
-  { reflectors, connections, depths, canvasRuns: objectless, partition: share }: ControllerDeps,
+  { reflectors, connections, depths, canvasRuns: objectless, partition }: ControllerDeps,
   running: RunningController,
   { loads, full }: { readonly loads: CanvasRunCounts; readonly full: ReadonlySet<string> },
 ): readonly (() => void)[] {
@@ -87,7 +87,7 @@ function subscribeToChanges(
     if (key !== undefined && shouldEnqueue) running.enqueue(key);
   };
   return [
-    share.onGain((namespaces) => loads.workflows.invalidate(namespaces)),
+    partition.onGain((namespaces) => loads.workflows.invalidate(namespaces)),
     taskQueues.subscribe(({ key, object, previous }) => {
       if (object?.metadata.generation !== previous?.metadata.generation) recount(key, true);
     }),

@@ -8,5 +8,6 @@ import { clientIdsOfMessage, readCanvas, type CanvasParseContext } from './read-
 
 const { text, facts } = workerData as { readonly text: string; readonly facts: CanvasParseContext };
 const reading = readCanvas(text, facts);
-const reply = reading.is === 'End' ? { ...reading, end: { ...reading.end, given: clientIdsOfMessage(text) } } : reading;
+const reply =
+  reading.is === 'End' ? { ...reading, end: { ...reading.end, clientIds: clientIdsOfMessage(text) } } : reading;
 parentPort?.postMessage(reply, []);

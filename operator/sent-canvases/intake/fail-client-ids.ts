@@ -38,7 +38,7 @@ interface FailIdsContext {
  */
 export async function failClientIdsOfMessage(
   text: string,
-  { status, exception, given }: CanvasRejection,
+  { status, exception, clientIds: given }: CanvasRejection,
   context: FailIdsContext,
 ): Promise<void> {
   const failure = { exc: encodeException(exception), traceback: nullText };

@@ -46,14 +46,14 @@ export interface AcceptedCanvas {
    * The packed canvas, if it is offloaded because it has hidden arguments or does not fit in the Workflow.
    * `planWorkflow` then needs it.
    */
-  readonly apart?: string;
+  readonly offloadedCanvas?: string;
   /** Whether the canvas is too large for the Workflow object. */
   readonly isTooLarge?: boolean;
   /** Present if the canvas is small enough to be a worker-driven run. */
   readonly small?: SmallCanvas;
   /** Present if the message names a template. `wanted` then has no steps. */
   readonly call?: TemplateCall;
-  readonly notes: readonly string[];
+  readonly warnings: readonly string[];
   /** The names of the tasks that it calls. */
   readonly tasks: readonly string[];
 }
@@ -71,7 +71,7 @@ export interface CanvasRejection {
   readonly status: 'FAILURE' | 'REVOKED';
   readonly exception: CeleryException;
   /** The client ids in a long message, which only a thread may parse. */
-  readonly given?: IdsInCanvas;
+  readonly clientIds?: IdsInCanvas;
 }
 
 /** Everything that parsing a message depends on, as plain data that can be sent to a thread. */
@@ -176,13 +176,13 @@ function translateMessage(
   if (judged.verdict === 'End') return judged;
   if (judged.verdict === 'Template') {
     const wanted = withCaller(buildWorkflow(message, { spec: {}, bytes: 0 }, queue), judged.caller);
-    return { wanted, call: judged.call, notes: [], tasks: [] };
+    return { wanted, call: judged.call, warnings: [], tasks: [] };
   }
   const embedded = embedCanvas(judged);
   if ('status' in embedded) return embedded;
-  const { spec, bytes, ...apart } = embedded;
+  const { spec, bytes, ...offloading } = embedded;
   const wanted = buildWorkflow(message, { ...judged.translation, spec, bytes }, queue);
-  const reading = { wanted, notes: judged.translation.warnings, tasks: [...tasks], ...apart };
+  const reading = { wanted, warnings: judged.translation.warnings, tasks: [...tasks], ...offloading };
   if (!isSmallCanvas(judged.canvas, spec, text.length)) return reading;
   const sent = { message: text, bytes: message.argsText.length, ignoredResults: ignoredResultsIn(message.headers) };
   return { ...reading, small: { canvas: judged.canvas, declared: declaredOptionsFor(tasks, optionsOf), ...sent } };
@@ -197,15 +197,15 @@ function embedCanvas({ canvas, translation: { spec } }: Extract<CanvasVerdict, {
   const { packed, bytes } = stored;
   const [isTooLarge, hides] = [packed.length > remainingBytes, [canvas.root, ...canvas.finally].some(hidesArguments)];
   if (!isTooLarge && !hides) return { spec: { ...spec, celeryCanvas: packed }, bytes };
-  const apart = hides ? salted(packed) : packed;
+  const offloadedCanvas = hides ? salted(packed) : packed;
   const outline = isTooLarge ? undefined : packCanvas({ ...canvas, ...redactHiddenSteps(canvas) })?.packed;
-  return { spec: { ...spec, celeryCanvas: referenceTo(apart, outline) }, bytes, apart, isTooLarge };
+  return { spec: { ...spec, celeryCanvas: referenceTo(offloadedCanvas, outline) }, bytes, offloadedCanvas, isTooLarge };
 }
 
 /** Rejects a message that is too large to parse. `id` is empty if the message has none. */
 export function rejectOversized(id: string, by: 'Length' | 'Memory' = 'Length'): ParsedCanvas {
   if (id !== '')
-    return { is: 'End', id, end: by === 'Length' ? tooLongFailure : { ...tooManyPartsFailure, given: noIds } };
+    return { is: 'End', id, end: by === 'Length' ? tooLongFailure : { ...tooManyPartsFailure, clientIds: noIds } };
   return { is: 'Unreadable', error: { code: 'TooLarge', message: 'the message is too large, and has no id' } };
 }
 

@@ -63,7 +63,7 @@ function withWarning(reading: AcceptedCanvas, { undeclared, failures, silent }: 
   const warning =
     `${causes.join(', and ')}, so the operator could not look up the queue and priority that @app.task(…) or ` +
     `task_routes set for ${undeclared.join(', ')}, and they may not be applied`;
-  return { ...reading, notes: [...reading.notes, warning] };
+  return { ...reading, warnings: [...reading.warnings, warning] };
 }
 
 /** While the app of a pool has not replied, an earlier reply may come from an earlier image, and does not count. */

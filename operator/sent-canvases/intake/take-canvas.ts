@@ -155,14 +155,14 @@ async function storeRun(parsed: Accepted, context: StoreContext): Promise<StoreR
   const storage = chooseStorage({
     workflowAfter: queue.spec.canvases?.workflowAfter,
     isTooLarge: parsed.isTooLarge === true,
-    isOffloaded: parsed.apart !== undefined,
+    isOffloaded: parsed.offloadedCanvas !== undefined,
     usesTemplate: parsed.call !== undefined,
     hasWorkflowQuota: remaining.workflows > 0 || createAttempts.has(keyOf(parsed.wanted)),
   });
   const hasWorkflowAtStart = usesWorkflowQuota(storage);
   if (hasWorkflowAtStart) remaining.workflows -= 1;
   const reading = markIfChildCanvas(parsed, hasWorkflowAtStart, context);
-  const { wanted, notes, apart, small } = reading;
+  const { wanted, warnings, offloadedCanvas, small } = reading;
   // A message may be read again after its run has already started and ended as a CanvasRun.
   if (storage === 'Workflow')
     return (await deps.canvasRuns.hasRunNamed(queue, wanted.metadata.name))
@@ -171,8 +171,8 @@ async function storeRun(parsed: Accepted, context: StoreContext): Promise<StoreR
   if (hasWorkflow(keyOf(wanted), deps)) return checkExistingWorkflow(reading.id, context);
   const isAdded = await deps.canvasRuns.add(queue, {
     wanted,
-    notes,
-    apart,
+    warnings,
+    offloadedCanvas,
     bytes: text.length,
     small,
     isWanted: storage === 'PromotedAtStart',
@@ -180,7 +180,7 @@ async function storeRun(parsed: Accepted, context: StoreContext): Promise<StoreR
     isEngineFull: remaining.isEngineFull,
   });
   if (!isAdded) return 'EngineFull';
-  if (!hasWorkflowAtStart) warnOnce(notes, context);
+  if (!hasWorkflowAtStart) warnOnce(warnings, context);
   return undefined;
 }
 
@@ -205,19 +205,19 @@ function markIfChildCanvas(
 /** If the template fails, an earlier pass may still have created the Workflow, before the template changed. */
 async function storeFromTemplate(reading: Accepted, call: TemplateCall, context: StoreContext): Promise<StoreResult> {
   const { queue, deps } = context;
-  const wanted = await withTemplate(reading.wanted, call, deps);
-  if ('metadata' in wanted) return storeRun({ ...reading, wanted }, context);
+  const workflow = await withTemplate(reading.wanted, call, deps);
+  if ('metadata' in workflow) return storeRun({ ...reading, wanted: workflow }, context);
   const name = { namespace: queue.metadata.namespace, name: workflowNameOf(reading.id) };
   const earlier = await readObject<Workflow>(deps.client, resources.workflows, name);
-  return earlier === undefined ? wanted : checkExistingWorkflow(reading.id, context);
+  return earlier === undefined ? workflow : checkExistingWorkflow(reading.id, context);
 }
 
 function warnOnce(
-  notes: readonly string[],
+  warnings: readonly string[],
   { queue, deps, recordedWarnings }: QueueContext & Pick<IntakeContext, 'recordedWarnings'>,
 ): void {
-  if (notes.length === 0) return;
-  const newWarnings = notes.filter((note) => recordIfNew(recordedWarnings, `${keyOf(queue)} note `, note));
+  if (warnings.length === 0) return;
+  const newWarnings = warnings.filter((note) => recordIfNew(recordedWarnings, `${keyOf(queue)} note `, note));
   recordCanvasWarnings({ resource: resources.taskQueues, regarding: queue }, newWarnings, deps);
 }
 
@@ -256,7 +256,7 @@ function recordIfNew(recordedWarnings: Set<string>, kind: string, text: string):
 
 /** Creates the Workflow unless an earlier pass has done so. Resolves to the rejection if it cannot be created. */
 async function createWorkflow(
-  { id, wanted, notes }: Accepted,
+  { id, wanted, warnings }: Accepted,
   { queue, deps, createAttempts }: StoreContext,
 ): Promise<CanvasRejection | undefined> {
   const { client, reflectors } = deps;
@@ -264,7 +264,7 @@ async function createWorkflow(
   try {
     const created = await createObject<Workflow>(client, resources.workflows, wanted);
     reflectors.workflows.expected.add(created);
-    recordCanvasWarnings({ resource: resources.workflows, regarding: created }, notes, deps);
+    recordCanvasWarnings({ resource: resources.workflows, regarding: created }, warnings, deps);
     return undefined;
   } catch (error) {
     if (isKubeError(error, 'AlreadyExists')) return checkExistingWorkflow(id, { queue, deps });

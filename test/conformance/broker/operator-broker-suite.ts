@@ -167,10 +167,10 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     const read = () => broker.readDepths({ queues: [queue], podUids: ['pod'] });
     await broker.records.setRules(new Map([[queue, { maxInFlight: 2 }]]));
     await broker.records.cordon(['pod'], 600_000);
-    const { rules, resting } = await read();
+    const { rules, cordoned: resting } = await read();
     expect([rules.get(queue)?.text, [...resting.keys()]]).toEqual(['0 2 0', ['pod']]);
     await broker.records.uncordon(['pod']);
-    expect((await read()).resting.size).toBe(0);
+    expect((await read()).cordoned.size).toBe(0);
     await client.set(keys.lease('alive.1'), '{}');
     expect([await broker.records.hasLease('alive.1'), await broker.records.hasLease('alive.2')]).toEqual([true, false]);
   });

@@ -64,8 +64,11 @@ describe('what Celery applications write into lists of their own', () => {
 });
 
 describe('what is sent to the Celery workers of a queue', () => {
-  const listsOf = async (queue: string, told?: { steps: number[]; separator: string }): Promise<QueueLists> => {
-    const lists = new QueueLists({ client: client(), prefix: '', told });
+  const listsOf = async (
+    queue: string,
+    priorityLists?: { steps: number[]; separator: string },
+  ): Promise<QueueLists> => {
+    const lists = new QueueLists({ client: client(), prefix: '', priorityLists });
     await lists.learn([queue]);
     return lists;
   };

@@ -29,7 +29,7 @@ export function retrySuite(client: () => Redis): void {
       results,
       fail: () => results.store([{ id, text: encodeResultMeta(metaOf(id, 'FAILURE')) }]),
       status: async () => (JSON.parse((await results.read([id]))[0]!) as ResultMeta).status,
-      consume: async (options: Pick<RedisConsumerOptions, 'results' | 'courier'>) => {
+      consume: async (options: Pick<RedisConsumerOptions, 'results' | 'workerPublisher'>) => {
         const consumer = await openRedisConsumer({ ...about, ...options });
         onTestFinished(() => consumer.close());
         return consumer;
@@ -49,7 +49,7 @@ export function retrySuite(client: () => Redis): void {
       const results = { db: 0, prefix: '', expiresSeconds: 60 };
       const worker = await consume({
         results,
-        courier: { send, sendDue: () => Promise.resolve([]), hasTag: () => false },
+        workerPublisher: { send, sendDue: () => Promise.resolve([]), hasTag: () => false },
       });
       const retry = retryOf('carried');
       await expect(worker.settle([retry])).rejects.toThrow('did not answer');

@@ -144,7 +144,7 @@ test('however large the messages are that lie where no Celery worker looks, they
     const message = `{"body": "${'x'.repeat(3 * mib)}", "headers": {"id": "${id}"}, "properties": {"priority": 3}}`;
     await redis.client().lpush('moved\x06\x163', message);
   }
-  const lists = new QueueLists({ client, prefix: '', told: { steps: [0, 3], separator: ':' } });
+  const lists = new QueueLists({ client, prefix: '', priorityLists: { steps: [0, 3], separator: ':' } });
   expect(await readdress(client, lists, 'moved')).toBe(ids.length);
   const texts = await redis.client().lrange('moved:3', 0, -1);
   expect(texts.map(messageId).reverse()).toEqual(ids);

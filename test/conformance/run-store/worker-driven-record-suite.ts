@@ -158,7 +158,7 @@ export function recordSuite(open: () => RecordPlace): void {
 
   test('an adopted run replaces its record, and refuses claims even when it is gone', async () => {
     const { claim, store, records, write, beginRun } = await withRecords(recordOf('a'));
-    const adopt = { is: 'Adopt', run: runOf('a'), apart: 'hidden' } as const;
+    const adopt = { is: 'Adopt', run: runOf('a'), offloadedCanvas: 'hidden' } as const;
     expect(await write({ is: 'Adopt', run: runOf('a', uidOf('x')) }, adopt, adopt)).toEqual({ refused: [0, 2] });
     expect([await records.read(['a']), await store.uids()]).toEqual([[undefined], [uidOf('a')]]);
     expect(await store.readOffloadedCanvas(uidOf('a'))).toBe('hidden');

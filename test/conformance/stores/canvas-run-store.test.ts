@@ -55,7 +55,7 @@ describe.each([
   test('a run is read as it was changed, and lists leave its canvas out', async () => {
     const store = open();
     const changed = { ...runOf('a', 'Running'), spec: { ttlAfterFinished: '1h', cancel: true } };
-    await write(store, 1, { is: 'Add', run: runOf('a'), apart: 'large' }, { is: 'Change', run: changed });
+    await write(store, 1, { is: 'Add', run: runOf('a'), offloadedCanvas: 'large' }, { is: 'Change', run: changed });
     const read = await store.read('a');
     expect(stringifyJson(read?.spec)).toBe('{"task":"add","args":[1.0],"ttlAfterFinished":"1h","cancel":true}');
     expect((await store.load()).runs).toEqual([read]);
@@ -104,9 +104,13 @@ describe.each([
     expect(await store.counts()).toEqual({ Live: 2, Succeeded: 0, Failed: 0 });
   });
 
-  test('a canvas that is kept apart counts among the bytes until its run goes', async () => {
+  test('a canvas that is kept offloadedCanvas counts among the bytes until its run goes', async () => {
     const store = open();
-    const withCanvas = (name: string): CanvasRunWrite => ({ is: 'Add', run: runOf(name), apart: 'x'.repeat(5_000) });
+    const withCanvas = (name: string): CanvasRunWrite => ({
+      is: 'Add',
+      run: runOf(name),
+      offloadedCanvas: 'x'.repeat(5_000),
+    });
     await write(store, 1, withCanvas('a'), { is: 'End', run: runOf('a', 'Succeeded'), expiresAtMs: 1e6 });
     await write(store, 2, withCanvas('b'), { is: 'Remove', name: 'b' }, ...ended('c', 'Succeeded'));
     await store.trim({ ...roomy, bytes: 4_000 });

@@ -247,7 +247,7 @@ test('a resting worker finishes its task and takes no other, until it may again'
   await send('wait', 'one');
   await until(async () => expect(await begun()).toEqual(['one']));
   await broker.records.cordon(['pod-a'], 60_000);
-  await until(async () => expect((await read('pod-a')).resting.has('pod-a')).toBe(true));
+  await until(async () => expect((await read('pod-a')).cordoned.has('pod-a')).toBe(true));
   await send('wait', 'two');
   await client.set('open:one', '1');
   await until(async () => expect((await read('pod-a')).taken).toEqual([]));

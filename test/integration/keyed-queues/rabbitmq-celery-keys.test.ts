@@ -310,7 +310,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await send('a1 a2');
       await areParked(2);
       const read = () => operator.readDepths({ queues: [], podUids: ['pod-main'] });
-      await until(async () => expect((await read()).resting.has('pod-main')).toBe(true));
+      await until(async () => expect((await read()).cordoned.has('pod-main')).toBe(true));
       await client.zadd(keys.marked, Date.now() + 600_000, `${row}:a1`);
       await operator.records.uncordon(['pod-main']);
       await haveBegun('a2');

@@ -59,5 +59,5 @@ test('on RabbitMQ a mutex outlasts its worker, equal calls are merged, and a par
 
   gate.open();
   await Promise.all([ends('survivor', `${gate.path}!`), ends('merged', `${gate.path}!`), ends('late', 'REVOKED')]);
-  expect((await broker.readDepths({ queues: [queue], podUids: [] })).lines?.get(queue)?.merged).toBe(1);
+  expect((await broker.readDepths({ queues: [queue], podUids: [] })).keyQueues?.get(queue)?.merged).toBe(1);
 });

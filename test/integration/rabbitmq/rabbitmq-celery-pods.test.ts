@@ -145,7 +145,7 @@ test('a resting worker finishes its task and takes no other, until it may again'
   await send(['wait', 'one']);
   await until(async () => expect(await begun()).toEqual(['one']));
   await broker.records.cordon(['pod-a'], 60_000);
-  await until(async () => expect((await read('pod-a')).resting.has('pod-a')).toBe(true));
+  await until(async () => expect((await read('pod-a')).cordoned.has('pod-a')).toBe(true));
   await send(['wait', 'two']);
   await client.set('open:one', '1');
   await until(async () => expect((await read('pod-a')).taken).toEqual([]));
@@ -197,9 +197,9 @@ test.each<readonly [CeleryRelease, LaunchOptions['pool']]>([
   worker?.kill('SIGSTOP');
   await broker.records.cordon(['pod-a'], 600_000);
   await until(async () => expect(await client.del(keys.lease('pod-a.1'))).toBe(0));
-  const { resting } = await read('pod-a').finally(() => worker?.kill('SIGCONT'));
+  const { cordoned: resting } = await read('pod-a').finally(() => worker?.kill('SIGCONT'));
   expect([...resting.keys()]).toEqual([]);
-  await until(async () => expect((await read('pod-a')).resting.has('pod-a')).toBe(true));
+  await until(async () => expect((await read('pod-a')).cordoned.has('pod-a')).toBe(true));
   expect([asked.has('long'), (await begun()).at(-1)]).toEqual([false, 'long']);
 });
 

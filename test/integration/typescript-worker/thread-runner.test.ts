@@ -33,7 +33,7 @@ test('modules that cannot be loaded again lose the call: the log hears of it, an
     const first = runner.run(call, support);
     await writeFile(tasksPath, 'throw new Error("secret");');
     const second = await runner.run(call, support);
-    expect(second).toMatchObject({ kind: 'Lost', told: 'no thread could be begun (TasksUnusable)' });
+    expect(second).toMatchObject({ kind: 'Lost', logMessage: 'no thread could be begun (TasksUnusable)' });
     expect('message' in second ? second.message : '').toMatch(/^no thread could be begun: .*secret/s);
     await runner.close();
     expect(await first).toMatchObject({ kind: 'Lost' });

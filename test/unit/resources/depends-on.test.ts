@@ -112,12 +112,7 @@ test('a result is kept only if a member takes it, and read only if a map splits 
   const header = [step('a'), step('b'), step('c'), { ...step('d', 'a'), immutable: true }];
   const maps = [['b'], ['b', 'c']].map((dependsOn) => ({ dependsOn, map: { task: 't' } }));
   const plan = planned({ chord: { header: [...header, ...maps], body: { task: 't', immutable: true } } });
-  expect(plan.steps.slice(1, 5).map(({ isValueNeeded }) => isValueNeeded)).toEqual([
-    false,
-    true,
-    true,
-    false,
-  ]);
+  expect(plan.steps.slice(1, 5).map(({ isValueNeeded }) => isValueNeeded)).toEqual([false, true, true, false]);
   expect([...tasksReadByOperator(plan)]).toEqual([2]);
 });
 

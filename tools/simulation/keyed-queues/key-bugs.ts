@@ -120,9 +120,9 @@ function admitting(change: (rules: KeyRules) => KeyRules): () => void {
 function allStartable(read: DepthReader): DepthReader {
   return async (connection, question) => {
     const reading = await read(connection, question);
-    const lines = [...(reading.lines ?? [])].map(
+    const lines = [...(reading.keyQueues ?? [])].map(
       ([name, each]) => [name, { ...each, startable: each.parked }] as const,
     );
-    return { ...reading, lines: new Map(lines) };
+    return { ...reading, keyQueues: new Map(lines) };
   };
 }

@@ -70,7 +70,7 @@ function logEntryOf(outcome: Outcome): LogEntry | undefined {
     case 'Retried':
       return { level: 'warn', text: 'a task failed and requested a retry', fields: errorFields(outcome) };
     case 'Lost':
-      return { level: 'error', text: `a task was lost: ${outcome.told ?? outcome.message}` };
+      return { level: 'error', text: `a task was lost: ${outcome.logMessage ?? outcome.message}` };
     case 'TimedOut':
       return {
         level: 'error',

@@ -125,7 +125,7 @@ export class ThreadRunner implements CallRunner {
   #dispatch(): void {
     if (this.#isClosed) {
       for (const { end } of this.#waiting.splice(0))
-        end({ kind: 'Lost', message: `Worker exited prematurely: ${shutdownReason}`, told: shutdownReason });
+        end({ kind: 'Lost', message: `Worker exited prematurely: ${shutdownReason}`, logMessage: shutdownReason });
     }
     const unserved: (readonly ThreadCall[])[] = [];
     for (const batch of this.#batchesOf(this.#waiting.splice(0))) {
@@ -174,7 +174,7 @@ export class ThreadRunner implements CallRunner {
       const [batch = [], ...others] = this.#batchesOf(this.#waiting);
       this.#waiting = others.flat();
       for (const { end } of batch)
-        end({ kind: 'Lost', message: `${noThread}: ${message}`, told: `${noThread} (${name})` });
+        end({ kind: 'Lost', message: `${noThread}: ${message}`, logMessage: `${noThread} (${name})` });
     }
     this.#starting -= 1;
     this.#dispatch();

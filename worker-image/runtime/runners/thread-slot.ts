@@ -114,9 +114,9 @@ export class ThreadSlot {
     worker.on('message', (message: FromTaskThread) => this.#onMessage(message));
     worker.on('error', (error) => {
       const isOutOfMemory = (error as { readonly code?: unknown }).code === 'ERR_WORKER_OUT_OF_MEMORY';
-      const told = `its thread ended with ${errorTypeOf(error)}`;
+      const logMessage = `its thread ended with ${errorTypeOf(error)}`;
       if (error instanceof ProcessEnded) this.#death ??= error.lost;
-      this.#markDead(`its thread ended with ${formatError(error)}`, { told, isOutOfMemory });
+      this.#markDead(`its thread ended with ${formatError(error)}`, { logMessage, isOutOfMemory });
       // An error may overtake the messages that end earlier calls. They all arrive before `exit`.
       if (this.#batch.length === 1) this.#loseCalls();
     });
@@ -298,8 +298,8 @@ export class ThreadSlot {
   }
 
   /** `told` is the reason as the log may show it, without the user's data. Only the first reason counts. */
-  #markDead(why: string, { told = why, isOutOfMemory = false } = {}): void {
-    this.#death ??= { kind: 'Lost', message: `Worker exited prematurely: ${why}`, told, isOutOfMemory };
+  #markDead(why: string, { logMessage = why, isOutOfMemory = false } = {}): void {
+    this.#death ??= { kind: 'Lost', message: `Worker exited prematurely: ${why}`, logMessage, isOutOfMemory };
     this.#reclaimUnstarted();
   }
 

@@ -136,7 +136,8 @@ function typedDate(key: string, date: Date): unknown {
   const ms = date.getTime();
   if (ms >= firstMs && ms < endMs) return { __type__: 'datetime', __value__: isoOf(ms) };
   throw new EncodeError(
-    `${describeKey(key)} is ` + (Number.isNaN(ms) ? 'an invalid date' : "a date outside the range of Python's datetime"),
+    `${describeKey(key)} is ` +
+      (Number.isNaN(ms) ? 'an invalid date' : "a date outside the range of Python's datetime"),
   );
 }
 

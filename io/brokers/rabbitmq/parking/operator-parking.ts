@@ -57,7 +57,7 @@ export class OperatorParking {
 
   /** The depths of the per-key queues, including the messages that are still in RabbitMQ. */
   keyQueueDepthsOf(
-    { lines = new Map() }: BrokerDepths,
+    { keyQueues: lines = new Map() }: BrokerDepths,
     counts: ReadonlyMap<string, QueueCounts>,
   ): Map<string, KeyQueuesDepth> {
     const withRabbit = ([queue, depth]: readonly [string, KeyQueuesDepth]): [string, KeyQueuesDepth] => {

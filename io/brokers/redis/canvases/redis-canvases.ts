@@ -37,7 +37,7 @@ export interface RedisCanvasesOptions {
   readonly db: number;
   /** The connection's `keyPrefix`, `''` for none. */
   readonly prefix: string;
-  readonly told?: PriorityLists | undefined;
+  readonly priorityLists?: PriorityLists | undefined;
 }
 
 /** KEYS: a list. ARGV: messages near its end. */
@@ -64,10 +64,10 @@ export class RedisCanvases implements CanvasBroker {
   readonly #searches = new Map<string, Map<string, ListSearch>>();
   readonly #closed = new AbortController();
 
-  constructor({ client, openSubscriber, db, prefix, told }: RedisCanvasesOptions) {
+  constructor({ client, openSubscriber, db, prefix, priorityLists }: RedisCanvasesOptions) {
     this.#client = client;
     this.#keys = new BrokerKeys(prefix);
-    this.#lists = new QueueLists({ client, prefix, told });
+    this.#lists = new QueueLists({ client, prefix, priorityLists });
     this.#broker = new RedisBroker({ client, prefix, lists: this.#lists });
     this.#control = new RedisControl({ client, openSubscriber, db, prefix });
     this.#watcher = new ListWatcher(openSubscriber);

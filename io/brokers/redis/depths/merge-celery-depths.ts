@@ -25,7 +25,7 @@ export function mergeCeleryDepths(
     ...depths,
     leases,
     ...(depths.taken === undefined ? {} : { taken: [...depths.taken, ...taken] }),
-    resting: new Map([...depths.resting].filter(([podUid]) => !stillConsuming.has(podUid))),
+    cordoned: new Map([...depths.cordoned].filter(([podUid]) => !stillConsuming.has(podUid))),
   };
 }
 

@@ -57,7 +57,7 @@ export async function readBrokerDepths(
     takenEver: new Map(queues.map((queue, at) => [queue, takenEver[at] ?? 0])),
     dead: numbersByName(replies.flatMap(({ dead }) => dead)),
     lists: listsByQueue(replies.flatMap(({ lists }) => tuplesOf(lists, 2))),
-    lines: keyQueueDepthsByQueue(replies.flatMap(({ lines }) => tuplesOf(lines, 2))),
+    keyQueues: keyQueueDepthsByQueue(replies.flatMap(({ lines }) => tuplesOf(lines, 2))),
     ...parseWorkersReply(replies[0] ?? {}),
   };
 }
@@ -88,12 +88,12 @@ function parseWorkersReply(reply: WorkersReply): Omit<RedisDepths, keyof Omit<Re
   const { taken, books = [], leases = [], resting = [], unknown = [], rules = [], keptFailures = [] } = reply;
   return {
     unackedSets: books.map(parseUnackedSetTags),
-    linedQueues: new Set(reply.linedQueues),
+    keyedQueues: new Set(reply.linedQueues),
     servedElsewhere: new Set(reply.servedElsewhere),
     ...(taken === undefined ? {} : { taken: parseInFlight(taken) }),
     leases: parseLeases(leases),
     rules: parseStoredRules(rules, keptFailures),
-    resting: numbersByName(resting),
+    cordoned: numbersByName(resting),
     unknown: tuplesOf(unknown, 2).map(([report, atMs]) => {
       const [queue = '', task = '', podUid = ''] = JSON.parse(String(report)) as string[];
       return { queue, task, podUid, atMs: Number(atMs) };

@@ -48,7 +48,8 @@ export class CeleryInFlightCounter {
       return unackedSet === undefined ? [] : [{ unackedSet, tags }];
     });
     const newest = new Map<string, number>();
-    for (const { unackedSet } of unackedSets) newest.set(unackedSet.podUid, Math.max(unackedSet.n, newest.get(unackedSet.podUid) ?? 0));
+    for (const { unackedSet } of unackedSets)
+      newest.set(unackedSet.podUid, Math.max(unackedSet.n, newest.get(unackedSet.podUid) ?? 0));
     await this.#refreshCache(unackedSets);
     return unackedSets.flatMap(({ unackedSet, tags }) => {
       const counts = new Map<string, number>();

@@ -88,14 +88,14 @@ async function collectBound(
   exchanges: readonly string[],
   names: Set<string>,
 ): Promise<void> {
-  const { client, prefix, told } = options;
+  const { client, prefix, priorityLists } = options;
   const keys = new BrokerKeys(prefix);
   const reading = exchanges.map(async (exchange) => {
     const read = client.srandmember(keys.binding(exchange), MAX_QUEUES + 1);
     for (const binding of await withBrokerErrors(read).catch(unlessWrongType([]))) {
       // A binding is a routing key, a pattern and a queue. If the separator is unknown, the exchange's name is used
       // instead.
-      const queue = binding.split(told?.separator ?? prioritySeparator)[2];
+      const queue = binding.split(priorityLists?.separator ?? prioritySeparator)[2];
       names.add(exchange).add(queue ?? exchange);
     }
   });

@@ -28,7 +28,7 @@ function readingOf({ spec = mutex, lines, inFlight = 0 }: Seen): DepthReading {
   return {
     waiting: new Map([['q', (lines?.parked ?? 1_000) + (lines?.unsorted ?? 99_000)]]),
     held: new Map([['q', 1_000_000]]),
-    lines: new Map(lines === undefined ? [] : [['q', { ...none, ...lines }]]),
+    keyQueues: new Map(lines === undefined ? [] : [['q', { ...none, ...lines }]]),
     rules: new Map([['q', { text: encodeTrafficRules(trafficRulesOf(spec) ?? {}), nextInMs: 0 }]]),
     taken: [{ podUid: 'p', incarnation: 1, queue: 'q', count: inFlight }],
     leases: [],
@@ -116,7 +116,7 @@ describe('the demand of a queue with rules by key', () => {
 
   test('is one task while the operator cannot sort', () => {
     const [own, sources] = [poolOf('a'), sourcesOf({})];
-    const reading = { ...sources.reading, untended: new Set(['q']) };
+    const reading = { ...sources.reading, failingMaintenance: new Set(['q']) };
     expect(findDemand(own, [own], { ...sources, reading })).toMatchObject({ waiting: 1 });
   });
 

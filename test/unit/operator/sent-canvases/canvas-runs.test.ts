@@ -52,7 +52,7 @@ async function operate(store: MemoryCanvasRunStore, objects = new Map<string, ob
 
 function add(runs: CanvasRunRegistry, name: string): Promise<boolean> {
   const wanted = { metadata: { namespace: 'shop', name }, spec: { task: 'a', ttlAfterFinished: '1h' } };
-  return runs.add(queueIn('shop'), { wanted, notes: [] });
+  return runs.add(queueIn('shop'), { wanted, warnings: [] });
 }
 
 const namesOf = (runs: CanvasRunRegistry): string[] => runs.list().map(({ metadata }) => metadata.name);

@@ -99,7 +99,7 @@ test('a short message counts as large if its canvas is', () => {
 });
 
 test('only a few large canvases are taken at once', async () => {
-  const large: ParsedCanvas = { is: 'Workflow', id: 'sent', wanted: sized(30 * mib), notes: [], tasks: [] };
+  const large: ParsedCanvas = { is: 'Workflow', id: 'sent', wanted: sized(30 * mib), warnings: [], tasks: [] };
   expect((await taking([large, large, large])).taken).toEqual(['Stored', 'Stored', 'Deferred']);
 });
 
