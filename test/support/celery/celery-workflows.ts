@@ -254,7 +254,7 @@ export class CeleryWorkflows {
       queue,
       carriesErrbacks: true,
       isWatched: false,
-      isAsked: true,
+      queriesWorkers: true,
       broker: 'arpeggio',
       sentBy: this.#options.sentBy,
       ...defined({ valuesAbove: this.#options.valuesAbove, hasOwnResults: this.#options.hasOwnResults }),
