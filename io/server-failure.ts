@@ -76,8 +76,8 @@ export function describeConnectFailure<Address extends { readonly host: string }
 ): string {
   const errorMessage = firstErrorText(error);
   const { code = '', name = '' } = error as { readonly code?: string; readonly name?: string };
-  const row = connectionFailureRules(describeServer).find(({ pattern: fits }) =>
-    fits.test(`${code} ${name} ${errorMessage}`),
+  const row = connectionFailureRules(describeServer).find(({ pattern }) =>
+    pattern.test(`${code} ${name} ${errorMessage}`),
   );
   return (
     row?.formatMessage(address, errorMessage) ?? `the request to ${describeServer(address)} failed: ${errorMessage}`

@@ -129,14 +129,7 @@ function createTermDeps({ isCertain, onTerm: _onTerm, tracing, ...shared }: Term
       return state.state === 'Ready' ? state.connection : undefined;
     },
   });
-  const history = new RunHistory({
-    ...shared,
-    connections,
-    store: ports.pastRuns,
-    bounds: { ...config.history, maxAgeMs: Math.min(config.history.maxAgeMs, config.recordsMaxAgeMs ?? Infinity) },
-    areCopied: config.historyUrl !== undefined,
-    timesStepsIn: (namespace) => reflectors.workerPools.group(aheadGroup(namespace)).length > 0,
-  });
+  const history = createHistory(shared, connections);
   const canvasRuns = new CanvasRunRegistry({
     ...shared,
     connections,
@@ -153,6 +146,43 @@ function createTermDeps({ isCertain, onTerm: _onTerm, tracing, ...shared }: Term
     canvasRuns,
     history,
     ...openCosts({ ...shared, canvasRuns, depths }, term),
+    ...createDiagnoses(timers),
+  };
+}
+
+function createHistory(
+  shared: Omit<TermOptions, 'isCertain' | 'onTerm' | 'tracing'>,
+  connections: ConnectionRegistry,
+): RunHistory {
+  const { config, reflectors, ports } = shared;
+  return new RunHistory({
+    ...shared,
+    connections,
+    store: ports.pastRuns,
+    bounds: { ...config.history, maxAgeMs: Math.min(config.history.maxAgeMs, config.recordsMaxAgeMs ?? Infinity) },
+    areCopied: config.historyUrl !== undefined,
+    timesStepsIn: (namespace) => reflectors.workerPools.group(aheadGroup(namespace)).length > 0,
+  });
+}
+
+type Diagnoses = Pick<
+  JobDeps,
+  | 'stuckPools'
+  | 'probedPools'
+  | 'canvasQueueLimits'
+  | 'stalled'
+  | 'silent'
+  | 'deletedNamespaces'
+  | 'brokerFacts'
+  | 'valueStoreProblems'
+  | 'redisMemory'
+  | 'redisMemoryVerdicts'
+  | 'remembered'
+>;
+
+/** The stores through which jobs and controllers share their findings. Each term starts with empty ones. */
+function createDiagnoses(timers: TermOptions['timers']): Diagnoses {
+  return {
     stuckPools: new StuckPools(),
     probedPools: new ProbedPools(),
     canvasQueueLimits: new CanvasQueueLimits(),

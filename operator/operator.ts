@@ -42,27 +42,14 @@ export interface RunningOperator {
  */
 export async function startOperator({ kubeConfig, config, log, setups }: OperatorOptions): Promise<RunningOperator> {
   const metrics = config.metricsPort === undefined ? undefined : new PrometheusMetrics(config.metricsTaskNames);
-  const tracing = await openTraces('arpeggio-operator', {
-    ratio: config.traceRatio,
-    hasStableNames: config.hasStableSpanNames,
-    about: traceAttributesOf(config),
-    log,
-  });
+  const tracing = await openOperatorTraces(config, log);
   const client = new KubeClient(kubeConfig, metrics);
   const stopping = new AbortController();
-  const { reflectors, synced, running } = openReflectors(client, {
-    config,
-    log,
-    signal: stopping.signal,
-    telemetry: metrics,
-  });
+  const { signal } = stopping;
+  const { reflectors, synced, running } = openReflectors(client, { config, log, signal, telemetry: metrics });
   let isReady = false;
   const ready = synced.then(() => (isReady = true));
-  const health = await openHealthServer({
-    port: config.healthPort,
-    isHealthy: () => true,
-    isReady: () => isReady,
-  });
+  const health = await openHealthServer({ port: config.healthPort, isHealthy: () => true, isReady: () => isReady });
   let facts: TermFacts | undefined;
   const { nowMs } = systemClock;
   const metricsServer =
@@ -70,32 +57,12 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
       ? undefined
       : await openMetricsServer({ port: config.metricsPort, metrics, reflectors, term: () => facts, nowMs });
   const events = new EventRecorder({ client, instance: config.podName, log });
-  const shared = {
-    client,
-    reflectors,
-    events,
-    log,
-    config,
-    nowMs,
-    telemetry: metrics,
-    tracing,
-    timers: processTimers,
-    ports: realPorts,
-    onTerm: (begun: typeof facts) => (facts = begun),
-  };
-  const leading = ready.then(() =>
-    runLeading(
-      {
-        client,
-        config,
-        log,
-        reflectors,
-        connected: () => facts?.connections.namespaces() ?? new Set(),
-        lead: (term, isCertain, partition) => runTerm({ ...shared, term, isCertain, partition }, setups),
-      },
-      stopping.signal,
-    ),
-  );
+  const runtime = { nowMs, telemetry: metrics, tracing, timers: processTimers, ports: realPorts };
+  const shared = { ...runtime, client, reflectors, events, log, config, onTerm: (now: typeof facts) => (facts = now) };
+  const connected = (): ReadonlySet<string> => facts?.connections.namespaces() ?? new Set();
+  const lead: Parameters<typeof runLeading>[0]['lead'] = (term, isCertain, partition) =>
+    runTerm({ ...shared, term, isCertain, partition }, setups);
+  const leading = ready.then(() => runLeading({ client, config, log, reflectors, connected, lead }, signal));
   return {
     healthPort: health.port,
     ...(metricsServer === undefined ? {} : { metricsPort: metricsServer.port }),
@@ -109,7 +76,8 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
   };
 }
 
-/** The OpenTelemetry resource attributes that identify this operator in traces. */
-function traceAttributesOf({ podName, namespace }: Config): Readonly<Record<string, string>> {
-  return { 'k8s.pod.name': podName, 'k8s.namespace.name': namespace };
+function openOperatorTraces(config: Config, log: OperatorOptions['log']): ReturnType<typeof openTraces> {
+  const about = { 'k8s.pod.name': config.podName, 'k8s.namespace.name': config.namespace };
+  const { traceRatio: ratio, hasStableSpanNames: hasStableNames } = config;
+  return openTraces('arpeggio-operator', { ratio, hasStableNames, about, log });
 }

@@ -62,15 +62,8 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
   const results = new RedisResultStore({ client: resultsClient, openSubscriber, prefix: resultPrefix });
   const openBlocking = (): Redis => open('broker', 'wake');
   const logicalClock = new LogicalClock();
-  const resultsLocation = resultsLocationOf(config, results);
-  const consumerOptions = {
-    db: connection.broker.db,
-    prefix,
-    priorityLists,
-    queues,
-    podUid,
-    results: resultsLocation,
-  };
+  const { db } = connection.broker;
+  const consumerOptions = { db, prefix, priorityLists, queues, podUid, results: resultsLocationOf(config, results) };
   const readAgain = amqpCredentialReloader(config.connectionFolder, amqp);
   const onError = (error: string): void => log.warn({ error }, 'RabbitMQ is not reachable');
   const publisherOptions = { amqp, ca, name: `arpeggio-worker:${podName}`, resultPrefix, readAgain, onError };

@@ -52,11 +52,8 @@ async function run(config: Config, log: Logger): Promise<number> {
   const connections = await openConnections(config, log);
   isConnected = true;
   connected.resolve(connections);
-  const tracing = await openTraces('arpeggio-worker', {
-    ratio: config.traceRatio,
-    about: traceAttributesOf(config),
-    log,
-  });
+  const about = traceAttributesOf(config);
+  const tracing = await openTraces('arpeggio-worker', { ratio: config.traceRatio, about, log });
   const { worker, lease } = openWorker(config, { runners, connections, log, tracing, logs: logCapture?.logs });
   // The first task may be the one that killed the last process, and may do so again at once.
   await Promise.all([lease.begun(), logCapture?.logs.flush()]);

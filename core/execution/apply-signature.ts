@@ -47,10 +47,13 @@ const noChords: ReadonlyMap<string, ChordHeader> = new Map();
 export function applySignature(
   text: JsonText,
   input: SuccessorInput,
-  { place = [], chain = [] }: { readonly place?: readonly Option[]; readonly chain?: readonly JsonText[] } = {},
+  {
+    groupOptions = [],
+    chain = [],
+  }: { readonly groupOptions?: readonly Option[]; readonly chain?: readonly JsonText[] } = {},
 ): Application {
   const decoded = decodeSignature(text);
-  return decoded.ok ? applyWithChain(withOptions(decoded.value, place), chain, input) : decoded;
+  return decoded.ok ? applyWithChain(withOptions(decoded.value, groupOptions), chain, input) : decoded;
 }
 
 /** Applies a signature that is followed by the steps of `chain`, which lists the last step first. */

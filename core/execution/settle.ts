@@ -147,7 +147,7 @@ function applySuccessors(
   for (const [index, text] of callbacks.entries()) {
     // Several callbacks become one group; a single one does not.
     const groupOptions = [['group_id', stringifyJson(group)] as const, ['group_index', stringifyJson(index)] as const];
-    const each = applySignature(text, input, callbacks.length > 1 ? { place: groupOptions } : {});
+    const each = applySignature(text, input, callbacks.length > 1 ? { groupOptions } : {});
     if (!each.ok) return each;
     applied.push(each.value);
   }

@@ -87,12 +87,12 @@ function withHeaderCopies(element: Element, placement: ErrbackPlacement): Elemen
   }
   const copies = element.kind === 'Chord' ? copiesOf(element.body) : [];
   if (element.kind !== 'Chord' || copies.length === 0) return withMembers(element, inner);
-  const { header, body, maxFailures, ...place } = element;
+  const { header, body, maxFailures, ...common } = element;
   const group = withCopiesAtEnd(
     inner({ kind: 'Group', members: header, ...defined({ maxFailures }), ...noHandlers }),
     () => copies,
   );
-  return { ...place, kind: 'Chain', members: [group, inner(body)] };
+  return { ...common, kind: 'Chain', members: [group, inner(body)] };
 }
 
 /** If a step ends with a group, adds the errbacks to that group, because it is the header of the next step. */

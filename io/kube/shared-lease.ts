@@ -74,9 +74,9 @@ export class SharedLease {
   async tryAcquire(): Promise<boolean> {
     for (let tries = 0; tries < MAX_ATTEMPTS; tries += 1) {
       await this.refresh();
-      const { partitions, deadHolders: gone } = this;
-      if (partitions.operators.length === 0 && this.#heartbeats.size > gone.length) return false;
-      const joined = withoutOperators(withOperator(partitions, this.identity), gone, this.#options.demand());
+      const { partitions, deadHolders } = this;
+      if (partitions.operators.length === 0 && this.#heartbeats.size > deadHolders.length) return false;
+      const joined = withoutOperators(withOperator(partitions, this.identity), deadHolders, this.#options.demand());
       if (await this.change(joined)) return true;
     }
     return false;

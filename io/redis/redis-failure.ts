@@ -153,7 +153,7 @@ export function describeRedisFailure(address: DescribedAddress, error: unknown):
     return { reason: error.reason, message: `${describeServer(address)} ${serverMessage}` };
   const code = (error as { code?: unknown } | undefined)?.code;
   const text = `${typeof code === 'string' ? code : ''} ${serverMessage}`;
-  const rule = rules.find(({ pattern: fits }) => fits.test(text));
+  const rule = rules.find(({ pattern }) => pattern.test(text));
   if (rule !== undefined) return { reason: rule.reason, message: rule.formatMessage(address, serverMessage) };
   return { reason: 'Unreachable', message: `${describeServer(address)} cannot be used: ${serverMessage}` };
 }

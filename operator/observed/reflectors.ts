@@ -95,12 +95,16 @@ export function openReflectors(
       indexKeysOf: (pod) => [poolKeyOf(pod), pod.metadata.namespace ?? '', podUidGroup(pod.metadata.uid ?? '')],
     }),
   };
-  const made = Object.values(reflectors) as readonly Reflector<KubeObject>[];
-  const all = made.filter(({ isOptional }) => followsOptional || !isOptional);
+  return runReflectors(reflectors, followsOptional, signal);
+}
+
+function runReflectors(reflectors: Reflectors, followsOptional: boolean, signal: AbortSignal): OpenReflectors {
+  const all = Object.values(reflectors) as readonly Reflector<KubeObject>[];
+  const followed = all.filter(({ isOptional }) => followsOptional || !isOptional);
   return {
     reflectors,
-    synced: Promise.all(all.map(({ synced }) => synced)),
-    running: Promise.all(all.map((reflector) => reflector.run(signal))),
+    synced: Promise.all(followed.map(({ synced }) => synced)),
+    running: Promise.all(followed.map((reflector) => reflector.run(signal))),
   };
 }
 

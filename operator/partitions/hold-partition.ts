@@ -127,13 +127,17 @@ class PartitionHolder {
   /** The desired assignment. Returns the same object if nothing needs to change. */
   #next(demand: NamespaceDemand): Partitions {
     const { lease, partition, timers } = this.#options;
-    const { partitions, identity, deadHolders: gone } = lease;
+    const { partitions, identity, deadHolders } = lease;
     const stopped = ownedBy(partitions, identity).filter((each) => partitions.moves.has(each) && !partition.has(each));
     const idle = [...this.#idleSinceMs].filter(
       ([, sinceMs]) => timers.nowMs() - sinceMs > partitionTimes.forgetAfterMs,
     );
     const forgotten = idle.map(([namespace]) => namespace);
-    const alive = withoutOperators(withMoves(completeMoves(partitions, stopped), forgotten, noOperator), gone, demand);
+    const alive = withoutOperators(
+      withMoves(completeMoves(partitions, stopped), forgotten, noOperator),
+      deadHolders,
+      demand,
+    );
     const complete = assignNamespaces(alive, demand.inUse, demand);
     return complete === partitions ? this.#rebalanceIfDue(partitions, demand) : complete;
   }
@@ -154,11 +158,11 @@ class PartitionHolder {
 
   async #change(next: Partitions): Promise<void> {
     const { lease, log, timers } = this.#options;
-    const { deadHolders: gone } = lease;
+    const { deadHolders } = lease;
     if (await lease.change(next)) {
-      if (gone.length > 0)
+      if (deadHolders.length > 0)
         log.warn(
-          { operators: gone },
+          { operators: deadHolders },
           'operator replicas stopped renewing the Lease; their namespaces are reassigned to the other replicas',
         );
       return;

@@ -84,15 +84,15 @@ export function poolSections(
         'resources: { requests: { cpu: 500m, memory: 512Mi } }',
       ],
     },
-    {
-      comments:
-        app.gpuModules.length === 0
-          ? []
-          : [
-              `CHOOSE: the app imports ${app.gpuModules.join(' and ')}. If these tasks need a GPU, add`,
-              'accelerator: { count: 1 }',
-            ],
-    },
+    { comments: gpuComments(app.gpuModules) },
+  ];
+}
+
+function gpuComments(modules: readonly string[]): readonly string[] {
+  if (modules.length === 0) return [];
+  return [
+    `CHOOSE: the app imports ${modules.join(' and ')}. If these tasks need a GPU, add`,
+    'accelerator: { count: 1 }',
   ];
 }
 

@@ -145,18 +145,14 @@ function printItems(call: Invocation, view: TaskView, { items, hasMore }: ItemLi
   if (hasMore) call.terminal.err(`only the first ${items.length} are shown; increase --limit to see more\n`);
 }
 
-function printAll(
-  call: Invocation,
-  { resource, columns, itemsNoun: what, none }: TaskView,
-  items: readonly Item[],
-): void {
+function printAll(call: Invocation, { resource, columns, itemsNoun, none }: TaskView, items: readonly Item[]): void {
   const { terminal, cluster } = call;
   if (printObjects(call, resource, { objects: items })) return;
   const [isAllNamespaces, nowMs] = [isSet(call, 'allNamespaces'), Date.now()];
   if (items.length === 0) {
     const scope = isAllNamespaces ? 'in this cluster' : `in namespace ${cluster.namespace}`;
     terminal.err(
-      `${none ?? `no such ${what} are recorded ${scope}; only workers in WorkerPools record their tasks`}\n`,
+      `${none ?? `no such ${itemsNoun} are recorded ${scope}; only workers in WorkerPools record their tasks`}\n`,
     );
     return;
   }

@@ -24,7 +24,7 @@ export async function printTaskLog(call: Invocation, attempt: TaskAttempt): Prom
   const { terminal } = call;
   const { pod, pool, workflow, startTime: from, endTime: to, taskId, metadata } = attempt;
   const { namespace } = metadata;
-  const [{ lines, emptyReason: lack }, { logs, trouble }, addressOf] = await Promise.all([
+  const [{ lines, emptyReason }, { logs, trouble }, addressOf] = await Promise.all([
     readPodLog(call, attempt),
     readStoredLogs(call, namespace, [stepSelector([taskId])]),
     createLogUrlResolver(call, namespace),
@@ -38,7 +38,7 @@ export async function printTaskLog(call: Invocation, attempt: TaskAttempt): Prom
   if (lines.length > 0)
     terminal.out(`\nLog:\n${lines.map(({ entry }) => `${formatLogLine(entry, terminal)}\n`).join('')}`);
   else if (pod !== undefined && !logs.some((log) => log.pod === pod))
-    terminal.err(`${lack}; ${trouble ? formatStoredLogsError(trouble) : describeMissingLog(logs.length)}\n`);
+    terminal.err(`${emptyReason}; ${trouble ? formatStoredLogsError(trouble) : describeMissingLog(logs.length)}\n`);
   const address = addressOf({ namespace, workflow, pool, pod, taskId, from, to });
   if (address !== undefined) terminal.out(`\nLog store: ${plainLine(address)}\n`);
 }

@@ -210,13 +210,13 @@ export class PythonWorker {
 
   #end(end: JobEnd): void {
     const { local, clock, onEnd } = this.#options;
-    const { job, pid, timers, deferred: followers, beganAtMs = clock.nowMs() } = this.#inFlightJobOf(end);
+    const { job, pid, timers, deferred, beganAtMs = clock.nowMs() } = this.#inFlightJobOf(end);
     for (const stop of timers) stop();
     this.#inFlight.delete(end.tag);
-    if (end.requeue === true) followers.push({ ...job, requeues: job.requeues + 1 });
+    if (end.requeue === true) deferred.push({ ...job, requeues: job.requeues + 1 });
     else local.broker.python.release(end.tag);
     onEnd?.(end, { pid, ranMs: clock.nowMs() - beganAtMs });
-    this.#makeDue(followers);
+    this.#makeDue(deferred);
   }
 
   #onControlRequest({ method, arguments: { task_id: ids, terminate } }: ControlRequest): void {

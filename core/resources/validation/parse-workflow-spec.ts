@@ -239,20 +239,20 @@ interface ListContext extends ElementContext {
   readonly inOrder: boolean;
 }
 
-function checkElements(value: unknown, path: string, { max, inOrder, ...place }: ListContext): void {
-  const { walk } = place;
+function checkElements(value: unknown, path: string, { max, inOrder, ...context }: ListContext): void {
+  const { walk } = context;
   const list = asList(value, path, { walk, max });
   const members: Sibling[] = [];
   for (let index = 0; index < list.length && !hasMaxProblems(walk); index += 1) {
     const inner = `${path}[${index}]`;
     const fields = asFields(list[index], inner, walk);
     if (fields === undefined) continue;
-    const hasInput = place.hasInput || (inOrder ? index > 0 : hasParents(fields));
-    const spot = childPosition(place.spot, inOrder ? index : 0);
-    checkElement(fields, inner, { ...place, spot, hasInput }, !inOrder);
+    const hasInput = context.hasInput || (inOrder ? index > 0 : hasParents(fields));
+    const spot = childPosition(context.spot, inOrder ? index : 0);
+    checkElement(fields, inner, { ...context, spot, hasInput }, !inOrder);
     members.push({ fields, path: inner, spot });
   }
-  if (!inOrder && !place.isInHandler) checkDependsOn(members, walk);
+  if (!inOrder && !context.isInHandler) checkDependsOn(members, walk);
 }
 
 function checkHandlers(value: unknown, path: string, context: ElementContext): void {

@@ -75,9 +75,9 @@ function waitsOf(
 }
 
 function unsafeSetting(pool: ObservedPool): readonly Trouble[] {
-  const { status = 'True', message: sentence = '' } = conditionOf(pool, 'SettingsSafe') ?? {};
+  const { status = 'True', message = '' } = conditionOf(pool, 'SettingsSafe') ?? {};
   if (status === 'True') return [];
-  const trouble = troubleOf({ sentence, command: describeCommand('workerpools', pool.metadata) });
+  const trouble = troubleOf({ sentence: message, command: describeCommand('workerpools', pool.metadata) });
   return [status === 'False' ? trouble : { ...trouble, level: 'Warning' }];
 }
 

@@ -154,9 +154,9 @@ export function messageFor(
   const errback = { plan: view.plan, step, member, own: call.own, failed, ...ids };
   // A carrier cannot report how its errback ended, so an errback that other steps wait for is sent as a plain task.
   if (!form.carriesErrbacks || !isLoneErrback(step)) {
-    const { headers = [], ...told } = plainErrback(errback, { isForCelery: form.carriesErrbacks });
+    const { headers = [], ...call } = plainErrback(errback, { isForCelery: form.carriesErrbacks });
     const marked = { ...common, headers: new Map([...(common.headers ?? []), ...headers]) };
-    return plain(taskIdOf(run, own), told, marked, due.clientId);
+    return plain(taskIdOf(run, own), call, marked, due.clientId);
   }
   // A client may delete what is stored under a client id, with `forget()`.
   if (!slot.given && staysStored(slot.state, failed.failure))

@@ -55,7 +55,7 @@ export interface RedisBrokerOptions {
   /** The connection's `keyPrefix`, `''` for none. */
   readonly prefix: string;
   /**
-   * Set to share the learned list names with other code. Otherwise the broker creates its own from `told`, the
+   * Set to share the learned list names with other code. Otherwise the broker creates its own from `priorityLists`, the
    * configured names.
    */
   readonly lists?: QueueLists;

@@ -47,10 +47,10 @@ async function environmentOf(exec: ExecEntry, cluster: ClusterEntry, interactive
 }
 
 async function clusterInfo(cluster: ClusterEntry): Promise<object> {
-  const { extensions = [], 'certificate-authority': _file, ...told } = cluster;
+  const { extensions = [], 'certificate-authority': _file, ...clusterInfo } = cluster;
   const authority = await pemOf(cluster, 'certificate-authority');
   return {
-    ...told,
+    ...clusterInfo,
     'certificate-authority-data': authority === undefined ? undefined : Buffer.from(authority).toString('base64'),
     config: extensions.find(({ name }) => name === 'client.authentication.k8s.io/exec')?.extension ?? null,
   };

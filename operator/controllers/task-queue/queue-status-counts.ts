@@ -45,11 +45,11 @@ export function statusCountsOf({ spec }: TaskQueue, queueName: string, observati
 }
 
 function keyQueueCountsOf(
-  { keyQueues: lines }: DepthReading,
+  { keyQueues }: DepthReading,
   queueName: string,
   { unique = [] }: TaskQueue['spec'],
 ): StatusCounts {
-  const depth = lines?.get(queueName);
+  const depth = keyQueues?.get(queueName);
   if (depth === undefined) return {};
   const { parked, startable, merged, keyed, missingKey = 0 } = depth;
   const separated = separatedTasks(unique, depth);

@@ -167,11 +167,11 @@ function warningsOf(state: ConnectionState, movedFrom: readonly FormerLocation[]
 function headerWarningsOf(queue: TaskQueue, { depths, reflectors }: ControllerDeps): readonly ConnectionFailure[] {
   const { metadata, spec } = queue;
   if (spec.unique === undefined) return [];
-  const { keyQueues: lines, leases = [] } = depths.get({ namespace: metadata.namespace, name: spec.connection }) ?? {};
+  const { keyQueues, leases = [] } = depths.get({ namespace: metadata.namespace, name: spec.connection }) ?? {};
   const outdated = poolsNaming(reflectors, metadata.namespace, [metadata.name]).find((pool) =>
     hasFirstVersionWorker(pool, reflectors.pods.group(keyOf(pool)), leases),
   );
-  return findHeaderWarnings(spec, lines?.get(wireNameOf(queue)), outdated?.metadata.name);
+  return findHeaderWarnings(spec, keyQueues?.get(wireNameOf(queue)), outdated?.metadata.name);
 }
 
 /** The facts that come from the latest depth reading. */
@@ -180,7 +180,7 @@ function readFactsOf(
   { depths, reflectors }: Pick<ControllerDeps, 'depths' | 'reflectors'>,
 ): Pick<TaskQueueFacts, 'isFull' | 'priorityLists' | 'keyRulesProblem'> {
   const [ref, queueName] = [{ namespace: queue.metadata.namespace, name: queue.spec.connection }, wireNameOf(queue)];
-  const { full, lists, keyQueues: lines, failingMaintenance } = depths.get(ref) ?? {};
+  const { full, lists, keyQueues, failingMaintenance } = depths.get(ref) ?? {};
   const [isServed, isMaintenanceFailing] = [
     isServedByPool(reflectors, { ref, queueName }),
     failingMaintenance?.has(queueName) === true,
@@ -188,7 +188,7 @@ function readFactsOf(
   const keyRulesProblem = findKeyRulesProblem(queue.spec, {
     isServed,
     isMaintenanceFailing,
-    keyQueues: lines?.get(queueName),
+    keyQueues: keyQueues?.get(queueName),
   });
   return {
     isFull: full?.has(queueName) ?? false,

@@ -211,7 +211,7 @@ function concernsOf(
  * Undefined while a ready worker has not reported yet, because the sum would count its slots as zero. A cordoned worker
  * has no free slots.
  */
-function slotsOf(pods: readonly Pod[], { leases, cordoned: resting }: DepthReading): PoolObservation['slots'] {
+function slotsOf(pods: readonly Pod[], { leases, cordoned }: DepthReading): PoolObservation['slots'] {
   const leaseByPod = new Map(leases.map((lease) => [lease.podUid, lease]));
   const hasNotReported = (pod: Pod): boolean => podFactsOf(pod).isReady && !leaseByPod.has(pod.metadata.uid ?? '');
   if (pods.filter(isLivePod).some(hasNotReported)) return undefined;
@@ -219,7 +219,7 @@ function slotsOf(pods: readonly Pod[], { leases, cordoned: resting }: DepthReadi
   // Tasks that a worker holds for later use no slot, although its lease counts them.
   const busyOf = ({ busy, slots, room = slots }: WorkerLease): number => Math.min(busy, room);
   const busy = poolLeases.reduce((sum, lease) => sum + busyOf(lease), 0);
-  const uncordoned = poolLeases.filter(({ podUid }) => resting?.has(podUid) !== true);
+  const uncordoned = poolLeases.filter(({ podUid }) => cordoned?.has(podUid) !== true);
   return { busy, free: uncordoned.reduce((sum, lease) => sum + (lease.room ?? lease.slots) - busyOf(lease), 0) };
 }
 

@@ -176,15 +176,14 @@ export class WorkerPoolController implements Controller {
     return state.applier.apply(adjusted, { existing: seen.deployment, ownerUid: pool.metadata.uid });
   }
 
-  async #isRefreshing(
-    pool: WorkerPool,
-    { secretRefresh: refresh }: PoolState,
-    seen: PoolObservation,
-  ): Promise<boolean> {
+  async #isRefreshing(pool: WorkerPool, { secretRefresh }: PoolState, seen: PoolObservation): Promise<boolean> {
     const { reflectors, nowMs } = this.#deps;
     const pods = reflectors.pods.group(keyOf(pool));
-    await refresh.requestRefresh({ version: connectionVersionOf(seen), deployment: seen.deployment, pods }, nowMs);
-    return refresh.waitsUntilMs(nowMs()) !== undefined;
+    await secretRefresh.requestRefresh(
+      { version: connectionVersionOf(seen), deployment: seen.deployment, pods },
+      nowMs,
+    );
+    return secretRefresh.waitsUntilMs(nowMs()) !== undefined;
   }
 
   #imageOf({ spec }: WorkerPool): string {

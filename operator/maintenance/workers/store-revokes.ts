@@ -44,12 +44,12 @@ export const storeRevokes: Job = ({ nowMs }) => ({
   },
 });
 
-function activityOf({ waiting, taken, keyQueues: lines, schedule }: DepthReading): ReadonlyMap<string, QueueActivity> {
+function activityOf({ waiting, taken, keyQueues, schedule }: DepthReading): ReadonlyMap<string, QueueActivity> {
   const atWorkers = new Set(taken?.map(({ queue }) => queue));
   const activity = (queue: string, count: number): QueueActivity => {
     if (count === 0 && taken !== undefined && !atWorkers.has(queue)) return 'Idle';
     // Without a schedule, messages wait for their eta at workers.
-    return count > (lines?.get(queue)?.parked ?? 0) || schedule?.off.has(queue) === true ? 'Backlog' : 'Active';
+    return count > (keyQueues?.get(queue)?.parked ?? 0) || schedule?.off.has(queue) === true ? 'Backlog' : 'Active';
   };
   return new Map([...waiting].map(([queue, count]) => [queue, activity(queue, count)]));
 }

@@ -26,7 +26,7 @@ export interface WorkerPod extends ScaleInPod {
 /** Returns the live pods among these. Undefined while it is unknown what workers have claimed. */
 export function workerPodsOf(
   pods: readonly Pod[],
-  { taken, leases, cordoned: resting }: DepthReading,
+  { taken, leases, cordoned }: DepthReading,
 ): readonly WorkerPod[] | undefined {
   if (taken === undefined) return undefined;
   const held = new Map<string, number>();
@@ -35,7 +35,7 @@ export function workerPodsOf(
   return pods.filter(isLivePod).map((object) => {
     const { uid = '', labels = {}, annotations = {} } = object.metadata;
     const { isReady, waitingReason } = podFactsOf(object);
-    const cordonMs = resting?.get(uid) ?? 0;
+    const cordonMs = cordoned?.get(uid) ?? 0;
     return {
       object,
       uid,

@@ -18,7 +18,7 @@ import { capacityOf } from './canvas-queue-capacity.ts';
 
 /** Creates the controller and the subscriptions that trigger it. */
 export function createCanvasQueueController(deps: ControllerDeps): ControllerSetup {
-  const { reflectors, connections, canvasRuns: objectless } = deps;
+  const { reflectors, connections, canvasRuns } = deps;
   const ports = new CanvasPortsRegistry(connections, deps.ports.resultsOn);
   const loads = new CanvasRunCounts(deps);
   /** The keys of the queues that had reached a limit when they were last reconciled. */
@@ -31,11 +31,11 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
     const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
     const open = ports.get(ref);
     full.add(keyOf(queue));
-    const wasLoaded = objectless.isLoaded(ref);
+    const wasLoaded = canvasRuns.isLoaded(ref);
     const load = await loads.of(queue);
     if (open !== undefined) rules.sync(queue, open);
     if (open === undefined || queue.spec.paused === true) return 'Closed';
-    if (!wasLoaded || !objectless.isLoaded(ref) || signal.aborted) return undefined;
+    if (!wasLoaded || !canvasRuns.isLoaded(ref) || signal.aborted) return undefined;
     if (capacityOf(queue, load, 'Any').bound === undefined) full.delete(keyOf(queue));
     return intake.pass(queue, load, open);
   };
@@ -70,7 +70,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
 
 /** A queue is reconciled when its spec, depth or connection changes, and when one of its runs frees capacity. */
 function subscribeToChanges(
-  { reflectors, connections, depths, canvasRuns: objectless, partition }: ControllerDeps,
+  { reflectors, connections, depths, canvasRuns, partition }: ControllerDeps,
   running: RunningController,
   { loads, full }: { readonly loads: CanvasRunCounts; readonly full: ReadonlySet<string> },
 ): readonly (() => void)[] {
@@ -103,7 +103,7 @@ function subscribeToChanges(
       for (const each of [object, previous]) recount(queueKeyOf(each), hasEnded || changesAdmission(object, previous));
     }),
     workflows.expected.subscribe((deleted: Workflow) => recount(queueKeyOf(deleted), true)),
-    objectless.onLoaded(wakeAllOf),
+    canvasRuns.onLoaded(wakeAllOf),
     // The rule for direct sending depends on the other queues, and on what the workers of their pools support.
     taskQueues.subscribe(({ key, object, previous }) => {
       if (object?.metadata.generation !== previous?.metadata.generation) wakeDirect(key);
@@ -111,7 +111,7 @@ function subscribeToChanges(
     reflectors.workerPools.subscribe(({ key, object, previous }) => {
       if (workerSupportOf(object) !== workerSupportOf(previous)) wakeDirect(key);
     }),
-    objectless.subscribe((change) => {
+    canvasRuns.subscribe((change) => {
       loads.onCanvasRunChange(change);
       const { object, previous } = change;
       const key = previous !== undefined && (object === undefined || !isRunning(object)) && queueKeyOf(previous);

@@ -138,9 +138,9 @@ export class CanvasResultController implements Controller {
   }
 
   async #cancelIfRevoked(workflow: Workflow, { taskId }: SentCanvas): Promise<void> {
-    const { client, revoked, canvasRuns: objectless } = this.#deps;
+    const { client, revoked, canvasRuns } = this.#deps;
     if (!revoked.has(taskId) || !isLive(workflow) || settingsOf(workflow).cancel) return;
-    if (isStoredCanvasRun(workflow)) await objectless.patchSpec(workflow, { cancel: true });
+    if (isStoredCanvasRun(workflow)) await canvasRuns.patchSpec(workflow, { cancel: true });
     else await patchSpec(client, resources.workflows, workflow, { cancel: true });
   }
 

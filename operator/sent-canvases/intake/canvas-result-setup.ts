@@ -12,7 +12,7 @@ import { RevokedCanvases } from './revoked-canvases.ts';
 
 /** Creates a `CanvasResultController` and the subscriptions that trigger it. */
 export function createCanvasResultController(deps: ControllerDeps): ControllerSetup {
-  const { reflectors, connections, canvasRuns: objectless } = deps;
+  const { reflectors, connections, canvasRuns } = deps;
   const { taskQueues, workflows } = reflectors;
   const ports = new CanvasPortsRegistry(connections, deps.ports.resultsOn);
   let running: RunningController | undefined;
@@ -44,7 +44,7 @@ export function createCanvasResultController(deps: ControllerDeps): ControllerSe
         connections.subscribe(({ namespace, name }) => {
           ports.closeUnused();
           listen(namespace, name);
-          for (const workflow of [...workflows.group(namespace), ...objectless.list()])
+          for (const workflow of [...workflows.group(namespace), ...canvasRuns.list()])
             if (workflow.metadata.namespace === namespace && sentCanvasOf(workflow) !== undefined)
               controllerLoop.enqueue(keyOf(workflow));
         }),
@@ -59,7 +59,7 @@ export function createCanvasResultController(deps: ControllerDeps): ControllerSe
 }
 
 function onRunChange(
-  { reflectors, canvasRuns: objectless }: ControllerDeps,
+  { reflectors, canvasRuns }: ControllerDeps,
   controller: CanvasResultController,
   running: RunningController,
 ): readonly (() => void)[] {
@@ -70,7 +70,7 @@ function onRunChange(
       if (object === undefined) controller.markDeleted(canvas);
       running.enqueue(key);
     }),
-    objectless.subscribe(({ key, object, previous }) => {
+    canvasRuns.subscribe(({ key, object, previous }) => {
       // A finished CanvasRun is removed only after its result was stored for the client.
       if (object === undefined && previous !== undefined && isLive(previous)) controller.markDeleted(previous);
       running.enqueue(key);

@@ -169,12 +169,12 @@ function stateAfter(
   return hasMemory ? 'Done' : 'Stopped';
 }
 
-function runningIn(namespace: string, { canvasRuns: objectless, reflectors }: Deps): (name: string) => boolean {
+function runningIn(namespace: string, { canvasRuns, reflectors }: Deps): (name: string) => boolean {
   const expected = new Set(reflectors.workflows.expected.list().map(keyOf));
   const known = new Map<string, boolean>();
   const checkRunning = (name: string): boolean => {
     const key = `${namespace}/${name}`;
-    const workflow = objectless.workflowAt(key);
+    const workflow = canvasRuns.workflowAt(key);
     return workflow === undefined ? expected.has(key) : isRunning(workflow);
   };
   return (name) => known.get(name) ?? known.set(name, checkRunning(name)).get(name) === true;

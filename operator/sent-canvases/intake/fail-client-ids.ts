@@ -38,11 +38,15 @@ interface FailIdsContext {
  */
 export async function failClientIdsOfMessage(
   text: string,
-  { status, exception, clientIds: given }: CanvasRejection,
+  { status, exception, clientIds }: CanvasRejection,
   context: FailIdsContext,
 ): Promise<void> {
   const failure = { exc: encodeException(exception), traceback: nullText };
-  await failClientIds(given ?? clientIdsOfMessage(text), { status, failure, expiry: resultExpiryIn(text) }, context);
+  await failClientIds(
+    clientIds ?? clientIdsOfMessage(text),
+    { status, failure, expiry: resultExpiryIn(text) },
+    context,
+  );
 }
 
 /**

@@ -25,11 +25,11 @@ export function parentRunsOf(
   return sendersOfMessage(text, onSkipped).flatMap((id) => runOfTask(id, namespace, deps) ?? []);
 }
 
-function runOfTask(id: string, namespace: string, { engines, canvasRuns: objectless }: Deps): ParentRun | undefined {
+function runOfTask(id: string, namespace: string, { engines, canvasRuns }: Deps): ParentRun | undefined {
   for (const engine of engines.engines()) {
     const run48 = decodeTaskId(engine.encodedIdOf(id))?.run48;
     if (run48 === undefined) continue;
-    const found = runOfDriver(engine.findByRun48(run48), namespace, objectless);
+    const found = runOfDriver(engine.findByRun48(run48), namespace, canvasRuns);
     if (found !== undefined) return found;
   }
   return undefined;

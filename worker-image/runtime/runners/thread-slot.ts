@@ -297,7 +297,7 @@ export class ThreadSlot {
     if (goesOn) void this.#terminator.end(this.#worker, this.#lastTask);
   }
 
-  /** `told` is the reason as the log may show it, without the user's data. Only the first reason counts. */
+  /** `logMessage` is the reason as the log may show it, without the user's data. Only the first reason counts. */
   #markDead(why: string, { logMessage = why, isOutOfMemory = false } = {}): void {
     this.#death ??= { kind: 'Lost', message: `Worker exited prematurely: ${why}`, logMessage, isOutOfMemory };
     this.#reclaimUnstarted();

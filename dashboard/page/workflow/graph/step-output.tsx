@@ -10,17 +10,17 @@ interface StepRef {
 }
 
 /** Uses the task id from status if there is one. Status has it for at most a hundred steps, and never for a handler. */
-export function StepOutput({ row, ...place }: StepRef & { readonly row: StepStatus | undefined }) {
-  if (row?.taskId === undefined) return <UnlistedStepOutput {...place} />;
+export function StepOutput({ row, ...step }: StepRef & { readonly row: StepStatus | undefined }) {
+  if (row?.taskId === undefined) return <UnlistedStepOutput {...step} />;
   return (
     <AttemptOutput
       key={row.taskId}
-      namespace={place.namespace}
+      namespace={step.namespace}
       taskId={row.taskId}
       worker={row.worker}
       queue={row.queue}
       state={row.state}
-      about={{ workflow: place.workflow }}
+      about={{ workflow: step.workflow }}
       isOpen
     />
   );

@@ -98,7 +98,7 @@ const failureRules: readonly FailureRule<AmqpAddress>[] = [
 export function describeAmqpFailure(address: AmqpAddress, error: unknown): AmqpFailure {
   const message = firstErrorText(error);
   const said = /with message "(?:[A-Z_]+ - )?(.*)"$/s.exec(message)?.[1] ?? message;
-  const row = failureRules.find(({ pattern: fits }) => fits.test(`${codeAndNameOf(error)} ${message}`));
+  const row = failureRules.find(({ pattern }) => pattern.test(`${codeAndNameOf(error)} ${message}`));
   if (row !== undefined) return { reason: row.reason, message: row.formatMessage(address, said) };
   return { reason: 'Unreachable', message: `${describeServer(address)} cannot be used: ${said}` };
 }

@@ -57,7 +57,7 @@ export class OperatorParking {
 
   /** The depths of the per-key queues, including the messages that are still in RabbitMQ. */
   keyQueueDepthsOf(
-    { keyQueues: lines = new Map() }: BrokerDepths,
+    { keyQueues = new Map() }: BrokerDepths,
     counts: ReadonlyMap<string, QueueCounts>,
   ): Map<string, KeyQueuesDepth> {
     const withRabbit = ([queue, depth]: readonly [string, KeyQueuesDepth]): [string, KeyQueuesDepth] => {
@@ -65,7 +65,7 @@ export class OperatorParking {
       const needsWorker = waiting > 0 && parker?.isFailing === true && !parker.hasEnded;
       return [queue, { ...depth, unsorted: depth.unsorted + waiting, ...(needsWorker ? { needsWorker } : {}) }];
     };
-    return new Map([...lines].map(withRabbit));
+    return new Map([...keyQueues].map(withRabbit));
   }
 
   async close(): Promise<void> {
