@@ -58,7 +58,7 @@ export function testInit(lab: EffectsLab): void {
 
   test('init: an entrypoint that ignores its arguments is skipped, and the file says so', async () => {
     const { stdout, stderr } = await init(IMAGE, '--app=shop', '--env=SHOP_SECRET=s', '--env=SHOP_IGNORES_ARGUMENTS=1');
-    expect(stdout, stderr).toContain('ENTRYPOINT did not hand over to Python');
+    expect(stdout, stderr).toContain('ENTRYPOINT did not start Python');
     expect(stdout).toContain('keep: [ResultBackend]');
   });
 

@@ -28,7 +28,7 @@ export function testInstalling(lab: EffectsLab): void {
     expect(restOfReadme).toHaveLength(2);
     expect([deployOfReadme, ...restOfReadme].filter((command) => /[&|;<\n]/.test(command))).toEqual([]);
     const [init, call] = lab.stage.installation.outputs;
-    expect(init).toContain('WorkerPool tasks is applied');
+    expect(init).toContain('WorkerPool tasks applied');
     expect(call).toMatch(/(^|\n)5\n$/);
     expect(readmeBlock).toContain(`${restOfReadme[1]}\n5\n`);
   });

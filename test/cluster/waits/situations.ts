@@ -58,7 +58,9 @@ function moved(name: string, change: object, shape: Shape): Situation {
     await untilQueue(lab, name, change);
     await lab.apply(typescriptPool(name, fromZero));
   };
-  const says = new RegExp(`TaskQueue ${name} has moved: 1 task waits in ${name} of connection arpeggio`);
+  const says = new RegExp(
+    `TaskQueue ${name} has moved: 1 task waits in the TaskQueue's previous location, queue ${name} of connection arpeggio`,
+  );
   return { name, arrange, says, ...askedAs(shape, name) };
 }
 
@@ -71,7 +73,11 @@ export const troubles: readonly Situation[] = [
     { image: 'arpeggio.dev/absent:1', imagePullPolicy: 'Never' },
     /no-image cannot run its pods: the image/,
   ),
-  ofPool('no-node', { nodeSelector: { absent: 'yes' } }, /no-node cannot run its pods: 1 of 1 pods find no node/),
+  ofPool(
+    'no-node',
+    { nodeSelector: { absent: 'yes' } },
+    /no-node cannot run its pods: 1 of 1 pods cannot be scheduled/,
+  ),
 ].map((trouble) => ({ ...trouble, command: 'Shows' }));
 
 export const situations: readonly Situation[] = [
@@ -80,11 +86,21 @@ export const situations: readonly Situation[] = [
     { typescript: ['task', 'chain', 'map', 'branch', 'handler', 'client'], celery: ['task', 'map'] },
   ),
   ...ofQueue(
-    { name: 'narrow', spec: { maxInFlight: 1 }, says: 'maxInFlight of TaskQueue QUEUE lets 1 task', isOccupied: true },
+    {
+      name: 'narrow',
+      spec: { maxInFlight: 1 },
+      says: String.raw`TaskQueue QUEUE is limited to 1 running task at a time \(maxInFlight\)`,
+      isOccupied: true,
+    },
     { typescript: ['task', 'map', 'client'], celery: ['chain'] },
   ),
   ...ofQueue(
-    { name: 'slow', spec: { rateLimit: '1/h' }, says: 'rateLimit of TaskQueue QUEUE lets 1/h', isOccupied: true },
+    {
+      name: 'slow',
+      spec: { rateLimit: '1/h' },
+      says: String.raw`TaskQueue QUEUE is limited to a rate of 1/h \(rateLimit\)`,
+      isOccupied: true,
+    },
     { typescript: ['task', 'map', 'client'], celery: ['map'] },
   ),
   {
@@ -96,12 +112,12 @@ export const situations: readonly Situation[] = [
       await vi.waitUntil(async () => (await lab.resultOf(id))?.status === 'RETRY', patiently);
       await shapes.task(lab, name);
     },
-    says: /maxInFlight of TaskQueue retries .* a retry count as well/,
+    says: /TaskQueue retries is limited to .* \(maxInFlight\), .* a retry also count towards that limit/,
   },
   ofPool(
     'resting',
     { paused: true },
-    /mark waits: WorkerPool resting is paused; mark waits at place 1 of TaskQueue resting; when it begins is not known$/,
+    /mark waits: WorkerPool resting is paused; mark waits at position 1 in TaskQueue resting; its start time cannot be estimated$/,
   ),
   ofPool('off', { replicas: 0 }, /waits: WorkerPool off has no pods, because its spec.replicas is 0/, 'map'),
   ofPool('busy-at-limit', fromZero, /mark waits: WorkerPool busy-at-limit is too small/),
@@ -109,13 +125,13 @@ export const situations: readonly Situation[] = [
   ofPool(
     'busy-patient',
     { autoscaling: { maxReplicas: 2, tasksPerSlot: 9 } },
-    /busy-patient are busy, and its tasksPerSlot/,
+    /busy-patient are busy, and its autoscaling\.tasksPerSlot/,
   ),
   ofPool('typo', { queues: ['typo', 'absent'] }, /WorkerPool typo cannot run its pods: there is no TaskQueue absent/),
   {
     name: 'queue-absent',
     arrange: (lab, name) => lab.applyCanvas(name, mark(name, 'absent')),
-    says: /asks for queue "absent", and there is no TaskQueue/,
+    says: /uses queue "absent", but there is no TaskQueue/,
   },
   {
     name: 'no-default',
@@ -123,7 +139,7 @@ export const situations: readonly Situation[] = [
       await lab.apply(typescriptPool('default', fromZero));
       await lab.applyCanvas(name, { task: 'mark', kwargs: { run: name, step: 'a' } });
     },
-    says: /no TaskQueue takes task mark/,
+    says: /task mark matches the routes of no TaskQueue/,
   },
   {
     name: 'choosy',
@@ -147,12 +163,12 @@ export const situations: readonly Situation[] = [
   {
     name: 'suspended',
     arrange: (lab, name) => lab.applyCanvas(name, { chain: [open], suspend: true }),
-    says: /it is suspended/,
+    says: /the run is suspended/,
   },
   {
     name: 'overdue',
     arrange: (lab, name) => lab.applyCanvas(name, { chain: [{ ...open, countdown: '3s' }], deadline: '1s' }),
-    says: /its deadline of 1s passed/,
+    says: /the (run|Workflow)'s deadline of 1s passed/,
   },
   {
     name: 'hanging',
@@ -160,7 +176,7 @@ export const situations: readonly Situation[] = [
       await lab.apply(queueOf(name), celeryPool(name, { drainTimeout: '1h' }));
       await lab.applyCanvas(name, { task: 'hang_once', queue: name });
     },
-    says: /in pod hanging-\S+ on node \S+, which has said nothing since/,
+    says: /in pod hanging-\S+ on node \S+, which has not responded since/,
   },
   {
     name: 'unserved',
@@ -178,7 +194,7 @@ export const situations: readonly Situation[] = [
       await lab.apply(queue, celeryPool(name, { concurrency: 2 }, { VOLUME_IS_FULL: '1' }));
       await lab.applyCanvas(name, { task: 'large', queue: name, retry: { maxRetries: 9 } });
     },
-    says: /large runs in pod .* PersistentVolumeClaim values is full/,
+    says: /large is running in pod .* PersistentVolumeClaim values is full/,
     command: 'Shows',
   },
   {
@@ -189,7 +205,7 @@ export const situations: readonly Situation[] = [
       await untilQueue(lab, name, { inFlight: 1 });
       await lab.apply(celeryPool(name, { drainTimeout: '10m' }, { RELEASE: '2' }));
     },
-    says: /^mark runs in pod draining-\S+, which stops when the task has ended$/,
+    says: /^mark is running in pod draining-\S+, which will shut down when the task has ended$/,
     command: 'None',
   },
 ];

@@ -28,7 +28,7 @@ test('check finds nothing wrong with the example of a Celery app, its queues and
   const { code, err } = await check([...files, '--tasks', 'examples/celery-app/tasks.py'], python);
   expect([code, err]).toEqual([
     0,
-    expect.stringMatching(/^0 errors, 0 warnings \(3 sound Workflows, [1-9] TaskQueues/),
+    expect.stringMatching(/^0 errors, 0 warnings \(3 valid Workflows, [1-9] TaskQueues/),
   ]);
 });
 

@@ -97,13 +97,13 @@ test('of the failed task only, and where the log of its pod lies that is gone', 
   const { stdout, stderr } = await arpeggio('logs', 'nightly', '--failed');
   expect(stdout).not.toContain('read it');
   expect(stdout).toContain('Traceback (most recent call last)');
-  expect(stderr).toContain('pod gpu-0 is gone; its log: https://old.example/gpu-0');
+  expect(stderr).toContain('pod gpu-0 no longer exists; its log: https://old.example/gpu-0');
 });
 
 test('of a step, which may be misspelt', async () => {
   expect((await arpeggio('logs', 'nightly', 'load')).stdout).not.toContain('Traceback');
   const { code, stderr } = await arpeggio('logs', 'nightly', 'laod');
-  expect([code, stderr]).toEqual([2, 'error: nightly has no step laod; there are shop.train, load\n']);
+  expect([code, stderr]).toEqual([2, 'error: nightly has no step laod; its steps include shop.train, load\n']);
 });
 
 test('follows until the run has ended; the exit code is its outcome', async () => {

@@ -51,7 +51,7 @@ test('a run that fails: who, why, the traceback, and once more', async () => {
   lab.open('broken-1');
   const file = fileOf('broken', { chain: [gate('broken-1'), fickle('broken-2'), gate('broken-1')] });
   const submitted = await arpeggio('submit', file, '--wait');
-  expect([submitted.code, submitted.stdout]).toEqual([1, 'broken is submitted\n']);
+  expect([submitted.code, submitted.stdout]).toEqual([1, 'broken submitted\n']);
   const { stdout: tree } = await arpeggio('get', 'broken');
   expect(tree).toMatch(/fickle \(shaky\) +Failed .*RangeError: broken-2 is not open/);
   expect(tree).toContain('Try: kubectl arpeggio logs broken -n ml --failed');
@@ -73,7 +73,7 @@ test('items whose failure was allowed: which, why, and once more with the steps 
     { ...failed, path: 'spec.chain[1].map', value: 'null' },
   ]);
   expect((await arpeggio('failures', 'items')).stdout).toMatch(/fickle +2 +"item-1" +Continued +RangeError: item-1 is/);
-  expect((await arpeggio('retry', 'items')).stderr).toContain('--items runs those within maps again');
+  expect((await arpeggio('retry', 'items')).stderr).toContain('pass --items to retry the failed items of its maps');
   lab.open('item-1');
   expect(await arpeggio('retry', 'items', '--items', '--wait')).toMatchObject({ code: 0 });
   const status = await lab.untilStatus('items', ({ round, state }) => round === 1 && state === 'Succeeded');
@@ -97,7 +97,7 @@ test('a failed run goes on at home, from the step that failed', async () => {
   const spec = { chain: [gate('pulled-1'), fickle('pulled-2'), { task: 'gate', args: ['pulled-3'] }] };
   await arpeggio('submit', fileOf('pulled', spec), '--wait');
   const path = join(files, 'pulled.run.json');
-  expect((await arpeggio('pull', 'pulled', '-f', path)).stderr).toContain('has the spec of pulled, and 1 result');
+  expect((await arpeggio('pull', 'pulled', '-f', path)).stderr).toContain('saved the spec of pulled and 1 result');
   const module = join(files, 'tasks.mjs');
   writeFileSync(
     module,
@@ -183,14 +183,14 @@ test('queues, pools and dead letters', async () => {
   await redis.quit();
   expect((await arpeggio('dead', 'list', 'default')).stdout).toContain('Poison: 3 workers died');
   expect(await arpeggio('dead', 'drop')).toMatchObject({ code: 2 });
-  expect((await arpeggio('dead', 'drop', '--queue', 'default')).stdout).toMatch(/^default-[0-9a-f]+ is dropped\n$/);
+  expect((await arpeggio('dead', 'drop', '--queue', 'default')).stdout).toMatch(/^default-[0-9a-f]+ was dropped\n$/);
   expect((await arpeggio('dead', 'list')).stderr).toContain('there are no dead letters');
 });
 
 test('the doctor sees that no pod of an operator is there', async () => {
   const { code, stdout } = await arpeggio('doctor');
   expect(stdout).toMatch(/Good +data API/);
-  expect(stdout).toMatch(/Bad +operator: there is no pod of the operator/);
+  expect(stdout).toMatch(/Bad +operator: there is no operator pod/);
   expect(code).toBe(1);
 });
 

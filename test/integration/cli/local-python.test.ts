@@ -91,7 +91,7 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
       ['printed', 'a warning', 'logged', '100%'].map((line) => `[shop.talk group[0]] ${line}`),
     );
     expect(lines).toContain('of a program');
-    expect(lines.filter((line) => line.includes('are the real ones'))).toHaveLength(1);
+    expect(lines.filter((line) => line.includes('do use the real database and all other services'))).toHaveLength(1);
     expect(lines.slice(-3)).toEqual([
       '[arpeggio] heard worker_process_shutdown',
       '[arpeggio] heard worker_shutdown',
@@ -110,8 +110,10 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
       ],
     ]);
     expect(err).toMatch(/^not run: shop\.say, which is due in 23h5\dm$/m);
-    expect(err).toContain('[billing.charge] was sent by a task and not run');
-    expect(err).toMatch(/\[shop\.divide\] was sent by a task and failed: ZeroDivisionError.*\nTraceback.*\n.*shop\.py/);
+    expect(err).toContain('[billing.charge] was sent by another task, but did not run');
+    expect(err).toMatch(
+      /\[shop\.divide\] was sent by another task and failed: ZeroDivisionError.*\nTraceback.*\n.*shop\.py/,
+    );
     expect(err).toContain('shop.say has failed with ChordError after ZeroDivisionError');
     expect(visits).toBe(0);
   });
@@ -147,9 +149,9 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     expect(told.slice(0, 5)).toEqual(
       [
         String.raw`SIGSEGV\)\.${frame}ctypes.string_at\(0\)\n[^]*Put breakpoint\(\) before it`,
-        String.raw`${frame}sys.exit\(3\)\n +~+\^+\nSystemExit: 3\nA task must not end its process`,
-        String.raw`exitcode 4\.${frame}os._exit\(4\)\nA task must not end its process`,
-        String.raw`SIGKILL\)\.\nThe system kills a process so when memory runs out`,
+        String.raw`${frame}sys.exit\(3\)\n +~+\^+\nSystemExit: 3\nA task must not exit its process`,
+        String.raw`exitcode 4\.${frame}os._exit\(4\)\nA task must not exit its process`,
+        String.raw`SIGKILL\)\.\nSIGKILL usually means that the system ran out of memory`,
         String.raw`ZeroDivisionError: division by zero${frame}return x / y\n`,
       ].map((pattern) => expect.stringMatching(new RegExp(pattern)) as string),
     );
@@ -169,7 +171,7 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     const told = err.slice(err.indexOf('try: Failed'));
     expect(told.match(/^spec\.group\[0\].*ZeroDivisionError/gm), told).toHaveLength(3);
     expect(told.match(/^\w+Error(?=: )/gm)).toEqual(['ZeroDivisionError', 'TypeError']);
-    expect(told).toMatch(/^spec\.group\[2\].*EncodeError.*\nThe task's result must fit JSON/m);
+    expect(told).toMatch(/^spec\.group\[2\].*EncodeError.*\nThe task's result must be JSON-serializable/m);
     const [, queue = ''] = /^spec\.group\[3\].*ResultTooLarge.*\n.*\n---\n(.*)/m.exec(told) ?? [];
     const workflow = objectOf('Workflow', 'try', { chain: [task('grow', 2_000_000), task('measure')] });
     const mended = await run(fileOf(`---\n${JSON.stringify(workflow)}\n---\n${queue}`)).ended;

@@ -181,7 +181,7 @@ describe('kubectl arpeggio', () => {
 
   test('gives an ended run its Workflow, which has the result', async () => {
     const id = await send(['first'], 'Succeeded');
-    expect((await editor.arpeggio('promote', id)).stdout).toBe(`canvas-${id} has a Workflow\n`);
+    expect((await editor.arpeggio('promote', id)).stdout).toBe(`canvas-${id} now has a Workflow object\n`);
     expect(await lab.space.workflowStatus(`canvas-${id}`)).toMatchObject({ state: 'Succeeded', result: 'first' });
   });
 });
@@ -209,7 +209,7 @@ test('the dashboard lists a run without a Workflow, draws it, cancels and retrie
   await page.getByRole('button', { name: 'Retry what failed' }).click();
   await poll(() => stateOf(id)).toBe('Succeeded');
   await page.getByRole('button', { name: 'Create its Workflow' }).click();
-  await page.getByText('without a Workflow').waitFor({ state: 'detached' });
+  await page.getByText('without a Workflow object').waitFor({ state: 'detached' });
   await lab.untilState(`canvas-${id}`, 'Succeeded');
   await page.getByRole('link', { name: 'Durations' }).click();
   await page.getByRole('table', { name: 'Durations' }).waitFor();

@@ -63,7 +63,7 @@ test('the list of schedules shows a viewer the next run, and the mistake of a wr
   expect(await tooWideIn(page)).toEqual([]);
 
   // A schedule needs half a minute to get stuck, so the test gives the page that status.
-  const conditions = [{ type: 'Ready', message: 'a run waits, because the run leap-1 has not ended' }];
+  const conditions = [{ type: 'Ready', message: 'a scheduled run is waiting, because the run leap-1 has not ended' }];
   const status = { state: 'Stuck', conditions, behind: { workflow: 'leap-1', skipped: 0 } };
   const items = [{ metadata: { name: 'leap', namespace: 'shop', uid: 'u' }, spec: {}, status }];
   await page.route(/\/cronworkflows\?/, (route) => route.fulfill({ json: { metadata: {}, items } }));
@@ -140,7 +140,7 @@ describe('a run', () => {
     const group = Array.from({ length: 10_000 }, () => ({ task: 'load' }));
     await lab.space.create('Workflow', 'wide', { chain: [{ group }, { task: 'add' }], suspend: true });
     const page = await open('#/workflows/shop/wide');
-    await seen(page, '10,000 side by side');
+    await seen(page, '10,000 in parallel');
     expect(await page.getByRole('region', { name: 'Graph' }).getByRole('link').count()).toBe(1);
     await page.getByRole('button', { name: 'Open' }).click();
     await page.getByRole('button', { name: '9,940 more' }).waitFor();
@@ -199,11 +199,11 @@ describe('the other pages', () => {
     await lab.space.create('TaskQueue', 'gpu', {});
     await lab.space.create('WorkerPool', 'gpu', { queues: ['gpu'], image: 'none', replicas: 1 });
     const page = await open('#/pools/shop/gpu');
-    await seen(page, /1 pod: replicas says so/);
+    await seen(page, /1 pod: The number of pods is fixed by spec\.replicas/);
     await page.getByRole('button', { name: 'Scale' }).click();
     await page.getByRole('spinbutton', { name: 'Pods' }).fill('2');
     await page.getByRole('dialog').getByRole('button', { name: 'Scale' }).click();
-    await seen(page, /2 pods: replicas says so/);
+    await seen(page, /2 pods: The number of pods is fixed by spec\.replicas/);
     const sizes = page.getByRole('list', { name: 'Sizes' }).getByRole('listitem');
     await expect.poll(async () => (await sizes.allInnerTexts()).join()).toMatch(/2 pods.*1 pod/s);
     await page.getByRole('link', { name: 'Workers' }).click();
@@ -221,7 +221,7 @@ describe('the other pages', () => {
       replicas: 0,
     });
     const page = await open('#/pools/shop/timed');
-    await seen(page, /No pod sends the schedule yet/);
+    await seen(page, /No pod is running Celery beat yet/);
     const [sent_at, next_at] = [-2.2, 5.2].map((hours) => (Date.now() + hours * 3_600_000) * 1_000);
     const cursor = { task: 'report', rule: 'every 1d', sent: 7, missed: 2, sent_at, next_at, missed_at: sent_at };
     const client = redisClient(lab.redis.url);
@@ -237,7 +237,7 @@ describe('the other pages', () => {
     const finder = await open('#/tasks');
     await finder.getByLabel('Filter tasks').fill(id);
     await finder.getByRole('link', { name: 'Look for this id among the results' }).click();
-    await seen(finder, 'No result store has this id');
+    await seen(finder, 'No result backend has this task id');
     const page = await open('#/dead-letters');
     const letter = page.getByRole('article').filter({ hasText: id });
     await letter.getByText('3 workers died').waitFor();
@@ -316,7 +316,7 @@ describe('with a pool whose only worker is busy', () => {
     const page = await open('#/pools');
     const row = page.getByRole('row').filter({ hasText: name });
     await row.getByText('Too small', { exact: true }).waitFor();
-    await row.getByText(/\d tasks wait: WorkerPool \S+ is too small: it may have 1 pod/).waitFor();
+    await row.getByText(/\d tasks wait: WorkerPool \S+ is too small: it is limited to 1 pod/).waitFor();
     await page.getByRole('link', { name: 'Workers' }).click();
     await row.getByText('hold of crowd').getByRole('link', { name: 'crowd' }).click();
     await page.getByRole('heading', { name: 'crowd' }).waitFor();
@@ -418,5 +418,5 @@ test('a pool says for which step it has started a pod ahead', async () => {
   });
   await lab.space.create('Workflow', 'in-an-hour', { task: 'train', queue: 'early', countdown: '1h' });
   const guesses = (await open('#/pools/shop/early')).getByRole('list', { name: 'Expected work' });
-  await guesses.getByText(/1 pod was started for train of Workflow in-an-hour, due at/).waitFor();
+  await guesses.getByText(/1 pod was started in advance for step train of Workflow in-an-hour, due at/).waitFor();
 });

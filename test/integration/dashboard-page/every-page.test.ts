@@ -71,7 +71,7 @@ describe('a task that hangs outside a Workflow', () => {
     await kubectl('create', 'role', 'attempts', '--verb=get,list', '--resource=taskattempts.data.arpeggio.dev');
     await kubectl('create', 'rolebinding', 'attempts', '--role=attempts', `--serviceaccount=${namespace}:view`);
     const viewer = await open(`#/tasks/${namespace}/${id}`, 'viewer');
-    await viewer.getByText(/"runningtasks".*ask for the role edit/).waitFor();
+    await viewer.getByText(/"runningtasks".*ask an administrator for the role edit/).waitFor();
     expect(await viewer.getByRole('main').innerText()).not.toMatch(/4242|Revoke/);
     expect(await kubectl('get', 'taskattempt', id, '-o', 'json')).not.toContain('order 7');
     expect((await lab.cluster.api.call('DELETE', dataPath(`runningtasks/${id}`, 'default'))).status).toBe(404);
@@ -194,7 +194,7 @@ async function fill(page: Page): Promise<TourObjects> {
     ['queues', 'Queues', main.getByText(/no WorkerPool serves/)],
     ['tasks', 'Tasks', main.getByText(/books are closed/)],
     [`tasks/${namespace}/${hanging}`, 'hold', main.getByLabel('Arguments')],
-    [`failures/${namespace}/${await failureOf()}`, task, main.getByText(/^With \d+ more frames/)],
+    [`failures/${namespace}/${await failureOf()}`, task, main.getByText(/^Full traceback, with \d+ more frames/)],
     ['schedules', 'Schedules', main.getByText('Template not ready')],
     ['templates', 'Templates', main.getByRole('link', { name })],
     [`templates/${namespace}/${name}`, name],
@@ -235,7 +235,7 @@ test("a traceback shows the user's frames, and on request all", async () => {
     .locator('pre')
     .filter({ hasText: /^TypeError/ });
   expect(await texts.innerText()).toMatch(/^TypeError: .*\n +at make_thumbnail \(.*page-tasks.ts.*\)\s*$/);
-  await page.getByText(/^With \d+ more frames of libraries/).click();
+  await page.getByText(/^Full traceback, with \d+ more frames from libraries/).click();
   await texts.filter({ hasText: 'at calledByWorker' }).waitFor();
 });
 

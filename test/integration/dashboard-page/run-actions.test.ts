@@ -117,7 +117,7 @@ test('many failures leave the tabs on the screen, reverse no text, and tell a vi
   await page.getByText(viewRoleExplanation).waitFor();
   expect(await page.locator('body').innerHTML()).not.toContain('\u202e');
   await page.getByRole('main').getByRole('link', { name: 'Tasks', exact: true }).click();
-  await page.getByText(/ask for the role edit in the namespace shop/).waitFor();
+  await page.getByText(/ask an administrator for the role edit in the namespace shop/).waitFor();
 });
 
 test('a run shows its spec, and starts again with every digit of its arguments', async () => {
@@ -209,7 +209,7 @@ test('the page of a queue shows its busiest keys as text, and a viewer only thei
     ...[last, '1', '0', '0'],
   ];
   await expect.poll(cells(editor), patient).toEqual(rows(String.raw`"<b>acme</b>\u202e"`, `"${'long'.repeat(45)}"`));
-  await editor.getByText(/waits for the outcome of task t0, into which it is merged/).waitFor();
+  await editor.getByText(/waits for the result of task t0, into which it was merged as a duplicate/).waitFor();
   await editor
     .locator('.figures > div')
     .filter({ hasText: /^Merged1$/ })
@@ -229,9 +229,11 @@ test('the overview begins with what needs attention, and a pool without a node i
   const page = await open('#/', 'viewer');
   const entryWith = (text: string) => page.getByRole('listitem').filter({ hasText: text });
   await entryWith('there is no WorkflowTemplate gone').getByRole('link', { name: 'second' }).waitFor();
-  await entryWith('find no node').getByText('Also affects: queue far').waitFor();
+  await entryWith('cannot be scheduled').getByText('Also affects: queue far').waitFor();
   expect(await page.getByRole('main').getByRole('heading', { level: 2 }).first().textContent()).toBe('Needs attention');
-  expect([await entryWith('WorkflowTemplate gone').count(), await entryWith('find no node').count()]).toEqual([1, 1]);
+  expect([await entryWith('WorkflowTemplate gone').count(), await entryWith('cannot be scheduled').count()]).toEqual([
+    1, 1,
+  ]);
   expect(await tooWideIn(page)).toEqual([]);
   await page.getByRole('link', { name: 'Pools', exact: true }).click();
   await page.getByRole('row').filter({ hasText: 'far' }).getByText('1 stuck').waitFor();

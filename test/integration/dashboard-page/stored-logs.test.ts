@@ -78,7 +78,7 @@ test('the plugin prints the logs of all attempts of a step, and the address in t
   const link = `https://logs.example/cpu/${pod}?q=${taskId}`;
   const { stdout, stderr } = await arpeggio('logs', 'boom', '--failed', '-n', 'shop');
   expect(stdout.match(/ info logged <b>db-7<\/b> rows=12\n\[talk\] printed <b>db-7<\/b>\n/g)).toHaveLength(2);
-  expect(stderr).toBe(`pod ${pod} is gone; its log: ${link}\n`);
+  expect(stderr).toBe(`pod ${pod} no longer exists; its log: ${link}\n`);
   const shown = async () => (await arpeggio('tasks', 'show', taskId, '-n', 'shop')).stdout;
   await expect.poll(shown, patiently).toContain(`\nLog store: ${link}\n`);
   expect(await shown()).toContain('[talk] printed <b>db-7</b>\n');
@@ -96,7 +96,7 @@ test('the page shows the logs and the link, calls a traceback so, and offers no 
   await failure.getByText(/^RangeError: a secret\n/).waitFor();
   expect(await failure.locator('summary').allInnerTexts()).toEqual([
     'Traceback',
-    expect.stringMatching(/^With \d+ more frames/),
+    expect.stringMatching(/^Full traceback, with \d+ more frames/),
     'Log',
   ]);
   const link = failure.getByRole('link', { name: 'Open in the log store' });
@@ -117,7 +117,7 @@ test('view reads kept logs, and who may not read the logs of pods reads none', a
   ]) {
     const { stdout, stderr } = await pluginOf(lab.cluster, await buildPlugin(), config)(...words, '-n', 'shop');
     expect(stdout).not.toContain('printed');
-    expect(stderr).toMatch(new RegExp(`${refusal}.*; ask for the role view in the namespace shop`));
+    expect(stderr).toMatch(new RegExp(`${refusal}.*; ask an administrator for the role view in the namespace shop`));
   }
   const failure = (await open('#/workflows/shop/boom', 'editor')).getByRole('article');
   await failure.getByText(refusal).waitFor();

@@ -145,7 +145,7 @@ describe('the list of tasks', () => {
     await client.lpush('parked', ...naps, textOf('urgent', 'bill'), textOf('stays', 'bill'));
     const page = await open('#/tasks?q=URGENT');
     const waiting = page.getByRole('region', { name: 'Waiting tasks' });
-    await waiting.getByText('waits at place 2,101 of TaskQueue parked, behind 2,100 nap').waitFor();
+    await waiting.getByText('waits at position 2,101 in TaskQueue parked; tasks ahead of it: nap (2,100)').waitFor();
     await waiting.getByRole('button', { name: 'Drop', exact: true }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Drop', exact: true }).click();
     // The other queue has messages without a name.
@@ -185,7 +185,7 @@ describe('the list of tasks', () => {
 test('the role view sees how many tasks failed, and no error', async () => {
   const page = await open('#/', 'viewer');
   const failed = page.getByRole('region', { name: 'Failed in the last 10 minutes' });
-  await failed.getByText(/Errors need the role edit/).waitFor();
+  await failed.getByText(/Reading errors requires the ClusterRole "edit"/).waitFor();
   await failed.getByRole('link').click();
   await page.getByRole('link', { name: '7 days' }).click();
   await expect
@@ -207,9 +207,9 @@ describe('the charts', () => {
     await expect.poll(() => most('queuetrend', 'mail'), patiently).toBe('3');
     await expect.poll(() => most('pooltrend', 'senders'), patiently).toBe('2');
     const page = await open('#/queues/shop/mail', 'viewer');
-    await expect.poll(() => legendOf(page, 'Depth')).toBe('Depth highest waiting 3 at work 0');
+    await expect.poll(() => legendOf(page, 'Depth')).toBe('Depth highest waiting 3 in flight 0');
     await page.getByRole('link', { name: 'senders' }).click();
-    await expect.poll(() => legendOf(page, 'Pods')).toMatch(/^Pods highest ready \d wanted 2$/);
+    await expect.poll(() => legendOf(page, 'Pods')).toMatch(/^Pods highest ready \d desired 2$/);
   }, 400_000);
 
   test('have a gap where nothing is known, and tell the numbers of a minute', async () => {
@@ -226,12 +226,12 @@ describe('the charts', () => {
     results.disconnect();
     const page = await open('#/queues/shop/default', 'viewer');
     await page.getByRole('link', { name: '24 hours' }).click();
-    await expect.poll(() => legendOf(page, 'Depth')).toBe('Depth highest waiting 900 at work 70');
+    await expect.poll(() => legendOf(page, 'Depth')).toBe('Depth highest waiting 900 in flight 70');
     const plot = page.getByRole('figure', { name: 'Depth' }).locator('.chart-plot');
     const { width = 0 } = (await plot.boundingBox()) ?? {};
     const pointAt = (hoursAgo: number) => plot.hover({ position: { x: width * (1 - hoursAgo / 24), y: 20 } });
     await pointAt(9);
-    await expect.poll(() => legendOf(page, 'Depth')).toMatch(/^Depth \d\d:\d\d waiting 600 at work 70$/);
+    await expect.poll(() => legendOf(page, 'Depth')).toMatch(/^Depth \d\d:\d\d waiting 600 in flight 70$/);
     await pointAt(11.5);
     await expect.poll(() => legendOf(page, 'Depth')).toMatch(/waiting not known/);
     expect(await plot.locator('.chart-gap').count()).toBeGreaterThanOrEqual(3);

@@ -46,7 +46,7 @@ test('with RabbitMQ, waiting tasks are counted and dropped, and kubectl says why
   await transport.publish(['a', 'b'].map((id) => amqpMessage('mail', id)));
   expect(await inShop('get', 'backlog', 'mail')).toMatch(/mail +2 +0/);
   const said = await kubectlOf(cluster).refused(['-n', 'shop', 'get', 'queuedtasks', '--warnings-as-errors']);
-  expect(said).toContain('RabbitMQ shows nobody the messages that wait; kubectl get backlogs counts them');
+  expect(said).toContain('RabbitMQ does not support listing waiting messages; kubectl get backlogs counts them');
   await inShop('delete', 'backlog', 'mail');
   expect(await countOf()).toBe(0);
 });
@@ -81,7 +81,7 @@ test('with RabbitMQ, parked tasks are listed and dropped, and the bound is named
   const counts = 'jsonpath={.waiting} {.parked} {.beyondMaxParked}';
   expect(await inShop('get', 'backlog', 'mail', '-o', counts)).toBe('11 10 1');
   const said = await kubectlOf(cluster).refused(['-n', 'shop', 'get', 'queuedtasks', '--field-selector', 'taskId=d']);
-  expect(said).toContain('1 of its tasks stay in RabbitMQ because its maxParked is reached');
+  expect(said).toContain('1 of its tasks are still in RabbitMQ because the queue has reached maxParked');
   await inShop('delete', 'queuedtasks', '--field-selector', 'taskId=f');
   await transport.purge('mail');
   const ids = await inShop('get', 'queuedtasks', '--warnings-as-errors', '-o', 'jsonpath={.items[*].taskId}');

@@ -115,7 +115,9 @@ describe('kubectl get deadletters', () => {
     expect(await idsOf('-l', 'queue=video')).toEqual(['f']);
     expect(await idsOf('-l', 'task!=cut,queue in (mail,video)')).toEqual(ids);
     expect(await idsOf('--field-selector', 'taskId=c')).toEqual(['c']);
-    expect(await alice.refused(['get', 'deadletters', '--field-selector', 'x=c'])).toContain('no field x to select by');
+    expect(await alice.refused(['get', 'deadletters', '--field-selector', 'x=c'])).toContain(
+      'cannot select by field x',
+    );
   });
 
   test('shows of a message of 40 MB what stands around its arguments', async () => {
@@ -193,7 +195,7 @@ describe('a dead letter', () => {
     expect(await alice.refused(['label', first, 'send=again'])).toContain(
       'kubectl patch workflows.arpeggio.dev invoice',
     );
-    expect(await alice.refused(['label', second, 'send=again'])).toContain('it expired at 2026-01-01T00:00:00Z');
+    expect(await alice.refused(['label', second, 'send=again'])).toContain('the task expired at 2026-01-01T00:00:00Z');
     expect(await alice.refused(['label', second, 'colour=red'])).toContain('send=again');
     expect(await idsOf()).toEqual(['a', 'b']);
   });
@@ -218,7 +220,7 @@ describe('what waits', () => {
     };
     expect([items.length, items[0]?.taskId, items.at(-1)?.taskId]).toEqual([500, 'v0', 'v499']);
     const said = await alice.refused(['get', 'queuedtasks', '--warnings-as-errors']);
-    expect(said).toContain('TaskQueue video: these are the first 500 of 600; -l task=NAME and --field-selector');
+    expect(said).toContain('TaskQueue video: showing the first 500 of 600 tasks; use -l task=NAME or --field-selector');
   });
 
   test('is dropped one by one, or all of a queue at once', async () => {

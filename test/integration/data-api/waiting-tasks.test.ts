@@ -75,7 +75,7 @@ describe('behind thousands of tasks', () => {
   });
 
   test('a task is found by its id or name, with its place and what is ahead of it', async () => {
-    const ahead = 'place 2,701 of TaskQueue nobody, behind 2,000 nap, 700 echo';
+    const ahead = 'position 2,701 in TaskQueue nobody; tasks ahead of it: nap (2,000), echo (700)';
     const [table, echoes, shown, searched, why, whyQueue] = await Promise.all([
       kubectl('get', 'queuedtasks', '--field-selector', 'taskId=urgent'),
       listed('-l', 'task=echo'),
@@ -84,18 +84,22 @@ describe('behind thousands of tasks', () => {
       said('why', 'urgent'),
       said('why', 'queue/nobody'),
     ]);
-    expect(table).toMatch(/ 2701 +nap +unknown +2,000 nap, 700 echo\n/);
+    expect(table).toMatch(/ 2701 +nap +unknown +nap \(2,000\), echo \(700\)\n/);
     expect(echoes.map(({ position }) => position)).toEqual(Array.from({ length: 700 }, (_, at) => 2_001 + at));
-    expect(shown).toMatch(/State: +Waiting\n.*Place: +2,701\nAhead: +2,000 nap, 700 echo\nBegins: +not known/s);
+    expect(shown).toMatch(
+      /State: +Waiting\n.*Position: +2,701\nAhead: +nap \(2,000\), echo \(700\)\nBegins: +not known/s,
+    );
     expect(searched).toMatch(/^Waiting:\nID .*\nurgent +nobody +2701 /);
-    expect(why).toContain(`nap urgent waits at ${ahead}; when it begins is not known; 2701 tasks wait: `);
-    expect(whyQueue).toContain('they are 2,001 nap, 700 echo');
+    expect(why).toContain(`nap urgent waits at ${ahead}; its start time cannot be estimated; 2701 tasks wait: `);
+    expect(whyQueue).toContain('the waiting tasks are nap (2,001), echo (700)');
   });
 
   test('a Workflow says where its step waits, and ends when the step is dropped', async () => {
     await lab.space.create('Workflow', 'last', { chain: [{ task: 'bill', queue: 'nobody' }, { task: 'add' }] });
     await lab.untilStatus('last', ({ steps }) => steps?.some(({ state }) => state === 'Queued') === true);
-    expect(await said('why', 'last')).toContain('bill waits at place 2,702 of TaskQueue nobody, behind 2,001 nap');
+    expect(await said('why', 'last')).toContain(
+      'bill waits at position 2,702 in TaskQueue nobody; tasks ahead of it: nap (2,001)',
+    );
     await kubectl('delete', 'queuedtasks', '-l', 'task=bill');
     await lab.untilState('last', 'Cancelled');
   });
@@ -106,10 +110,10 @@ describe('behind thousands of tasks', () => {
       said('tasks', 'drop'),
     ]);
     expect([dry, unchosen]).toEqual([
-      expect.stringContaining('2,001 nap: would be'),
-      expect.stringContaining('give the ids'),
+      expect.stringContaining('nap (2,001): would be'),
+      expect.stringContaining('specify task ids'),
     ]);
-    expect(await said('tasks', 'drop', '--task', 'echo')).toContain('700 echo: dropped, and ended as REVOKED');
+    expect(await said('tasks', 'drop', '--task', 'echo')).toContain('echo (700): dropped, and marked as REVOKED');
     const byId = await plugin('tasks', 'drop', 'urgent', 'nap-7', 'absent');
     expect(byId).toMatchObject({ code: 1, stderr: expect.stringContaining('absent was not dropped') as string });
     expect(await Promise.all(['echo-699', 'urgent', 'nap-7', 'nap-8'].map(stateOf))).toEqual([
@@ -150,10 +154,10 @@ describe('a queue without a TaskQueue', () => {
     ]);
     expect(paged.map(({ taskId }) => taskId)).toEqual(['astray-0', 'astray-1', 'astray-2', 'astray-routed']);
     expect(ofQueue).toHaveLength(3);
-    expect(why).toContain(`astray astray-1 waits at place 2 of queue natvie; ${note}`);
+    expect(why).toContain(`astray astray-1 waits at position 2 in queue natvie; ${note}`);
     expect(doctor).toContain(note);
     expect(doctor.match(/Note +queue \S+:/g)).toEqual(['Note     queue natvie:', 'Note     queue routed:']);
-    expect(dry).toContain('no such task waits in a TaskQueue');
+    expect(dry).toContain('no matching task is waiting in a TaskQueue');
     await said('tasks', 'drop', '--task', 'astray');
     expect(await client.llen('natvie')).toBe(3);
   });
@@ -198,16 +202,20 @@ describe('in a queue with perKey and unique', () => {
       said('keys', 'tenants', '-o', 'json', asViewer),
     ]);
     expect(new Set(paged.map(({ taskId }) => taskId)).size).toBe(601);
-    expect(why).toContain(`waits in TaskQueue tenants for its turn, behind 599 of key ${secret}`);
-    expect(merged).toContain('for the outcome of task index-0, into which it is merged, with key "quiet"');
-    expect(keys).toContain('queue tenants: 604 waiting, 604 parked, 2 keys at args[0], 2 merged so far');
+    expect(why).toContain(
+      `waits in TaskQueue tenants for its round-robin turn among the keys; it is behind 599 tasks with key ${secret}`,
+    );
+    expect(merged).toContain('for the result of task index-0, into which it was merged as a duplicate (key "quiet")');
+    expect(keys).toContain(
+      'queue tenants: 604 waiting, 604 parked in per-key queues, 2 keys (read from args[0]), 2 merged as duplicates so far',
+    );
     expect(keys.replaceAll(/ +/g, ' ')).toContain(`600 0 0 ${secret}\n3 0 2 "quiet"\n1 0 0 (unreadable)\n`);
     expect(doctor).toMatch(/Note +queue\/tenants: TaskQueue tenants cannot read the key of 1 .* in a header/);
     expect(table.split('\n')[1]?.replaceAll(/ +/g, ' ')).toBe(
       `tenants 604 2 2 ${secret} 600, "quiet" 3, (unreadable) 1`,
     );
     expect(ofViewer[0]).toMatch(/600 +0 +0 +\(hidden\)/);
-    expect(ofViewer[1]).toContain('of 2 keys, the busiest has 600 waiting and 0 running');
+    expect(ofViewer[1]).toContain('the busiest of 2 keys has 600 tasks waiting and 0 running');
     expect(ofViewer[2]).toContain('"waiting": 600');
     expect(ofViewer.join()).not.toMatch(/secret|quiet/);
   });
@@ -236,13 +244,13 @@ test('a search that has not seen everything does not answer that there is none',
   ]);
   for (const answer of answers)
     expect(answer).toContain('it is not known whether such a task waits: TaskQueue away: there is no Secret nowhere');
-  expect(await said('tasks', 'show', 'nap-8')).toMatch(/Place: +8\n/);
+  expect(await said('tasks', 'show', 'nap-8')).toMatch(/Position: +8\n/);
 });
 
 test('no client of Celery waits for a dropped task, nor for its chain or its chord', async () => {
   const options = { app, redisUrl: lab.redis.url };
   await runPython(options, 'from waiting import send; send()');
-  expect(await said('tasks', 'drop', '--task', 'doomed', '--queue', 'native')).toContain('6 doomed: dropped');
+  expect(await said('tasks', 'drop', '--task', 'doomed', '--queue', 'native')).toContain('doomed (6): dropped');
   const worker = await startCeleryWorker({ ...options, queues: ['native'], pool: 'solo' });
   onTestFinished(() => worker.stop(0));
   expect(JSON.parse(await runPython(options, 'from waiting import ends; ends()'))).toEqual({

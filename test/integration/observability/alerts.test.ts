@@ -226,8 +226,8 @@ test('each alert fires when it should, and not beside that', () => {
 });
 
 test.each([
-  ['750x10', 'At the current growth it is full in 12m 30s.'],
-  ['_x10', 'Its memory is not growing.'],
+  ['750x10', 'At the current growth rate it will be full in 12m 30s.'],
+  ['_x10', 'Its memory usage is not growing.'],
 ])('the alert of a nearly full Redis says how much time is left: %s', (seconds, description) => {
   const series = { used_bytes: '85x10', limit_bytes: '100x10', full_in_seconds: seconds };
   const input = Object.entries(series).map(([name, values]) => ({

@@ -73,7 +73,7 @@ test.each([
   const { fold, turns } = openPlace();
   await fold();
   const asked = { namespace: 'ml', sinceMs: nowMs - askedAgoMs, inUseSinceMs: nowMs - inUseForMs, nowMs };
-  const expected = warns ? [expect.stringContaining('nothing is known of tasks before')] : [];
+  const expected = warns ? [expect.stringContaining('there is no data on tasks before')] : [];
   expect(recordWarnings(await turns.peek(), asked)).toEqual(expected);
 });
 
@@ -163,7 +163,7 @@ test.each([true, false])('an attempt that was lost and then ends counts once; it
   await write([slow, noteOf('slow')]);
   expect((await fold()).ended.get('ml')?.get('slow')).toHaveLength(1);
   expect((await kept.tallies(hour)).get('slow')).toMatchObject({ lost: 1, succeeded: 1 });
-  const search = { sinceMs: 0, untilMs: Infinity, most: 9, clues: [slow.id], isWanted: () => true };
+  const search = { sinceMs: 0, untilMs: Infinity, maxMatches: 9, clues: [slow.id], isWanted: () => true };
   expect(await searchRing(kept, 'succeeded', search)).toContainEqual(expect.objectContaining({ id: slow.id }));
 });
 
@@ -188,13 +188,17 @@ test('a record that overflowed, and a worker that lost notes, leave gaps that ar
   await drain();
   expect(await turns.hasBatches()).toBe(false);
   await write([noteOf('add')], { lostSinceMs: nowMs - 9_000 });
-  expect(await warnings('ml', nowMs + 60_000)).toEqual([expect.stringContaining('no operator has read the record')]);
+  expect(await warnings('ml', nowMs + 60_000)).toEqual([
+    expect.stringContaining("no operator has read the workers' task events"),
+  ]);
   await drain();
   expect(await warnings()).toEqual([expect.stringContaining('may be missing: a worker could not write to Redis')]);
   expect(await warnings('neighbour')).toEqual([]);
   for (let at = 0; at < 5; at += 1) await write([noteOf('x'.repeat(eventLimits.recordBytes / 4))]);
   await drain();
-  expect(await warnings('neighbour')).toEqual([expect.stringContaining('may be missing: the record was full')]);
+  expect(await warnings('neighbour')).toEqual([
+    expect.stringContaining('may be missing: the task event log in Redis overflowed'),
+  ]);
 });
 
 test('batches of earlier workers count, and other texts in the record stop nothing', async () => {
@@ -203,7 +207,7 @@ test('batches of earlier workers count, and other texts in the record stop nothi
   await client.lpush(prefix + attemptEventListKey, 'no JSON', JSON.stringify([...odd, noteOf('add')]), '{"notes":7}');
   await drain();
   expect(await succeeded('add')).toBe(1);
-  expect(await warnings()).toEqual([expect.stringContaining('notes were unreadable')]);
+  expect(await warnings()).toEqual([expect.stringContaining('task events from workers were unreadable')]);
 });
 
 test('an old failure and its traceback go, though other tasks keep succeeding', async () => {
@@ -243,7 +247,12 @@ test('a flood is counted whole within bounds, and pushes out neither a failure n
   const entries = await client.zrange(kept.keyOf('succeeded'), '0', '-1');
   expect(entries.join('').length).toBeLessThan(ringBytes.succeeded);
   expect([...(await latestAttempts(kept, [rare.id, failed.id])).keys()]).toEqual([failed.id]);
-  const search = { sinceMs: 0, untilMs: Infinity, most: 1, isWanted: ({ task }: { task: string }) => task === 'rare' };
+  const search = {
+    sinceMs: 0,
+    untilMs: Infinity,
+    maxMatches: 1,
+    isWanted: ({ task }: { task: string }) => task === 'rare',
+  };
   expect(await searchTaskSamples(kept, ['rare'], search)).toMatchObject([{ id: rare.id }]);
   const lives = await Promise.all((await client.keys(`${prefix}*`)).map((key) => client.pttl(key)));
   expect(lives).not.toContain(-1);

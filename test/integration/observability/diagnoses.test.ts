@@ -115,7 +115,7 @@ test('a pool whose pod has found no node for a minute is stuck in kubectl get', 
 
 test('a run that two broken pools hold names both, in its status and in why', async () => {
   const { conditions } = await lab.untilStatus('train', (status) =>
-    /find no node.*quota: few/.test(status.conditions?.[0]?.message ?? ''),
+    /cannot be scheduled.*quota: few/.test(status.conditions?.[0]?.message ?? ''),
   );
   expect(conditions?.[0]?.message).toContain('The quota limits the number of pods');
   const printed = await ask('why train');
@@ -132,9 +132,9 @@ test('why, the doctor and the metrics agree about schedules and templates', asyn
   ).trim();
   const [why, doctor] = [await ask('why report acwf/sync schedule/fails template/wrong'), await ask('doctor')];
   for (const [about, says] of [
-    ['schedule/report', 'starts no run: .*there is no WorkflowTemplate deleted'],
-    ['schedule/sync', `is stuck: \\d+ times were skipped, because the run ${run},.*: gate begins at`],
-    ['schedule/fails', 'fails: the latest \\d+ runs .*RangeError: never is not open'],
+    ['schedule/report', 'cannot start runs: .*there is no WorkflowTemplate deleted'],
+    ['schedule/sync', `is stuck: \\d+ scheduled runs were skipped, because the run ${run},.*: gate is due to start at`],
+    ['schedule/fails', 'keeps failing: the latest \\d+ runs .*RangeError: never is not open'],
     ['template/wrong', 'is invalid: .*none'],
   ] as const) {
     expect(why).toMatch(new RegExp(says));

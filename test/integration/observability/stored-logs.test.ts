@@ -178,7 +178,7 @@ describe.concurrent('a worker', () => {
       const worker = await start(kind, redis.url().replace('//', `//${kind.name}:pw@`));
       const bad = await send(kind, 'fail');
       await untilResult(bad, 'FAILURE');
-      await until(() => expect(worker.output()).toContain('logs of tasks could not be kept'));
+      await until(() => expect(worker.output()).toContain('task logs could not be stored'));
       await untilResult(await send(kind, 'return'), 'SUCCESS');
       await client.call('ACL', 'SETUSER', kind.name, '~*');
       const id = await send(kind, kind.end);

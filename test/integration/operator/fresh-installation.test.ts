@@ -69,9 +69,13 @@ test("any other connection without SCAN warns, until the warning's command is ru
   const patiently = { timeout: 60_000, interval: 1_000 };
   const search = async (): Promise<string> => (await plugin('tasks', '--search', 'astray')).stderr;
   await kubectlOf(cluster)(['annotate', 'secret', 'arpeggio', '-n', 'demo', 'arpeggio.dev/ignore-scan-denied-']);
-  await expect.poll(search, patiently).toMatch(/were not seen: .*NOPERM.*Grant the account \+scan/);
+  await expect
+    .poll(search, patiently)
+    .toMatch(
+      /could not be fully checked for broker queues that have no TaskQueue: .*NOPERM.*Grant the Redis user \+scan/,
+    );
   const command = 'annotate secret arpeggio -n demo arpeggio.dev/ignore-scan-denied=true';
   expect((await plugin('doctor')).stderr).toContain(`turn this warning off: kubectl ${command}`);
   await kubectlOf(cluster)(command.split(' '));
-  await expect.poll(search, patiently).not.toContain('were not seen');
+  await expect.poll(search, patiently).not.toContain('could not be fully checked');
 });

@@ -63,7 +63,7 @@ async function startPods(...podNames: readonly string[]): Promise<void> {
     pods.set(name, { ...(await startOperatorProcess(lab.chart, name, more)), metricsPort });
   }
   await expect
-    .poll(() => [...pods.values()].every(({ hasLogged: said }) => said('the cluster is known')), patiently)
+    .poll(() => [...pods.values()].every(({ hasLogged }) => hasLogged('the watch caches are synced')), patiently)
     .toBe(true);
 }
 

@@ -64,7 +64,7 @@ test('an operator that starts fetches as much of the results that wait for it as
 
   const { promise: full, resolve: isFull } = Promise.withResolvers<undefined>();
   const warn = (fields: object): void => {
-    if (JSON.stringify(fields).includes('wait to be decided on')) isFull(undefined);
+    if (JSON.stringify(fields).includes('the buffer of received task results has been full')) isFull(undefined);
   };
   const { ports, most } = watched(full.then());
   const engine = await world.engine({ ...ports, log: { info: () => undefined, warn } });

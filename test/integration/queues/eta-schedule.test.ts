@@ -142,7 +142,10 @@ describe('with an operator', () => {
     await expect.poll(numbers, within).toEqual([2, 1]);
 
     const returned = await pluginOf(cluster, pluginFolder)('unschedule', '-n', name);
-    expect(returned).toMatchObject({ code: 0, stdout: expect.stringContaining('has no scheduled messages') as string });
+    expect(returned).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining("has no messages left in Arpeggio's eta schedule") as string,
+    });
     await expect.poll(numbers, within).toEqual([3, 0]);
 
     await change({ etaWaitsIn: null });

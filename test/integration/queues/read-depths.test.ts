@@ -90,10 +90,10 @@ describe('the depth of queues', () => {
   test('tells which pods are to rest, and whose workers know of it', async () => {
     await new RedisBroker({ client: redis, prefix: 'p:' }).cordon(['u1'], 60_000);
     await redis.mset('p:arp:i:u1', '1', 'p:arp:w:u1.1', '{"slots":4,"busy":1,"canRest":true}');
-    const { leases, cordoned: resting } = await readBrokerDepths(redis, 'p:', { queues: [], podUids: ['u1', 'u2'] });
+    const { leases, cordoned } = await readBrokerDepths(redis, 'p:', { queues: [], podUids: ['u1', 'u2'] });
     expect(leases).toEqual([{ podUid: 'u1', slots: 4, busy: 1, canRest: true }]);
-    expect([...resting.keys()]).toEqual(['u1']);
-    expect(resting.get('u1')).toBeGreaterThan(30_000);
+    expect([...cordoned.keys()]).toEqual(['u1']);
+    expect(cordoned.get('u1')).toBeGreaterThan(30_000);
   });
 
   test('sums what is held over all shards', async () => {

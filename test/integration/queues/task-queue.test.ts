@@ -103,12 +103,12 @@ describe('a task queue', () => {
     });
     expect(condition).toMatchObject({
       status: 'True',
-      message: expect.stringMatching(/a Celery worker may/) as string,
+      message: expect.stringMatching(/an external Celery worker may/) as string,
     });
     const waits = { kind: 'Workflow', namespace, name: 'waits', type: 'Succeeded', reason: 'Running' } as const;
     await until('the workflow says what it waits for', 60_000, async () =>
       (await untilCondition(cluster.api, waits)).message.endsWith(
-        `waiting for a worker: no WorkerPool serves TaskQueue lonely: make one whose spec.queues names it, or start a Celery worker for it. Try: kubectl arpeggio pools -n ${namespace}`,
+        `waiting for a worker: no WorkerPool serves TaskQueue lonely: create a WorkerPool that lists the queue in spec.queues, or start a Celery worker for the queue. Try: kubectl arpeggio pools -n ${namespace}`,
       ),
     );
     expect(await unservedOf('waits')).toBe('lonely');
@@ -250,7 +250,7 @@ describe('a task queue', () => {
     await begin('late');
     for (const name of ['early', 'late']) {
       const { message } = await untilCondition(cluster.api, { ...flow(name), reason: 'ConnectionNotReady' });
-      expect(message).toMatch(/is full and takes no writes/);
+      expect(message).toMatch(/is full and rejects writes/);
     }
     await redis.config('SET', 'maxmemory', '0');
     await areWell();
@@ -296,7 +296,7 @@ describe('a task queue', () => {
     await createQueue('two', { routes: ['train'] });
     await untilCondition(cluster.api, { ...queue('one'), reason: 'RouteConflict' });
     const condition = await untilCondition(cluster.api, { ...queue('two'), reason: 'RouteConflict' });
-    expect(condition.message).toContain('TaskQueue one claims train');
+    expect(condition.message).toContain('TaskQueue one also has the route train');
     await createQueue('three', { queueName: 'one' });
     await untilCondition(cluster.api, { ...queue('three'), reason: 'QueueNameTaken' });
     await cluster.api.expect('DELETE', objectPath('TaskQueue', namespace, 'one'));

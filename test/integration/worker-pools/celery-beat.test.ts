@@ -136,7 +136,9 @@ describe('on Redis', () => {
     onTestFinished(() => void rude.close());
     await once(rude, 'listening');
     link.pointAt((rude.address() as AddressInfo).port);
-    await expect.poll(() => beat.output(), patiently).toMatch(/Redis does not take|waits until the broker/);
+    await expect
+      .poll(() => beat.output(), patiently)
+      .toMatch(/cannot read or write its schedule state|retrying until the broker/);
     await client.flushdb();
     link.pointAt(Number(new URL(redis.url()).port));
     await expect.poll(lab.entries.bind(lab), patiently).toMatchObject({ daily: { nextRunAt, sent: 0 } });
@@ -199,9 +201,11 @@ describe('on RabbitMQ', () => {
     });
     const { lab } = await openOnRabbit('full', { ENTRIES: 'often' });
     lab.start();
-    await expect.poll(async () => (await lab.sender())?.trouble, patiently).toContain('does not take the run of often');
+    await expect
+      .poll(async () => (await lab.sender())?.trouble, patiently)
+      .toContain('did not accept the run of often');
     await expect.poll(lab.entries.bind(lab), patiently).toMatchObject({
-      often: { sent: 2, error: 'RabbitMQ has not taken the run before this one' },
+      often: { sent: 2, error: 'RabbitMQ has not yet accepted the previous run' },
     });
     await rabbit.manage('DELETE', `${path}/contents`);
     await expect.poll(sentOf(lab, 'often'), patiently).toBe(3);

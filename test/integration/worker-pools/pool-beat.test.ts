@@ -82,7 +82,7 @@ test('a pool at zero has one pod for its beat, and a task that this sends starts
   await first.stop(60_000);
   await lab.passDays(1 / 24);
   sender = lab.start();
-  expect((await beatIs('timed', 'Sending')).message).toBe('pod beat-1 sends the schedule');
+  expect((await beatIs('timed', 'Sending')).message).toBe('pod beat-1 is sending the scheduled tasks');
   await expect.poll(replicas('timed'), patiently).toBe(1);
   await expect.poll(() => printed(), patiently).toMatch(/^timed +add +every 2m +\S+Z +\S+Z +[1-9] +\d+ +\S+Z$/m);
   expect(await printed()).toMatch(/^timed +nightly-sum +30 3 \* \* \* Europe\/Berlin .*:30:00Z +\d +0$/m);
@@ -100,16 +100,18 @@ test('an entry whose task keeps failing is a trouble of its pool', async () => {
   await expect
     .poll(() => printed(showWhy, 'pool/timed'), patiently)
     .toMatch(
-      /sends add, and its task tasks.add failed \d+ times in a row, last with RangeError.*no such shop[^]*tasks show \S{36} /,
+      /sends entry add, but its task tasks.add failed \d+ times in a row, most recently with RangeError.*no such shop[^]*tasks show \S{36} /,
     );
   await expect.poll(() => kubectl('get', 'wp', 'timed'), patiently).toContain(' BeatTaskFails ');
-  expect((await beatIs('timed', 'Sending')).message).toContain('but the task of add keeps failing');
+  expect((await beatIs('timed', 'Sending')).message).toContain('but the task of entry add keeps failing');
 });
 
 test('a second pool with the same app says that it sends nothing', async () => {
   await space.create('WorkerPool', 'twin', timed.spec);
-  expect((await beatIs('twin', 'SentByOtherPool')).message).toContain('pod beat-1 of pool timed sends');
-  expect(await printed()).toContain('pool twin: pod beat-1 of pool timed sends');
+  expect((await beatIs('twin', 'SentByOtherPool')).message).toContain(
+    'pod beat-1 of pool timed is already running Celery beat',
+  );
+  expect(await printed()).toContain('pool twin: pod beat-1 of pool timed is already running Celery beat');
 });
 
 test('removing and adding beat ends and starts its pod, and leaves the workers alone', async () => {
@@ -125,6 +127,8 @@ test('removing and adding beat ends and starts its pod, and leaves the workers a
 test('a Deployment of that name that belongs to somebody else is left alone', async () => {
   await kubectl('create', 'deployment', 'taken-beat', '--image=other', '--replicas=0');
   await space.create('WorkerPool', 'taken', { ...timed.spec, celery: { app: 'other', beat: {} } });
-  expect((await beatIs('taken', 'BeatCannotRun')).message).toContain("taken-beat exists that is not this pool's");
+  expect((await beatIs('taken', 'BeatCannotRun')).message).toContain(
+    'taken-beat already exists and is not owned by this pool',
+  );
   expect(await replicas('taken-beat')()).toBe(0);
 });

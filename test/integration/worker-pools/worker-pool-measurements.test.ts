@@ -75,7 +75,8 @@ async function workInFirstPod(pool: string, queue: string, concurrency = 1): Pro
 
 /** What the operator says that tasks take, how many begin in one slot, and how many there were. */
 function measuredIn({ lastDecision }: WorkerPoolStatus) {
-  const sentence = /^a task takes ([0-9.]+)s on average, so a slot begins (\d+) tasks within 10s$/;
+  const sentence =
+    /^a task takes ([0-9.]+)s on average, so each worker slot can start (\d+) tasks within the targetWait of 10s$/;
   const [, seconds, begun] = sentence.exec(lastDecision?.message ?? '') ?? [];
   const { waiting = 0, held = 0, inFlight = 0 } = lastDecision?.inputs ?? {};
   return { seconds: Number(seconds), begun: Number(begun), tasks: waiting + held + inFlight };
@@ -196,7 +197,7 @@ describe.concurrent('a pool with startAhead', () => {
     await namespace.create('Workflow', 'later', { task: 'train', queue: 'timed', countdown: '30m' });
     await expect
       .poll(() => decisionOf('timed'), patiently)
-      .toMatchObject(ahead(1, 'was started for train of Workflow later'));
+      .toMatchObject(ahead(1, 'was started in advance for step train of Workflow later'));
     await suspend('workflows', 'later');
     await expect.poll(() => decisionOf('timed'), patiently).toMatchObject({ replicas: 0, reason: 'NoDemand' });
     expect(await decisionOf('timed')).not.toHaveProperty('message');

@@ -99,7 +99,7 @@ test('a pod gets labels, side containers, volumes, claims and rules for its node
 
 test.each([
   ['unlisted', 'azure.workload.identity/use', /allowedPodLabels/],
-  ['reserved', 'app.kubernetes.io/name', /the operator writes it itself/],
+  ['reserved', 'app.kubernetes.io/name', /it is reserved for the operator/],
 ])('a label that is %s is refused', async (name, label, says) => {
   await space.create('WorkerPool', name, { queues: ['work'], replicas: 1, podLabels: { [label]: 'true' } });
   expect((await until(name, 'LabelNotAllowed')).message).toMatch(says);

@@ -295,14 +295,14 @@ describe('a worker pool', () => {
     expect((await pods()).map(({ spec }) => spec.nodeName)).toEqual(['gpu-2']);
   });
 
-  test('whose pods find no node tells what the scheduler said, and recovers', async () => {
+  test('whose pods cannot be scheduled tells what the scheduler said, and recovers', async () => {
     await namespace.create('WorkerPool', 'nowhere', { queues: ['work'], replicas: 1, nodeSelector: { disk: 'fast' } });
     const condition = await untilCondition(cluster.api, {
       ...pool('nowhere'),
       type: 'PodsSchedulable',
       reason: 'Unschedulable',
     });
-    expect(condition.message).toMatch(/1 of 1 pods find no node: .*node/);
+    expect(condition.message).toMatch(/1 of 1 pods cannot be scheduled: .*node/);
     await merge(objectPath('WorkerPool', namespace.name, 'nowhere'), { spec: { nodeSelector: null } });
     await untilCondition(cluster.api, { ...pool('nowhere'), type: 'PodsSchedulable', reason: 'AllScheduled' });
     await untilCondition(cluster.api, { ...pool('nowhere'), reason: 'Ready' });

@@ -187,7 +187,7 @@ test('a queue whose store refuses the account says so, until the account is righ
   await space.create('TaskQueue', 'unkept', { connection: 'wrong', largeValues: { above: '64Ki' } });
   const queue = { kind: 'TaskQueue', namespace: 'values', name: 'unkept', withinMs: 120_000 } as const;
   const { message } = await untilCondition(cluster.api, { ...queue, reason: 'ValueStoreUnavailable' });
-  expect(message).toMatch(/SignatureDoesNotMatch: see to the key valuesSecretKey/);
+  expect(message).toMatch(/SignatureDoesNotMatch: check the key valuesSecretKey/);
   const stored = (await cluster.api.expect('GET', `${secrets}/wrong`)) as { data: object };
   const valuesSecretKey = Buffer.from(objects.keys.valuesSecretKey).toString('base64');
   await cluster.api.expect('PUT', `${secrets}/wrong`, { ...stored, data: { ...stored.data, valuesSecretKey } });

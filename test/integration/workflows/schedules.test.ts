@@ -117,8 +117,8 @@ test('mistakes are refused by the API server, or named in the condition Ready', 
   const workflow = { task: 'a' };
   for (const [spec, words] of [
     [{ workflow }, 'exactly one of cron and every'],
-    [{ every: '1w', workflow }, 'is no duration'],
-    [{ every: '1h', timeZone: 'UTC', workflow }, 'are for cron'],
+    [{ every: '1w', workflow }, 'must be a duration'],
+    [{ every: '1h', timeZone: 'UTC', workflow }, 'are valid only with cron'],
     [{ every: '1h', missed: 'All', overlap: 'Skip', workflow }, 'needs overlap: Allow or Wait'],
   ] as const)
     expect(JSON.stringify((await post('CronWorkflow', { name: 'wrong' }, spec)).body)).toContain(words);

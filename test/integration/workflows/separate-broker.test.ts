@@ -72,7 +72,7 @@ test.each(states)('workflows end while their broker is $what, and nothing of the
     'cancelled',
     (status) => status.conditions?.[0]?.reason === 'ConnectionNotReady',
   );
-  expect(stuck.conditions?.[0]?.message).toContain('wait until their broker takes them');
+  expect(stuck.conditions?.[0]?.message).toContain('are retried until the broker accepts them');
   const path = objectPath('Workflow', name, 'cancelled');
   const patched = await cluster.api.call('PATCH', path, { spec: { cancel: true } }, 'application/merge-patch+json');
   expect(patched.status).toBe(200);

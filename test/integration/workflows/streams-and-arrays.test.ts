@@ -110,7 +110,7 @@ describe.each(['numpy', 'old', 'typescript', 'laptop'] as const)('in %s', (place
 
   test('a binary batch with too few rows fails', async () => {
     const got = await endOf(place, { map: task('too_few', place, { ...binary, range: 3, batch: 3 }) });
-    expect(JSON.stringify(got)).toContain('it got 3 items and returned a list of 2');
+    expect(JSON.stringify(got)).toContain('the task received 3 items and returned a list of 2');
   });
 });
 
@@ -157,7 +157,7 @@ test('a result without arrays travels as JSON in spite of binary', async () => {
 test.each([
   { kind: 'objects', from: 'numpy', to: 'numpy', says: /EncodeError.*without pickle; return its tolist/ },
   { kind: 'masked', from: 'numpy', to: 'numpy', says: /EncodeError.*MaskedArray would lose/ },
-  { kind: 'dates', from: 'numpy', to: 'typescript', says: /ValueUnavailable.*M8.*JavaScript does not have/ },
+  { kind: 'dates', from: 'numpy', to: 'typescript', says: /ValueUnavailable.*M8.*JavaScript does not support/ },
   { kind: 'dates', from: 'numpy', to: 'old', says: /ValueUnavailable.*M8.*add numpy to the image/ },
   { kind: 'shared', from: 'storeless', to: 'numpy', says: /ValueNotStored.*add the key values/ },
 ] as const)('an array of the kind $kind from $from to $to fails by name', async ({ kind, from, to, says }) => {

@@ -70,7 +70,10 @@ describe('kubectl apply', () => {
     [withParameter({ type: 'integer', default: '1' }), 'each entry of enum of v must have its type, integer'],
     [withParameter({ type: 'integer', enum: [1, 1.5] }), 'each entry of enum of v must have its type, integer'],
     [withParameter({ type: 'string', default: 'c', enum: ['a'] }), 'the default of v is not in its enum'],
-    [withParameter({ type: 'object', default: { a: null } }), 'within a default tasks would miss them'],
+    [
+      withParameter({ type: 'object', default: { a: null } }),
+      "tasks would not receive the null values in a parameter's default",
+    ],
     [{ chain: [{ task: 'echo', quue: 'a' }] }, 'unknown field'],
     [{ task: 'echo', chain: [] }, 'give exactly one of'],
   ])('refuses the template %j', async (spec, says) => {
@@ -88,7 +91,10 @@ describe('kubectl apply', () => {
 
   test.each([
     [{ template: { name: 'a' }, task: 'echo' }, 'give either a template or an element'],
-    [{ template: { name: 'a', parameters: { v: { a: null } } } }, 'within template.parameters tasks would miss them'],
+    [
+      { template: { name: 'a', parameters: { v: { a: null } } } },
+      'tasks would not receive the null values in template.parameters',
+    ],
   ])('refuses the Workflow %j', async (spec, says) => {
     expect(await kubectl.refused(applying, workflow('wrong', spec))).toContain(says);
   });
@@ -164,7 +170,7 @@ describe('kubectl arpeggio submit', () => {
 
   test('runs a template by its name', async () => {
     const { code, stdout } = await plugin('submit', 'train', '-p', 'rows=240', '--wait', ...here);
-    expect([code, stdout]).toEqual([0, expect.stringMatching(/^train-\w{5} is submitted/)]);
+    expect([code, stdout]).toEqual([0, expect.stringMatching(/^train-\w{5} submitted/)]);
     expect((await read(stdout.split(' ')[0] ?? '')).status?.result).toEqual([1, 240]);
   });
 
@@ -212,9 +218,9 @@ describe('arpeggio.run with the name of a template', () => {
 
   test.each([
     ['nobody', {}, 'there is no WorkflowTemplate nobody'],
-    ['Not a name', {}, 'spec.template.name: is no object name'],
+    ['Not a name', {}, 'spec.template.name: is not a valid object name'],
     ['called', { parameters: { rows: '3' } }, 'rows: must be an integer, but is text'],
-    ['called', { rows: 3 }, 'beside the template it takes parameters'],
+    ['called', { rows: 3 }, 'besides the template, it accepts parameters'],
   ])('fails at once for %s with %j', async (name, kwargs, says) => {
     const result = { exc_type: 'CanvasError', exc_message: [expect.stringContaining(says) as string] };
     expect((await call(name, kwargs)).end).toMatchObject({ status: 'FAILURE', result });
@@ -260,7 +266,7 @@ test('the form of the dashboard checks the values, starts a run, and shows it', 
   // The graph appears when a Workflow that waits gets its steps.
   await lab.space.create('Workflow', 'drawn', { template: { name: 'drawn', parameters: { rows: 1 } } });
   await page.goto(`${dashboard.url}/#/workflows/templates/drawn`);
-  await page.getByText('It does not have the steps of its template').waitFor();
+  await page.getByText('The template of this Workflow has not been resolved').waitFor();
   await kubectl(applying, echoing('drawn'));
   await page.getByRole('region', { name: 'Graph' }).getByText('echo').first().waitFor();
 });
@@ -279,7 +285,7 @@ test('the copy of an optional kind without a CRD is complete and empty, and name
   await running;
   await client.close();
   expect(reflector.unavailable('templates')).toBe('the cluster has no CRD for AbsentKind: apply crds/absentkinds.yaml');
-  expect([reflector.size, warned]).toEqual([0, ['going on without a resource']]);
+  expect([reflector.size, warned]).toEqual([0, ['a Kubernetes resource is unavailable; continuing without it']]);
 });
 
 test('an operator that may not read templates serves other Workflows, says so, and needs no restart', async () => {
@@ -302,7 +308,7 @@ test('an operator that may not read templates serves other Workflows, says so, a
   await kubectl(applying, echoing('unread'));
   await lab.space.create('Workflow', 'unread', { template: { name: 'unread', parameters: { rows: 1 } } });
   const { conditions } = await lab.untilState('unread', 'TemplateNotFound');
-  expect(conditions?.[0]?.message).toContain('the operator may not read WorkflowTemplate unread');
+  expect(conditions?.[0]?.message).toContain('the operator is not allowed to read WorkflowTemplate unread');
   await setResources(...all);
   await lab.untilState('unread', 'Succeeded');
   await poll(() => kubectl(listing)).toMatch(/unread +Valid/);

@@ -186,7 +186,9 @@ describe('retryFailed', () => {
     await lab.patch('still', { retryFailed: 1 });
     await lab.patch('still', { cancel: true });
     await lab.untilState('still', 'Cancelled');
-    await expect(lab.patch('still', { retryFailed: 2 })).rejects.toThrow('set cancel to false and raise retryFailed');
+    await expect(lab.patch('still', { retryFailed: 2 })).rejects.toThrow(
+      'set cancel to false and increase retryFailed',
+    );
     await lab.patch('still', { suspend: true });
     await until('it is told', 60_000, async () => (await lab.eventsOf('still')).includes('Warning RetryRefused'));
     expect(await lab.space.workflowStatus('still')).toMatchObject({ state: 'Cancelled', round: 0 });
@@ -200,7 +202,7 @@ describe('retryFailed', () => {
     await lab.patch('brief', { deadline: '1s' });
     const { conditions: [first] = [] } = await lab.untilState('brief', 'DeadlineExceeded');
     expect(first?.message).toBe(
-      '0 of 1 tasks had succeeded when its deadline of 1s passed, while spec: task add was waiting for a worker',
+      "0 of 1 tasks had succeeded when the run's deadline of 1s passed, while spec: task add was waiting for a worker",
     );
     await lab.patch('brief', { retryFailed: 1 });
     const { conditions: [next] = [] } = await lab.untilStatus(
@@ -208,7 +210,7 @@ describe('retryFailed', () => {
       ({ round, finishedAt }) => round === 1 && finishedAt !== undefined,
     );
     expect(next?.message).toBe(
-      '0 of 1 tasks had succeeded when round 1 began, and its deadline of 1s, which counts from startedAt, had passed: raise or remove spec.deadline and raise spec.retryFailed in one change',
+      "0 of 1 tasks had succeeded when retry round 1 started, but the run's deadline of 1s, measured from startedAt, had already passed: increase or remove spec.deadline and increase spec.retryFailed in the same update",
     );
   });
 
@@ -274,7 +276,7 @@ describe('what a run asks of its tasks', () => {
     expect(failures).toMatchObject([{ item: 1, type: 'RangeError', queue: 'default', worker }]);
     const { conditions } = await lab.untilStatus('patient', ({ nextDueAt }) => nextDueAt !== undefined);
     expect(conditions?.[0]?.message).toMatch(
-      /^2 of 3 tasks done; spec\.map: task fickle for item 1 failed with RangeError: member-1 is not open, and is tried again at .*Z \(attempt 2\)$/,
+      /^2 of 3 tasks done; spec\.map: task fickle for item 1 failed with RangeError: member-1 is not open, and will be retried at .*Z \(attempt 2\)$/,
     );
   });
 

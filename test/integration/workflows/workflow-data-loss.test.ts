@@ -53,7 +53,7 @@ describe('FLUSHALL under a living operator', () => {
     await redis.flushall();
     const status = await lab.untilStatus('chain', (each) => each.lost !== undefined);
     expect(status.conditions?.[0]).toMatchObject({ status: 'Unknown', reason: 'Running' });
-    expect(status.conditions?.[0]?.message).toContain('Redis lost data of it: 1 task was sent again');
+    expect(status.conditions?.[0]?.message).toContain('Redis lost data of this run: 1 task was sent again');
     await lab.untilCalled('c2', 2);
     lab.open('c2');
     lab.open('c3');
@@ -270,7 +270,7 @@ describe('two operators', () => {
     await lab.untilCalled('s2');
     first.child.kill('SIGSTOP');
     const second = startProcess('successor');
-    await until('the second leads', 60_000, () => Promise.resolve(second.said('"working in namespaces"')));
+    await until('the second leads', 60_000, () => Promise.resolve(second.said('"became the leader for namespaces"')));
     lab.open('s1');
     lab.open('s2');
     await lab.untilCalled('s3');

@@ -36,8 +36,8 @@ describe('a Workflow is refused at once when', () => {
       spec: { chain: [{ group: [{ task: 'a', chain: [{ task: 'b' }] }] }] },
       says: '"spec.chain[0].group[0]" must validate one and only one schema',
     },
-    { why: 'a group has arguments', spec: { group: [], kwargs: {} }, says: 'go with a task only' },
-    { why: 'a chain has a timer', spec: { chain: [], countdown: '1s' }, says: 'go with a task only' },
+    { why: 'a group has arguments', spec: { group: [], kwargs: {} }, says: 'are valid only on a task' },
+    { why: 'a chain has a timer', spec: { chain: [], countdown: '1s' }, says: 'are valid only on a task' },
     {
       why: 'a task has two timers',
       spec: { task: 'a', countdown: '1s', eta: '2027-01-31T08:00:00Z' },
@@ -51,7 +51,7 @@ describe('a Workflow is refused at once when', () => {
     {
       why: 'a map has task fields beside each',
       spec: { map: { range: 3, chunk: 2, each: { task: 'a' } } },
-      says: 'go with task; with each, give them to the tasks within',
+      says: 'require task; in a map with each, set them on its tasks',
     },
     {
       why: "a map's element says two things",
@@ -67,33 +67,33 @@ describe('a Workflow is refused at once when', () => {
     {
       why: 'a name cannot be said',
       spec: { chain: [{ task: 'a', name: 'a-b' }] },
-      says: 'spec.chain[0].name: Invalid value: "a-b": is no name: letters, digits and _ only',
+      says: 'spec.chain[0].name: Invalid value: "a-b": must contain only letters, digits and _',
     },
     { why: 'a priority is out of range', spec: { task: 'a', priority: 10 }, says: 'spec.priority: Invalid value: 10' },
     {
       why: 'a duration has no unit',
       spec: { task: 'a', timeLimit: '30' },
-      says: 'spec.timeLimit: Invalid value: "30": is no duration; write 90s, 1h30m or 7d',
+      says: 'spec.timeLimit: Invalid value: "30": must be a duration like 90s, 1h30m or 7d',
     },
     {
       why: 'a moment has no offset',
       spec: { chain: [{ task: 'a', eta: '2027-01-31T08:00:00' }] },
-      says: 'spec.chain[0].eta: Invalid value: "2027-01-31T08:00:00": is no moment; write 2027-01-31T08:00:00Z or with an offset',
+      says: 'spec.chain[0].eta: Invalid value: "2027-01-31T08:00:00": must be a timestamp like 2027-01-31T08:00:00Z or 2027-01-31T09:00:00+01:00',
     },
     {
       why: 'an expiry is neither',
       spec: { task: 'a', link: [{ task: 'b', expires: 'soon' }] },
-      says: 'spec.link[0].expires: Invalid value: "soon": is neither a duration nor a moment; write 90s, 1h30m or',
+      says: 'spec.link[0].expires: Invalid value: "soon": must be a duration or a timestamp, like 90s, 1h30m or',
     },
     {
       why: 'a backoff is told in words',
       spec: { chain: [{ task: 'a', retry: { backoff: '5 minutes' } }] },
-      says: 'spec.chain[0].retry.backoff: Invalid value: "5 minutes": is no duration; write 90s',
+      says: 'spec.chain[0].retry.backoff: Invalid value: "5 minutes": must be a duration like 90s',
     },
     {
       why: 'a deadline is told in words',
       spec: { task: 'a', deadline: 'tomorrow' },
-      says: 'spec.deadline: Invalid value: "tomorrow": is no duration; write 90s',
+      says: 'spec.deadline: Invalid value: "tomorrow": must be a duration like 90s',
     },
     {
       why: 'a retry is misspelt',
@@ -200,22 +200,23 @@ describe('a run that is there is asked', () => {
     '-p',
     JSON.stringify({ spec: fields }),
   ];
-  const stays = 'a cancel stays; to go on, set cancel to false and raise retryFailed in one change';
+  const stays =
+    'cancel cannot be undone on its own; to resume, set cancel to false and increase retryFailed in the same update';
   beforeAll(() => kubectl(['create', '-f', '-'], workflow('asked', { task: 'a', retryFailed: 1, cancel: true })));
 
   test.each([
-    { why: 'for a lower retryFailed', fields: { retryFailed: 0 }, says: 'the number of retryFailed never falls' },
+    { why: 'for a lower retryFailed', fields: { retryFailed: 0 }, says: 'retryFailed cannot be decreased' },
     {
       why: 'for no retryFailed any more',
       fields: { retryFailed: null },
-      says: 'the number of retryFailed never falls',
+      says: 'retryFailed cannot be decreased',
     },
     { why: 'to take back a cancel', fields: { cancel: false }, says: stays },
     { why: 'to forget a cancel', fields: { cancel: null }, says: stays },
     {
       why: 'for another round while it stays cancelled',
       fields: { retryFailed: 2 },
-      says: 'while cancel is true retryFailed begins no round, and its number would be used up; set cancel to false',
+      says: 'retryFailed cannot be changed while cancel is true, because no retry would start; set cancel to false',
     },
   ])('in vain $why', async ({ fields, says }) => {
     expect(await kubectl.refused(ask(fields))).toContain(says);

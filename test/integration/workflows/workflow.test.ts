@@ -234,7 +234,7 @@ describe('when things are wrong', () => {
       why: 'a result larger than the chart allows',
       spec: { chain: [{ task: 'large', args: [70_000] }, { task: 'echo' }] },
       state: 'Failed',
-      message: /spec\.chain\[0\].*ResultTooLarge.*more than the 65536 that a run keeps.*payloads\.maxResultBytes/,
+      message: /spec\.chain\[0\].*ResultTooLarge.*exceeds the limit of 65536.*payloads\.maxResultBytes/,
     },
   ])('$why is told in the condition', async ({ name, spec, state, message }) => {
     const status = await space.run(name, spec);
@@ -251,7 +251,7 @@ describe('when things are wrong', () => {
     let noQueue = '';
     for (const name of ['waits', 'stops']) {
       const condition = await untilCondition(cluster.api, { ...what, name, reason: 'NoQueue' });
-      expect(condition.message).toContain('spec: no TaskQueue takes task add');
+      expect(condition.message).toContain('spec: task add matches the routes of no TaskQueue');
       noQueue = condition.message;
     }
     const patch = async (spec: object): Promise<void> => {
@@ -260,11 +260,11 @@ describe('when things are wrong', () => {
       expect(answer.status).toBe(200);
     };
     await patch({ cancel: true });
-    const why = `could begin, and no handler was called: NoQueue: ${noQueue}`;
+    const why = `could start, and no handler was called: NoQueue: ${noQueue}`;
     const stopped = await untilCondition(cluster.api, { ...what, name: 'stops', reason: 'Cancelled' });
-    expect([stopped.status, stopped.message]).toEqual(['False', `it was cancelled before it ${why}`]);
+    expect([stopped.status, stopped.message]).toEqual(['False', `the Workflow was cancelled before it ${why}`]);
     const late = await untilCondition(cluster.api, { ...what, name: 'hurries', reason: 'DeadlineExceeded' });
-    expect([late.status, late.message]).toEqual(['False', `its deadline of 1s passed before it ${why}`]);
+    expect([late.status, late.message]).toEqual(['False', `the Workflow's deadline of 1s passed before it ${why}`]);
     await patch({ cancel: false, retryFailed: 1 });
     await lonely.create('TaskQueue', 'default', {});
     for (const name of ['waits', 'stops']) await untilCondition(cluster.api, { ...what, name, reason: 'Running' });
@@ -324,7 +324,7 @@ describe('when things are wrong', () => {
     operator = await startTestOperator(chart);
     const condition = await untilCondition(cluster.api, { ...what, reason: 'DataLost', withinMs: 60_000 });
     expect(condition).toMatchObject({ status: 'False' });
-    expect(condition.message).toContain('create the Workflow anew');
+    expect(condition.message).toContain('recreate the Workflow');
     expect(await client.llen('idle')).toBe(0);
     client.disconnect();
   });

@@ -214,11 +214,11 @@ def test_runs_share_a_cache_only_if_they_get_one(arpeggio):
 @pytest.mark.parametrize(
     ('workflow', 'options', 'said'),
     [
-        ({'task': 'ecco'}, {}, 'neither the app nor the option tasks has this task; did you mean echo'),
-        ({'task': 'echo'}, {'tasks': {'ecco': print}}, 'the option tasks names ecco, .* did you mean echo'),
-        ({'task': 'echo'}, {'durations': {'ecco': '1h'}}, 'the option durations names ecco'),
-        ({'task': 'echo'}, {'durations': {'echo': 'long'}}, 'long is no duration'),
-        ({'task': 'echo', 'suspend': True}, {}, 'does not end'),
+        ({'task': 'ecco'}, {}, 'neither the app nor the option "tasks" has this task; did you mean echo'),
+        ({'task': 'echo'}, {'tasks': {'ecco': print}}, 'the option "tasks" names ecco, .* did you mean echo'),
+        ({'task': 'echo'}, {'durations': {'ecco': '1h'}}, 'the option "durations" names ecco'),
+        ({'task': 'echo'}, {'durations': {'echo': 'long'}}, 'long is not a valid duration'),
+        ({'task': 'echo', 'suspend': True}, {}, 'cannot finish'),
         ({'task': 'never_ready'}, {}, 'requeued 100 times'),
         ({'task': 'poll', 'args': [0]}, {'most_sent': 5}, 'more than 5 tasks, most often poll'),
         ({'task': 'poll', 'args': [1]}, {'most_sent': 5}, 'more than 5 tasks, most often poll'),
