@@ -11,10 +11,10 @@ describe('the slots that an operator may know of', () => {
   known.recordReady(1_800, 0);
 
   test.each([
-    { sinceMs: 900, range: { least: 0, most: 18 }, why: 'all that was told since' },
-    { sinceMs: 1_100, range: { least: 0, most: 18 }, why: 'what was told before and held then' },
-    { sinceMs: 1_750, range: { least: 0, most: 12 }, why: 'not what had been replaced by then' },
-    { sinceMs: 1_900, range: { least: 0, most: 0 }, why: 'none once the last pod was gone by then' },
+    { sinceMs: 900, range: { min: 0, max: 18 }, why: 'all that was told since' },
+    { sinceMs: 1_100, range: { min: 0, max: 18 }, why: 'what was told before and held then' },
+    { sinceMs: 1_750, range: { min: 0, max: 12 }, why: 'not what had been replaced by then' },
+    { sinceMs: 1_900, range: { min: 0, max: 0 }, why: 'none once the last pod was gone by then' },
   ])('are $range since $sinceMs ms: $why', ({ sinceMs, range }) => {
     expect(known.since(sinceMs)).toEqual(range);
   });
@@ -22,18 +22,18 @@ describe('the slots that an operator may know of', () => {
   test('are never none while some were ready all the time', () => {
     const steady = new KnownSlots();
     steady.recordReady(1_000, 3);
-    expect(steady.since(2_000)).toEqual({ least: 3, most: 3 });
+    expect(steady.since(2_000)).toEqual({ min: 3, max: 3 });
   });
 });
 
 test.each([
-  { least: 0, most: 0, recentClaims: 0, may: 64 + 3, why: 'no worker is known' },
-  { least: 18, most: 18, recentClaims: 0, may: 2 * 18 + 16 + 9 + 18, why: '18 slots are, and may all be free' },
-  { least: 0, most: 18, recentClaims: 0, may: 2 * 18 + 16 + 9 + 18, why: '18 slots have just come or gone' },
-  { least: 0, most: 2, recentClaims: 0, handedBack: 5, may: 64 + 3 + 5, why: 'slots went and handed five back' },
-  { least: 0, most: 2, recentClaims: 0, may: 64 + 3, why: 'few are, and a moment ago none was' },
-  { least: 2, most: 2, recentClaims: 0, may: 2 * 2 + 16 + 1 + 3, why: 'few are, for long' },
-  { least: 2, most: 2, recentClaims: 50, may: 50 + 1 + 3, why: 'they are so fast' },
-])('$may messages of three runs may wait where $why', ({ least, most, recentClaims, handedBack = 0, may }) => {
-  expect(maxWaiting({ slots: { min: least, max: most }, recentClaims, handedBack, runs: 3 })).toBe(may);
+  { min: 0, max: 0, recentClaims: 0, may: 64 + 3, why: 'no worker is known' },
+  { min: 18, max: 18, recentClaims: 0, may: 2 * 18 + 16 + 9 + 18, why: '18 slots are, and may all be free' },
+  { min: 0, max: 18, recentClaims: 0, may: 2 * 18 + 16 + 9 + 18, why: '18 slots have just come or gone' },
+  { min: 0, max: 2, recentClaims: 0, handedBack: 5, may: 64 + 3 + 5, why: 'slots went and handed five back' },
+  { min: 0, max: 2, recentClaims: 0, may: 64 + 3, why: 'few are, and a moment ago none was' },
+  { min: 2, max: 2, recentClaims: 0, may: 2 * 2 + 16 + 1 + 3, why: 'few are, for long' },
+  { min: 2, max: 2, recentClaims: 50, may: 50 + 1 + 3, why: 'they are so fast' },
+])('$may messages of three runs may wait where $why', ({ min, max, recentClaims, handedBack = 0, may }) => {
+  expect(maxWaiting({ slots: { min, max }, recentClaims, handedBack, runs: 3 })).toBe(may);
 });

@@ -8,7 +8,7 @@ function turn(uid: string, nowMs: number, request: object): FairnessSample {
   return {
     workflow: { uid, key: uid, canvas: {}, resumedAtMs: -Infinity },
     request: { publishes: [], records: [], ...request },
-    after: { ledger: new Map([['q', 1]]), head: { cancelled: '' } },
+    after: { backlogCounts: new Map([['q', 1]]), head: { cancelled: '' } },
     nowMs,
     latencyMs: 1,
     isFaultFree: true,

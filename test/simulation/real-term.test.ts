@@ -103,7 +103,7 @@ test('the task of a lost node runs again a minute after Kubernetes has noticed, 
   at(60_000, () => (shown = world.api.objects(collectionPath(resources.workflows))[0]?.status));
   await world.run();
   expect(shown).toMatchObject({ silentWorker: { pod: 'pool-1' } });
-  const seconds = secondsUntil('handed back what a worker held that vanished with its node');
+  const seconds = secondsUntil('requeued the tasks of a worker whose node was lost');
   expect(seconds).toBeGreaterThanOrEqual(2 + 40 + 60);
   expect(seconds).toBeLessThan(2 + 40 + 60 + 15);
   expect(world.cases[0]?.finished?.state).toBe('Succeeded');

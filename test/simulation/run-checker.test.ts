@@ -43,7 +43,7 @@ function endedRun({ cancelled, losses, kept }: { cancelled: Cancelled; losses: n
   };
   const slots = encodeSlot({ state: 'Succeeded', lost: 0, carried: false, attempt: 0, atTicks: 0 });
   const texts = new Map(kept === undefined ? [] : [[0, kept as JsonText]]);
-  const stored = { head, slots, kept: texts, maps: new Map(), ledger: new Map(), outbox: [] };
+  const stored = { head, slots, kept: texts, maps: new Map(), backlogCounts: new Map(), outbox: [] };
   const calm = {
     aftermath: new Aftermath([], () => 0),
     hasOutbox: false,

@@ -22,7 +22,7 @@ const IMPLICIT_DEPENDENCIES: Readonly<Record<string, readonly string[]>> = {
   'test/integration/install/install-images.test.ts': ['operator', 'data-api', 'worker-image', 'dashboard'],
   // It follows the links of the pages.
   'tools/site/site-pages.ts': ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'docs'],
-  'tools/cluster/images.ts': ['operator/Dockerfile', 'worker-image/Dockerfile', 'dashboard/Dockerfile'],
+  'tools/cluster/images.ts': ['operator/Dockerfile', 'worker-image/Dockerfile'],
 };
 
 /** The unit tests take only seconds, and some of them read every file. */

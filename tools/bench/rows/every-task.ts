@@ -49,7 +49,7 @@ export const everyTaskRow: Row = {
     await seedAttempts({ ...location, namespace: 'bench', count });
     const { user, system } = process.cpuUsage(before);
     const stats = new AttemptStatsStore(location);
-    const all = { sinceMs: 0, untilMs: Infinity, most: 1, isWanted: () => false };
+    const all = { sinceMs: 0, untilMs: Infinity, maxMatches: 1, isWanted: () => false };
     const search = await elapsedMs(attemptRings.map((ring) => searchRing(stats, ring, all)));
     const counts = await elapsedMs(
       bucketsSince(Date.now() - 48 * 3_600_000, Date.now()).map((step) => stats.tallies(step)),

@@ -177,9 +177,9 @@ export class SimulatedOperator {
     this.#ports.opener.notifyOutage();
   }
 
-  #runTerm(term: AbortSignal, share: Partition, ending?: () => void): Promise<void> {
+  #runTerm(term: AbortSignal, partition: Partition, ending?: () => void): Promise<void> {
     const { timeline, log, namespace, showResults } = this.#context;
-    if (share.has(namespace)) timeline.trace(this.actor.name, () => `leads in ${namespace}`);
+    if (partition.has(namespace)) timeline.trace(this.actor.name, () => `leads in ${namespace}`);
     const onTerm = (facts: TermFacts | undefined): void => {
       if (facts === undefined) ending?.();
       this.term = facts;
@@ -187,7 +187,7 @@ export class SimulatedOperator {
     const client = this.injected === undefined ? this.#client : ignoringInjectedKinds(this.#client, term);
     const options = {
       term,
-      share,
+      partition,
       onTerm,
       log,
       config: { ...config, showResults },

@@ -1,7 +1,5 @@
 // One simulated worker process. It claims messages, runs their tasks, stores the results and acknowledges the messages.
 // Injected faults can kill it between any two of these steps, or make it hang or slow.
-import { defined } from '#core/base/defined.ts';
-import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { stepIdOf } from '#core/celery/headers/step-id-header.ts';
@@ -14,18 +12,11 @@ import { messageId, messagePriority } from '#io/brokers/message-text.ts';
 import { Actor } from '../kernel/actor.ts';
 import { Link } from '../kernel/link.ts';
 import { epochMs } from '../kernel/timeline.ts';
-import { Violation } from '../oracle/violation.ts';
 import { isDriven, StepSettler } from '../sent-canvases/step-settler.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 import { linkErrors } from '../servers/redis-ports.ts';
-import {
-  revokedOutcome,
-  runMessage,
-  statusByOutcome,
-  type TaskOutcome,
-  type TaskInvocation,
-  type StoredOutcome,
-} from './run-message.ts';
+import { revokedOutcome, type StoredOutcome } from './run-message.ts';
+import { executeTask } from './execute-task.ts';
 import { runWithLargeValues } from './large-values.ts';
 import { MessageIntake } from './message-intake.ts';
 import type { WorkerSettings, WorkerContext } from './worker-context.ts';
@@ -253,7 +244,7 @@ export class SimulatedWorker {
     const queues = redis.data.broker.traffic.inOrder(this.settings.queues, () => chance.next());
     looks();
     const incarnation = `${podUid}.${this.#n}`;
-    const claim = { incarnation, queues, most: prefetch, atWork: 0, firstTag: this.#claimed };
+    const claim = { incarnation, queues, maxMessages: prefetch, atWork: 0, firstTag: this.#claimed };
     const deliveries = redis.change(({ broker }) => broker.claim(claim));
     this.#claimed += deliveries.length;
     for (const taken of deliveries) {
@@ -362,7 +353,7 @@ export class SimulatedWorker {
    */
   async #perform(taken: AcceptedMessage, tag: string): Promise<StoredOutcome> {
     const { id, expires, timelimit } = taken.message;
-    if (taken.given !== undefined) return this.#run(taken, false);
+    if (taken.given !== undefined) return executeTask(this.#context, taken, false);
     if (expires !== null && epochMs + this.#context.timeline.nowMs > Date.parse(expires))
       return revokedOutcome(id, 'expired');
     const { isTooLong, endsAfterMs } = this.#timeOf({ id, tag }, (timelimit[0] ?? Infinity) * 1_000);
@@ -374,7 +365,9 @@ export class SimulatedWorker {
     this.#running.delete(tag);
     this.#hung.delete(tag);
     if (isRevoked) return revokedOutcome(id, 'revoked');
-    return runWithLargeValues(this.#context, taken.message, (message) => this.#run({ ...taken, message }, isTooLong));
+    return runWithLargeValues(this.#context, taken.message, (message) =>
+      executeTask(this.#context, { ...taken, message }, isTooLong),
+    );
   }
 
   /**
@@ -427,34 +420,6 @@ export class SimulatedWorker {
       return 86_400_000;
     }
     return slow === undefined ? typicalMs : faults.size(slow, 500, 20_000);
-  }
-
-  #run({ message, given: end }: AcceptedMessage, isTooLong: boolean): StoredOutcome {
-    const { execute, hasFailed, results } = this.#context;
-    const given = defined({ given: end });
-    const plain = decodeTaskId(stepIdOf(message)) === undefined ? this.#runPlain(message, given) : undefined;
-    if (plain !== undefined) return { id: message.id, status: statusByOutcome[plain.end], text: plain.text };
-    const storedText = (of: string): string => results.data.results.texts.get(of) ?? '';
-    const call = (called: TaskInvocation): TaskOutcome => execute({ ...called, ...given });
-    try {
-      return runMessage(message, isTooLong, { execute: call, storedText, hasFailed });
-    } catch (error) {
-      if (!(error instanceof Violation)) throw error;
-      this.#context.onViolation(error);
-      return revokedOutcome(message.id, 'revoked');
-    }
-  }
-
-  /** Runs a call that is not a step of a run: a client's plain call, or an errback that a worker has sent. */
-  #runPlain(
-    { id, task, argsText, retries }: TaskMessage,
-    given: Pick<AcceptedMessage, 'given'>,
-  ): TaskOutcome | undefined {
-    const { keys, sent } = this.#context;
-    return (
-      keys?.execute({ id, retries, ...given }) ??
-      sent?.execute({ task, args: elements(argsText) ?? [], retries, ...given })
-    );
   }
 
   async #store({ id, status, text, isReference }: StoredOutcome, stepId = id, tag?: string): Promise<void> {

@@ -52,7 +52,7 @@ function neverRecovers(): () => void {
   const restoreEngine = resumingWith((shown) => shown && { ...shown, checkpoint: undefined });
   const restoreRun = patchMethod(
     LiveRun.prototype,
-    'turn',
+    'runPass',
     (original) =>
       async function (this: LiveRun, ...args) {
         const result = await original.apply(this, args);

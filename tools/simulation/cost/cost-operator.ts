@@ -86,9 +86,9 @@ export class CostOperator {
       get: () => this.#reading,
       subscribe: (listener: (change: DepthChange) => void) => (this.#listeners.add(listener), () => undefined),
     };
-    const objectless = { subscribe: () => () => undefined, sentAtMs: () => undefined };
+    const canvasRuns = { subscribe: () => () => undefined, sentAtMs: () => undefined };
     const { signal: term } = new AbortController();
-    const costs = openCosts({ ...deps, depths, canvasRuns: objectless, nowMs }, term);
+    const costs = openCosts({ ...deps, depths, canvasRuns, nowMs }, term);
     const results = redis.client(linkToRedis(this.#context, this.actor, this.#options.witness));
     const connection = { ref, results, settings: { resultKeyPrefix: '' } } as OpenConnection;
     const aggregator = new AttemptAggregator(connection, {

@@ -22,7 +22,7 @@ export const keyBugs: Readonly<Record<string, PlantedBug>> = {
   placesUncounted: bug(
     'a key is never full',
     keyedWorlds({ perKey: { key, maxInFlight: 1 } }, {}, { minReplicas: 6 }),
-    () => patchMethod(MemoryRoundRobin.prototype, 'freePlacesOf', () => () => Infinity),
+    () => patchMethod(MemoryRoundRobin.prototype, 'freePermitsOf', () => () => Infinity),
   ),
   keyRateUnnoted: bug(
     'nobody notes when the next task of a key may begin',
@@ -32,7 +32,7 @@ export const keyBugs: Readonly<Record<string, PlantedBug>> = {
   returnedGoesLast: bug(
     'the task of a worker that died joins the end of its key',
     { ...mutex, kinds: ['WorkerDiesBeforeResult'] },
-    () => patchMethod(MemoryRoundRobin.prototype, 'placeIfBack', () => () => undefined),
+    () => patchMethod(MemoryRoundRobin.prototype, 'permitIfRequeued', () => () => undefined),
   ),
   keysInOneLine: bug(
     'the oldest message goes first, whatever its key',
@@ -40,7 +40,7 @@ export const keyBugs: Readonly<Record<string, PlantedBug>> = {
     () => admitting((rules) => ({ ...rules, key: ['task'] })),
   ),
   survivorForgotten: bug('an equal call may begin as soon as a worker has the survivor', last, () =>
-    patchMethod(MemoryDeduplication.prototype, 'noteTaken', (real) => {
+    patchMethod(MemoryDeduplication.prototype, 'recordClaim', (real) => {
       return function (this: MemoryDeduplication, entry, tag) {
         const isPrimary = real.call(this, entry, tag);
         this.endPrimary(entry.call?.name ?? '', entry.id, undefined);

@@ -77,7 +77,7 @@ export class MemoryDeduplication {
   }
 
   /** Records that a worker has claimed the message, and returns whether it is a primary call. */
-  noteTaken(entry: ParkedEntry, tag: string): boolean {
+  recordClaim(entry: ParkedEntry, tag: string): boolean {
     const group = this.#groupOf(entry);
     if (group?.waiting?.entry === entry) {
       group.running = { id: entry.id, retries: 0, where: { entry }, merged: group.waiting.merged };

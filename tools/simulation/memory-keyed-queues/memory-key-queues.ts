@@ -69,7 +69,7 @@ export class MemoryKeyQueues {
   admit(text: string, { list, rank }: { readonly list: string; readonly rank: number }, rules: KeyRules): void {
     const message = readMessage(text, rules);
     const isPrimary = this.calls.isReturningPrimary(message);
-    const before = this.roundRobin.placeIfBack(message);
+    const before = this.roundRobin.permitIfRequeued(message);
     const position = requeuePosition(text, message.key, before);
     if (position.isUnbegun === true) this.roundRobin.refundStart(message.key, before!.startMs);
     const score =
@@ -137,7 +137,7 @@ export class MemoryKeyQueues {
     if (entry === undefined) return undefined;
     this.entries.delete(entry.mark);
     const header = `${entry.call?.name} ${this.#options.queue}`;
-    const isPrimary = this.calls.noteTaken(entry, claimant.tag);
+    const isPrimary = this.calls.recordClaim(entry, claimant.tag);
     return { text: isPrimary ? withHeader(entry.text, uniqueHeader, header) : entry.text, isMerged: false };
   }
 

@@ -89,7 +89,7 @@ export class MemoryRoundRobin {
   }
 
   /** Returns the former permit of a message that was requeued from a worker. */
-  placeIfBack(message: Pick<ParkedEntry, 'id' | 'retries'>): Permit | undefined {
+  permitIfRequeued(message: Pick<ParkedEntry, 'id' | 'retries'>): Permit | undefined {
     const permit = this.#taken.get(attemptOf(message));
     if (permit === undefined || this.#context.isHeld(permit.tag)) return undefined;
     this.#workersToCheck.add(permit.worker);
@@ -165,7 +165,7 @@ export class MemoryRoundRobin {
     const scheduled = [...this.#newcomers.keys(), ...this.#rotation.keys(), ...dueIn(this.#later, untilMs)];
     const starts = [noKey, ...scheduled.filter((key) => key !== noKey)].map((key) => {
       const byRate = key === noKey ? Infinity : Math.floor((untilMs - this.nextStartOf(key)) / (everyMs ?? 0)) + 1;
-      return Math.max(0, Math.min(this.#keyQueues.get(key)?.size ?? 0, this.freePlacesOf(key), byRate));
+      return Math.max(0, Math.min(this.#keyQueues.get(key)?.size ?? 0, this.freePermitsOf(key), byRate));
     });
     return Math.min(
       queued,
@@ -173,7 +173,7 @@ export class MemoryRoundRobin {
     );
   }
 
-  freePlacesOf(key: string): number {
+  freePermitsOf(key: string): number {
     const max = key === noKey ? undefined : this.#context.rules()?.maxInFlight;
     return (max ?? Infinity) - [...this.#permits].filter(({ entry }) => entry.key === key).length;
   }
@@ -205,7 +205,7 @@ export class MemoryRoundRobin {
   }
 
   #isHeldBack(key: string): boolean {
-    const [isFull, startMs] = [this.freePlacesOf(key) <= 0, this.nextStartOf(key)];
+    const [isFull, startMs] = [this.freePermitsOf(key) <= 0, this.nextStartOf(key)];
     const isEarly = startMs > this.#context.nowMs();
     if (isFull) this.#full.set(key, 0);
     else if (isEarly) this.#later.set(key, Math.ceil(startMs));

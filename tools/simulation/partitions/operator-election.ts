@@ -23,7 +23,7 @@ export interface ElectionDeps {
   readonly connected: () => ReadonlySet<string>;
   /** Wraps a plain Lease, so that a planted bug can intercept it. */
   readonly planted: (lease: Lease) => Lease;
-  readonly lead: (term: AbortSignal, isCertain: () => boolean, share: Partition) => Promise<void>;
+  readonly lead: (term: AbortSignal, isCertain: () => boolean, partition: Partition) => Promise<void>;
 }
 
 /** Runs the product's leader election until the signal aborts. */
@@ -41,9 +41,9 @@ export function partitionedElection(name: ObjectName, unique: string, { neighbou
   return ({ client, log, timers, nowMs, pod, copies, connected, lead }, signal) => {
     const neighbourCache = new FakeWatchCache(() => []);
     for (const namespace of neighbours) neighbourCache.put({ metadata: { namespace, name: 'queue' } });
-    const share = new LocalPartition([...copies, neighbourCache], timers);
+    const partition = new LocalPartition([...copies, neighbourCache], timers);
     const config = { sharedConnections: [], busyNamespaces: busy };
-    const options = { lease: { client, name, pod, unique, nowMs }, share, config, log, timers, connected };
-    return runPartitioned({ ...options, lead: (term, is) => lead(term, is, share) }, signal);
+    const options = { lease: { client, name, pod, unique, nowMs }, partition, config, log, timers, connected };
+    return runPartitioned({ ...options, lead: (term, is) => lead(term, is, partition) }, signal);
   };
 }

@@ -18,7 +18,7 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
       kinds: [],
       pools: true,
       swarm: pausedWhileBusy,
-      spoil: () => patchMethod(MemoryBroker.prototype, 'rest', () => () => Promise.resolve()),
+      spoil: () => patchMethod(MemoryBroker.prototype, 'cordon', () => () => Promise.resolve()),
     },
   },
   pauseCutsOff: {
@@ -32,7 +32,7 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
         patchMethod(
           PoolScaleIn.prototype,
           'prepare',
-          () => (_seen, replicas) => Promise.resolve({ resting: [], costs: new Map(), replicas }),
+          () => (_seen, replicas) => Promise.resolve({ cordoned: [], costs: new Map(), replicas }),
         ),
     },
   },
@@ -50,7 +50,7 @@ export const pauseBugs: Readonly<Record<string, PlantedBug>> = {
           (prepare) =>
             function (this: PoolScaleIn, seen, replicas, spec) {
               if (seen.workers !== undefined) return prepare.call(this, seen, replicas, spec);
-              return Promise.resolve({ resting: [], costs: new Map(), replicas });
+              return Promise.resolve({ cordoned: [], costs: new Map(), replicas });
             },
         ),
     },

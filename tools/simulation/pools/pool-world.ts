@@ -256,8 +256,8 @@ export class PoolWorld implements PoolPorts {
         toBroker.call('take back', () => broker.change(({ broker: queues }) => queues.requeueFromUnresponsive(podUid))),
       maintainKeyQueues: (queue) =>
         toBroker.call('tend lines', () => {
-          const lines = broker.change(({ broker: queues }) => queues.maintain(queue));
-          return { ...lines?.reading(SOON_MS), hasWorkLeft: false };
+          const keyQueues = broker.change(({ broker: queues }) => queues.maintain(queue));
+          return { ...keyQueues?.reading(SOON_MS), hasWorkLeft: false };
         }),
     };
   }
@@ -284,15 +284,15 @@ export class PoolWorld implements PoolPorts {
     const waiting = new Map(queues.map((queue) => [queue, broker.data.broker.count(queue)]));
     const leases = [this.cluster, this.#secondCluster].flatMap((each) => each?.leases(podUids) ?? []);
     const { broker: memoryBroker } = broker.data;
-    const resting = new Map(
+    const cordoned = new Map(
       podUids.map((uid) => [uid, memoryBroker.cordonMsOf(uid)] as const).filter(([, ms]) => ms > 0),
     );
     const taken = inFlightCountsOf(await memoryBroker.heldTags());
     const unknown = broker.data.inquiries.asked;
     const rules = memoryBroker.traffic.stored();
-    const lines = memoryBroker.depths(SOON_MS);
-    const keyedDepths = { lines, linedQueues: new Set(lines.keys()), maxByKey: this.#keys?.maxStartableSoon() };
-    return { waiting, leases, resting, unknown, rules, ...keyedDepths, ...(isUnknown ? {} : { taken }) };
+    const keyQueues = memoryBroker.depths(SOON_MS);
+    const keyedDepths = { keyQueues, keyedQueues: new Set(keyQueues.keys()), maxByKey: this.#keys?.maxStartableSoon() };
+    return { waiting, leases, cordoned, unknown, rules, ...keyedDepths, ...(isUnknown ? {} : { taken }) };
   }
 
   #backlogCounts(): ReadonlyMap<string, number> {

@@ -92,7 +92,6 @@ const withoutBugs: SeedOptions = {
   ports: undefined,
   asked: undefined,
   reader: undefined,
-  shelves: undefined,
   kube: undefined,
   lease: undefined,
   spoil: undefined,

@@ -32,11 +32,13 @@ export function linkedCanvases(redis: FakeRedis, link: Link, tasks: readonly str
   };
 }
 
-const writingMethods = /^(write|trim|ask|remove|add|poll|freeze|defer|finish|request|set)/;
+/** The methods that change data. Both stores have `poll`, but only that of the records writes. */
+const canvasRunWrites = /^(write|trim|remove|request)/;
+const recordWrites = /^(remove|add|poll|freeze|defer|finish|request|set)/;
 
 /** The store of CanvasRuns and of the records of worker-driven runs. It forwards every method of both. */
 export function linkedCanvasRunStore(redis: FakeRedis, link: Link): CanvasRunStore {
-  const linked = (prototype: object, storeIn: (data: RedisData) => object): object => {
+  const linked = (prototype: object, writingMethods: RegExp, storeIn: (data: RedisData) => object): object => {
     const methods = Object.getOwnPropertyNames(prototype).filter((name) => name !== 'constructor');
     const call = (method: string, args: unknown[]): Promise<unknown> => {
       const operate = (data: RedisData): unknown =>
@@ -47,8 +49,9 @@ export function linkedCanvasRunStore(redis: FakeRedis, link: Link): CanvasRunSto
     };
     return Object.fromEntries(methods.map((method) => [method, (...args: unknown[]) => call(method, args)]));
   };
-  const records = linked(MemoryRecordStore.prototype, ({ objectless }) => objectless.records);
-  return { ...linked(MemoryCanvasRunStore.prototype, ({ objectless }) => objectless), records } as CanvasRunStore;
+  const records = linked(MemoryRecordStore.prototype, recordWrites, ({ objectless }) => objectless.records);
+  const runs = linked(MemoryCanvasRunStore.prototype, canvasRunWrites, ({ objectless }) => objectless);
+  return { ...runs, records } as CanvasRunStore;
 }
 
 /** Reads the depth of the canvas queue, and of no other. */

@@ -42,7 +42,7 @@ const neverRefusedCalls: ReadonlySet<string> = new Set([
   ],
   ...['register', 'claim', 'acknowledge', 'hand back', 'retire', 'take back', 'rest', 'resume', 'set rules'],
   ...['tend lines', 'end survivor', 'ask where known', 'answer', 'claim step', 'finish chord', 'remove canvas'],
-  ...['trim', 'poll', 'finish', 'defer', 'ask', 'request', 'remove'].map((method) => `${method} objectless`),
+  ...['trim', 'poll', 'finish', 'defer', 'requestChange', 'request', 'remove'].map((method) => `${method} objectless`),
 ]);
 /** Calls that a full Redis accepts until its reserve is used up (`reserve.lua`). */
 const reserveCalls: ReadonlySet<string> = new Set([

@@ -25,13 +25,23 @@ export function checkWorkflowChange(before: StoredObject, after: StoredObject, {
 
 function checkRetry(was: SpecLike, is: SpecLike): void {
   const [retriedBefore, retried] = [was.retryFailed ?? 0, is.retryFailed ?? 0];
-  if (retried < retriedBefore) throw new ApiRefusal(422, 'Invalid', 'spec: the number of retryFailed never falls');
+  if (retried < retriedBefore)
+    throw invalid('retryFailed cannot be decreased; increase it to run the failed tasks again');
   if (was.cancel === true && is.cancel !== true && retried === retriedBefore) {
-    throw new ApiRefusal(422, 'Invalid', 'spec: a cancel stays; to go on, raise retryFailed in the same change');
+    throw invalid(
+      'cancel cannot be undone on its own; to resume, set cancel to false and increase retryFailed in the same update',
+    );
   }
   if (is.cancel === true && retried !== retriedBefore) {
-    throw new ApiRefusal(422, 'Invalid', 'spec: while cancel is true retryFailed begins no round');
+    throw invalid(
+      'retryFailed cannot be changed while cancel is true, because no retry would start; set cancel to false ' +
+        'and increase retryFailed in the same update',
+    );
   }
+}
+
+function invalid(message: string): ApiRefusal {
+  return new ApiRefusal(422, 'Invalid', `spec: ${message}`);
 }
 
 function frozen(spec: SpecLike): object {

@@ -81,10 +81,10 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
     const finished = [...records.entries.values()].flatMap(({ record: { name, isOwed }, finished: end }) =>
       end === undefined ? [] : [{ name, isOwed, atMs: end.atMs }],
     );
-    const promised = [...entries.values(), ...finished].filter(({ isOwed }) => isOwed === true).sort(oldestFirst);
-    const owed = promised.slice(0, promisedBatchSize).map(({ name }) => name);
+    const waiting = [...entries.values(), ...finished].filter(({ isOwed }) => isOwed === true).sort(oldestFirst);
+    const promised = waiting.slice(0, promisedBatchSize).map(({ name }) => name);
     const hasRecords = records.entries.size > 0;
-    return Promise.resolve({ revision, hasRecords, hasReleased: false, asked: [...asked.values()], owed });
+    return Promise.resolve({ revision, hasRecords, hasReleased: false, requests: [...asked.values()], promised });
   }
 
   trim({ nowMs, succeeded, failed, bytes }: CanvasRunRetention): Promise<number> {
@@ -144,7 +144,7 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
       removeEntry(records, name);
       records.adopted.add(run48Of(uid));
     }
-    if (write.is !== 'Restore' && write.apart !== undefined) apart.set(uid, write.apart);
+    if (write.is !== 'Restore' && write.offloadedCanvas !== undefined) apart.set(uid, write.offloadedCanvas);
     const texts = { head: headText(write.run), spec: specText(write.run) };
     entries.set(name, { name, uid, ...texts, shelf: 'Live', atMs, expiresAtMs: Infinity });
     taken.set(name, atMs);

@@ -120,7 +120,7 @@ export class MemoryRecordStore implements RecordStore, StepClaims {
         done: outcomes.filter((outcome) => outcome === 'Succeeded').length,
       },
       backlog: headsOf(live.flatMap(({ backlog }) => backlog ?? [])),
-      owed: new Map(taskQueues.map((queue) => [queue, promisedIn(queue).slice(0, HEADS_BATCH_SIZE)])),
+      promised: new Map(taskQueues.map((queue) => [queue, promisedIn(queue).slice(0, HEADS_BATCH_SIZE)])),
     });
   }
 
