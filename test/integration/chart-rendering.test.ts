@@ -73,7 +73,7 @@ describe('rendering', () => {
     { set: 'payloads.maxResultBytes=1Mi', says: "at '/payloads/maxResultBytes'" },
     { set: 'payloads.maxResultBytes=67108865', says: "at '/payloads/maxResultBytes'" },
     { set: 'payloads.maxListBytes=1023', says: "at '/payloads/maxListBytes'" },
-    { set: 'payloads.maxListBytes=1048575', says: 'make it 1048576 (payloads.maxResultBytes) or more' },
+    { set: 'payloads.maxListBytes=1048575', says: 'set it to 1048576 (payloads.maxResultBytes) or more' },
     { set: 'redis.persistence.size=big', says: "at '/redis/persistence/size'" },
   ])('refuses $set', async ({ set, says }) => {
     const { code, stderr } = await tryCommand(program, ['template', 'arpeggio', chart, '--set', set]);
@@ -97,7 +97,7 @@ describe('rendering', () => {
       spec: { groups: { rules: { annotations: object }[] }[] };
     };
     expect(rule.spec.groups[0]?.rules[1]?.annotations).toEqual({
-      summary: 'TaskQueue {{ $labels.queue }} in {{ $labels.namespace }} cannot be used.',
+      summary: 'TaskQueue {{ $labels.queue }} in {{ $labels.namespace }} is not ready, and cannot be used.',
       runbook_url: 'https://docs/alerts.md#arpeggioqueuenotready',
     });
     const board = manifests.find(({ kind }) => kind === 'ConfigMap') as unknown as { data: Record<string, string> };

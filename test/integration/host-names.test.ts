@@ -60,15 +60,15 @@ const all = ['broker', 'results', 'books', 'record', 'second store'];
 const rows = [
   { keys: both(named), connected: all },
   { keys: sentinel('localhost', 'by-name'), connected: all },
-  { keys: { ...both(named), broker: numbered }, connected: ofResults, refused: /the Redis of broker .* key broker/ },
-  { keys: { ...both(named), results: numbered }, connected: ['broker', 'books'], refused: /Redis of results/ },
-  { keys: sentinel('127.0.0.1', 'by-name'), connected: [], refused: /a Sentinel of broker/ },
+  { keys: { ...both(named), broker: numbered }, connected: ofResults, refused: /the broker Redis .* key broker/ },
+  { keys: { ...both(named), results: numbered }, connected: ['broker', 'books'], refused: /the results Redis/ },
+  { keys: sentinel('127.0.0.1', 'by-name'), connected: [], refused: /a Sentinel of the broker Redis/ },
   { keys: sentinel('localhost', 'by-address'), connected: [], refused: /master by-address .*announce-hostnames/ },
   {
     // The client gives up before it speaks AMQP.
     keys: { ...both(named), broker: `amqps://guest:guest@127.0.0.1:${port}` },
     connected: all.slice(1),
-    refused: /the RabbitMQ/,
+    refused: /the certificate of RabbitMQ/,
   },
 ];
 
@@ -104,7 +104,7 @@ test('the operator refuses the same servers, and names the host and the way out'
     const version = { settings: parsed.value, version: '1' };
     const opened = await openConnection({ namespace: 'ml', name: 'arpeggio' }, version, () => false);
     if (opened.ok) opened.value.brokerClient.disconnect();
-    const told = /is for another host \(IP: 127\.0\.0\.1 .*use a name of the certificate/;
+    const told = /is for another host \(IP: 127\.0\.0\.1 .*use one of the certificate's host names/;
     expect(opened.ok ? 'Ready' : opened.error.message).toMatch(refused ? told : /^Ready$/);
   }
 });
@@ -128,14 +128,14 @@ test('a beat and a worker name a wrong certificate once, and the worker then wai
     await expect.poll(() => first.output()).toMatch(/^CertificateRefused: .* not valid for '127\.0\.0\.1'/m);
   }
   const second = await launch();
-  await expect.poll(() => second.output(), patiently).toContain('the pod waits, because the certificate');
+  await expect.poll(() => second.output(), patiently).toContain('the pod is waiting, because the certificate');
   expect(await redis.keys('arp:[iw]:*')).toEqual([]);
   const present = async (files: TestCertificate): Promise<void> => {
     await redis.call('CONFIG', 'SET', 'tls-cert-file', files.certificate, 'tls-key-file', files.key);
   };
   onTestFinished(() => present({ ca, certificate, key }));
   await present(makeCertificate());
-  await expect.poll(() => second.output(), patiently).toContain('put its authority into the key ca.crt');
+  await expect.poll(() => second.output(), patiently).toContain('put its CA certificate in the key ca.crt');
   await present(right);
   await expect.poll(() => second.output(), patiently).toContain(' ready.');
 });

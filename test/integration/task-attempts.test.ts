@@ -199,7 +199,9 @@ test('a list of scheduled tasks names the queue whose tasks it cannot see', asyn
   });
   const { stdout, stderr } = await plugin('tasks', '--state', 'scheduled', '-n', 'shop');
   expect(stdout).toMatch(/ retry +Scheduled /);
-  expect(stderr).toContain('TaskQueue early has etaWaitsIn: Worker, so its scheduled tasks are not known');
+  expect(stderr).toContain(
+    'TaskQueue early has etaWaitsIn: Worker, so its scheduled tasks are held by workers and cannot be listed',
+  );
 });
 
 test('Prometheus gets each attempt by the name of its task', async () => {
@@ -262,15 +264,15 @@ test('a list warns if the record began more than two minutes after the oldest Ta
     await turns.finish(await turns.take(), { sinceMs: createdAtMs + ms, readUntilMs: Date.now(), gaps: [] }, []);
     return (await plugin('tasks', 'summary', '--since', '50h', '-n', 'late')).stderr;
   };
-  expect(await warningsIfBegunAfter(120_001)).toContain('nothing is known of tasks before');
-  expect(await warningsIfBegunAfter(120_000)).not.toContain('nothing is known of tasks before');
+  expect(await warningsIfBegunAfter(120_001)).toContain('there is no data on tasks before');
+  expect(await warningsIfBegunAfter(120_000)).not.toContain('there is no data on tasks before');
   operator = await startOperator();
 });
 
 test.each([
   [['tasks', '--state', 'done'], '--state is done; give one or more of scheduled, running'],
   [['tasks', '--since', 'noon'], 'since=10m'],
-  [['tasks', 'workers', '--since', '1h'], 'tasks workers has no --since; it has --pool'],
+  [['tasks', 'workers', '--since', '1h'], 'tasks workers has no --since; it supports --pool'],
   [['tasks', 'show', 'nobody'], 'no task nobody is recorded in namespace shop'],
 ])('kubectl arpeggio %j says what is wrong', async (words, message) => {
   const { code, stderr } = await plugin(...words, '-n', 'shop');

@@ -53,6 +53,7 @@ test.each([
   await expect
     .poll(async () => (await readObject(cluster.api, 'CronWorkflow', 'default', 'leap')).status)
     .toMatchObject({ timeZoneEdition, nextRun: expect.stringContaining(`-02-29T12:00:00${offset}`) as string });
-  const warns = (): boolean => operator.lines.some(({ msg }) => msg.startsWith('the operator uses its own time zones'));
+  const warns = (): boolean =>
+    operator.lines.some(({ msg }) => msg.startsWith('the operator uses its built-in time zone database'));
   await expect.poll(warns).toBe(files === 'broken');
 });

@@ -93,10 +93,10 @@ test('a role that does not trust the pod is named, and so is a pod without one',
   const { env } = await anIssuer();
   const stranger = storeOfOperator({ ...env.WebIdentity, AWS_ROLE_ARN: 'another' });
   await expect(stranger.removeRun('run')).rejects.toThrow(
-    /127\.0\.0\.1:\d+ gave no keys.*AccessDenied; let the role trust/,
+    /127\.0\.0\.1:\d+ returned no AWS credentials.*AccessDenied; allow the pod's service account in the trust policy/,
   );
   await expect(storeOfOperator({}).removeRun('run')).rejects.toThrow(
-    /this pod has no identity: give its service account/,
+    /this pod has no AWS identity: give its service account/,
   );
 });
 
@@ -105,7 +105,9 @@ test.each(['results/other-team', 'results/teams', 'results', 'other/team'])(
   async (where) => {
     const issuer = await anIssuer();
     const store = storeOfOperator(issuer.env.Container, `s3://${where}?endpoint=${objects.endpoint}`);
-    await expect(store.removeRun('run')).rejects.toThrow(/may not use its identity.*connections\.identityPlaces/);
+    await expect(store.removeRun('run')).rejects.toThrow(
+      /is not allowed to use its own cloud identity.*connections\.identityPlaces/,
+    );
     expect(issuer.issued()).toBe(0);
   },
 );

@@ -51,10 +51,10 @@ test('celery control changes the limits of a task and the queues, and is told wh
     { error: 'Invalid rate limit string: often; write 10/s, 5/m or 1/h' },
     { error: 'unknown task' },
     { ok: 'time limits set successfully' },
-    { error: 'the WorkerPool decides this for all of its workers: change spec.concurrency there' },
+    { error: 'the WorkerPool controls this setting for all of its workers: change spec.concurrency in the WorkerPool' },
     { ok: 'add consumer other' },
     { ok: 'no longer consuming from other' },
-    { error: expect.stringContaining('knows queues by their names only') as string },
+    { error: expect.stringContaining('supports only queue names, not exchanges or routing keys') as string },
   ]);
   const limited = await harness.meta(await harness.send('stubborn', []));
   expect(limited.result).toMatchObject({ exc_type: 'TimeLimitExceeded', exc_message: [1] });
@@ -69,7 +69,7 @@ test('shutdown lets running tasks finish', async () => {
     { app: `${folder}long.py`, redisUrl: harness.redis.url },
     'app.control.shutdown(destination=["ours@p-0"])',
   );
-  await expect.poll(() => worker.output()).toContain('the worker drains');
+  await expect.poll(() => worker.output()).toContain('the worker is draining');
   gate.open();
   expect((await gone)[0]).toBe(0);
   expect((await harness.meta(id)).result).toBe('rested');

@@ -20,7 +20,7 @@ interface Row {
 }
 
 const underTeam = ['result.backend_transport_options=(dict){"global_keyprefix": "team:"}'];
-const json = "set result_serializer='json' in the Celery app of its worker";
+const json = "set result_serializer='json' in the worker's Celery app";
 
 const rows: readonly Row[] = [
   { release: '5.7.0', how: 'under a prefix', prefix: 'team:', settings: underTeam },

@@ -67,12 +67,12 @@ test.each([
   writeFileSync(join(gates, 'open'), '');
   const [client, keys] = [redis.client({ db }), new BrokerKeys(inFlightKeyPrefix('', rabbit.address))];
   if (isRedis) {
-    await expect.poll(() => log.match(/a task for \S+ waits until the broker/g)).toHaveLength(5);
+    await expect.poll(() => log.match(/a task for \S+ could not be sent; retrying until the broker/g)).toHaveLength(5);
   } else {
     // The message for an exchange stays with its worker. The other tasks end while RabbitMQ is away.
     await expect.poll(() => client.llen(keys.toRepublish)).toBe(4);
     await expect.poll(() => client.get('celery-task-meta-retry')).toContain('RETRY');
-    await expect.poll(() => log).toContain('a task for routed.a waits until');
+    await expect.poll(() => log).toContain('a task for routed.a could not be sent; retrying until');
     expect(await republishPending({ transport, client, keys })).toBe(4);
   }
 

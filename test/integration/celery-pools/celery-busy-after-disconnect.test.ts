@@ -58,7 +58,7 @@ test.each([
     // The idle one last: when it has ended, the others have been watched for as long.
     for (const pod of [busy, early, idle]) pod?.child.kill('SIGSTOP');
     await expect.poll(() => idle?.child.signalCode).toBe('SIGKILL');
-    expect(idle?.output()).toContain('WorkerStalled: the main process of this worker hangs, and has no task');
+    expect(idle?.output()).toContain('WorkerStalled: the main process of this worker is frozen and is running no task');
     for (const pod of [busy, early]) pod?.child.kill('SIGCONT');
     await redis.client().set('open', '1');
     await expect.poll(() => stored('late task')).toContain('SUCCESS');

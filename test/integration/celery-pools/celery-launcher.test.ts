@@ -115,18 +115,18 @@ test("settings win over those of a Django project, with Celery's prefix or witho
 
 test.each([
   [
-    'DevicesUnknown: accelerator.perTask needs the UUIDs of 2 devices nvidia.com/mig-1g.5gb, and nvidia-smi -L lists 0',
+    'DevicesUnknown: accelerator.perTask needs the UUIDs of 2 nvidia.com/mig-1g.5gb devices, but nvidia-smi -L lists 0',
     { settings: { devices: ['nvidia.com/mig-1g.5gb', 2, 1] } },
   ],
   [
-    "AppNotImportable: the Celery app nowhere cannot be imported: ModuleNotFoundError: No module named 'nowhere'; write spec.celery.app as after celery -A in the folder /tmp",
+    "AppNotImportable: the Celery app nowhere cannot be imported: ModuleNotFoundError: No module named 'nowhere'; set spec.celery.app to the value that you pass to celery -A in /tmp",
     { app: '/tmp/nowhere.py' },
   ],
   [
-    "has no attribute 'nothing'; write spec.celery.app as after celery -A in the folder ",
+    "has no attribute 'nothing'; set spec.celery.app to the value that you pass to celery -A in ",
     { app: `${app.slice(0, -3)}:nothing` },
   ],
-  ['json:loads gives a function, which is no Celery app; write spec.celery.app', { app: '/tmp/json:loads' }],
+  ['json:loads resolves to a function, not a Celery app; set spec.celery.app', { app: '/tmp/json:loads' }],
   ['PoolMissing: spec.celery.pool is gevent, and the image cannot load it', { pool: 'gevent' as const }],
 ])('what keeps a worker from starting is its last line: %s', async (sentence, wrong) => {
   const pod = await launchCelery({ app, redisUrl: redis.url(), podUid: 'wrong', ...wrong });
@@ -159,11 +159,11 @@ test('a traceback names file and line of the launcher, and shows the line', asyn
 
 test.each([
   [
-    'has no kombu.transport.redis.Channel._brpop_start, which the launcher needs',
+    'has no kombu.transport.redis.Channel._brpop_start, which Arpeggio needs',
     'from kombu.transport.redis import Channel; del Channel._brpop_start',
   ],
   [
-    "lacks a name that the launcher imports (cannot import name 'MultiChannelPoller' from 'kombu.transport.redis'",
+    "lacks a module or attribute that Arpeggio needs (cannot import name 'MultiChannelPoller' from 'kombu.transport.redis'",
     'import kombu.transport.redis as module; del module.MultiChannelPoller',
   ],
 ])('a release of Celery that is built otherwise is refused by name: %s', async (trouble, change) => {
@@ -174,7 +174,7 @@ test.each([
   const pod = await launchCelery({ ...options, release: '5.7.0' });
   await once(pod.child, 'close');
   expect(pod.output()).toContain(`CeleryUnsupported: Celery 5.7.0 with kombu 5.7.0 and redis 8.1.0 ${trouble}`);
-  expect(pod.output()).toMatch(/: install a Celery from 5.2 to 5.7, or upgrade Arpeggio\n$/);
+  expect(pod.output()).toMatch(/: install a Celery version from 5.2 to 5.7, or upgrade Arpeggio\n$/);
   expect(pod.child.exitCode).toBe(78);
 });
 
@@ -190,7 +190,7 @@ test('a launcher that is larger than an argument may be still reaches Python', a
 test('a worker waits for a broker that is away, and says so', async () => {
   const pod = await launchCelery({ app, redisUrl: 'redis://:secret@127.0.0.1:1/0', podUid: 'early' });
   try {
-    await expect.poll(() => pod.output()).toContain('the broker does not answer, the worker waits for it: ');
+    await expect.poll(() => pod.output()).toContain('the broker is unavailable, so the worker is waiting for it: ');
     expect([pod.child.exitCode, pod.output()]).toEqual([null, expect.not.stringContaining('secret')]);
   } finally {
     await pod.stop(0);

@@ -56,7 +56,9 @@ test.concurrent.for<{ release: CeleryRelease; broker: string; db: number }>([
     await expect.poll(() => workflows.redis.keys('*unacked:*:pod-b.*'), within).toEqual([]);
     process.kill(-doomed.pid, 'SIGKILL');
 
-    expect((await failing.endedWithin(lostWithinMs)).result).toMatch(/WorkerLost.*a task of its replacement vanished/);
+    expect((await failing.endedWithin(lostWithinMs)).result).toMatch(
+      /WorkerLost.*a task in the replacement disappeared/,
+    );
     await expect.poll(() => calls('replace:doomed'), within).toBe(2);
     await workflows.redis.mset(['doomed', 'celery', 'stranger', 'unserved'].flatMap((name) => [`open:${name}`, '']));
     const later = await startLaunched({ ...options, podUid: 'pod-c', queues: ['doomed', 'unserved'] });

@@ -63,7 +63,7 @@ test("the connection's prefix wins over that of the app, also if it is empty, an
   await until(async () => expect(await server.client().get('celery-task-meta-one')).toContain('SUCCESS'));
   expect(await server.client().keys('mine:*')).toEqual([]);
   expect(pod.output()).toContain(
-    "broker_transport_options has the global_keyprefix 'mine:', the connection '', which counts",
+    "broker_transport_options sets global_keyprefix to 'mine:', but the worker uses the connection's prefix ''",
   );
 });
 

@@ -77,7 +77,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     const ended = await workflows.run({ chain: [{ chain: [stop(how), note(how)] }, ...rest] });
     expect(valueOf(ended), pod.output()).toBe(value);
     expect(await callsOf(how)).toEqual([]);
-    expect(ended.summary.endedChains).toBe('task stop (spec.chain[0].chain[0]) ended its chain');
+    expect(ended.summary.endedChains).toBe('task stop (spec.chain[0].chain[0]) ended its chain early');
   });
 
   test('the hooks of a task see the steps that follow it', async ({ expect }) => {

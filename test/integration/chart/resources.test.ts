@@ -84,13 +84,13 @@ describe('the CRDs', () => {
     },
     { what: 'workflow.spec.chain.group.chord', says: ['body', 'header'] },
     { what: 'workflow.spec.map.each', says: ['Instead of task: an element', 'FIELDS:', 'chord', 'when'] },
-    { what: 'workflow.spec.chain.map.batch', says: ['in one call. See kubectl explain workflow.spec.map.batch.'] },
+    { what: 'workflow.spec.chain.map.batch', says: ['items per call. See kubectl explain workflow.spec.map.batch.'] },
     {
       what: 'workflow.spec.chain.group.dependsOn',
       says: ['waits for. See kubectl explain workflow.spec.chain.dependsOn.'],
     },
     { what: 'workflow.spec.map.each.map', says: ['every item of a list. See kubectl explain workflow.spec.map.'] },
-    { what: 'workflow.spec.chain.retry', says: ['Run the task again when it failed', 'escalateTo', 'onLost'] },
+    { what: 'workflow.spec.chain.retry', says: ['Retries the task if it fails', 'escalateTo', 'onLost'] },
     { what: 'workflow.spec.finally', says: ['Tasks that run once at the very end', '-required-'] },
     { what: 'workflow.status.state', says: ['The reason of the condition Succeeded'] },
     { what: 'wp.spec.accelerator', says: ['Devices each pod gets', 'nvidia.com/gpu.product'] },
@@ -132,7 +132,7 @@ describe('a TaskQueue and a WorkerPool', () => {
       why: 'a minimum above the maximum',
       kind: 'WorkerPool',
       spec: { ...pool, autoscaling: { minReplicas: 3, maxReplicas: 2 } },
-      says: 'minReplicas may not be above maxReplicas',
+      says: 'minReplicas must not be greater than maxReplicas',
     },
     {
       why: 'both ways to say how many tasks a slot gets',
@@ -144,19 +144,19 @@ describe('a TaskQueue and a WorkerPool', () => {
       why: 'a drain of a month',
       kind: 'WorkerPool',
       spec: { ...pool, drainTimeout: '720h' },
-      says: 'drainTimeout may be 168h at most',
+      says: 'drainTimeout must be at most 168h',
     },
     {
       why: 'a drain of a week and a second',
       kind: 'WorkerPool',
       spec: { ...pool, drainTimeout: '7d1s' },
-      says: 'drainTimeout may be 168h at most',
+      says: 'drainTimeout must be at most 168h',
     },
     {
       why: 'a duration without unit',
       kind: 'WorkerPool',
       spec: { ...pool, drainTimeout: '30' },
-      says: 'spec.drainTimeout: Invalid value: "30": is no duration; write 90s, 1h30m or 7d',
+      says: 'spec.drainTimeout: Invalid value: "30": must be a duration like 90s, 1h30m or 7d',
     },
     {
       why: 'a quantity that is none',
@@ -168,7 +168,7 @@ describe('a TaskQueue and a WorkerPool', () => {
       why: "the operator's own variables",
       kind: 'WorkerPool',
       spec: { ...pool, env: [{ name: 'ARPEGGIO_QUEUES', value: 'x' }] },
-      says: 'set by the operator',
+      says: 'reserved for the operator',
     },
     {
       why: 'a variable with two values',
@@ -200,7 +200,7 @@ describe('a TaskQueue and a WorkerPool', () => {
       why: 'a priority among the arguments',
       kind: 'TaskQueue',
       spec: { queueArguments: { 'x-max-priority': 9 } },
-      says: 'write maxPriority in spec',
+      says: 'use spec.maxPriority instead',
     },
     {
       why: 'a time to live in words',
@@ -212,7 +212,7 @@ describe('a TaskQueue and a WorkerPool', () => {
       why: 'priorities of a quorum queue',
       kind: 'TaskQueue',
       spec: { queueType: 'quorum', maxPriority: 9 },
-      says: 'maxPriority is for classic queues',
+      says: 'maxPriority is valid only for classic queues',
     },
     ...[
       { why: 'limits by no key', spec: { perKey: { maxInFlight: 1 } }, says: 'spec.perKey.key: Required' },
@@ -222,7 +222,7 @@ describe('a TaskQueue and a WorkerPool', () => {
       { why: 'strictOrder alone', spec: { perKey: { key: 'task', strictOrder: true } }, says: 'set maxInFlight: 1' },
       { why: 'a unique task twice', spec: { unique: [{ task: 'a' }, { task: 'a' }] }, says: 'Duplicate value' },
       { why: 'an unknown keep', spec: { unique: [{ task: 'a', keep: 'last' }] }, says: '"First", "Last"' },
-      { why: 'maxDelay alone', spec: { unique: [{ task: 'a', maxDelay: '1m' }] }, says: 'limits debounce' },
+      { why: 'maxDelay alone', spec: { unique: [{ task: 'a', maxDelay: '1m' }] }, says: 'requires debounce' },
       { why: 'maxParked without a unit', spec: { maxParked: '100' }, says: 'spec.maxParked' },
     ].map((row) => ({ ...row, kind: 'TaskQueue' })),
     { why: 'a route twice', kind: 'TaskQueue', spec: { routes: ['a', 'a'] }, says: 'Duplicate value' },
@@ -244,7 +244,7 @@ describe('a TaskQueue and a WorkerPool', () => {
 
   test('a pool whose name would not fit into a label is refused', async () => {
     const said = await kubectl.refused(['create', '-f', '-'], object('WorkerPool', 'p'.repeat(64), pool));
-    expect(said).toContain('63 characters at most');
+    expect(said).toContain('at most 63 characters');
   });
 
   test('get their defaults, a Workflow none', async () => {

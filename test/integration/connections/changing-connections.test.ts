@@ -41,7 +41,8 @@ test('tasks that a moved queue leaves behind are named by queue and Workflow, an
   await expect.poll(() => redis.llen('nobody'), patiently).toBe(1);
 
   await moveTo('other');
-  const told = '1 task waits in nobody of connection arpeggio, where the queue was before and no pool serves it';
+  const told =
+    "1 task waits in the TaskQueue's previous location, queue nobody of connection arpeggio, which no pool serves";
   expect(await untilQueue('nobody', 'TasksLeftBehind')).toMatchObject({
     status: 'True',
     message: expect.stringContaining(told) as string,

@@ -143,7 +143,9 @@ describe.concurrent.for<Runtime>(['TypeScript', '5.7.0'])('a worker of %s', { ti
     pod.child.kill('SIGTERM');
     pod.open();
     await untilEnded(pod, runtime === 'TypeScript' ? 1 : 75);
-    expect(pod.output()).toContain('its tasks run again elsewhere');
+    expect(pod.output()).toContain(
+      runtime === 'TypeScript' ? 'its tasks will run again on other workers' : 'its tasks will run in another pod',
+    );
     // The operator returns the message from here once the pod is gone.
     const books = [...(await client.keys('unacked:*')), 'unacked'];
     expect((await Promise.all(books.map((key) => client.hvals(key)))).flat()).toHaveLength(1);

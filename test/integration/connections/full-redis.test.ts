@@ -153,7 +153,7 @@ describe.each([
   test('a new operator scales pools from zero, and their workers start', async () => {
     await Promise.all([resume('WorkerPool', 'python'), resume('WorkerPool', 'node')]);
     await expect.poll(() => Promise.all([replicasOf('python'), replicasOf('node')]), patiently).toEqual([1, 1]);
-    expect(await poolMessage()).toContain('Pods still start');
+    expect(await poolMessage()).toContain('Pods can still start');
     const { redisUrl: url, amqpUrl = url } = servers();
     [celery, typescript] = await Promise.all([
       startLaunched({ ...servers(), podUid: 'python', queues: ['celery', 'keyed', 'bulk'], concurrency: 2, env }),
@@ -221,7 +221,7 @@ describe.each([
       await expect
         .poll(() => workers.map((each) => each?.output()), patiently)
         .toEqual(workers.map(() => expect.stringContaining('Raise maxmemory') as string));
-      await expect.poll(poolMessage, patiently).toContain('reserve is used up');
+      await expect.poll(poolMessage, patiently).toContain('reserve above maxmemory is used up');
       // The time limits of the Python tasks pass. During a shutdown, another part of Celery checks them.
       await sleep(4_500);
       celery?.child.kill('SIGTERM');
@@ -233,7 +233,7 @@ describe.each([
       );
       for (const id of Object.keys(large)) expect(held.join()).toContain(id);
       // Only tasks wait, and not the thread that copies the state of a unique call.
-      expect(celery?.output()).not.toContain('Redis is full, so the worker waits');
+      expect(celery?.output()).not.toContain('Redis is full, so the worker is blocked');
       await client.config('SET', 'maxmemory', 0);
       await expect.poll(() => resultsOf(Object.keys(large)), patiently).toEqual(large);
     },

@@ -85,5 +85,5 @@ test('an authority that only the image trusts is checked strictly, and the pod a
   const env = { SSL_CERT_FILE: ca };
   const pod = await launchCelery({ app, pythonVersion: NEWEST_PYTHON, redisUrl: urlOf(7), podUid, env });
   await once(pod.child, 'close');
-  expect(pod.output()).toMatch(/^CertificateRefused: .*key usage.*: put its authority into the key ca\.crt/m);
+  expect(pod.output()).toMatch(/^CertificateRefused: .*key usage.*: put its CA certificate in the key ca\.crt/m);
 });

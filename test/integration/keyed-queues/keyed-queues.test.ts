@@ -97,7 +97,9 @@ describe.concurrent('a queue with rules by key', () => {
     });
     await lab.untilState('quiet', 'Succeeded');
     await lab.space.create('Workflow', 'impatient', { ...step('turns', 'loud', 'loud'), waitLimit: '1s' });
-    expect((await lab.untilState('impatient', 'Failed')).failures?.[0]?.message).toContain('waited for its key');
+    expect((await lab.untilState('impatient', 'Failed')).failures?.[0]?.message).toContain(
+      'delayed by a per-key limit',
+    );
     await untilQueue('turns', { waiting: 299, parked: 299, startable: 0, held: 0, inFlight: 2 });
     await lab.patch('loud', { cancel: true });
     await lab.untilState('loud', 'Cancelled');
@@ -235,7 +237,7 @@ describe.concurrent('a queue with rules by key', () => {
     try {
       await untilReason('TaskQueue', 'first', 'WorkersIgnoreHeaders');
       await patchQueue('first', { unique: [{ task: 'work', includeScheduled: true }] });
-      expect((await untilReason('WorkerPool', 'first', 'WorkersTooOld')).message).toContain('workers are of 0.4.0');
+      expect((await untilReason('WorkerPool', 'first', 'WorkersTooOld')).message).toContain('workers of version 0.4.0');
       await untilReason('TaskQueue', 'first', 'Ready');
     } finally {
       await old.stop('SIGKILL');

@@ -363,7 +363,7 @@ test('a pod says before its first task that one which expires in its queue gets 
   await client.set('open', '1');
   await until(async () => expect(await begun()).toEqual(['one', 'next']));
   expect(await client.get('celery-task-meta-late')).toBeNull();
-  expect(pod.output()).toMatch(/RabbitMQ deletes a task whose expires passes in its queue.*PENDING[^]* ready\./);
+  expect(pod.output()).toMatch(/RabbitMQ deletes a task that expires while it is queued.*PENDING[^]* ready\./);
 });
 
 test('a pod keeps its books where the operator looks, whatever the name of the virtual host', async () => {

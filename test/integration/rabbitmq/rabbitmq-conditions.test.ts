@@ -139,7 +139,9 @@ test('an account without rights, and a queue that somebody deletes', async () =>
   await allow('bob', 'bobs', '^$');
   const until = await queueOn('bob:pw', 'bobs');
   const { message } = await until('NotPermitted');
-  expect(message).toMatch(/the queue jobs could not be made: .* allow it to configure the queue/);
+  expect(message).toMatch(
+    /the queue jobs could not be declared in the broker: .* grant the broker user the configure permission for the queue/,
+  );
   await allow('bob', 'bobs', '.*');
   await until('Ready');
   await allow('bob', 'bobs', '^$');
@@ -155,13 +157,13 @@ describe('what is taken ends, and the rest waits,', () => {
     {
       name: 'while the server has no room on its disk',
       begin: () => rabbit.ctl('set_disk_free_limit', '1000000GB'),
-      says: ['WritesRefused', /takes no messages, for its disk is almost full: make room there/],
+      says: ['WritesRefused', /is blocking publishers because its disk is almost full: free up disk space/],
       end: () => rabbit.ctl('set_disk_free_limit', '1MB'),
     },
     {
       name: 'while the server accepts connections and answers nothing',
       begin: () => rabbit.freeze(),
-      says: ['BrokerUnreachable', /does not answer: restart it if it hangs/],
+      says: ['BrokerUnreachable', /does not respond: restart it if it hangs/],
       end: () => rabbit.thaw(),
     },
     {

@@ -83,7 +83,7 @@ test('the operator finds, revokes and misses tasks of Celery workers, and hears 
   await expect.poll(() => left.mock.calls.flat() as unknown[]).toContain([...holders.values()][0]);
   expect((await workers.queryWorkers(new Set(['runs']))).workers).toEqual({
     ok: false,
-    error: 'no worker hears remote control at present',
+    error: 'no worker is currently listening for remote control commands',
   });
 });
 

@@ -53,7 +53,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
   test('says what is wrong, without a password', async () => {
     const address = { ...addressOf(rabbit.managementUrl), username: 'ann', password: 's3cret' };
     const refused = readQueueSettings({ address, broker: rabbit.address }, []);
-    await expect(refused).rejects.toThrow('refuses the account: give it the tag management');
+    await expect(refused).rejects.toThrow('rejects the account: give the account the tag management');
     const [port = 0] = await freePorts(1);
     const away = readQueueSettings({ address: { ...address, port }, broker: rabbit.address }, []);
     await expect(away).rejects.toThrow(`the management API at 127.0.0.1:${port} refuses connections`);

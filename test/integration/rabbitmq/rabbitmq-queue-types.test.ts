@@ -61,7 +61,7 @@ describe.for([
     await expect.poll(() => first.output()).toContain('QueueIsStream: the queue stream is a stream');
     const second = await launchCelery(options);
     onTestFinished(() => second.stop(0));
-    await expect.poll(() => second.output(), patiently).toContain('the pod waits, because the queue stream');
+    await expect.poll(() => second.output(), patiently).toContain('the pod is waiting, because the queue stream');
     expect(first.output() + second.output()).not.toContain(' ready.');
     await rabbit.manage('DELETE', '/queues/VHOST/stream');
     await expect.poll(() => second.output(), patiently).toContain(' ready.');

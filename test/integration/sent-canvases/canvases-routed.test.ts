@@ -85,7 +85,9 @@ describe.each([
 
   test('the first canvas has a pod started, and goes where the router of the app says', async () => {
     const id = await python("send('plain', 'by_decorator', 'by_function', 'by_pattern')");
-    await expect.poll(events, patiently).toContainEqual(expect.stringContaining('until a pod of WorkerPool cpu says'));
+    await expect
+      .poll(events, patiently)
+      .toContainEqual(expect.stringContaining('until a pod of WorkerPool cpu reports'));
     expect(await specOf(id)).toBeUndefined();
     await runWorkerOf('routed:1');
     expect(await python(`app.AsyncResult('${id}').get(timeout=90)`)).toBe("['celery', 'heavy', 'heavy', 'heavy']");
@@ -94,12 +96,12 @@ describe.each([
   test.runIf(broker === 'Redis')('a queue without a TaskQueue is named, and so is a route in doubt', async () => {
     await python("send('receipt', 'by_size')");
     for (const sentence of [
-      'the app sends receipt to the queue mail, which has no TaskQueue',
-      'by_size may run in another queue than with Celery, because the router reads the arguments',
+      'the app routes receipt to the queue mail, which has no TaskQueue',
+      'by_size may be routed to a different queue than Celery would choose, because the router reads the arguments',
     ])
       await expect.poll(events, patiently).toContainEqual(expect.stringContaining(sentence));
     const pools = async () => JSON.stringify(await listed('/apis/arpeggio.dev/v1alpha1', 'workerpools'));
-    await expect.poll(pools, patiently).toContain('the app sends tasks to mail, where they wait');
+    await expect.poll(pools, patiently).toContain('the app sends tasks to the queue mail, where they wait');
   });
 
   test.runIf(broker === 'Redis')(

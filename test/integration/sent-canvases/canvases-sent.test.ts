@@ -216,7 +216,7 @@ describe.each(['Redis', 'RabbitMQ'])('on %s', (broker) => {
     expect(shown).toEqual([
       ['CanvasError', expect.stringContaining('is a chord without a body')],
       ['CanvasError', expect.stringContaining('takes one canvas and was given 0 arguments')],
-      ['CanvasError', expect.stringContaining('canvas.options.countdown is no number')],
+      ['CanvasError', expect.stringContaining('canvas.options.countdown is not a number')],
       ['NotRegistered', expect.stringContaining('other')],
     ]);
   });
@@ -326,7 +326,11 @@ describe.each(['Redis', 'RabbitMQ'])('on %s', (broker) => {
       "taken = send('11111111-1111-4111-8111-111111111111').get(timeout=60, propagate=False)",
       "show([twice[0].get(timeout=60), notes.llen('test:called:any id'), str(taken)])",
     ]);
-    expect(shown).toEqual(['any id', 1, expect.stringContaining('somebody else made a Workflow named canvas-1111')]);
+    expect(shown).toEqual([
+      'any id',
+      1,
+      expect.stringMatching(/a Workflow named canvas-1111\S* already exists and was not created for this canvas/),
+    ]);
   });
 
   test('a WorkerPool that would take the canvases is named', async () => {
@@ -339,7 +343,7 @@ describe.each(['Redis', 'RabbitMQ'])('on %s', (broker) => {
       type: 'Ready',
       reason: 'TakenByWorkers',
     });
-    expect(message).toContain('the workers of WorkerPool thief would take them');
+    expect(message).toContain('the workers of WorkerPool thief would consume them');
   });
 
   test('an operator that comes back goes on with canvases that run, takes those that were sent meanwhile, and hears of revokes', async () => {

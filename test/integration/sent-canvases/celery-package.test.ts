@@ -321,7 +321,7 @@ results += [canvas()(), canvas()()]
 show([[[each.get(timeout=100), arpeggio_celery.workflow_name(each)] for each in results], [each.getMessage() for each in log.buffer]])`);
       expect(shown).toEqual([
         Array.from({ length: 3 }, () => [[1, 1], null]),
-        [expect.stringContaining('no TaskQueue takes canvases from the queue nobody')],
+        [expect.stringContaining('no TaskQueue accepts canvases on the queue nobody')],
       ]);
     },
   );

@@ -189,7 +189,7 @@ describe.each([
 
   test('a canvas that no operator would take is not sent', async () => {
     const echo = clientOf({ ...servers(), canvasQueue: 'flows' }).task('echo');
-    await expect(group(echo.s(1)).delay()).rejects.toThrow('no TaskQueue takes canvases from the queue flows');
+    await expect(group(echo.s(1)).delay()).rejects.toThrow('no TaskQueue accepts canvases on the queue flows');
     expect(await (await echo.applyAsync([1], { queue: 'default' })).get()).toBe(1);
   });
 });
@@ -231,7 +231,7 @@ test('an account that may not read results gets small ones from status, and the 
   const results = await Promise.all([0, 'small', 'x'.repeat(20_000)].map((value) => app.task('echo').delay(value)));
   const [zero, small, large] = await Promise.all(results.map((each) => each.get().catch((error: unknown) => error)));
   expect([zero, small]).toEqual([0, 'small']);
-  expect(String(large)).toContain('allow it to get taskresults');
+  expect(String(large)).toContain('allow the account to get taskresults');
   await expect(app.result('no-such-run').get()).rejects.toThrow(ResultUnavailable);
 });
 

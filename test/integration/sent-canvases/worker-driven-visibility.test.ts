@@ -170,7 +170,7 @@ describe.concurrent('a worker-driven run', () => {
     await expect
       .poll(async () => (await runOf(id)).status, { interval: 500 })
       .toMatchObject({ silentWorker: { pod: name } });
-    expect((await arpeggio('why', id)).stdout).toContain(`is with the worker in pod ${name}`);
+    expect((await arpeggio('why', id)).stdout).toContain(`is held by the worker in pod ${name}`);
   });
 
   test('is named by its task and found by its name behind a thousand newer ones', async ({ expect }) => {

@@ -40,7 +40,7 @@ describe('code that a task left running', () => {
     const next = await run('innocent', []);
     expect(next.status).toBe('SUCCESS');
     expect(next.result).not.toBe(first.result);
-    expect(worker.output()).toMatch(/"lastTask":"leave".*left running blocks its thread/);
+    expect(worker.output()).toMatch(/"lastTask":"leave".*left running is blocking its thread/);
 
     free();
     await untilNoted('flushed');
@@ -55,7 +55,7 @@ describe('code that a task left running', () => {
       await untilNoted('blocks', n);
     }
     const id = await harness.send('innocent', []);
-    await expect.poll(() => worker.output().split('blocks its thread').length - 1, patiently).toBe(4);
+    await expect.poll(() => worker.output().split('is blocking its thread').length - 1, patiently).toBe(4);
     free();
     expect(threads).toContain((await harness.meta(id)).result);
   });
@@ -77,7 +77,7 @@ describe('a call into native code that outlasts its time limit', () => {
   test('is named in the log, and does not keep the worker from ending', async () => {
     const worker = await work();
     expect(await query()).toMatchObject(timedOut);
-    await expect.poll(worker.output, patiently).toMatch(/"task":"query".*a thread cannot be ended/);
+    await expect.poll(worker.output, patiently).toMatch(/"task":"query".*a task thread cannot be terminated/);
     expect(await run('innocent', [])).toMatchObject({ status: 'SUCCESS' });
     expect(await worker.stop('SIGTERM')).toBe(0);
   });
@@ -86,6 +86,6 @@ describe('a call into native code that outlasts its time limit', () => {
     const worker = await work(16);
     expect(await Promise.all([query(), query(), query(), query()])).toMatchObject(Array(4).fill(timedOut));
     await expect.poll(() => worker.child.exitCode, patiently).toBe(1);
-    expect(worker.output()).toMatch(/"signal":"ThreadsDoNotEnd".*the worker drains/);
+    expect(worker.output()).toMatch(/"signal":"ThreadsDoNotEnd".*the worker is draining/);
   });
 });

@@ -182,7 +182,7 @@ describe.concurrent('ownProcess', () => {
       const id = await send('waits', [end.path]);
       const { pid } = (await harness.meta(id, /PROGRESS/)).result as Place;
       const stopped = worker.stop('SIGTERM');
-      await expect.poll(() => worker.output(), patiently).toContain('the worker drains');
+      await expect.poll(() => worker.output(), patiently).toContain('the worker is draining');
       end.open();
       expect(await harness.meta(id)).toMatchObject({ status: 'SUCCESS' });
       expect(await stopped).toBe(0);
@@ -195,11 +195,11 @@ describe.concurrent('ownProcess', () => {
     const { run, start } = podOf('broken', 1, { BROKEN: broken.path });
     const worker = await start();
     broken.open();
-    const message = expect.stringMatching(/^no process could be begun: .*cannot load today/s) as string;
+    const message = expect.stringMatching(/^no process could be started for the task: .*cannot load today/s) as string;
     expect((await run('where_own')).result).toMatchObject({ exc_type: 'WorkerLostError', exc_message: [message] });
     rmSync(broken.path);
     expect(await run('where_own')).toMatchObject({ status: 'SUCCESS' });
-    expect(worker.output()).not.toContain('the worker drains');
+    expect(worker.output()).not.toContain('the worker is draining');
   });
 
   test('replaces a process after maxTasksPerChild', async () => {

@@ -33,8 +33,11 @@ test('modules that cannot be loaded again lose the call: the log hears of it, an
     const first = runner.run(call, support);
     await writeFile(tasksPath, 'throw new Error("secret");');
     const second = await runner.run(call, support);
-    expect(second).toMatchObject({ kind: 'Lost', logMessage: 'no thread could be begun (TasksUnusable)' });
-    expect('message' in second ? second.message : '').toMatch(/^no thread could be begun: .*secret/s);
+    expect(second).toMatchObject({
+      kind: 'Lost',
+      logMessage: 'no thread could be started for the task (TasksUnusable)',
+    });
+    expect('message' in second ? second.message : '').toMatch(/^no thread could be started for the task: .*secret/s);
     await runner.close();
     expect(await first).toMatchObject({ kind: 'Lost' });
   } finally {
@@ -340,7 +343,7 @@ describe('a thread that is blocked by what a call has left', { timeout: 60_000 }
     vi.advanceTimersByTime(59_000);
     expect(warnings).toHaveLength(1);
     vi.advanceTimersByTime(1_000);
-    expect(warnings[1]).toMatch(/for a minute, and is ended/);
+    expect(warnings[1]).toMatch(/for a minute; terminating the thread/);
   });
 
   test('holds no call back when the runner closes', async () => {

@@ -42,7 +42,7 @@ test.each([
   bad.open();
   const line = await told(worker, id);
   expect(line).toMatchObject({ level: 50, task: careless, type: 'Error' });
-  expect(line.msg).toMatch(/^after its end a task left an error/);
+  expect(line.msg).toMatch(/^uncaught error from a task that had already finished/);
   expect(worker.output()).not.toContain('the audit service is down');
   end.open();
   expect(await harness.meta(other)).toMatchObject({ status: 'SUCCESS', result: 'waited' });
@@ -72,7 +72,7 @@ test('an error of the worker itself is told, and the worker ends once its tasks 
   const id = await harness.send('waits', [end.path]);
   await harness.meta(id, /STARTED/);
   worker.child.kill('SIGUSR2');
-  const isDraining = (): true | undefined => (worker.output().includes('the worker drains') ? true : undefined);
+  const isDraining = (): true | undefined => (worker.output().includes('the worker is draining') ? true : undefined);
   await harness.until(() => Promise.resolve(isDraining()), 'the end of claiming');
   expect(worker.output()).toContain('a fault of ours');
   end.open();

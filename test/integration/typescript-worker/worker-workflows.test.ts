@@ -116,7 +116,9 @@ describe('on our workers a Workflow', () => {
       spec: { task: 'stubborn', timeLimit: '1s' },
       status: {
         state: 'Failed',
-        failures: [{ type: 'TimeLimitExceeded', message: 'it ran longer than its time limit of 1 s, and was ended' }],
+        failures: [
+          { type: 'TimeLimitExceeded', message: 'the task ran longer than its time limit of 1 s, and was terminated' },
+        ],
       },
     },
     {

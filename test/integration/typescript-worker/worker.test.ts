@@ -268,7 +268,7 @@ describe('a worker', () => {
     const [letter = '{}'] = await queues.lrange('arp:dead:celery', 0, 0);
     expect(JSON.parse(letter)).toMatchObject({ reason: 'Poison' });
     const [{ mark } = { mark: '' }] = await readEntries(queues, 'arp:dead:celery');
-    const again = { list: 'celery', bell: 'arp:bell:celery' };
+    const again = { list: 'celery', wakeList: 'arp:bell:celery' };
     expect(await resendDeadLetter(queues, { list: 'arp:dead:celery', mark }, again)).toBe(true);
     expect(await metaOf(id, /SUCCESS/)).toMatchObject({ result: 2 });
   });
@@ -303,7 +303,7 @@ describe('a worker that is asked to end', () => {
     await untilBegun(running);
     expect(await held()).toBe(1);
     const ended = worker.stop('SIGTERM');
-    const isDraining = (): true | undefined => (worker.output().includes('the worker drains') ? true : undefined);
+    const isDraining = (): true | undefined => (worker.output().includes('the worker is draining') ? true : undefined);
     await until(() => Promise.resolve(isDraining()), 'the end of claiming');
     const next = await send('add', [1, 1]);
     gate.open();
@@ -332,7 +332,7 @@ describe('when Redis goes away and comes back', () => {
     await untilBegun(id);
     await redis.kill();
     gate.open();
-    await expect.poll(worker.output).toContain('could not be stored yet');
+    await expect.poll(worker.output).toContain('a write to the broker or the result store failed');
     await redis.restart();
     expect((await metaOf(id)).result).toBe('waited');
     const after = await until(() => send('add', [3, 4]), 'the broker');
