@@ -232,5 +232,7 @@ test('an init container that fails is named, with the command for its log', asyn
     { status },
     'application/merge-patch+json',
   );
-  expect((await until('failing', 'SideContainerFailing')).message).toMatch(/container fetch .*exit code 3.* -c fetch$/);
+  expect((await until('failing', 'SideContainerFailing')).message).toMatch(
+    /container fetch .*exited with code 3.* -c fetch$/,
+  );
 });
