@@ -67,7 +67,8 @@ class CanvasQueue:
             return f"the app's broker is {kind}, and Arpeggio supports only Redis and RabbitMQ"
         if self._is_marked(connection) if kind == 'redis' else self._exists(connection):
             return None
-        return f'no TaskQueue takes canvases from the queue {self._name} of this broker; give one `canvases: {{}}`'
+        problem = f'no TaskQueue accepts canvases on the queue {self._name} of this broker'
+        return f'{problem}; create one with `canvases: {{}}`'
 
     def _is_marked(self, connection: Connection) -> bool:
         with connection.default_channel.conn_or_acquire() as client:
@@ -97,7 +98,7 @@ class CanvasQueue:
         )
         text = serialization.dumps(body, serializer='json')[2]
         if len(text) > MAX_MIB * 2**20:
-            raise UnsupportedCanvas(f'the canvas is more than {MAX_MIB} MiB as JSON')
+            raise UnsupportedCanvas(f'the canvas is larger than {MAX_MIB} MiB as JSON')
         headers = {**headers, EXPIRES_HEADER: self._expiry(), **more_headers}
         delivery = {'exchange': '', 'routing_key': self._name, 'delivery_mode': 2}
         return RunMessage(run_id, text, {**delivery, 'headers': headers, **properties})

@@ -95,7 +95,7 @@ class Run:
     def state_of(self, path: str) -> str:
         """The state of the element at a path such as `spec.chain[1]`: `Waiting`, `Active`, `Succeeded`, `Skipped`…"""
         if path not in self._states:
-            raise WorkflowError(f'no element stands at {path}; there are {", ".join(self._states)}')
+            raise WorkflowError(f'the workflow has no element at path {path}; the paths are {", ".join(self._states)}')
         return self._states[path]
 
     def finish(self) -> None:

@@ -480,7 +480,7 @@ def test_a_canvas_that_is_longer_than_the_operator_reads_is_not_sent(app):
     limits = (Path(__file__).parents[2] / 'core/base/limits.ts').read_text()
     max_mib = int(re.search(r'sentCanvasBytes: (\d+) \* 1024 \* 1024', limits)[1])
     arpeggio_celery.install(app, queue=app.canvases, fallback=False)
-    with pytest.raises(arpeggio_celery.UnsupportedCanvas, match=f'more than {max_mib} MiB'):
+    with pytest.raises(arpeggio_celery.UnsupportedCanvas, match=f'larger than {max_mib} MiB'):
         chain(app.tasks['a'].s('x' * max_mib * 2**20))()
     assert natively_sent(app) == []
 

@@ -6,8 +6,8 @@ from arpeggio_launcher.connections.certificate_rules import describe_refusal
 @pytest.mark.parametrize(
     ('reason', 'remedy'),
     [
-        ('unable to get local issuer certificate', 'add its CA to the key ca.crt'),
-        ('Missing Authority Key Identifier', 'add its CA to the key ca.crt'),
+        ('unable to get local issuer certificate', 'put its CA certificate in the key ca.crt'),
+        ('Missing Authority Key Identifier', 'put its CA certificate in the key ca.crt'),
         ('certificate has expired', 'renew the certificate'),
         ('certificate is not yet valid', 'correct the clock'),
         ('EE certificate key too weak', 'give the server a certificate whose chain has stronger keys'),

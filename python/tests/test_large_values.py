@@ -43,7 +43,7 @@ def test_only_references_with_the_mark_of_the_message_become_values(volume):
 
 @pytest.mark.parametrize(('name', 'run'), [(NAME, 'run-2'), ('../' + NAME[6:], '..')])
 def test_a_task_gets_no_value_from_outside_its_run(volume, name, run):
-    with pytest.raises(ValueUnavailable, match='has its values in volume://claim/team/a/'):
+    with pytest.raises(ValueUnavailable, match='can read values only from volume://claim/team/a/'):
         resolve(volume, reference(name), run)
 
 
@@ -69,8 +69,8 @@ def test_an_unreachable_store_is_retried_more_often_than_one_that_refuses(pauses
 @pytest.mark.parametrize(
     ('status', 'content', 'kind', 'text'),
     [
-        (404, b'<Code>NoSuchBucket</Code>', StoreRefused, 'answers NoSuchBucket: make the bucket'),
-        (429, b'', OSError, 'answers the status 429: it is overloaded'),
+        (404, b'<Code>NoSuchBucket</Code>', StoreRefused, 'responded with NoSuchBucket: make the bucket'),
+        (429, b'', OSError, 'responded with HTTP status 429: it is overloaded'),
     ],
 )
 def test_an_answer_of_the_object_store_comes_with_a_way_out(status, content, kind, text):

@@ -93,7 +93,7 @@ class Schedule:
                     with contextlib.suppress(*REDIS_ERRORS):
                         seconds = min(seconds, self._release(send_due))
                 except Exception as error:  # Without this thread, due messages would depend on the operator.
-                    log(f'due messages could not go to their queues: {error!r}')
+                    log(f'scheduled messages that are due could not be moved to their queues; trying again: {error!r}')
             self._poll_within(seconds)
 
     def close(self) -> None:

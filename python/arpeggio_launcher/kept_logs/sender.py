@@ -37,7 +37,7 @@ class LogSender:
         """A log without text removes what was saved while its attempt ran."""
         added = self._spare if entry['state'] in SPARE_STATES else self._failures
         if len(added) == shared.MAX_WAITING_LOGS:
-            self._warn('too many logs wait for Redis')
+            self._warn('too many task logs are waiting to be written to Redis')
         added.append(entry)
 
     def send(self) -> bool:
@@ -86,4 +86,4 @@ class LogSender:
     def _warn(self, why: object) -> None:
         if not self._has_warned:
             self._has_warned = True
-            log(f'logs of tasks could not be kept: {why}')
+            log(f'task logs could not be stored: {why}')

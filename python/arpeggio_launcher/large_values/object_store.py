@@ -122,11 +122,11 @@ def _trusting(_certificates: bytes, ca_file: str | None) -> ssl.SSLContext:
 
 def failure_of(server: str, status: int, content: bytes) -> Exception:
     found = re.search(rb'<Code>([\w.]{1,64})</Code>', content)
-    code = found[1].decode() if found else f'the status {status}'
+    code = found[1].decode() if found else f'HTTP status {status}'
     if code == 'NoSuchKey':
         return StoreRefused(f'it {shared.GONE_VALUE}')
     is_refusal = status < 500 and status not in (408, 429) and code not in shared.PASSING_CODES
     name = code.split('.')[0] if is_refusal else code
     advice = shared.STORE_WAYS_OUT.get(name) or shared.OTHER_WAYS_OUT['ofRequest' if is_refusal else 'ofStore']
-    message = f'the value store at {server} answers {code}: {advice}'
+    message = f'the value store at {server} responded with {code}: {advice}'
     return StoreRefused(message) if is_refusal else OSError(message)

@@ -160,7 +160,8 @@ def _cut(content: bytes, references: list[Reference]) -> deque[deque[Any]]:
             return
         end = reference['from'] + reference['count']
         if not is_list(value) or len(value) < end:
-            raise ValueUnavailable(f'{reference[shared.VALUE_URL_KEY]} holds no list of {end} items')
+            url = reference[shared.VALUE_URL_KEY]
+            raise ValueUnavailable(f'{url} does not contain a list of at least {end} items')
         for at in range(reference['from'], end):
             item = _field_of(_item_of(value, at), reference)
             yield copy.deepcopy(item) if at in taken else item

@@ -128,9 +128,9 @@ class LargeResults:
     def _put(self, backend: RedisBackend, content: bytes, run: str, pauses_seconds: Sequence[float]) -> str:
         if len(content) > shared.MAX_VALUE_BYTES:
             size = f'it has {len(content)} bytes, but a task can return at most {shared.MAX_VALUE_BYTES}'
-            raise StoreRefused(f'{size}; store it yourself, and return its address')
+            raise StoreRefused(f'{size}; store larger data yourself, and return a reference to it')
         if not is_run(run):
-            raise StoreRefused('the task message does not identify its run')
+            raise StoreRefused('the task message has no valid run id, which is needed to locate its large values')
         name = f'{run}/{hashlib.sha256(content).hexdigest()}'
 
         def put() -> None:

@@ -39,12 +39,12 @@ class Sources:
         store, run, url = self._store, self._run, reference[shared.VALUE_URL_KEY]
         digest, what = url[-64:], f'an argument of {reference["bytes"]} bytes is in {url}'
         if store is None:
-            raise ValueUnavailable(f'{what}, and the connection of this worker has no key values')
+            raise ValueUnavailable(f"{what}, but this worker's connection Secret has no value store (the key values)")
         folder = url[:-65].rpartition('/')[2]
         if folder.startswith(shared.CACHE_FOLDER_START):  # Any run may read the values of cached tasks.
             run = folder
         if url != store.url_of(f'{run}/{digest}') or not is_run(run) or not re.fullmatch('[0-9a-f]{64}', digest):
-            raise ValueUnavailable(f'{what}, and the connection of this worker has its values in {store.url_of(run)}')
+            raise ValueUnavailable(f'{what}, but this worker can read values only from {store.url_of(run)}')
 
         def read() -> bytes:
             content = store.get(f'{run}/{digest}')
@@ -55,7 +55,8 @@ class Sources:
         try:
             return with_retries(PAUSES_SECONDS, read)
         except STORE_ERRORS as error:
-            raise ValueUnavailable(f'{what}, and cannot be had: {error}') from None
+            # The operator finds the URL of a missing cached value by the words "is in <url>, and".
+            raise ValueUnavailable(f'{what}, and cannot be read: {error}') from None
 
     def results(self, fields: list[str]) -> list[str]:
         def read() -> list[str]:

@@ -55,7 +55,7 @@ def with_retries(pauses_seconds: Sequence[float], call: Callable[[], T]) -> T:
             refusals += isinstance(error, StoreRefused)
             if refusals == MAX_REFUSALS:
                 raise
-            log(f'the value store did not do its part, trying again: {error}')
+            log(f'a request to the value store failed; trying again: {error}')
         time.sleep(pause)
     return call()
 

@@ -69,14 +69,15 @@ def _text_of(path: str) -> str:
 
 
 def _fetch(request: Request) -> Keys:
-    why = f"{urlsplit(request.full_url).netloc} gave no keys for this pod's identity"
+    why = f"{urlsplit(request.full_url).netloc} returned no AWS credentials for this pod's identity"
     try:
         # As for the store itself, no proxy is used. The endpoint of a container is on its own node.
         with build_opener(ProxyHandler({})).open(request, timeout=TIMEOUT_SECONDS) as response:
             text = response.read().decode()
     except HTTPError as error:
         code = _field(error.read().decode(errors='replace'), 'Code')
-        raise OSError(f'{why}: it answers {code or error.code}; {advice_for_issuer(error.code, code)}') from None
+        advice = advice_for_issuer(error.code, code)
+        raise OSError(f'{why}: it responded with {code or error.code}; {advice}') from None
     except OSError as error:
         raise OSError(f'{why}: {error}') from None
     found = [_field(text, name) for name in ('AccessKeyId', 'SecretAccessKey', '(?:Session)?Token', 'Expiration')]
@@ -85,7 +86,7 @@ def _fetch(request: Request) -> Keys:
     except ValueError:
         expires_at = 0
     if not (all(found) and expires_at):
-        raise OSError(f'{why}: its answer has no keys')
+        raise OSError(f'{why}: the response contains no credentials')
     return Keys(found[0], found[1], found[2], expires_at)
 
 

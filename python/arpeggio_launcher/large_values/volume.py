@@ -64,7 +64,7 @@ class Volume(ValueStore):
                         self.delete_run(run)
                     results.srem(leftovers_key, entry)
             except Exception as error:
-                log(f'large values that nobody needs could not be deleted, trying again: {error}')
+                log(f'unused large values could not be deleted from the value store; trying again: {error}')
             time.sleep(SWEEP_SECONDS)
 
     def _path_of(self, name: str) -> str:

@@ -74,7 +74,7 @@ def log_notices(notices: Mapping[str, list[str]]) -> None:
     for name in notices.get('OptionRefused', []):
         log(f'the worker has the option {name}, which conflicts with its WorkerPool; remove the option')
     for release in notices.get('CeleryUntested', []):
-        log(f'Celery {release} is newer than {NEWEST_CELERY}, the latest release that Arpeggio is tested with')
+        log(f'Celery {release} is newer than {NEWEST_CELERY}, the last release with which pools are tested')
 
 
 def _value_of(conf: Settings, name: str) -> Any:

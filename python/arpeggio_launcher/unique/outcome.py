@@ -72,13 +72,14 @@ def text_of(outcome: Outcome, task: Task, is_binary_step: bool = False) -> str:
         fields = (is_binary_step and _as_binary(outcome.result)) or _fields_of_value(outcome.result, task)
     text: str = dumps({**head, **fields})
     if len(text) > MAX_MERGED_RESULT_BYTES:
-        raise NotShared(f'it has more than {MAX_MERGED_RESULT_BYTES >> 20} MiB')
+        raise NotShared(f'the result is larger than {MAX_MERGED_RESULT_BYTES >> 20} MiB')
     return text
 
 
 def text_of_unshared(into: str, reason: object, task: Task) -> str:
     """The failure for merged calls that cannot share the outcome, and may not run instead of the primary call."""
-    text = f'this call was merged into the task {into}, whose outcome cannot be shared: {reason}. {UNSHARED_ADVICE}'
+    problem = f'this duplicate call was merged into the task {into}, whose outcome cannot be shared: {reason}'
+    text = f'{problem}. {UNSHARED_ADVICE}'
     return text_of(Outcome(into, states.FAILURE, OutcomeNotShared(text)), task)
 
 

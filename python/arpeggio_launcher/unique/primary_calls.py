@@ -79,7 +79,7 @@ class PrimaryCalls:
             if isinstance(error, ValueUnavailable):
                 self.report(task, request, None)
             elif isinstance(error, ValueNotStored):
-                self.report(task, request, NotShared('it was not stored'))
+                self.report(task, request, NotShared('the result was not stored'))
             else:
                 self.report(task, request, Outcome(request.id, states.FAILURE, error, trace))
         return handle(info, task, request, *args, **kwargs)

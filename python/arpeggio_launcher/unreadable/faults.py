@@ -70,9 +70,9 @@ def fault_in(message: Message) -> Fault | None:
         if not compression:
             return Fault('MalformedBody', 'body is not UTF-8')
         advice = (
-            'let the client compress in a way that the image of the workers knows (task_compression), or not at all'
+            'set task_compression in the client to a method that the worker image supports, or disable compression'
         )
-        problem = f'headers.compression is {_short(compression)}, and the body cannot be read so'
+        problem = f'headers.compression is {_short(compression)}, and the body cannot be decompressed'
         return Fault('UnsupportedCompression', f'{problem}: {advice}')
     try:
         body = message.payload
@@ -98,7 +98,7 @@ def headers_of(message: Message) -> dict[str, Any]:
 
 def _unaccepted(message: Message) -> Fault:
     problem = f'content-type is {_short(message.content_type or "missing")}, which the app does not accept'
-    advice = 'let the client write JSON (task_serializer), or add the type to accept_content'
+    advice = 'set task_serializer to json in the client, or add the type to accept_content'
     return Fault('UnsupportedContentType', f'{problem}: {advice}')
 
 
