@@ -21,7 +21,8 @@ from .unsupported import UnsupportedCanvas
 
 RUN_TASK = 'arpeggio.run'
 CANVASES_FIELD = 4
-# See `core/celery/results/result-expiry.ts`. This is a header because an older operator would reject an unknown run setting.
+# See `core/celery/results/result-expiry.ts`.
+# This is a header because an older operator would reject an unknown run setting.
 EXPIRES_HEADER = 'arpeggio_result_expires'
 CHECK_INTERVAL_SECONDS = 5
 # `sentCanvasBytes` in `core/base/limits.ts`. The operator cannot read a larger message, so it could not fail its ids.

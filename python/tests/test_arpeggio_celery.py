@@ -27,7 +27,8 @@ from arpeggio_celery.canvas_queue import CanvasQueue
 
 @pytest.fixture
 def app(monkeypatch):
-    # Only Redis and RabbitMQ can say who reads a queue: test/integration/sent-canvases/celery-package.test.ts asks them.
+    # Only Redis and RabbitMQ can say who reads a queue.
+    # test/integration/sent-canvases/celery-package.test.ts tests that with both.
     monkeypatch.setattr(CanvasQueue, '_fault_of', lambda *_: None)
     app = Celery('case', broker='memory://', backend='cache+memory://')
     app.conf.task_default_queue = f'tasks-{uuid.uuid4()}'

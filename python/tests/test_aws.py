@@ -25,7 +25,7 @@ def test_s3_and_sts_are_below_the_domain_of_their_region(tmp_path, region, domai
 def test_an_error_of_the_store_gets_the_advice_for_its_code(status, code, is_refusal, advice):
     failure = failure_of('store', status, f'<Code>{code}</Code>'.encode())
     assert isinstance(failure, StoreRefused) == is_refusal
-    assert advice in str(failure).split(f'answers {code}: ')[1]
+    assert advice in str(failure).split(f'responded with {code}: ')[1]
 
 
 @pytest.mark.parametrize(('status', 'code', 'advice'), CASES['issuerErrors'])

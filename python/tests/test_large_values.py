@@ -69,8 +69,8 @@ def test_an_unreachable_store_is_retried_more_often_than_one_that_refuses(pauses
 @pytest.mark.parametrize(
     ('status', 'content', 'kind', 'text'),
     [
-        (404, b'<Code>NoSuchBucket</Code>', StoreRefused, 'responded with NoSuchBucket: make the bucket'),
-        (429, b'', OSError, 'responded with HTTP status 429: it is overloaded'),
+        (404, b'<Code>NoSuchBucket</Code>', StoreRefused, 'responded with NoSuchBucket: create the bucket'),
+        (429, b'', OSError, 'responded with HTTP status 429: the store is overloaded'),
     ],
 )
 def test_an_answer_of_the_object_store_comes_with_a_way_out(status, content, kind, text):

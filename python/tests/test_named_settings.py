@@ -136,7 +136,7 @@ def test_no_value_is_reported(pod_with, capsys):
     described, named = describe(app_with(secret)), start(app_with(secret), pod_with(broker=REDIS, results=REDIS))
     log_notices(named)
     logged = capsys.readouterr().err
-    assert "the pool overrides the app's broker_password with broker of the connection" in logged
+    assert "the pool overrides the app's broker_password with the connection's broker" in logged
     assert 'hunter2' not in json.dumps([named, described, logged])
 
 

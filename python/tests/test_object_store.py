@@ -95,5 +95,5 @@ def test_a_throttled_upload_succeeds_only_if_the_value_is_stored_already(store_w
     if error is None:
         store.put('run/a', b'[]')
     else:
-        with pytest.raises(error, match=f'the status {put}'):
+        with pytest.raises(error, match=f'HTTP status {put}'):
             store.put('run/a', b'[]')

@@ -118,8 +118,9 @@ class Record:
                     self._batches.record_loss(batches[0].get('lostSinceMs', at_ms - shared.EVENT_BATCH_MS))
                 if not self._has_warned:
                     log(
-'attempt events could not be written to Redis; '
-f'some task attempts will be missing from the history: {error}')
+                        'attempt events could not be written to Redis; '
+                        f'some task attempts will be missing from the history: {error}'
+                    )
                 self._has_warned = True
 
     def _due_now(self) -> Iterable[Attempt]:

@@ -20,7 +20,9 @@ REMEDIES = {
     'purpose': 'give the server a certificate whose extended key usage includes serverAuth',
 }
 # This advice also covers what the strict check rejects, because `ca.crt` turns that check off.
-TRUST_AUTHORITY = 'put its CA certificate in the key ca.crt of the connection Secret, or give the server another certificate'
+TRUST_AUTHORITY = (
+    'put its CA certificate in the key ca.crt of the connection Secret, or give the server another certificate'
+)
 
 
 def disable_strict_check_for_ca_file(pod: Pod) -> None:

@@ -1,8 +1,9 @@
 """The in-flight record: the Redis keys that list the unacknowledged messages of one start of a worker container.
 
 The record is registered before the worker takes its first message, so the operator can requeue exactly what a dead pod
-held (`io/brokers/redis/in-flight/unacked-sets.ts`). With Redis as broker, `on_redis/held_messages.py` writes the entries, and
-`settings/app_settings.py` makes them kombu's unacked keys. With RabbitMQ, `on_rabbitmq/rabbit_record.py` writes them.
+held (`io/brokers/redis/in-flight/unacked-sets.ts`). With Redis as broker, `on_redis/held_messages.py` writes the
+entries, and `settings/app_settings.py` makes them kombu's unacked keys. With RabbitMQ, `on_rabbitmq/rabbit_record.py`
+writes them.
 """
 
 from __future__ import annotations

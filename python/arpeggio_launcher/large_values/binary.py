@@ -1,7 +1,7 @@
 """Encodes results that contain bytes or NumPy arrays as safetensors files, and decodes them.
 
-The format is that of `core/celery/values/binary-value.ts`. NumPy is imported only to give a task an array, and nothing is
-pickled.
+The format is that of `core/celery/values/binary-value.ts`. NumPy is imported only to give a task an array, and
+nothing is pickled.
 """
 
 from __future__ import annotations

@@ -80,7 +80,7 @@ def _pass_streams(sig: Signature, request: Context, *, has_input: bool) -> None:
 
 
 def _headers_for(sig: Signature, request: Context, positions: list[int | str]) -> dict[str, Any]:
-    """The same headers as the operator writes (`core/celery/values/large-value.ts`). The key names the run of the values."""
+    """The headers that `core/celery/values/large-value.ts` writes too. The key names the run of the values."""
     mark, _, *version = request.get(shared.GIVEN_VALUES_HEADER)
     return {
         'task': shared.GIVEN_LISTS_TASK,

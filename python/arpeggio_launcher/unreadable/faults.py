@@ -69,9 +69,7 @@ def fault_in(message: Message) -> Fault | None:
         compression = message.headers.get('compression')
         if not compression:
             return Fault('MalformedBody', 'body is not UTF-8')
-        advice = (
-            'set task_compression in the client to a method that the worker image supports, or disable compression'
-        )
+        advice = 'set task_compression in the client to a method that the worker image supports, or disable compression'
         problem = f'headers.compression is {_short(compression)}, and the body cannot be decompressed'
         return Fault('UnsupportedCompression', f'{problem}: {advice}')
     try:

@@ -1,7 +1,7 @@
 """Validates each message before Celery handles it, because Celery would drop a malformed one or crash.
 
-As in `worker-image/runtime/intake/unreadable-message.ts`, such a message becomes a dead letter. If its task id can be read, a
-FAILURE is stored under that id, so that nobody waits for the result forever.
+As in `worker-image/runtime/intake/unreadable-message.ts`, such a message becomes a dead letter. If its task id can
+be read, a FAILURE is stored under that id, so that nobody waits for the result forever.
 """
 
 from __future__ import annotations
