@@ -20,13 +20,13 @@ describe('a result that cannot be read', () => {
     {
       how: 'bzip2',
       text: compressed,
-      says: 'compressed as application/x-bz2, and cannot be expanded: set result_compr',
+      says: 'compressed as application/x-bz2, and cannot be decompressed: set result_compr',
     },
     { how: 'a signed text', text: 'eyJzdGF0dXMi', says: "not JSON: set result_serializer='json'" },
     {
       how: 'another object',
       text: '{"result": 1}',
-      says: 'no result of Celery: it is a broken JSON object, or has no',
+      says: 'not a Celery result: it is invalid JSON, or has no',
     },
   ])('is told what it is: $how', ({ text, says }) => expect(explainUnreadableResult(text)).toContain(says));
 

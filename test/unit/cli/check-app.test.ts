@@ -101,17 +101,17 @@ test.each([
   [
     '{ chain: [{ task: b }, { task: a, args: [1] }] }',
     { fitsWith: [0] },
-    'error: spec.chain[1]: a(x) would be called with (<result>, args[0]): no; the result of the step before comes first: write immutable: true to leave that out',
+    'error: spec.chain[1]: a(x) would be called with (<result>, args[0]): no; the result of the previous step is passed as the first argument: set immutable: true to omit that',
   ],
   [
     '{ chain: [{ task: b }, { task: a, immutable: true }] }',
     { fitsWith: [1] },
-    'error: spec.chain[1]: a(x) would be called with (): no; immutable: true leaves out what would come first, so remove it',
+    'error: spec.chain[1]: a(x) would be called with (): no; immutable: true omits the first argument, which the task needs, so remove it',
   ],
   [
     '{ map: { task: a, range: 2, kwargs: { x: 1 } } }',
     { fitsWith: [0], isDoubtful: true },
-    'warning: spec.map: a(x) would be called with (<item>, x=…): no, unless a decorator or its class changes the arguments; the item of the map comes first: change args or kwargs, or the function',
+    'warning: spec.map: a(x) would be called with (<item>, x=…): no, unless a decorator or its class changes the arguments; the item of the map is passed as the first argument: change args or kwargs, or the function',
   ],
   [
     '{ task: a, kwargs: { sise: 1 } }',
@@ -130,7 +130,7 @@ test('a missing task is an error, unless a module has it or it has a queue of it
   expect(said).toEqual([
     expect.stringMatching(/^error: spec.workflow.group\[1\].task: the app has no such task; did you mean shop.add\?/),
     expect.stringMatching(/^error: spec.workflow.group\[2\].task: .* it has shop.add, typed, and/),
-    expect.stringMatching(/^warning: spec.workflow.group\[3\].task: .* other workers must have it/),
+    expect.stringMatching(/^warning: spec.workflow.group\[3\].task: .* this is fine only if the workers of another app consume its queue/),
   ]);
 });
 
@@ -144,9 +144,9 @@ describe('the queues of the files', () => {
     ['a queue and no pool', [plain, queue('default')], undefined],
     ['a queue with its pool', [plain, queue('default'), pool], undefined],
     ['those of another namespace', [plain.replace('w }', 'w, namespace: m }'), queue('q, namespace: o')], undefined],
-    ['no route and no default', [plain, queue('q', '{ routes: [b] }')], 'no TaskQueue takes task a'],
+    ['no route and no default', [plain, queue('q', '{ routes: [b] }')], 'task a matches the routes of no TaskQueue'],
     ['a queue for other tasks', [plain, queue('default', '{ tasks: [b] }')], 'takes only the tasks'],
-    ['a route to no pool', [plain, queue('q', '{ routes: ["a*"] }'), pool], 'goes to TaskQueue q, and no WorkerPool'],
+    ['a route to no pool', [plain, queue('q', '{ routes: ["a*"] }'), pool], 'is routed to TaskQueue q, but no WorkerPool'],
     ['a name that none has', [workflow('{ task: a, queue: gpu }'), queue('default')], 'asks for queue "gpu"'],
     ['escalateTo', [workflow('{ task: a, retry: { escalateTo: big } }'), queue('default')], 'queue "big"'],
   ])('%s', async (_, objects, said) => {
@@ -191,16 +191,16 @@ describe('a task under unique', () => {
 });
 
 test.each([
-  ['{ perKey: { key: tenant } }', /spec\.perKey\.key: is no path; write kwargs\.tenant.*it is "tenant"/],
-  ['{ unique: [{ task: a, key: args.0 }] }', /spec\.unique\[0\]\.key: is no path; .*it is "args\.0"/],
-  ['{ unique: [{ task: a }, { task: a, keep: Last }] }', /spec\.unique\[1\]: stands here a second time/],
-  ['{ unique: [{ task: a, maxDelay: 5s }] }', /spec\.unique\[0\]: maxDelay limits debounce; set that too/],
-  ['{ unique: [{ task: a, debounce: 5 }] }', /spec\.unique\[0\]\.debounce: is no duration; write 90s.*it is 5/],
-  ['{ perKey: { key: "kwargs.a | b" } }', /spec\.perKey\.key: is no path; .*such as kwargs\.tenant \| args\[0\]/],
+  ['{ perKey: { key: tenant } }', /spec\.perKey\.key: is not a valid key path; write kwargs\.tenant.*it is "tenant"/],
+  ['{ unique: [{ task: a, key: args.0 }] }', /spec\.unique\[0\]\.key: is not a valid key path; .*it is "args\.0"/],
+  ['{ unique: [{ task: a }, { task: a, keep: Last }] }', /spec\.unique\[1\]: is a duplicate of spec\.unique\[0\]/],
+  ['{ unique: [{ task: a, maxDelay: 5s }] }', /spec\.unique\[0\]: maxDelay requires debounce; set debounce too, or remove maxDelay/],
+  ['{ unique: [{ task: a, debounce: 5 }] }', /spec\.unique\[0\]\.debounce: must be a duration like 90s.*it is 5/],
+  ['{ perKey: { key: "kwargs.a | b" } }', /spec\.perKey\.key: is not a valid key path; .*such as kwargs\.tenant \| args\[0\]/],
   ['{ perKey: { key: task, strictOrder: true } }', /spec\.perKey: strictOrder .* set maxInFlight: 1/],
   ['{ perKey: { key: task, strictOrder: true, maxInFlight: 2 } }', /spec\.perKey: strictOrder .* set maxInFlight: 1/],
-  ['{ unique: [{ task: a, ignoreHeaders: ["*-id"] }] }', /spec\.unique\[0\]\.ignoreHeaders\[0\]: is no header name/],
-  ['{ canvases: {}, perKey: { key: task } }', /spec: perKey and unique are for tasks; set them on the queues/],
+  ['{ unique: [{ task: a, ignoreHeaders: ["*-id"] }] }', /spec\.unique\[0\]\.ignoreHeaders\[0\]: is not a valid header name/],
+  ['{ canvases: {}, perKey: { key: task } }', /spec: perKey and unique cannot be combined with canvases; set them on the queues/],
 ])('a TaskQueue with %s is refused', (spec, said) => {
   const { manifests } = parseManifests({ name: 'f', text: object('TaskQueue', 'q', spec) });
   expect(checkManifests(manifests).findings.map(formatFinding)).toEqual([expect.stringMatching(said)]);

@@ -19,7 +19,7 @@ const object = (kind: string, spec: string, name = 'x'): string =>
 test('an exception of which a Celery worker would not tell the subclasses is warned of', () => {
   const retries = (name: string): string => object('Workflow', `chain:\n  - { task: pay, retry: { for: [${name}] } }`);
   expect(check(retries('CardError'))).toEqual([
-    expect.stringContaining('f.yaml:6:35: warning: spec.chain[0].retry.for[0]: a Celery worker tells') as string,
+    expect.stringContaining('f.yaml:6:35: warning: spec.chain[0].retry.for[0]: a Celery worker reports') as string,
   ]);
   expect(check(retries('CardError'), ['pay'])).toEqual([]);
   for (const name of ['Exception', 'OSError', 'IOError', 'Timeout', 'requests.exceptions.Timeout', 'WaitLimitExceeded'])
@@ -32,13 +32,13 @@ describe('what is wrong with a Workflow is told with its line, field, value and 
       'chian: []',
       [
         'f.yaml:5:3: error: spec.chian: unknown field; did you mean chain?',
-        'f.yaml:4:1: error: spec: does not say what to run',
+        'f.yaml:4:1: error: spec: does not specify what to run',
       ],
     ],
     ['task: load\nargs: 5', ['f.yaml:6:3: error: spec.args: must be a list; it is 5']],
     [
       'chain:\n  - task: a\n  - group:\n      - task: "b*"',
-      ['f.yaml:8:11: error: spec.chain[1].group[0].task: is no task name'],
+      ['f.yaml:8:11: error: spec.chain[1].group[0].task: must be a task name'],
     ],
     ['task: a\nchain: []', ['error: spec: has task and chain side by side']],
     ['task: a\nretry: { maxRetries: many }', ['f.yaml:6:12: error: spec.retry.maxRetries']],
@@ -59,7 +59,7 @@ test('a run that would be born cancelled is warned of', () => {
   const born = (more: string): readonly string[] => check(object('Workflow', `task: a\ncancel: true${more}`));
   expect(born('')).toEqual([expect.stringMatching(/warning: spec\.cancel: .* before its first task; set it to false/)]);
   expect(born('\nretryFailed: 1')).toEqual([
-    expect.stringContaining('and retryFailed begins no round while it is true'),
+    expect.stringContaining('and retryFailed has no effect while cancel is true'),
   ]);
   expect(check(object('Workflow', 'task: a\ncancel: false\nretryFailed: 1'))).toEqual([]);
 });
@@ -75,10 +75,10 @@ describe('what stands around the spec', () => {
       '2:1: error: kind: there is no such kind; did you mean Workflow?',
     ],
     ['apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nspec: {task: a}', 'error: metadata.name: is missing'],
-    ['spec: {task: a}', 'f.yaml:1:1: error: does not say what it is; a Workflow begins with apiVersion: '],
+    ['spec: {task: a}', 'f.yaml:1:1: error: the object has no apiVersion and no kind; a Workflow begins with apiVersion: '],
     [
       'apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nmetadata: {name: A_b}\nspec: {task: a}',
-      'metadata.name: is no object name',
+      'metadata.name: is not a valid object name',
     ],
     ['apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nmetadata: {name: a}', 'error: spec: is missing'],
     [
@@ -102,7 +102,7 @@ describe('what stands around the spec', () => {
   test('two objects of one kind and name would be one', () => {
     const text = `${object('Workflow', 'task: a')}---\n${object('Workflow', 'task: b')}`;
     expect(check(text)).toEqual([
-      expect.stringContaining('f.yaml:9:13: error: metadata.name: is a name that another Workflow'),
+      expect.stringContaining('f.yaml:9:13: error: metadata.name: another Workflow in this file has the same name'),
     ]);
   });
 });
@@ -114,27 +114,27 @@ describe('TaskQueues and WorkerPools', () => {
     [
       'TaskQueue',
       'routes: ["a b "]',
-      'error: spec.routes[0]: is neither the name of a task nor a glob: it may not have',
+      'error: spec.routes[0]: must be a task name or a glob, without leading or trailing',
     ],
-    ['TaskQueue', 'routes: [a, b, a]', 'error: spec.routes[2]: stands here a second time, as in spec.routes[0]; take'],
-    ['TaskQueue', 'image: x', 'error: spec.image: unknown field; known here are connection, queueName, queueType'],
-    ['WorkerPool', 'queues: []\nimage: x', 'error: spec.queues: its entries must be 1 or more'],
+    ['TaskQueue', 'routes: [a, b, a]', 'error: spec.routes[2]: is a duplicate of spec.routes[0]; remove'],
+    ['TaskQueue', 'image: x', 'error: spec.image: unknown field; the known fields are connection, queueName, queueType'],
+    ['WorkerPool', 'queues: []\nimage: x', 'error: spec.queues: the number of entries must be 1 or more'],
     ['WorkerPool', 'queues: [a]\nimage: x\nconcurrency: 1001', 'spec.concurrency: must be 1000 at most; it is 1001'],
     ['WorkerPool', 'queues: [a]\nimage: x\nconcurrency: "2"', 'error: spec.concurrency: must be a number; it is "2"'],
     [
       'WorkerPool',
       'queues: [a]\nimage: x\nresources: { limits: { memory: 1Gb } }',
-      'error: spec.resources.limits.memory: is no quantity; write 500m, 2 or 4Gi; it is "1Gb"',
+      'error: spec.resources.limits.memory: is not a valid quantity; write 500m, 2 or 4Gi; it is "1Gb"',
     ],
     [
       'WorkerPool',
       'queues: [a]\nimage: x\nresources: { requests: { cpu: 0.5 } }',
-      'error: spec.resources.requests.cpu: must be whole or text; write 500m, or "0.5"; it is 0.5',
+      'error: spec.resources.requests.cpu: must be an integer or a string; write 500m, or "0.5"; it is 0.5',
     ],
     [
       'WorkerPool',
       'queues: [a]\nimage: x\nenv: [{ name: A, value: "1" }, { name: A, value: "2" }]',
-      'error: spec.env[1]: stands here a second time, as in spec.env[0]; take one away',
+      'error: spec.env[1]: is a duplicate of spec.env[0]; remove one of them',
     ],
     ['WorkerPool', 'image: x', 'error: spec.queues: is missing'],
     ['WorkerPool', 'queues: [a]\nimage: x\nreplica:', 'error: spec.replica: unknown field; did you mean replicas?'],
@@ -142,13 +142,13 @@ describe('TaskQueues and WorkerPools', () => {
     [
       'WorkerPool',
       'queues: [a]\nimage: x\ndrainTimeout: 200h',
-      'f.yaml:7:3: error: spec.drainTimeout: drainTimeout may be 168h at most; it is "200h"',
+      'f.yaml:7:3: error: spec.drainTimeout: drainTimeout must be at most 168h; it is "200h"',
     ],
-    ['WorkerPool', 'queues: [a]\nimage: x\ndrainTimeout: 7d1s', 'drainTimeout may be 168h at most; it is "7d1s"'],
+    ['WorkerPool', 'queues: [a]\nimage: x\ndrainTimeout: 7d1s', 'drainTimeout must be at most 168h; it is "7d1s"'],
     [
       'WorkerPool',
       'queues: [a]\nimage: x\nautoscaling: { minReplicas: 3, maxReplicas: 2 }',
-      'f.yaml:7:3: error: spec.autoscaling: minReplicas may not be above maxReplicas',
+      'f.yaml:7:3: error: spec.autoscaling: minReplicas must not be greater than maxReplicas',
     ],
     [
       'WorkerPool',
@@ -189,10 +189,10 @@ describe('TaskQueues and WorkerPools', () => {
 
 describe('warnings', () => {
   test.each([
-    ['args: [1.0]', 'warning: the API server would serve 1.0 as 1'],
-    ['args: [12345678901234567890]', 'warning: the API server keeps integers of 64 bits'],
+    ['args: [1.0]', 'warning: the API server would change 1.0 to 1'],
+    ['args: [12345678901234567890]', 'warning: the API server supports only 64-bit integers'],
     ['args: [yes]', 'warning: kubectl reads yes as true'],
-    ['kwargs: { a: null }', 'f.yaml:6:13: warning: spec.kwargs.a: client-side kubectl apply leaves out null'],
+    ['kwargs: { a: null }', 'f.yaml:6:13: warning: spec.kwargs.a: client-side kubectl apply drops fields whose value is null'],
     ['args: [{ deep: [{ b: ~ }] }]', 'warning: spec.args[0].deep[0].b: client-side'],
   ])('%s', (line, said) => {
     expect(check(object('Workflow', `task: a\n${line}`)).join('\n')).toContain(said);

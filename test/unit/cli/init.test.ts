@@ -67,7 +67,7 @@ describe('what init prints', () => {
       },
     });
     expect(JSON.stringify(specs)).not.toContain('unique');
-    expect(text).toMatch(/AlreadyQueued.*No unique is suggested for lost.*NOTE: own needs its lock/s);
+    expect(text).toMatch(/AlreadyQueued.*No unique entry is suggested for lost.*NOTE: own needs its lock/s);
     const turnedOn = parseManifests({ name: 'f', text: text.replaceAll(/# (?=unique:| {2}- )/g, '') });
     expect([...turnedOn.findings, ...checkManifests(turnedOn.manifests).findings]).toEqual([]);
     expect(turnedOn.manifests.slice(0, 2).map(({ value }) => value)).toMatchObject([
@@ -117,9 +117,9 @@ describe('what init prints', () => {
 
   test('asks for what only the command of the present worker and the clients of the app show', () => {
     const comments = (app: Partial<AppDescription>) => printed(app).text.replaceAll(/\n *# /g, ' ');
-    expect(comments({})).toMatch(/-P gevent.* write that as pool into celery/);
+    expect(comments({})).toMatch(/-P gevent.* set celery\.pool to that value/);
     expect(comments({ pool: 'gevent' })).not.toContain('-P gevent');
-    expect(comments({})).toMatch(/if a program of the app starts your worker.* add minReplicas: 1/s);
+    expect(comments({})).toMatch(/If you start your worker with another command.* add minReplicas: 1/s);
   });
 
   test('gives canvases another queue if the app has one of the usual name', () => {
@@ -158,10 +158,10 @@ describe('what init prints', () => {
   test.each<{ app: Partial<AppDescription>; says: string }>([
     {
       app: { tasks: { a: { doubt: 'it raises\nkind: Pod' } } },
-      says: 'a may go to further queues, because it raises kind',
+      says: 'a may also be routed to other queues, because it raises kind',
     },
-    { app: { queues: [queue('site'), queue('a,b')] }, says: 'the queue a,b has a name that no TaskQueue can have' },
-    { app: { hasSchedule: true }, says: 'the app has a schedule' },
+    { app: { queues: [queue('site'), queue('a,b')] }, says: 'the queue a,b has a name that is not valid for a TaskQueue' },
+    { app: { hasSchedule: true }, says: 'the app has a Celery beat schedule' },
     { app: { gpuModules: ['torch'] }, says: 'the app imports torch' },
     { app: { broker: 'sqs' }, says: "the app's broker is sqs" },
     {
@@ -174,13 +174,13 @@ describe('what init prints', () => {
 });
 
 test.each([
-  { options: { app: undefined }, says: 'give one image and its app' },
-  { options: { app: 'shop/celery.py' }, says: '--app shop/celery.py is no Celery app' },
+  { options: { app: undefined }, says: 'specify one image, and its Celery app' },
+  { options: { app: 'shop/celery.py' }, says: '--app shop/celery.py is not a valid Celery app' },
   { options: { env: ['DEBUG'] }, says: '--env DEBUG has no value' },
   { options: { envFrom: ['.env'] }, says: '--env-from .env is neither secret/NAME nor configmap/NAME' },
   { options: { mount: ['secret/keys'] }, says: '--mount secret/keys is not KIND/NAME:/FOLDER' },
   { options: { runAsUser: '0' }, says: 'spec.runAsUser is refused: pools never run as root (0). For files' },
-  { options: { timeout: 'soon' }, says: '--timeout soon is no duration' },
+  { options: { timeout: 'soon' }, says: '--timeout soon must be a duration' },
 ])('init refuses before it starts a pod: $says', ({ options, says }) => {
   expect(() => optionsOf(options)).toThrow(says);
 });
@@ -246,7 +246,7 @@ describe('init --apply', () => {
     expect(written.at(-1)).toMatchObject({ kind: 'WorkerPool', metadata: { namespace: 'ml' } });
     expect(written.at(-1)).toHaveProperty('spec.celery', { app: 'shop', keep: ['Entrypoint'] });
     expect(err).not.toContain('need the Secret');
-    expect(err).toContain('a schedule, which this pool does not send');
+    expect(err).toContain('a Celery beat schedule, but this pool does not run beat');
     expect(err).toContain("Try: kubectl arpeggio call receipt --args '[]' -n ml");
   });
 
@@ -263,12 +263,12 @@ describe('init --apply', () => {
   test('suggests a call that fits the signature of its task', async () => {
     const sampleCall = { task: 'render', parameters: ['page', 'to'], args: [1], kwargs: { to: 'text' } };
     const { err } = await applied({ sampleCall }, { 'arpeggio.dev/init': 'shop' });
-    expect(err).toContain('render needs page, to: put in values of your own');
+    expect(err).toContain('render requires page, to: replace the sample values with your own');
     expect(err).toContain(`Try: kubectl arpeggio call render --args '[1]' --kwargs '{"to":"text"}' -n ml`);
   });
 
   test.each([
-    ['NotFound', 2, /^nothing is applied: namespace ml has no connection .* with -n/],
+    ['NotFound', 2, /^nothing was applied: namespace ml has no connection .* with -n/],
     ['Forbidden', 0, /^$/],
   ] as const)('begins only if the connection may be there: %s', async (failure, wanted, says) => {
     const answer = ({ path }: KubeRequest): object => {

@@ -102,28 +102,28 @@ describe('what kubectl refuses or leaves out without a word is told', () => {
   test.each([
     [
       'a: 1\n...\nb: 2\n',
-      '3:1: error: is not YAML: stands behind the end of an object, where kubectl reads no further',
+      '3:1: error: invalid YAML: unexpected content after the end of an object, which kubectl would not read',
     ],
-    ['a: 1\r---\rb: 2\r', '2:1: error: is not YAML: stands behind the end of an object'],
-    ['--- {a: 1}\n', '1:5: error: cannot stand behind ---'],
-    ['{"a": 1}{"b": 2}\n---\n{"c": 3}\n', '2:1: error: is no JSON, which kubectl expects'],
-    ['a: b: c\n', '1:5: error: is not YAML: a second colon stands in this line; quote the text that holds it'],
-    ['a: [1, 2\nb: 3\n', 'is not YAML'],
-    ['a:\n  b: 1\n c: 2\n', '3:2: error: is not YAML: is no key of the object above'],
-    ['a: 1\nb\nc: 2\n', '2:1: error: is not YAML: is neither a key'],
-    ['a: "x\n', '1:4: error: is not YAML: a text begins here with ", and no " ends it'],
-    ['a: "\\d"\n', '1:5: error: is not YAML: \\d is no escape'],
-    ['a: @x\n', '1:4: error: is not YAML: no text begins with @; put it in quotes'],
-    ['%YAML 1.1\n---\na: 1\n', '1:1: error: is not YAML: kubectl takes no directives'],
-    ['a: &x [*x]\n', '1:8: error: *x stands within &x'],
-    ['a\0:\0', '1:2: error: is no text, or UTF-16 without a byte-order mark'],
-    ['a: \u001b[0m\n', '1:4: error: holds the control character U+001B'],
+    ['a: 1\r---\rb: 2\r', '2:1: error: invalid YAML: unexpected content after the end of an object'],
+    ['--- {a: 1}\n', '1:5: error: kubectl allows only a comment after ---'],
+    ['{"a": 1}{"b": 2}\n---\n{"c": 3}\n', '2:1: error: this is not JSON; after two JSON objects without --- between them, kubectl expects'],
+    ['a: b: c\n', '1:5: error: invalid YAML: this line has a second colon; quote the string that contains it'],
+    ['a: [1, 2\nb: 3\n', 'invalid YAML'],
+    ['a:\n  b: 1\n c: 2\n', '3:2: error: invalid YAML: expected a key of the object above'],
+    ['a: 1\nb\nc: 2\n', '2:1: error: invalid YAML: expected a key followed by a colon'],
+    ['a: "x\n', '1:4: error: invalid YAML: the string that starts here with " has no closing "'],
+    ['a: "\\d"\n', '1:5: error: invalid YAML: \\d is no escape'],
+    ['a: @x\n', '1:4: error: invalid YAML: an unquoted string cannot start with @; put it in quotes'],
+    ['%YAML 1.1\n---\na: 1\n', '1:1: error: invalid YAML: kubectl does not accept YAML directives'],
+    ['a: &x [*x]\n', '1:8: error: the alias *x is inside its own anchor &x'],
+    ['a\0:\0', '1:2: error: the file is binary, or UTF-16 without a byte-order mark'],
+    ['a: \u001b[0m\n', '1:4: error: the file contains the control character U+001B'],
   ])('%j: %s', (text, said) => {
     expect(parse(text).findings.map(formatFinding).join('\n')).toContain(said);
   });
 
   test.each([
-    ['x: &x {a: 1}\nk:\n  a: 2\n  <<: *x\n', 'kubectl replaces this a by that of <<'],
+    ['x: &x {a: 1}\nk:\n  a: 2\n  <<: *x\n', 'kubectl overwrites this a with the value from the merge key <<'],
     ['a: Z\uFFFDrich\n', 'save the file as UTF-8'],
     ['a: b\uFEFF\n', 'byte-order mark'],
   ])('%j, as a warning: %s', (text, said) => {
@@ -140,5 +140,5 @@ describe('what kubectl refuses or leaves out without a word is told', () => {
 test('what is nested two hundred levels deep is read, and what is deeper is refused', () => {
   const nested = (levels: number): string => `a: ${'['.repeat(levels)}${']'.repeat(levels)}\n`;
   expect(parse(nested(198)).findings).toEqual([]);
-  expect(parse(nested(20_000)).findings[0]?.message).toContain('stands more than 200 levels deep');
+  expect(parse(nested(20_000)).findings[0]?.message).toContain('the value is nested more than 200 levels deep');
 });

@@ -12,7 +12,7 @@ describe('the objects of a file', () => {
   test('are read one by one, and one that is broken hides no other', () => {
     const { manifests, findings } = parse('kind: A\n---\n{[}\n---\nkind: B\n---\n# nothing\n');
     expect(manifests.map(({ kind }) => kind)).toEqual(['A', 'B']);
-    expect(findings.map(formatFinding)).toEqual([expect.stringMatching(/^f\.yaml:3:\d+: error: is not YAML: /)]);
+    expect(findings.map(formatFinding)).toEqual([expect.stringMatching(/^f\.yaml:3:\d+: error: invalid YAML: /)]);
   });
 
   test('are YAML with anchors, merges and blocks', () => {
@@ -42,18 +42,18 @@ describe('the objects of a file', () => {
   });
 
   test.each([
-    ['', '1:1: error: holds no object'],
-    ['- a\n', '1:1: error: is a list and no Kubernetes object'],
-    ['text\n', '1:1: error: is text and no Kubernetes object'],
-    ['a: 1\nb:\n  c: 1\n  c: 2\n', '4:3: error: stands a second time; kubectl would keep the last c only'],
-    ['kind: List\nitems: [{kind: List, items: []}]\n', '2:9: error: is a list within a list'],
-    ['kind: WorkflowList\nitems: [{kind: TaskQueue}]\n', '2:9: error: is no Workflow, and kubectl checks'],
-    ['kind: Workflow\nitems: 3\n', '2:8: error: items is no list'],
+    ['', '1:1: error: the file contains no object'],
+    ['- a\n', '1:1: error: this document is a list, not a Kubernetes object'],
+    ['text\n', '1:1: error: this document is text, not a Kubernetes object'],
+    ['a: 1\nb:\n  c: 1\n  c: 2\n', '4:3: error: duplicate key c: kubectl would keep only the last value'],
+    ['kind: List\nitems: [{kind: List, items: []}]\n', '2:9: error: this List is nested in another List'],
+    ['kind: WorkflowList\nitems: [{kind: TaskQueue}]\n', '2:9: error: this item is not a Workflow, but kubectl validates'],
+    ['kind: Workflow\nitems: 3\n', '2:8: error: items must be a list'],
     ['a: *x\n', '1:'],
-    ['~: a\n', 'a key must be text'],
-    ['a: .nan\n', '1:4: error: .nan is no number of JSON'],
-    ['<<: 5\n', '<< takes an object'],
-    ['a:\n\t- b\n', '2:1: error: is not YAML: a tab stands where spaces have to indent'],
+    ['~: a\n', 'a key must be a string'],
+    ['a: .nan\n', '1:4: error: .nan is not a valid JSON number'],
+    ['<<: 5\n', '<< requires an object'],
+    ['a:\n\t- b\n', '2:1: error: invalid YAML: a tab is used for indentation; use spaces'],
   ])('%j: %s', (text, said) => {
     expect(parse(text).findings.map(formatFinding).join('\n')).toContain(said);
   });
@@ -61,7 +61,7 @@ describe('the objects of a file', () => {
   test('do not grow without bound by aliases of aliases', () => {
     const lines = Array.from({ length: 12 }, (_, n) => `a${n + 1}: &a${n + 1} [${`*a${n},`.repeat(9)}]`);
     const { findings } = parse(`a0: &a0 [x]\n${lines.join('\n')}\n`);
-    expect(findings[0]?.message).toContain('aliases within aliases');
+    expect(findings[0]?.message).toContain('use fewer nested aliases');
   });
 
   test.each([
@@ -69,7 +69,7 @@ describe('the objects of a file', () => {
     ['a long key', `a: &a {${'x'.repeat(1_000)}: 1}\nb: &b [${'*a,'.repeat(200)}]\nc: [${'*b,'.repeat(100)}]`],
     ['many documents', `a: &a ${'x'.repeat(100_000)}\nb: [${'*a,'.repeat(100)}]\n---\n`.repeat(2)],
   ])('do not grow without bound by aliases of %s', (_, text) => {
-    expect(parse(text).findings[0]?.message).toContain('make too much of this file');
+    expect(parse(text).findings[0]?.message).toContain('the file is too large after its YAML aliases are expanded');
   });
 });
 

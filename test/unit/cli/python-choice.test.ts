@@ -45,10 +45,10 @@ test('a folder stands for its tasks.py only if it has no module in TypeScript', 
 });
 
 test.each([
-  [{ tasks: [], app: 'shop/celery.py' }, '--app is shop/celery.py; give a module as after celery -A'],
-  [{ tasks: ['none.py'] }, '--tasks: there is nothing at none.py'],
+  [{ tasks: [], app: 'shop/celery.py' }, '--app is shop/celery.py; give a module name as for celery -A'],
+  [{ tasks: ['none.py'] }, '--tasks: none.py does not exist'],
   [{ tasks: [], app: 'shop', python: 'python9' }, '--python: there is no Python at python9'],
-  [{ tasks: ['tasks.ts'], python: venv }, 'and no task is in Python; add --app'],
+  [{ tasks: ['tasks.ts'], python: venv }, 'but no Python tasks were specified; add --app'],
   [{ tasks: [], app: 'shop' }, 'there is no python3 on PATH; activate'],
 ])('%j is refused with the way out', (options, said) => {
   expect(() => splitTaskSources(options, { PATH: folder })).toThrow(said);

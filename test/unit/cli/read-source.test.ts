@@ -20,7 +20,7 @@ test('a file of 8 MiB is read, and one byte more is refused', async () => {
   const most = 8 * 1024 * 1024;
   expect((await readSource(fileOf(most))).text.length).toBe(most);
   const large = fileOf(most + 1);
-  await expect(readSource(large)).rejects.toThrow(`${large} is larger than 8 MiB, and a cluster takes no Workflow`);
+  await expect(readSource(large)).rejects.toThrow(`${large} is larger than 8 MiB, and a cluster rejects Workflows`);
   await expect(runWorkflow(pathToFileURL(large), { tasks: {} })).rejects.toThrow('is larger than 8 MiB');
   await expect(runWorkflow('#'.repeat(most + 1), { tasks: {} })).rejects.toThrow('is larger than 8 MiB');
 });

@@ -45,7 +45,7 @@ test.each([
   ['2027-02-30', 'such as 2027-01-31'],
   ['2027-01-31T25:00', 'such as 2027-01-31'],
   ['1969-12-31', 'since 1970'],
-  ['2027-03-28T02:30', 'zone skip'],
+  ['2027-03-28T02:30', "does not exist in the schedule's time zone"],
   ['2027-10-31T02:30', 'give 2027-10-31T02:30:00+02:00 or 2027-10-31T02:30:00+01:00'],
 ])('the time %s is refused: %s', (at, said) => {
   expect(() => choose([berlin], at)).toThrow(said);
@@ -68,11 +68,11 @@ test('a CronWorkflow gives its time to the template of its file, and -p wins ove
   const objects = [template, object('CronWorkflow', 'daily', { every: '24h', workflow: { template: call } })];
   expect(choose(objects, '2027-01-31', { parameters: ['rows=2'] }).spec.args).toEqual(['2027-01-31T00:00:00Z', 2]);
   expect(choose(objects, undefined, { name: 'daily' }).spec.args).toEqual(['2027-01-10T00:00:00Z', 1]);
-  expect(() => choose(objects.slice(1))).toThrow('lacks WorkflowTemplate report');
+  expect(() => choose(objects.slice(1))).toThrow('does not contain WorkflowTemplate report');
 });
 
 test('a Workflow of the same file is meant, unless a time is given', () => {
   const plain = object('Workflow', 'once', { task: 'once' });
   expect([undefined, '2027-01-31'].map((at) => choose([berlin, plain], at).manifest.name)).toEqual(['once', 'nightly']);
-  expect(() => choose([plain], '2027-01-31')).toThrow('f holds no CronWorkflow, and --at is only for one');
+  expect(() => choose([plain], '2027-01-31')).toThrow('f contains no CronWorkflow, and --at applies only to a CronWorkflow');
 });

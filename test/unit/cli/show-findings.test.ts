@@ -19,14 +19,14 @@ const warning = (line: number, message: string): Finding => ({
 });
 
 test('of many findings that differ in their values a few are shown, and the others counted', () => {
-  const prices = Array.from({ length: 30_000 }, (_, n) => warning(n + 1, `would serve ${n}.50 as ${n}.5; quote it`));
+  const prices = Array.from({ length: 30_000 }, (_, n) => warning(n + 1, `would change ${n}.50 to ${n}.5; quote it`));
   const lines = shown([...prices, warning(40_000, 'is something else')])
     .trimEnd()
     .split('\n');
   expect(lines).toHaveLength(7);
   expect(lines[4]).toBe('f.yaml:5:1: warning: would serve 4.50 as 4.5; quote it');
   expect(lines[5]).toBe('f.yaml:40000:1: warning: is something else');
-  expect(lines[6]).toBe('warning: 29995 more like that of f.yaml:5:1; arpeggio check -o json lists all');
+  expect(lines[6]).toBe('warning: 29995 more similar to the one at f.yaml:5:1; arpeggio check -o json lists all');
 });
 
 test('as many as are shown of a kind are told without a count', () => {

@@ -28,7 +28,7 @@ test.each([
   },
   {
     objects: [template.replace('$parameter: tag', '$parameter: tags'), calling('{ rows: 1 }')],
-    says: ['f:9:3: error: spec.args: uses "tags", which is no parameter of the template; did you mean tag?'],
+    says: ['f:9:3: error: spec.args: uses "tags", which is not a parameter of the template; did you mean tag?'],
   },
   { objects: [template.replace('{ $parameter: tag }', '2')], says: [/warning: spec.parameters\[1\]: is never used/] },
   { objects: [`${head('WorkflowTemplate', 'argo').replace('arpeggio.dev', 'argoproj.io')}  steps: []\n`], says: [] },
@@ -41,9 +41,9 @@ test.each([
     objects: [
       `${head('CronWorkflow', 'hourly')}  every: 1h\n  workflow: { task: load, args: [{ $parameter: rows }] }\n`,
     ],
-    says: [/error: spec.workflow: holds \{"\$parameter": …\}, which only a template fills/],
+    says: [/error: spec.workflow: contains \{"\$parameter": …\}, which is only allowed in a WorkflowTemplate/],
   },
-  { objects: [calling('{}')], says: [/warning: spec.template.name: is in none of these files/] },
+  { objects: [calling('{}')], says: [/warning: spec.template.name: this WorkflowTemplate is not in the checked files/] },
   { objects: [`${calling('{}')}  dedline: 1h\n`], says: [/error: spec.dedline: unknown field; did you mean deadline/] },
   { objects: [`${head('Workflow', 'june')}  template: train\n`], says: [/error: spec.template: must be an object/] },
 ])('arpeggio check says $says', ({ objects, says }) => {
@@ -59,9 +59,9 @@ test('-p is read by the type of its parameter, and wins over the values of a Wor
 test.each([
   [[template], [], 'parameter rows is missing and has no default; give an integer'],
   [[template], ['rows'], '-p is rows; write NAME=VALUE'],
-  [[template], ['rows=1', 'tags=a'], 'parameter tags=a is no parameter of the template; did you mean tag?'],
-  [[calling('{}')], [], 'f lacks WorkflowTemplate train'],
-  [[`${head('Workflow', 'plain')}  task: load\n`], ['rows=1'], 'Workflow plain names no template'],
+  [[template], ['rows=1', 'tags=a'], 'parameter tags=a is not a parameter of the template; did you mean tag?'],
+  [[calling('{}')], [], 'f does not contain WorkflowTemplate train'],
+  [[`${head('Workflow', 'plain')}  task: load\n`], ['rows=1'], 'Workflow plain does not use a template'],
 ])('nothing runs (%#) with %j', (objects, parameters, says) => {
   expect(() => chosen(objects, ...parameters)).toThrow(says);
 });

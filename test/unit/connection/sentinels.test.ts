@@ -28,12 +28,12 @@ describe('sentinel:// URLs', () => {
   test.each([
     { text: 'sentinel://a:26379,b:26379', says: 'has a comma between its hosts; write sentinel://a:26379/0;sentinel' },
     { text: 'sentinel://a:26379;b:26379', says: 'has a part that does not begin with sentinel://' },
-    { text: 'sentinel://a/0;sentinel://b/1', says: 'has URLs with different accounts or databases' },
-    { text: 'sentinel://:x@a/0;sentinel://:y@b/0', says: 'so repeat the first' },
-    { text: 'sentinel://a;sentinel://:y@b', says: 'so repeat the first' },
+    { text: 'sentinel://a/0;sentinel://b/1', says: 'has URLs with different credentials or databases' },
+    { text: 'sentinel://:x@a/0;sentinel://:y@b/0', says: 'so use the same ones as in the first URL' },
+    { text: 'sentinel://a;sentinel://:y@b', says: 'so use the same ones as in the first URL' },
     { text: 'sentinel://;', says: 'names no host; write sentinel://host:26379/0' },
-    { text: 'sentinel://a?master_name=x', says: 'has options behind ? or #' },
-    { text: 'redis+sentinel://a/mymaster/0', says: 'as Celery does, write sentinel://host:26379/0' },
+    { text: 'sentinel://a?master_name=x', says: 'has unsupported options after ? or #' },
+    { text: 'redis+sentinel://a/mymaster/0', says: 'write sentinel://host:26379/0 as in Celery' },
   ])('are refused: $text', ({ text, says }) => {
     const parsed = parseRedisAddress(text, { master: 'mymaster' });
     expect(parsed.ok ? 'taken' : parsed.error).toContain(says);
@@ -58,13 +58,13 @@ describe('a connection through Sentinels', () => {
   test.each([
     {
       given: { masterName: undefined },
-      says: 'key broker names Sentinels, and they watch servers by name; add the key',
+      says: 'key broker has sentinel:// URLs, which require a master name; add the key',
     },
-    { given: { masterName: 'my master' }, says: 'key masterName is no name that a Sentinel knows' },
+    { given: { masterName: 'my master' }, says: 'key masterName is not a valid Sentinel master name' },
     { given: { sentinelPassword: 'p\n' }, says: 'key sentinelPassword is empty or has a line feed' },
-    { given: { sentinelTls: 'true' }, says: 'key sentinelTls is neither all nor servers' },
-    { given: { broker: 'redis://a', results: 'redis://a' }, says: 'key masterName is for sentinel:// URLs' },
-    { given: { broker: 'sentinel://a;sentinel://c' }, says: 'key broker names the host c, which this operator may' },
+    { given: { sentinelTls: 'true' }, says: 'key sentinelTls must be "all" or "servers"' },
+    { given: { broker: 'redis://a', results: 'redis://a' }, says: 'key masterName applies only to sentinel:// URLs' },
+    { given: { broker: 'sentinel://a;sentinel://c' }, says: 'key broker names the host c, which this operator is not allowed' },
   ])('is refused with the way out: $says', ({ given, says }) => {
     const parsed = parseConnection({ ...data, ...given }, { allowedHosts: ['a', 'b'] });
     expect(parsed.ok ? 'taken' : parsed.error.message).toContain(says);

@@ -23,22 +23,22 @@ describe('the value store of a connection', () => {
   });
 
   test.each([
-    { data: { ...account, values: 'https://host/bucket' }, key: 'values', says: /is no URL of an object store/ },
-    { data: { ...account, values: 's3://me:top-secret@bucket' }, key: 'values', says: /keys of its own/ },
-    { data: { ...account, values: 's3://bucket?endpoint=minio:9000' }, key: 'values', says: /endpoint that is no URL/ },
+    { data: { ...account, values: 'https://host/bucket' }, key: 'values', says: /is not the URL of an object store/ },
+    { data: { ...account, values: 's3://me:top-secret@bucket' }, key: 'values', says: /credentials belong in valuesAccessKey and valuesSecretKey/ },
+    { data: { ...account, values: 's3://bucket?endpoint=minio:9000' }, key: 'values', says: /endpoint that is not a valid server URL/ },
     { data: { ...account, values: 's3://bucket?tls=no' }, key: 'values', says: /option other than/ },
-    { data: { ...account, values: 's3://bucket/a b' }, key: 'values', says: /prefix with other characters/ },
-    { data: { ...account, values: 's3://UP_PER' }, key: 'values', says: /names no bucket/ },
+    { data: { ...account, values: 's3://bucket/a b' }, key: 'values', says: /prefix with characters other than/ },
+    { data: { ...account, values: 's3://UP_PER' }, key: 'values', says: /has an invalid S3 bucket name/ },
     {
       data: { ...account, values: 's3://bucket?identity=pod' },
       key: 'valuesAccessKey',
-      says: /no use beside identity/,
+      says: /not used when the key values has identity/,
     },
     { data: { values: 's3://bucket?identity=node' }, key: 'values', says: /write identity=pod/ },
     { data: { values: 's3://bucket' }, key: 'valuesAccessKey', says: /is missing/ },
     { data: { values: 's3://bucket', valuesAccessKey: 'me' }, key: 'valuesSecretKey', says: /is missing/ },
-    { data: account, key: 'valuesAccessKey', says: /needs the key values/ },
-    { data: { ...account, values: 'volume://v' }, key: 'valuesAccessKey', says: /no use beside a volume/ },
+    { data: account, key: 'valuesAccessKey', says: /requires the key values/ },
+    { data: { ...account, values: 'volume://v' }, key: 'valuesAccessKey', says: /not used when the key values is a volume/ },
   ])('is refused with the key $key: $says', ({ data, key, says }) => {
     const parsed = parseValueAddress(data, undefined);
     expect(parsed).toEqual({ ok: false, error: [key, expect.stringMatching(says)] });
@@ -55,7 +55,7 @@ describe('the value store of a connection', () => {
   test.each(['volume://', 'volume:///a', 'volume://Claim', 'volume://v/../w', 'volume://v?a=b', 'volume://v/a b'])(
     'is refused if it names no claim: %s',
     (values) => {
-      const error = ['values', expect.stringMatching(/names no PersistentVolumeClaim; write volume:/)];
+      const error = ['values', expect.stringMatching(/is not a valid PersistentVolumeClaim URL; write volume:/)];
       expect(parseValueAddress({ values }, undefined)).toEqual({ ok: false, error });
     },
   );

@@ -91,52 +91,52 @@ describe('a condition holds or does not', () => {
 describe('a condition is refused when it', () => {
   const variables = 'result, steps.NAME.result, steps.NAME.state, run.name, run.namespace and run.uid';
   test.each([
-    { why: 'is no CEL', text: 'result >', says: 'is no expression in CEL: Unexpected token: EOF, at character 9' },
-    { why: 'is two expressions', text: 'true true', says: 'is no expression in CEL: Unexpected character' },
-    { why: 'is blank', text: ' ', says: 'is no expression in CEL' },
+    { why: 'is no CEL', text: 'result >', says: 'is not a valid CEL expression: Unexpected token: EOF, at character 9' },
+    { why: 'is two expressions', text: 'true true', says: 'is not a valid CEL expression: Unexpected character' },
+    { why: 'is blank', text: ' ', says: 'is not a valid CEL expression' },
     {
       why: 'speaks of something unknown',
       text: 'results > 1',
-      says: `speaks of results, which is not known; known are ${variables}`,
+      says: `uses the unknown variable results; the available variables are ${variables}`,
     },
     {
       why: 'asks for the machinery of JavaScript',
       text: 'constructor',
-      says: 'speaks of constructor, which is not known',
+      says: 'uses the unknown variable constructor',
     },
-    { why: 'speaks of steps as a whole', text: 'size(steps) > 1', says: 'speaks of steps without a name' },
+    { why: 'speaks of steps as a whole', text: 'size(steps) > 1', says: 'uses steps without a step name' },
     {
       why: 'reaches for a step by a value',
       text: 'steps[result].state == "Failed"',
-      says: 'speaks of steps without a name',
+      says: 'uses steps without a step name',
     },
-    { why: 'stops at a step', text: 'has(steps.load)', says: 'stops at steps.load; write steps.load.result or .state' },
+    { why: 'stops at a step', text: 'has(steps.load)', says: 'uses steps.load without a field; write steps.load.result or .state' },
     {
       why: 'asks a step for more',
       text: 'steps.load.status == "x"',
-      says: 'asks for steps.load.status; there are steps.load.result and .state',
+      says: 'uses the unknown field steps.load.status; the available fields are steps.load.result and .state',
     },
     { why: 'asks the run for more', text: 'run.labels.a == "x"', says: 'asks for run.labels; there are run.name' },
     {
       why: 'hides a name',
       text: '[1].all(result, result > 0)',
-      says: 'names a variable result, which means something else',
+      says: 'declares the variable result, but that name is reserved',
     },
     {
       why: 'matches by regular expression',
       text: 'result.matches("^(a+)+$")',
-      says: 'calls matches(), which conditions cannot; they have all, exists',
+      says: 'calls matches(), which conditions do not support; the supported functions are all, exists',
     },
     {
       why: 'slips in a call',
       text: 'result.startwith("a")',
-      says: 'calls startwith(), which conditions cannot; did you mean startsWith?',
+      says: 'calls startwith(), which conditions do not support; did you mean startsWith?',
     },
     { why: 'binds', text: 'cel.bind(x, result, x > 1)', says: 'calls bind()' },
     { why: 'joins', text: 'result.join(",") == ""', says: 'calls join()' },
     { why: 'asks for the time', text: 'timestamp("2027-01-01T00:00:00Z") < result', says: 'calls timestamp()' },
     { why: 'adds apples and pears', text: '1 + "a" == 2', says: 'cannot be evaluated: no such overload' },
-    { why: 'gives a number', text: '1 + 1', says: 'gives a value of type int; it must give true or false' },
+    { why: 'gives a number', text: '1 + 1', says: 'evaluates to a value of type int; it must evaluate to true or false' },
     { why: 'is long', text: `result == "${'x'.repeat(2040)}"`, says: 'is longer than 2048 characters' },
     { why: 'has many parts', text: Array(200).fill('1').join('+'), says: 'Exceeded maxAstNodes (250)' },
     { why: 'is deep', text: '('.repeat(50) + 'true' + ')'.repeat(50), says: 'Exceeded maxDepth (32)' },
@@ -180,7 +180,7 @@ describe('a condition fails, and shows no value, when', () => {
       why: 'it gives no truth',
       when: 'result',
       given: { result: '"secret"' },
-      says: 'the condition gives text, and must give true or false',
+      says: 'the condition evaluates to text, but must evaluate to true or false',
     },
     {
       why: 'text is no truth',
@@ -198,7 +198,7 @@ describe('a condition fails, and shows no value, when', () => {
       why: 'nothing comes in',
       when: 'result > 1',
       given: {},
-      says: 'the condition asks for result, but no value comes in',
+      says: 'the condition uses result, but the step receives no input from a previous step',
     },
     {
       why: 'a step has no result',
@@ -222,9 +222,9 @@ describe('a condition fails, and shows no value, when', () => {
       why: 'a value is nested deep',
       when: 'result == result',
       given: { result: `${'['.repeat(30_000)}${']'.repeat(30_000)}` },
-      says: 'nested too deep',
+      says: 'nested too deeply',
     },
-    { why: 'a value is no JSON', when: 'result == 1', given: { result: '{' }, says: 'result is no JSON' },
+    { why: 'a value is no JSON', when: 'result == 1', given: { result: '{' }, says: 'result is not valid JSON' },
   ])('$why', ({ when, given, says }) => {
     const said = String(answer(when, given));
     expect(said).toContain(says);

@@ -103,7 +103,7 @@ describe('no expression takes more work than it may', () => {
       run: { name: '', namespace: '', uid: '' },
     };
     const held = evaluateCondition(parsed.value, scope);
-    const tooMuch = `the condition takes more than ${limits.conditionWork} steps of work`;
+    const tooMuch = `evaluating the condition with these values exceeds the limit of ${limits.conditionWork} operations`;
     if (holds === undefined) expect(held.ok ? held.value : held.error).toContain(tooMuch);
     else expect(held).toEqual({ ok: true, value: holds });
   });

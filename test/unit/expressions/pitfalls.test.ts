@@ -4,21 +4,21 @@ import { pitfallsOf } from '#core/expressions/pitfalls.ts';
 
 describe('what another language would say is refused with what to write', () => {
   test.each([
-    ['result.a and result.b', 'write && for and'],
-    ['result.a OR result.b', 'write || for or'],
-    ['not result.a', 'write ! for not'],
-    ['result.a not in [1]', 'write !(a in b) for a not in b'],
-    ['result.a is None', 'write == for is'],
-    ['result.a is not None', 'write != for is not'],
-    ['result.a == None', 'speaks of None; write null'],
-    ['result.a == True', 'speaks of True; write true'],
+    ['result.a and result.b', 'write && instead of "and"'],
+    ['result.a OR result.b', 'write || instead of "or"'],
+    ['not result.a', 'write ! instead of "not"'],
+    ['result.a not in [1]', 'write !(a in b) instead of "a not in b"'],
+    ['result.a is None', 'write == instead of "is"'],
+    ['result.a is not None', 'write != instead of "is not"'],
+    ['result.a == None', 'uses None, which is not CEL; write null'],
+    ['result.a == True', 'uses True, which is not CEL; write true'],
     ['result.a = 1', 'write == to compare'],
-    ['result.a === 1', 'write == for ==='],
-    ['result.a !== 1', 'write != for !=='],
-    ['result.a <> 1', 'write != for <>'],
-    ['len(result) > 0', 'calls len(), which conditions cannot; write size(…)'],
-    ['{{ result.a }}', 'it stands without braces'],
-    ['${{ result.a }}', 'it stands without braces'],
+    ['result.a === 1', 'write == instead of ==='],
+    ['result.a !== 1', 'write != instead of !=='],
+    ['result.a <> 1', 'write != instead of <>'],
+    ['len(result) > 0', 'calls len(), which conditions do not support; write size(…)'],
+    ['{{ result.a }}', 'write the expression without braces'],
+    ['${{ result.a }}', 'write the expression without braces'],
     ['1 < result.a < 3', 'write a < b && b < c for a < b < c'],
   ])('%s: %s', (text, says) => {
     expect(parseCondition(text)).toMatchObject({ ok: false, error: expect.stringContaining(says) as string });
@@ -40,9 +40,9 @@ describe('what is sound and hardly meant', () => {
   test.each([
     ['result.failed / result.total < 0.05', 'write double(result.failed) / result.total'],
     ['result.list.exists(x, x / 2 > 1)', 'write double(x) / 2'],
-    ['result.x == 0.3', 'ask for a range'],
+    ['result.x == 0.3', 'compare with a range'],
     ['result.list.length > 0', 'size(result.list)'],
-    ['result.a // 2 == 1', 'what follows // is a comment'],
+    ['result.a // 2 == 1', '// starts a comment'],
   ])('%s: %s', (text, says) => {
     expect(told(text)).toEqual([expect.stringContaining(says)]);
   });

@@ -54,13 +54,13 @@ describe('a message in a queue for canvases', () => {
       given: { embed: { ...embed, chain: [json({ task: 'b' })] } },
       status: 'FAILURE',
       type: 'CanvasError',
-      says: 'has to be sent as a whole',
+      says: 'send the whole canvas to it instead',
     },
     {
       given: { kwargsText: json({ prio: 1 }) },
       status: 'FAILURE',
       type: 'CanvasError',
-      says: 'has no argument prio; beside the canvas it takes deadline',
+      says: 'has no argument prio; besides the canvas, it accepts deadline',
     },
     {
       given: { kwargsText: json({ maxParallel: 0 }) },

@@ -30,7 +30,7 @@ describe('what a worker says about its tasks', () => {
     { conf: { CELERY_DEFAULT_QUEUE: 'site' }, route: { queue: 'site', isDefault: true } },
     {
       conf: { task_routes: ['shop.by_size'] },
-      route: { doubt: 'only the workers of a pool can ask shop.by_size of task_routes' },
+      route: { doubt: 'only the workers of a pool can evaluate shop.by_size in task_routes' },
     },
   ])('follows from the settings $conf', (row) => {
     expect(readDeclaredOptions(['plain'], row.conf)).toEqual({ plain: row.route });

@@ -38,7 +38,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, object, string]>([
   ['a b', null, {}, {}, 'by name and the other by position'],
   ['a=', null, {}, {}, 'by name and the other by position'],
   ['a b', ['b', 'a'], { library: 'celery-singleton' }, {}, 'by name and the other by position'],
-  ['', null, { endsBeforeRun: true }, { keep: 'Last' }, 'the lock keeps the first and keep: Last the newest'],
+  ['', null, { endsBeforeRun: true }, { keep: 'Last' }, 'the lock keeps the first, whereas keep: Last keeps the newest'],
 ])('a lock of (%s) on %j with %j has a rule whose difference is named', (...row) => {
   const [signature, keys, more, entry, difference] = row;
   const remarks = [expect.stringContaining(difference)];
@@ -49,8 +49,8 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
   ['a b c', ['a', 'c'], {}, 'one argument or all of them'],
   ['a *rest', ['rest'], {}, 'one argument or all of them'],
   ['a', ['a', 'z'], {}, 'not among its parameters'],
-  ['a', null, { hasOwnKey: true }, 'code of its own'],
-  ['a', null, { isReadable: false }, 'only arguments in JSON'],
+  ['a', null, { hasOwnKey: true }, 'with custom code'],
+  ['a', null, { isReadable: false }, 'only uncompressed JSON arguments'],
 ])(
   'a lock of (%s) on %j with %j gets no rule, which would merge the wrong calls or none',
   (signature, keys, more, why) => {

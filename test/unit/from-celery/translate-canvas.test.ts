@@ -109,9 +109,9 @@ describe('the options of a signature', () => {
     const odd = { colour: 'red', shadow: 'x', task_id: 'mine', eta: '2030-01-01T00:00:00' };
     expect(translated(chain([sig('a', [1.5], { options: odd }), sig('b', [], { options: odd })])).warnings).toEqual([
       expect.stringContaining('canvas.tasks[0] has the option colour'),
-      expect.stringContaining('canvas.tasks[0].options.eta has no time zone and counts as UTC'),
-      expect.stringContaining('a has a task_id, which YAML leaves out'),
-      expect.stringContaining('a has the header shadow, which YAML leaves out'),
+      expect.stringContaining('canvas.tasks[0].options.eta has no time zone and is interpreted as UTC'),
+      expect.stringContaining('a has a task_id, which the YAML omits'),
+      expect.stringContaining('a has the header shadow, which the YAML omits'),
     ]);
   });
 
@@ -121,7 +121,7 @@ describe('the options of a signature', () => {
     expect({ spec, stamps, notes }).toEqual({
       spec: { chain: [{ task: 'a' }, { task: 'b' }] },
       stamps: '{"user":"u1"}',
-      notes: [expect.stringContaining('a has the header stamps, which YAML leaves out')],
+      notes: [expect.stringContaining('a has the header stamps, which the YAML omits')],
     });
   });
 });
@@ -241,25 +241,25 @@ test.each([
 
 describe('what has no counterpart', () => {
   test.each([
-    { text: '3', says: 'canvas is no signature; send what task.s(…)' },
+    { text: '3', says: 'canvas is not a signature; send what task.s(…)' },
     { text: JSON.stringify(chord([sig('a')], null)), says: 'canvas is a chord without a body; give it one' },
-    { text: JSON.stringify(sig('a', [], { options: { exchange: 'media' } })), says: 'goes to the exchange media' },
+    { text: JSON.stringify(sig('a', [], { options: { exchange: 'media' } })), says: 'is routed to the exchange media' },
     {
       text: JSON.stringify(sig('a', [], { options: { queue: '???' } })),
-      says: 'goes to the queue ???, which no TaskQueue can have',
+      says: 'is routed to the queue ???, whose name is not valid for a TaskQueue',
     },
-    { text: JSON.stringify(sig('a', [], { options: { eta: 'soon' } })), says: 'canvas.options.eta is no datetime' },
-    { text: '{"task": "a", "options": {"countdown": NaN}}', says: 'canvas.options.countdown is no number' },
-    { text: '{"task": "a", "options": {"priority": "high"}}', says: 'canvas.options.priority is no number: "high"' },
-    { text: '{"task": "a", "options": {"queue": 7}}', says: 'canvas.options.queue is no name of a queue: 7' },
-    { text: '{"task": "a*"}', says: 'spec.task: is no task name' },
+    { text: JSON.stringify(sig('a', [], { options: { eta: 'soon' } })), says: 'canvas.options.eta is not a datetime' },
+    { text: '{"task": "a", "options": {"countdown": NaN}}', says: 'canvas.options.countdown is not a number' },
+    { text: '{"task": "a", "options": {"priority": "high"}}', says: 'canvas.options.priority is not a number: "high"' },
+    { text: '{"task": "a", "options": {"queue": 7}}', says: 'canvas.options.queue is not a queue name: 7' },
+    { text: '{"task": "a*"}', says: 'spec.task: must be a task name' },
     {
       text: JSON.stringify(times(17, () => 0).reduce((inner: object) => group([inner]), sig('a'))),
       says: 'more than 16 levels deep; flatten',
     },
     {
       text: JSON.stringify({ ...group(times(1100, () => sig('a'))), args: times(1000, () => 0) }),
-      says: 'canvas.tasks[1000] gets arguments from the groups around it, which copy more than 1000000',
+      says: 'canvas.tasks[1000] inherits arguments from its enclosing groups, whose copies exceed the total limit of 1000000',
     },
   ])('is told in a sentence: $says', ({ text, says }) => {
     expect(refusal(text)).toContain(says);
@@ -268,7 +268,7 @@ describe('what has no counterpart', () => {
   test('numbers keep their text, and a whole float is told', () => {
     const { spec, warnings: notes } = translateCanvasText('{"task": "a", "args": [1.50, 1.0, 9007199254740993]}');
     expect(JSON.stringify(spec)).toBe('{"task":"a","args":[1.50,1.0,9007199254740993]}');
-    expect(notes).toEqual(['the arguments of a hold 1.0, which YAML gives to the task as an integer']);
+    expect(notes).toEqual(['the arguments of a contain 1.0, which a YAML Workflow passes to the task as an integer']);
   });
 
   test.each([

@@ -41,16 +41,16 @@ describe('TaskQueues from the settings of an app', () => {
   });
 
   test.each([
-    { routes: ['<function route at 0x7f>', { a: 'b' }], says: 'which only Celery can ask' },
-    { routes: [["re.compile('(a|b)')", { queue: 'q' }]], says: 'is no name and no glob' },
+    { routes: ['<function route at 0x7f>', { a: 'b' }], says: 'which only Celery can evaluate' },
+    { routes: [["re.compile('(a|b)')", { queue: 'q' }]], says: 'is neither a task name nor a glob' },
     { routes: { a: { priority: 3 } }, says: 'the route of a sets priority' },
     { routes: { a: { routing_key: 'q' } }, says: 'so Celery sends it to the default queue celery' },
     { routes: { a: { exchange: 'jobs', routing_key: 'q' } }, says: 'sends the routing key q to no queue' },
     { routes: { a: { exchange: 'jobs', routing_key: '********' } }, says: 'hides its routing key' },
     { routes: { 'api.load': '********' }, says: 'hides its queue' },
     { routes: { a: { queue: 'q', priority: 3 } }, says: 'the route of a sets priority' },
-    { routes: { a: { queue: 'a,b' } }, says: 'has a name that no TaskQueue can have' },
-    { routes: { 'a.*': 'one', 'a.b*': 'other' }, says: 'Celery sends what both a.* and a.b* match to one' },
+    { routes: { a: { queue: 'a,b' } }, says: 'has a name that is not valid for a TaskQueue' },
+    { routes: { 'a.*': 'one', 'a.b*': 'other' }, says: 'Celery sends tasks that match both a.* and a.b* to one' },
   ])('a note says: $says', ({ routes, says }) => {
     expect(translated({ task_routes: routes }).warnings).toEqual([expect.stringContaining(says)]);
   });

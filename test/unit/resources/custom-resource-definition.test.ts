@@ -40,7 +40,7 @@ describe('the structural checker', () => {
     },
     { why: 'a reference', schema: { type: 'object', $ref: '#' }, says: 'x: holds $ref' },
     { why: 'no type', schema: { description: 'd' }, says: 'x: has no single type' },
-    { why: 'a list without bound', schema: { type: 'array', items: text }, says: 'x: is a list without a bound' },
+    { why: 'a list without bound', schema: { type: 'array', items: text }, says: 'x: is a list without maxItems' },
     {
       why: 'text without bound, deep inside',
       schema: {
@@ -48,12 +48,12 @@ describe('the structural checker', () => {
         maxItems: 1,
         items: { type: 'object', properties: { a: { type: 'string', description: 'd' } } },
       },
-      says: 'x[].a: is text without a bound',
+      says: 'x[].a: is a string without maxLength',
     },
     {
       why: 'a type within a choice',
       schema: { type: 'object', oneOf: [{ type: 'object' }] },
-      says: 'x: gives a type within a choice',
+      says: 'x: has a type or description inside oneOf or anyOf',
     },
     {
       why: 'a closed map',

@@ -20,13 +20,13 @@ function planned(spec: object) {
 const step = (name: string, ...dependsOn: string[]) => ({ task: 't', name, dependsOn });
 const asks = (name: string) => ({ args: [{ $result: name }] });
 const noMember = 'but no member of this group has that name';
-const misplaced = "can stand only on a member of a group or of a chord's header; move it to the member";
+const misplaced = "is valid only on a member of a group or of a chord's header; move it to the member";
 
 test.each([
   [
     'a cycle, with its path alone',
     { group: [step('x', 'a'), step('a', 'c'), step('b', 'a'), step('c', 'b')] },
-    'spec.group[1].dependsOn: makes a cycle, in which each waits for the next: a → c → b → a; remove one of these from its dependsOn',
+    'spec.group[1].dependsOn: creates a dependency cycle: a → c → b → a; remove one of these dependencies from dependsOn',
   ],
   ['a member that waits for itself', { chord: { header: [step('a', 'a')], body: { task: 't' } } }, 'next: a → a;'],
   [
@@ -37,22 +37,22 @@ test.each([
   [
     'the name of a task',
     { group: [{ task: 'load' }, step('b', 'load')] },
-    'the task of spec.group[0], so give that member a name',
+    'the task name of spec.group[0], so set name on that member',
   ],
   [
     'a step inside a member',
     { group: [{ chain: [step('a')].map(({ task, name }) => ({ task, name })) }, step('b', 'a')] },
-    'inside spec.group[0], so give',
+    'nested in spec.group[0], so give',
   ],
   [
     'a step outside the group',
     { chain: [{ task: 't', name: 'a' }, { group: [step('b', 'a')] }] },
-    'it is spec.chain[0], so remove it here',
+    'that element is at spec.chain[0], so remove it from dependsOn',
   ],
   [
     'a name twice',
     { group: [step('a'), step('b', 'a', 'a')] },
-    'spec.group[1].dependsOn[1]: is "a", again; name it once',
+    'spec.group[1].dependsOn[1]: is "a", which is already in the list; remove the duplicate',
   ],
   [
     'text for a list',
@@ -70,22 +70,22 @@ test.each([
     `spec.chord.body.dependsOn: ${misplaced}`,
   ],
   ['the root', { task: 't', dependsOn: ['a'] }, `spec.dependsOn: ${misplaced}`],
-  ['a place inside a map', { group: [{ map: { task: 't', range: 1, dependsOn: ['a'] } }] }, 'belongs beside map'],
+  ['a place inside a map', { group: [{ map: { task: 't', range: 1, dependsOn: ['a'] } }] }, 'belongs next to map'],
   ['a handler', { task: 't', link: [{ group: [{ task: 't', dependsOn: ['a'] }] }] }, 'is not supported within link'],
   [
     'the result of a member that it does not wait for',
     { group: [step('a'), step('b'), { ...step('c', 'a'), ...asks('b') }] },
-    'spec.group[2].args: speaks of "b" (spec.group[1]), which is not certain to have ended',
+    'spec.group[2].args: refers to "b" (spec.group[1]), which may not have finished',
   ],
   [
     'the result of a member that waits for it',
     { group: [{ ...step('a'), ...asks('b') }, step('b', 'a')] },
-    'not certain',
+    'may not have finished',
   ],
   [
     'result in a member that waits for none',
     { group: [{ ...step('a'), when: 'result > 1' }] },
-    'nothing comes in here',
+    'receives no result from a previous step',
   ],
 ])('dependsOn is refused for %s', (_, spec, says) => {
   expect(problemsOf(spec)).toContain(says);

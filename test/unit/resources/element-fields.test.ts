@@ -49,55 +49,55 @@ describe('a task takes', () => {
 });
 
 describe('a task does not take', () => {
-  const noDuration = 'is no duration; write 90s, 1h30m or 7d';
-  const noMoment = 'is no moment that there is: look at its month, day, hour and minute';
+  const noDuration = 'must be a duration like 90s, 1h30m or 7d';
+  const noMoment = 'is not a valid date and time: check its month, day, hour and minute';
   test.each([
-    { fields: { priority: 10 }, says: 'spec.priority: may be 9 at most' },
+    { fields: { priority: 10 }, says: 'spec.priority: must be at most 9' },
     { fields: { priority: -1 }, says: 'spec.priority: must be 0 or more' },
     { fields: { priority: 1.5 }, says: 'spec.priority: must be an integer' },
     { fields: { priority: '5' }, says: 'spec.priority: must be an integer' },
-    { fields: { countdown: 30 }, says: 'spec.countdown: is no duration; write 90s' },
+    { fields: { countdown: 30 }, says: 'spec.countdown: must be a duration like 90s' },
     { fields: { countdown: '30' }, says: `spec.countdown: ${noDuration}` },
     { fields: { countdown: '1w' }, says: `spec.countdown: ${noDuration}` },
     { fields: { countdown: '9000h' }, says: 'spec.countdown: is longer than a year (8760h)' },
-    { fields: { eta: 'tomorrow' }, says: 'spec.eta: is no moment; write 2027-01-31T08:00:00Z' },
-    { fields: { eta: '2027-01-31T08:00:00' }, says: 'spec.eta: is no moment; write 2027-01-31T08:00:00Z' },
+    { fields: { eta: 'tomorrow' }, says: 'spec.eta: must be a timestamp like 2027-01-31T08:00:00Z' },
+    { fields: { eta: '2027-01-31T08:00:00' }, says: 'spec.eta: must be a timestamp like 2027-01-31T08:00:00Z' },
     { fields: { eta: '2027-02-29T08:00:00Z' }, says: `spec.eta: ${noMoment}` },
     { fields: { eta: '2027-13-01T08:00:00Z' }, says: `spec.eta: ${noMoment}` },
     { fields: { eta: '2027-01-01T24:00:00Z' }, says: `spec.eta: ${noMoment}` },
     { fields: { eta: '2027-01-01T08:00:00+25:00' }, says: `spec.eta: ${noMoment}` },
     {
       fields: { countdown: '1s', eta: '2027-01-31T08:00:00Z' },
-      says: 'spec: has countdown and eta side by side; give one of them',
+      says: 'spec: has both countdown and eta; set only one of them',
     },
-    { fields: { expires: 'soon' }, says: 'spec.expires: is neither a duration nor a moment' },
-    { fields: { expires: '0s' }, says: 'spec.expires: must be longer than nothing' },
+    { fields: { expires: 'soon' }, says: 'spec.expires: must be a duration or a timestamp' },
+    { fields: { expires: '0s' }, says: 'spec.expires: must be greater than zero' },
     { fields: { expires: '2027-04-31T08:00:00Z' }, says: `spec.expires: ${noMoment}` },
-    { fields: { timeLimit: '0ms' }, says: 'spec.timeLimit: must be longer than nothing' },
-    { fields: { timeLimit: '1h', softTimeLimit: '60m' }, says: 'spec.softTimeLimit: is not below timeLimit' },
+    { fields: { timeLimit: '0ms' }, says: 'spec.timeLimit: must be greater than zero' },
+    { fields: { timeLimit: '1h', softTimeLimit: '60m' }, says: 'spec.softTimeLimit: must be less than timeLimit' },
     { fields: { waitLimit: '' }, says: `spec.waitLimit: ${noDuration}` },
     { fields: { retry: 3 }, says: 'spec.retry: must be an object' },
     { fields: { retry: { max_retries: 3 } }, says: 'spec.retry.max_retries: unknown field; did you mean maxRetries?' },
-    { fields: { retry: { maxRetries: 1001 } }, says: 'spec.retry.maxRetries: may be 1000 at most' },
+    { fields: { retry: { maxRetries: 1001 } }, says: 'spec.retry.maxRetries: must be at most 1000' },
     {
       fields: { retry: { backoff: '20m' } },
-      says: 'spec.retry.backoff: is above maxBackoff, which is 10m when absent; raise maxBackoff as well',
+      says: 'spec.retry.backoff: is greater than maxBackoff, which defaults to 10m; increase maxBackoff as well',
     },
-    { fields: { retry: { backoff: '20s', maxBackoff: '10s' } }, says: 'spec.retry.backoff: is above maxBackoff' },
+    { fields: { retry: { backoff: '20s', maxBackoff: '10s' } }, says: 'spec.retry.backoff: is greater than maxBackoff' },
     { fields: { retry: { for: [] } }, says: 'spec.retry.for: is empty; leave it out to retry after every exception' },
     {
       fields: { retry: { when: 'attemps < 3' } },
-      says: 'spec.retry.when: speaks of attemps, which is not known; known are error.type, error.module, error.message and attempt',
+      says: 'spec.retry.when: uses the unknown variable attemps; the available variables are error.type, error.module, error.message and attempt',
     },
     {
       fields: { retry: { when: 'error.code == 3' } },
       says: 'spec.retry.when: asks for error.code; there are error.type, error.module and error.message',
     },
-    { fields: { retry: { when: 'attempt + 1' } }, says: 'spec.retry.when: gives a value of type int' },
-    { fields: { retry: { when: 'steps.a.state == "Failed"' } }, says: 'spec.retry.when: speaks of steps' },
+    { fields: { retry: { when: 'attempt + 1' } }, says: 'spec.retry.when: evaluates to a value of type int' },
+    { fields: { retry: { when: 'steps.a.state == "Failed"' } }, says: 'spec.retry.when: uses the unknown variable steps' },
     { fields: { retry: { when: '' } }, says: 'spec.retry.when: is empty' },
-    { fields: { retry: { for: ['Time Out'] } }, says: 'spec.retry.for[0]: is no name of an exception' },
-    { fields: { retry: { escalateTo: 'Large' } }, says: 'spec.retry.escalateTo: is no object name' },
+    { fields: { retry: { for: ['Time Out'] } }, says: 'spec.retry.for[0]: is not a valid exception name' },
+    { fields: { retry: { escalateTo: 'Large' } }, says: 'spec.retry.escalateTo: is not a valid object name' },
     { fields: { retry: { onLost: 'Ignore' } }, says: 'spec.retry.onLost: must be Retry or Fail' },
   ])('$fields', ({ fields, says }) => {
     expect(problemsOf({ task: 't', ...fields })).toContain(says);
@@ -116,11 +116,11 @@ describe('only tasks take the fields of a task', () => {
   test.each([
     {
       spec: { group: [], countdown: '1s' },
-      says: 'spec.countdown: goes with a task only; this is a group, so give it to the tasks within',
+      says: 'spec.countdown: is valid only on a task; this element is a group, so move the field to the tasks inside it',
     },
     {
       spec: { map: { task: 't', range: 1 }, retry: {} },
-      says: 'spec.retry: goes with a task only; this is a map, so give it into the map, beside its task',
+      says: 'spec.retry: is valid only on a task; this element is a map, so move the field into the map, next to its task',
     },
   ])('$says', ({ spec, says }) => {
     expect(problemsOf(spec)).toBe(says);
@@ -137,17 +137,17 @@ describe('an element says of itself', () => {
     },
     {
       spec: { chain: [{ map: { task: 't', range: 1, when: 'true', link: [] } }] },
-      says: 'spec.chain[0].map.when: belongs beside map, not within; move it one level up; spec.chain[0].map.link: belongs beside map',
+      says: 'spec.chain[0].map.when: belongs next to map, not inside it; move it one level up; spec.chain[0].map.link: belongs next to map',
     },
     {
       spec: { chord: { header: [], body: { task: 't' }, linkError: [] } },
-      says: 'spec.chord.linkError: belongs beside chord, not within; move it one level up',
+      says: 'spec.chord.linkError: belongs next to chord, not inside it; move it one level up',
     },
     {
       spec: { task: 't', onFailure: 'Continue' },
-      says: 'spec.onFailure: has no meaning for the run as a whole; put the element into a chain of one, and this on it',
+      says: 'spec.onFailure: is not valid at the top level of spec; wrap the element in a chain with one step, and set this field on that step',
     },
-    { spec: { task: 't', when: 'true' }, says: 'spec.when: has no meaning for the run as a whole' },
+    { spec: { task: 't', when: 'true' }, says: 'spec.when: is not valid at the top level of spec' },
   ])('$spec: $says', ({ spec, says }) => {
     expect(problemsOf(spec)).toContain(says);
   });
@@ -180,42 +180,42 @@ describe('a map', () => {
   });
 
   test.each([
-    { map: { over: [] }, says: 'spec.map: must have exactly one of task, and each, which is an element' },
-    { map: { task: 't', each: list, over: [] }, says: 'spec.map: must have exactly one of task, and each' },
-    { map: { task: 't', over: [], range: 3 }, says: 'spec.map: has over and range side by side; give one of them' },
+    { map: { over: [] }, says: 'spec.map: must have exactly one of task (a task name) and each (an element)' },
+    { map: { task: 't', each: list, over: [] }, says: 'spec.map: must have exactly one of task (a task name) and each' },
+    { map: { task: 't', over: [], range: 3 }, says: 'spec.map: has both over and range; set only one of them' },
     {
       map: { task: 't' },
-      says: 'spec.map: has no items: no result comes in here; give over or range, or put a task that returns a list before it',
+      says: 'spec.map: has no items, because it receives no result from a previous step; give over or range, or put a task that returns a list before it',
     },
     {
       map: { task: 't', over: [], immutable: true },
-      says: 'spec.map.immutable: would take from the task the very item; remove it',
+      says: 'spec.map.immutable: is not allowed in a map, because the task would not receive its item; remove it',
     },
     { map: { task: 't', over: 5 }, says: 'spec.map.over: must be a list, or {$result: name}' },
-    { map: { task: 't', range: '5' }, says: 'spec.map.range: must be an integer, or start, stop and step as integers' },
+    { map: { task: 't', range: '5' }, says: 'spec.map.range: must be an integer, or an object with the integers start, stop and step' },
     { map: { task: 't', range: 1.5 }, says: 'spec.map.range: must be an integer' },
-    { map: { task: 't', range: { start: 1 } }, says: 'spec.map.range: must be an integer, or start, stop' },
-    { map: { task: 't', range: { stop: 1, by: 1 } }, says: 'spec.map.range: must be an integer, or start, stop' },
-    { map: { task: 't', range: { stop: 1, step: 0 } }, says: 'spec.map.range.step: is 0, with which no range ends' },
+    { map: { task: 't', range: { start: 1 } }, says: 'spec.map.range: must be an integer, or an object with the integers start, stop' },
+    { map: { task: 't', range: { stop: 1, by: 1 } }, says: 'spec.map.range: must be an integer, or an object with the integers start, stop' },
+    { map: { task: 't', range: { stop: 1, step: 0 } }, says: 'spec.map.range.step: is 0, so the range would never end' },
     { map: { task: 't', range: 100_001 }, says: 'spec.map.range: makes 100001 items; 100000 are allowed' },
     {
       map: { task: 't', over: [[1], 2], unpack: true },
-      says: 'spec.map.over[1]: is no list, and unpack makes arguments of lists',
+      says: 'spec.map.over[1]: must be a list, because unpack passes each item as a list of arguments',
     },
-    { map: { task: 't', range: 3, unpack: true }, says: 'spec.map.unpack: cannot go with range' },
+    { map: { task: 't', range: 3, unpack: true }, says: 'spec.map.unpack: cannot be combined with range' },
     { map: { task: 't', range: 3, chunk: 0 }, says: 'spec.map.chunk: must be 1 or more' },
     {
       map: { task: 't', range: 3, chunk: 2, args: [1] },
-      says: 'spec.map.args: cannot go with chunk: Celery then calls the task with the item alone',
+      says: 'spec.map.args: cannot be combined with chunk, because Celery then passes only the item to the task',
     },
-    { map: { task: 't', range: 3, chunk: 2, kwargs: {} }, says: 'spec.map.kwargs: cannot go with chunk' },
+    { map: { task: 't', range: 3, chunk: 2, kwargs: {} }, says: 'spec.map.kwargs: cannot be combined with chunk' },
     {
       map: { range: 3, chunk: 2, each: list },
-      says: 'spec.map.chunk: goes with task only; give it to the tasks of each',
+      says: 'spec.map.chunk: is valid only in a map with task; set it on the tasks inside each instead',
     },
     {
       map: { range: 3, countdown: '1s', each: list },
-      says: 'spec.map.countdown: goes with task only; give it to the tasks of each',
+      says: 'spec.map.countdown: is valid only in a map with task; set it on the tasks inside each instead',
     },
     {
       map: { range: 1_000, each: { map: { task: 't', range: 250 } } },
@@ -254,7 +254,7 @@ describe('a run', () => {
       says: 'none',
     },
     { fields: { maxParallel: 1, showResult: false, defaultQueue: 'a' }, says: 'none' },
-    { fields: { deadline: '0s' }, says: 'spec.deadline: must be longer than nothing' },
+    { fields: { deadline: '0s' }, says: 'spec.deadline: must be greater than zero' },
     { fields: { ttlAfterFinished: '8761h' }, says: 'spec.ttlAfterFinished: is longer than a year' },
     { fields: { suspend: 'yes' }, says: 'spec.suspend: must be true or false' },
     { fields: { retryFailed: 4095 }, says: 'spec.retryFailed: may be 4094 at most' },
@@ -265,7 +265,7 @@ describe('a run', () => {
 
   test('is the only one to say so', () => {
     expect(problemsOf({ chain: [{ task: 't', deadline: '1h' }] })).toBe(
-      'spec.chain[0].deadline: stands for the whole run; move it to spec.deadline',
+      'spec.chain[0].deadline: applies to the whole run; move it to spec.deadline',
     );
   });
 });
@@ -293,12 +293,12 @@ describe('bounds', () => {
 
   test.each([
     [{ map, maxFailures: 1 }, 'spec.maxFailures: belongs within map'],
-    [{ chain: [], maxFailures: 1 }, 'spec.maxFailures: goes with a map, group or chord'],
+    [{ chain: [], maxFailures: 1 }, 'spec.maxFailures: is valid only for a map, group or chord'],
     [{ chain: [{ map, maxParallel: 1 }] }, 'move it to spec.maxParallel, or into a map'],
     [{ map: { ...map, maxParallel: 0 } }, 'spec.map.maxParallel: must be 1 or more'],
-    [{ map: { ...map, batch: 2, chunk: 2 } }, 'spec.map.batch: cannot go with chunk'],
-    [{ map: { task: 't', over: [[1]], batch: 2, unpack: true } }, 'spec.map.batch: cannot go with unpack'],
-    [{ map: { each: { task: 't' }, range: 3, batch: 2 } }, 'spec.map.batch: cannot go with each'],
+    [{ map: { ...map, batch: 2, chunk: 2 } }, 'spec.map.batch: cannot be combined with chunk'],
+    [{ map: { task: 't', over: [[1]], batch: 2, unpack: true } }, 'spec.map.batch: cannot be combined with unpack'],
+    [{ map: { each: { task: 't' }, range: 3, batch: 2 } }, 'spec.map.batch: cannot be combined with each'],
   ])('%j is refused', (spec, words) => {
     expect(problemsOf(spec)).toContain(words);
   });

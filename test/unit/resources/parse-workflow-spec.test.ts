@@ -51,12 +51,12 @@ describe('a spec that cannot', () => {
     {
       why: 'no kind',
       spec: { defaultQueue: 'a' },
-      says: `spec: does not say what to run; give exactly one of ${kinds}`,
+      says: `spec: does not specify what to run; give exactly one of ${kinds}`,
     },
     {
       why: 'two kinds',
       spec: { chain: [{ task: 'a', group: [] }] },
-      says: `spec.chain[0]: has task and group side by side; give exactly one of ${kinds}, and put one within the other or both into a chain or group`,
+      says: `spec.chain[0]: has task and group in the same element; give exactly one of ${kinds}, and nest one in the other or put both into a chain or group`,
     },
     {
       why: 'a kind that is no list',
@@ -82,7 +82,7 @@ describe('a spec that cannot', () => {
     {
       why: 'a task that ends with a blank',
       spec: { task: 'a b ' },
-      says: 'spec.task: is no task name: it may not hold any of * ? [ ], or blanks at its ends',
+      says: 'spec.task: must be a task name without * ? [ ] or leading or trailing spaces',
     },
     { why: 'a task that is a number', spec: { task: 5 }, says: 'spec.task: must be text' },
     {
@@ -100,12 +100,12 @@ describe('a spec that cannot', () => {
     {
       why: 'a queue with capitals',
       spec: { task: 'a', queue: 'GPU' },
-      says: 'spec.queue: is no object name: small letters, digits, - and . only, with a letter or digit at both ends',
+      says: 'spec.queue: is not a valid object name: use only lowercase letters, digits, - and ., with a letter or digit at both ends',
     },
     {
       why: 'arguments of a group',
       spec: { group: [], args: [] },
-      says: 'spec.args: goes with a task only; this is a group, so give it to the tasks within',
+      says: 'spec.args: is valid only on a task; this element is a group, so move the field to the tasks inside it',
     },
     {
       why: "Python's spelling",
@@ -120,27 +120,27 @@ describe('a spec that cannot', () => {
     {
       why: 'something that is near nothing',
       spec: { chord: { header: [], body: { task: 'a' }, timeLimit: '1h' } },
-      says: 'spec.chord.timeLimit: unknown field; known here are header, body, maxFailures',
+      says: 'spec.chord.timeLimit: unknown field; the known fields are header, body, maxFailures',
     },
     {
       why: 'a field of the run on an element',
       spec: { chain: [{ task: 'a', finally: [] }] },
-      says: 'spec.chain[0].finally: stands for the whole run; move it to spec.finally',
+      says: 'spec.chain[0].finally: applies to the whole run; move it to spec.finally',
     },
     {
       why: 'a key that would break the path',
       spec: { task: 'a', 'x\ny': 1 },
-      says: 'spec."x\\ny": unknown field; known here are task, args, kwargs, immutable, queue, priority, countdown, eta, expires, retry, timeLimit, softTimeLimit, waitLimit, cache, stream, binary, maxFailures, link, linkError, chain, group, chord, map, finally, defaultQueue, deadline, ttlAfterFinished, suspend, cancel, retryFailed, retryItems, maxParallel, noCache, showResult, celeryCanvas, template',
+      says: 'spec."x\\ny": unknown field; the known fields are task, args, kwargs, immutable, queue, priority, countdown, eta, expires, retry, timeLimit, softTimeLimit, waitLimit, cache, stream, binary, maxFailures, link, linkError, chain, group, chord, map, finally, defaultQueue, deadline, ttlAfterFinished, suspend, cancel, retryFailed, retryItems, maxParallel, noCache, showResult, celeryCanvas, template',
     },
     {
       why: 'a chain in finally',
       spec: { task: 'a', finally: [{ chain: [] }] },
-      says: 'spec.finally[0].chain: unknown field; known here are task, args, kwargs, immutable, queue, priority, countdown, eta, expires, retry, timeLimit, softTimeLimit, waitLimit, cache, stream, binary; spec.finally[0]: has no task; only single tasks may stand here',
+      says: 'spec.finally[0].chain: unknown field; the known fields are task, args, kwargs, immutable, queue, priority, countdown, eta, expires, retry, timeLimit, softTimeLimit, waitLimit, cache, stream, binary; spec.finally[0]: has no task; only single tasks are allowed here',
     },
     {
       why: 'a handler without a kind',
       spec: { task: 'a', link: [{}] },
-      says: 'spec.link[0]: does not say what to run; give exactly one of task, chain, group, chord, map',
+      says: 'spec.link[0]: does not specify what to run; give exactly one of task, chain, group, chord, map',
     },
     {
       why: 'a condition within a handler',
@@ -155,7 +155,7 @@ describe('a spec that cannot', () => {
     {
       why: 'seventeen levels',
       spec: nested(16),
-      says: `spec${'.chain[0]'.repeat(16)}: elements stand within elements more than 16 levels deep; flatten chains within chains`,
+      says: `spec${'.chain[0]'.repeat(16)}: elements are nested more than 16 levels deep; flatten chains within chains`,
     },
   ])('$why', ({ spec, says }) => {
     expect(problemsOf(spec)).toBe(says);
@@ -170,7 +170,7 @@ describe('a spec that cannot', () => {
   test('says the first three of many problems, counts the rest, and names the command that shows them', () => {
     const problems = problemsOf({ group: [{}, {}, {}, {}, {}] });
     expect(problems.split('; ')).toHaveLength(7);
-    expect(problems).toMatch(/; and 2 more, which arpeggio check FILE shows$/);
+    expect(problems).toMatch(/; and 2 more; run arpeggio check FILE to see all problems$/);
     expect(usages.check).toMatch(/^arpeggio check FILE/);
     expect(problemsOf({ group: [{}, {}, {}] })).not.toContain('more');
   });

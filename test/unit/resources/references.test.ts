@@ -43,9 +43,9 @@ describe('a step may be spoken of by what certainly begins after it has ended', 
 
 describe('but not', () => {
   const wayOut =
-    'put this after it in a chain, into the body of its chord, or into a handler; in a group, wait for it with dependsOn';
+    'move this step after it in a chain, into the body of its chord, or into a handler; in a group, wait for it with dependsOn';
   const uncertain = (path: string, at: string): string =>
-    `${at}: speaks of "a" (${path}), which is not certain to have ended when this begins; ${wayOut}`;
+    `${at}: refers to "a" (${path}), which may not have finished when this step starts; ${wayOut}`;
   test.each([
     {
       why: 'by itself',
@@ -95,17 +95,17 @@ describe('but not', () => {
     {
       why: 'outside of its map',
       spec: { chain: [{ map: { range: 3, each: named('a') } }, asks] },
-      says: 'spec.chain[1].args: speaks of "a", which runs for every item of a map (spec.chain[0].map.each); outside of it, speak of the map by a name of its own',
+      says: 'spec.chain[1].args: refers to "a", which runs for every item of a map (spec.chain[0].map.each); from outside the map, give the map a name and refer to that instead',
     },
     {
       why: "by the map's own handler",
       spec: { map: { range: 3, each: { chain: [named('a')] } }, link: handler },
-      says: 'spec.link[0].args: speaks of "a", which runs for every item of a map (spec.map.each.chain[0]); outside of it, speak of the map by a name of its own',
+      says: 'spec.link[0].args: refers to "a", which runs for every item of a map (spec.map.each.chain[0]); from outside the map, give the map a name and refer to that instead',
     },
     {
       why: 'when nothing has a name',
       spec: asks,
-      says: 'spec.args: speaks of "a", but no element has that name; give the element that is meant a name',
+      says: 'spec.args: refers to "a", but no element has that name; set name on the element that you want to refer to',
     },
     {
       why: 'by a slip of the pen',
@@ -115,7 +115,7 @@ describe('but not', () => {
     {
       why: 'when it is another',
       spec: { chain: [named('first'), asks] },
-      says: 'spec.chain[1].args: speaks of "a", but no element has that name; known here are first',
+      says: 'spec.chain[1].args: refers to "a", but no element has that name; the known names are first',
     },
   ])('$why', ({ spec, says }) => {
     expect(problemsOf(spec)).toBe(says);
@@ -127,12 +127,12 @@ describe('a name', () => {
     {
       why: 'is unique',
       spec: { chain: [named('a'), { group: [named('a')] }] },
-      says: 'spec.chain[1].group[0].name: is "a", as is that of spec.chain[0]; names are unique in a workflow',
+      says: 'spec.chain[1].group[0].name: is "a", which is already the name of spec.chain[0]; names must be unique in a workflow',
     },
     {
       why: 'can be said in an expression',
       spec: { chain: [named('a-b')] },
-      says: 'spec.chain[0].name: is no name: letters, digits and _ only, and no digit at the front',
+      says: 'spec.chain[0].name: must contain only letters, digits and _, and not start with a digit',
     },
     {
       why: 'is not long',
@@ -142,7 +142,7 @@ describe('a name', () => {
     {
       why: 'is none of the root',
       spec: { ...named('a') },
-      says: 'spec.name: has no meaning for the run as a whole; put the element into a chain of one, and this on it',
+      says: 'spec.name: is not valid at the top level of spec; wrap the element in a chain with one step, and set this field on that step',
     },
     { why: 'is none of a handler', spec: { task: 't', link: [named('a')] }, says: 'spec.link[0].name: unknown field' },
   ])('$why', ({ spec, says }) => {
@@ -162,9 +162,9 @@ describe('{"$result": …} holds', () => {
     {
       why: 'the name of a step only',
       args: [{ $result: 5 }],
-      says: 'spec.chain[1].args: holds {"$result": …} with something else than the name of a step, or beside another key',
+      says: 'spec.chain[1].args: contains an invalid {"$result": …}; its value must be the name of a step, and the object must have no other keys',
     },
-    { why: 'nothing beside it', args: [{ $result: 'a', other: 1 }], says: 'beside another key' },
+    { why: 'nothing beside it', args: [{ $result: 'a', other: 1 }], says: 'the object must have no other keys' },
   ])('$why', ({ args, says }) => {
     expect(problemsOf({ chain: [named('a'), { task: 't', args }] })).toContain(says);
   });
@@ -172,14 +172,14 @@ describe('{"$result": …} holds', () => {
   test('the place of one named argument, not of all', () => {
     const spec = { chain: [named('a'), { task: 't', kwargs: { $result: 'a' } }] };
     expect(problemsOf(spec)).toContain(
-      'spec.chain[1].kwargs: is {"$result": …} as a whole; only the values of named arguments may be',
+      'spec.chain[1].kwargs: cannot itself be {"$result": …}; use {"$result": …} as the value of a keyword argument',
     );
   });
 
   test('the place of no item', () => {
     const spec = { chain: [named('a'), { map: { task: 't', over: [{ $result: 'a' }] } }] };
     expect(problemsOf(spec)).toContain(
-      'spec.chain[1].map.over: holds {"$result": …} within its list; write it in place of the whole list',
+      'spec.chain[1].map.over: contains {"$result": …} inside the list; use it instead of the whole list',
     );
   });
 
@@ -193,10 +193,10 @@ describe('{"$result": …} holds', () => {
       says: 'args: speaks of "b", but no element has that name',
     },
     { element: { task: 't', args: [{ $result: 'a.' }] }, says: 'args: speaks of "a."; write name, or name.key' },
-    { element: mapOver('a.rows[0]'), says: 'map.over: speaks of "a.rows[0]"; write name, or name.key' },
+    { element: mapOver('a.rows[0]'), says: 'map.over: has the invalid $result reference "a.rows[0]"; write name, or name.key' },
     { element: mapOver(1), says: 'map.over: must be a list, or {$result: name}' },
-    { element: { ...mapOver('m'), name: 'm' }, says: 'is not certain to have ended' },
-    { element: { task: 't', link: [mapOver('a')] }, says: 'link[0].map.over: must be a list within link' },
+    { element: { ...mapOver('m'), name: 'm' }, says: 'may not have finished' },
+    { element: { task: 't', link: [mapOver('a')] }, says: 'link[0].map.over: must be a literal list within link' },
   ])('a field, or the list of a map: $says', ({ element, says }) => {
     expect(problemsOf({ chain: [named('a'), element] })).toContain(says);
   });
@@ -204,10 +204,10 @@ describe('{"$result": …} holds', () => {
 
 describe('when', () => {
   test.each([
-    { why: 'is CEL', when: 'result >', says: 'spec.chain[1].when: is no expression in CEL' },
+    { why: 'is CEL', when: 'result >', says: 'spec.chain[1].when: is not a valid CEL expression' },
     { why: 'is not empty', when: '', says: 'spec.chain[1].when: is empty' },
     { why: 'is text', when: true, says: 'spec.chain[1].when: must be text' },
-    { why: 'gives true or false', when: '1', says: 'spec.chain[1].when: gives a value of type int' },
+    { why: 'gives true or false', when: '1', says: 'spec.chain[1].when: evaluates to a value of type int' },
     { why: 'is bounded', when: 'true'.padEnd(2049), says: 'spec.chain[1].when: is longer than 2048 characters' },
   ])('$why', ({ when, says }) => {
     expect(problemsOf({ chain: [named('a'), { task: 't', when }] })).toContain(says);
@@ -215,7 +215,7 @@ describe('when', () => {
 
   test('asks for no result where none comes in', () => {
     const first = { task: 't', when: 'result > 1' };
-    const says = 'asks for result, but nothing comes in here; ask for steps.NAME.result';
+    const says = 'uses result, but this element receives no result from a previous step; use steps.NAME.result instead';
     expect(problemsOf({ chain: [first] })).toBe(`spec.chain[0].when: ${says}`);
     expect(problemsOf({ group: [{ chain: [first] }] })).toBe(`spec.group[0].chain[0].when: ${says}`);
     expect(problemsOf({ chain: [{ task: 't' }, { group: [first] }] })).toBe('none');

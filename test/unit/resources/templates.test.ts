@@ -41,17 +41,17 @@ describe('a value', () => {
 
   test.each([
     [{ type: 'integer' }, { v: '240' }, 'v: must be an integer, but is text'],
-    [{ type: 'integer' }, { v: 1.5 }, 'v: must be an integer, but is a number with a point'],
+    [{ type: 'integer' }, { v: 1.5 }, 'v: must be an integer, but is a decimal number'],
     [{ type: 'string' }, { v: 2027 }, 'v: must be text, but is an integer; put it in quotes'],
     [{ type: 'object' }, { v: [] }, 'v: must be an object, but is a list'],
     [{ type: 'string', enum: ['s', 'l'] }, { v: 'm' }, 'v: must be one of "s", "l"'],
     [{ type: 'boolean' }, {}, 'v: is missing and has no default; give true or false'],
     [{ type: 'boolean' }, { v: null }, 'v: is missing and has no default; give true or false'],
-    [{ type: 'integer', default: 1 }, { V: 2 }, 'V: is no parameter of the template; did you mean v?'],
+    [{ type: 'integer', default: 1 }, { V: 2 }, 'V: is not a parameter of the template; did you mean v?'],
     [
       { type: 'array' },
       { v: [{ $result: 'a' }] },
-      'v: holds {"$result": …}; a value cannot refer to a step, so rename that key',
+      'v: contains {"$result": …}; a parameter value cannot refer to a step, so rename that key',
     ],
   ])('for %j is refused: %j', (parameter, values, says) => {
     expect(said(resolve(passing(parameter), values))).toBe(`spec.template.parameters.${says}`);
@@ -66,14 +66,14 @@ describe('a value', () => {
   test('that does not fit its field is reported under the name of its parameter', () => {
     const spec = { parameters: [{ name: 'v', type: 'integer' }], chain: [{ task: 'a', priority: use('v') }] };
     expect(said(resolve(spec, { v: 12 }))).toBe(
-      'spec.template.parameters.v: goes into spec.chain[0].priority, where it may be 9 at most',
+      'spec.template.parameters.v: is used for spec.chain[0].priority, where it must be at most 9',
     );
   });
 
   test('that is long and stands in many places is refused before it is multiplied', () => {
     const group = Array.from({ length: 5_000 }, () => ({ task: 'a', args: [use('v')] }));
     const spec = { parameters: [{ name: 'v', type: 'string' }], group };
-    expect(said(resolve(spec, { v: 'x'.repeat(1_000_000) }))).toContain('larger Workflow than Kubernetes keeps');
+    expect(said(resolve(spec, { v: 'x'.repeat(1_000_000) }))).toContain('Workflow larger than the Kubernetes limit');
   });
 
   test('that is nested without end is refused', () => {
@@ -123,13 +123,13 @@ describe('a template', () => {
     [passing({ type: 'string', enum: ['a', 1] }), 'spec.parameters[0].enum[1]: must be text'],
     [{ parameters: { v: {} }, task: 'a' }, 'spec.parameters: must be a list'],
     [{ task: 'a', parameters: [1, 2].map(() => ({ name: 'v', type: 'string' })) }, 'is also the name of'],
-    [typed('string', { task: 'a', kwargs: { a: [use('w')] } }), 'spec.kwargs: uses "w", which is no parameter'],
+    [typed('string', { task: 'a', kwargs: { a: [use('w')] } }), 'spec.kwargs: uses "w", which is not a parameter'],
     [typed('string', { task: 'a', args: [{ ...use('v'), b: 1 }] }), 'or beside another key'],
     [typed('string', { task: 'a', priority: use('v') }), 'spec.priority: must be an integer, but parameter v has'],
     [typed('string', { task: use('v') }), 'spec.task: cannot be a parameter'],
     [typed('object', { chain: [use('v')] }), 'spec.chain[0]: cannot be a parameter'],
-    [typed('string', { chain: [{ task: 'a', when: use('v') }] }), 'a value never becomes a condition'],
-    [{ task: 'a', cancel: true }, 'spec.cancel: concerns one run'],
+    [typed('string', { chain: [{ task: 'a', when: use('v') }] }), 'a parameter value is never evaluated as an expression'],
+    [{ task: 'a', cancel: true }, 'spec.cancel: applies to a single run'],
     [{ chain: [{ group: [{ chain: [{ taks: 'a' }] }] }] }, 'spec.chain[0].group[0].chain[0].taks: unknown field'],
   ])('%j is refused, alone and when it is used', (spec, says) => {
     expect(said(parseTemplate(spec))).toContain(says);
@@ -158,6 +158,6 @@ describe('a Workflow made from a template', () => {
   });
 
   test.each([{ chain: [] }, { args: [1] }])('cannot have %j of its own', (own) => {
-    expect(said(resolve(template, { v: 1 }, own))).toContain('cannot stand beside template');
+    expect(said(resolve(template, { v: 1 }, own))).toContain('cannot be combined with template');
   });
 });

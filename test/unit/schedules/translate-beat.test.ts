@@ -34,19 +34,19 @@ test('an entry keeps its arguments, its options, and the zone and deadline of th
 
 test('it says that an interval shifts, and that entries alone have no zone', () => {
   const { warnings: notes } = translated({ ping: { task: 'ping', schedule: 30 } });
-  expect(notes).toEqual([expect.stringContaining('count in UTC'), expect.stringContaining('at other moments')]);
+  expect(notes).toEqual([expect.stringContaining('are interpreted in UTC'), expect.stringContaining('at different times')]);
 });
 
 test.each<[object, string]>([
   [{ schedule: '<solar: sunset at latitude 1, longitude: 2>' }, 'neither a crontab nor an interval'],
-  [{ schedule: '<crontab: <generator object <genexpr> at 0x7f> * * * * (m/h/dM/MY/d)>' }, 'does not print its values'],
+  [{ schedule: '<crontab: <generator object <genexpr> at 0x7f> * * * * (m/h/dM/MY/d)>' }, 'cannot be read from the printed settings'],
   [{ schedule: '<crontab: 0 0 30 2 * (m/h/dM/MY/d)>' }, 'never matches'],
   [{ schedule: 0.5 }, 'whole seconds'],
   [{ kwargs: { api_key: '********' } }, 'has hidden one of its values'],
-  [{ args: ['<celery.beat.BeatLazyFunc object at 0x7f>'] }, 'no plain value'],
+  [{ args: ['<celery.beat.BeatLazyFunc object at 0x7f>'] }, 'not a plain value'],
 ])('an entry with %j is left out, and named', (fields, why) => {
   const usual = { task: 'report', schedule: daily };
   const { schedules, leftOut } = translated({ beat_schedule: { odd: { ...usual, ...fields }, usual } });
   expect(schedules.map(({ name }) => name)).toEqual(['usual']);
-  expect(leftOut).toEqual([expect.stringMatching(new RegExp(`odd is left out, because .*${why}`))]);
+  expect(leftOut).toEqual([expect.stringMatching(new RegExp(`odd is skipped, because .*${why}`))]);
 });

@@ -5,7 +5,7 @@ import { KubeError } from '#io/kube/kube-error.ts';
 import { listOf, performed } from './fake-call.ts';
 
 test.each([
-  [[], {}, 'give one task'],
+  [[], {}, 'specify one task'],
   [['add', '2', '3'], {}, "--args '[2, 3]'"],
   [['add'], { args: '2' }, '--args 2 is not a list in JSON'],
   [['add'], { args: "['a']" }, "--args ['a'] is not a list in JSON"],
@@ -33,5 +33,5 @@ test('call goes on for a user who may not list queues, and blames a missing name
     throw method === 'GET' ? new KubeError('Forbidden', 'no') : new KubeError('NotFound', 'namespaces "ml" not found');
   };
   const { err } = await performed(callTask, { words: ['add'], answer });
-  expect(err).toBe('namespaces "ml" not found; name another with -n');
+  expect(err).toBe('namespaces "ml" not found; select another namespace with -n');
 });

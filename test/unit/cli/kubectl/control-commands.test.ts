@@ -48,7 +48,7 @@ test('of several runs none is changed if one cannot be', async () => {
 
 test('a retry under a deadline that has passed needs another one', async () => {
   expect(await changed(retryRuns, ['failed'])).toEqual([{ retryFailed: 1 }]);
-  const refusal = [expect.stringContaining('--deadline none removes it') as string, 0];
+  const refusal = [expect.stringContaining('remove it with --deadline none') as string, 0];
   expect(await changed(retryRuns, ['late'])).toEqual(refusal);
   expect(await changed(retryRuns, ['late'], { deadline: '2h30m' })).toEqual(refusal);
   expect(await changed(retryRuns, ['late'], { deadline: '5h' })).toEqual([{ retryFailed: 1, deadline: '5h' }]);

@@ -17,7 +17,7 @@ async function findings(forbidden: string, options: object = {}): Promise<string
 }
 
 test("a tenant's pod with the operator's labels is no operator", async () => {
-  expect(await findings('nothing')).toMatch(/Bad +operator: there is no pod of the operator in namespace tools/);
+  expect(await findings('nothing')).toMatch(/Bad +operator: there is no operator pod in namespace tools/);
   expect(await findings('apiservices')).toMatch(/Unknown +operator: .*arpeggio-system.*--arpeggio-namespace/);
 });
 
@@ -30,9 +30,9 @@ test('-A examines the pools of all namespaces', async () => {
 });
 
 test.each([
-  { reason: 'MaxRunning', line: /Good +queue\/flows: .*holds canvases back: the bound\n.*"maxRunning":10/ },
-  { reason: 'TooManyRuns', line: /Bad +queue\/flows: .*holds canvases back: the bound/ },
-  { reason: 'OperatorFull', line: /Bad +queue\/flows: .*holds canvases back: the bound/ },
+  { reason: 'MaxRunning', line: /Good +queue\/flows: .*new canvases in TaskQueue flows have to wait: the bound\n.*"maxRunning":10/ },
+  { reason: 'TooManyRuns', line: /Bad +queue\/flows: .*new canvases in TaskQueue flows have to wait: the bound/ },
+  { reason: 'OperatorFull', line: /Bad +queue\/flows: .*new canvases in TaskQueue flows have to wait: the bound/ },
 ])('a queue that holds canvases back with $reason is named', async ({ reason, line }) => {
   const conditions = [
     { type: 'Ready', status: 'True', reason: 'Ready', message: '' },
@@ -71,7 +71,7 @@ test('a task that died is named once for each cause, also when nothing is broken
   const failures = [
     ['WorkerLost', 'out of memory (limit 1Gi): its worker started again'],
     ['PoisonMessage', 'out of memory (limit 1Gi): 3 workers died'],
-    ['WorkerLost', 'its pod was deleted: its worker went with its pod'],
+    ['WorkerLost', 'its pod was deleted: the worker pod terminated'],
     ['ValueError', 'exit code 1'],
   ].map(([errorType, error], second) => ({
     metadata: { name: `f${second}`, namespace: 'ml' },
@@ -86,7 +86,7 @@ test('a task that died is named once for each cause, also when nothing is broken
   };
   const { out } = await performed(runDoctor, { answer });
   expect([...out.matchAll(/Note +task\/hog: died .* ago: (.*)/g)].map(([, error]) => error)).toEqual([
-    'its pod was deleted: its worker went with its pod',
+    'its pod was deleted: the worker pod terminated',
     'out of memory (limit 1Gi): 3 workers died',
   ]);
 });
@@ -161,6 +161,6 @@ test('tasks that their keys hold are counted, and are no fault, also for somebod
     return listOf(path.endsWith('/taskqueues') ? [queue] : []);
   };
   expect((await performed(runDoctor, { answer })).out).toMatch(
-    /Good +queue\/reports: 7 tasks wait.*perKey of TaskQueue reports lets 2 tasks of a key run at once/,
+    /Good +queue\/reports: 7 tasks wait.*TaskQueue reports limits each key to 2 running tasks at a time/,
   );
 });

@@ -49,7 +49,7 @@ describe('one run', () => {
       '✘ chain     Failed',
       '├─ ✔ load   Succeeded',
       '├─ ✘ train  Failed  attempt 3  in pod gpu-1  ValueError: no rows',
-      '└─ – tell   Skipped  something that it needs failed',
+      '└─ – tell   Skipped  a step that it depends on failed',
       'Why: spec.chain[1]: task train failed with ValueError: no rows',
       'Try: kubectl arpeggio logs nightly -n ml --failed',
     ]);
@@ -63,17 +63,17 @@ describe('one run', () => {
     ];
     const within = view(workflow(spec, { state: 'Succeeded', steps })).slice(2, 5);
     expect(within.map((line) => line.replace(/.*?  (?=S|W)/, ''))).toEqual(
-      Array.from({ length: 3 }, () => 'Skipped  the map around it had no items'),
+      Array.from({ length: 3 }, () => 'Skipped  the enclosing map had no items'),
     );
   });
 
   test.each([
-    { first: 'Succeeded', failures: [], says: 'an element around it was passed over' },
-    { first: 'Cancelled', failures: [], says: 'something that it needs failed or was cancelled' },
+    { first: 'Succeeded', failures: [], says: 'an enclosing step was skipped (PassedOver)' },
+    { first: 'Cancelled', failures: [], says: 'a step that it depends on failed or was cancelled' },
     {
       first: 'Continued',
       failures: [{ step: 0, path: 'spec', type: 'TooManyFailures' }],
-      says: 'more failed than maxFailures allows',
+      says: 'more members failed than maxFailures allows',
     },
   ])('says of a skipped step: $says', ({ first, failures, says }) => {
     const steps = [first, 'Skipped'].map((state, at) => ({ id: at + 1, path: `spec.group[${at}]`, state }));
@@ -107,7 +107,7 @@ describe('one run', () => {
     const steps = [{ id: 0, path: 'spec', state: 'Running', progress: '0/1', waitsFor: 'earlier' }];
     const held = { workflow: 'nightly', step: 2, path: 'spec.map.each.chain[0]', task: 'embed', attempt: 0 };
     const lines = view(workflow(spec, { state: 'Running', steps }), [{ ...held, state: 'Held' }]);
-    expect(lines.find((line) => line.includes('embed'))).toMatch(/Held {2}due, and not sent yet$/);
+    expect(lines.find((line) => line.includes('embed'))).toMatch(/Held {2}ready to run, but not yet sent to its queue$/);
   });
 
   test('says how many of the ended members of a map failed or were cancelled', () => {
@@ -139,7 +139,7 @@ test.each([
 
 test.each([
   [at(120), 'ends in about 30s'],
-  [at(60), 'takes longer than usual'],
+  [at(60), 'taking longer than usual'],
 ])('a run that will probably end at %s %s', (expectedEnd, text) => {
   expect(view(workflow({ task: 'load' }, { state: 'Running', startedAt: at(0), expectedEnd }))[0]).toBe(
     `nightly  Running  1m30s  ${text}`,

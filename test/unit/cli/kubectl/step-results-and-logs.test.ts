@@ -78,7 +78,7 @@ test.each([
 test('progress that a second delivery has stored over the result is no result', async () => {
   const [listed, stored] = [clusterOf(groupOf('Succeeded')), clusterOf(groupOf('Running'))];
   const answer = (request: KubeRequest) => (request.path.includes('/taskresults/') ? stored : listed)(request);
-  expect((await performed(showResult, { words, answer })).err).toContain('has it as PROGRESS');
+  expect((await performed(showResult, { words, answer })).err).toContain('its state in the result backend is PROGRESS');
 });
 
 test('a member that was passed over leaves null, as it does in the run', async () => {

@@ -50,12 +50,12 @@ test('submit makes the Workflow alone and says so, and an older cluster drops no
       query: { fieldValidation: 'Strict' },
     },
   ]);
-  expect(said[0]).toBe(`only the Workflow is submitted; kubectl apply -f ${file} also makes 1 other object\n`);
+  expect(said[0]).toBe(`only the Workflow is submitted; kubectl apply -f ${file} also creates 1 other object\n`);
 });
 
 test.each([
   [{ output: 'jsonpath={.metadata.name}' }, '-o is jsonpath'],
-  [{ filename: file }, 'give one file'],
+  [{ filename: file }, 'specify one file'],
 ])('a wrong command line makes no Workflow (%#)', async (options, says) => {
   let requests = 0;
   const answer = (): object => {
