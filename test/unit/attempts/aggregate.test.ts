@@ -94,17 +94,23 @@ describe('an attempt that has begun', () => {
   const causeOf = (startedAtMs: number): string => `the end of worker ${startedAtMs}`;
   test('is lost with the cause of the death of its own worker', () => {
     const { ended = [] } = judgeLiveness(follow({ notes: [begun] }).worker, { ...silent, causeOf }) ?? {};
-    expect(ended).toMatchObject([{ error: "WorkerLost('the end of worker 1: its worker stopped reporting')" }]);
+    expect(ended).toMatchObject([
+      { error: "WorkerLost('the end of worker 1: the worker stopped reporting while the task was running')" },
+    ]);
   });
 
   test('gets a cause that is known only after its worker has started again, and is not counted twice', () => {
     const { ended, worker } = follow({ notes: [begun] }, { startedAtMs: 9_000, notes: [{ ...begun, id: 'b' }] });
-    expect(ended).toMatchObject([{ error: "WorkerLost('cause unknown: its worker started again')" }]);
+    expect(ended).toMatchObject([
+      { error: "WorkerLost('cause unknown: the worker restarted while the task was running')" },
+    ]);
     const signs = { ...silent, isBusy: true, causeOf };
     const verdict = judgeLiveness(worker, signs)!;
     expect(verdict).toMatchObject({
       ended: [],
-      explained: [{ id: 'a', error: "WorkerLost('the end of worker 1: its worker started again')" }],
+      explained: [
+        { id: 'a', error: "WorkerLost('the end of worker 1: the worker restarted while the task was running')" },
+      ],
       worker: { running: [{ id: 'b' }] },
     });
     expect(judgeLiveness(verdict.worker!, signs)).toBeUndefined();

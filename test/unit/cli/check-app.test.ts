@@ -129,8 +129,10 @@ test('a missing task is an error, unless a module has it or it has a queue of it
   const { said } = await check([text], { tasks: { 'shop.add': {}, 'celery.map': {} }, others: ['typed'] });
   expect(said).toEqual([
     expect.stringMatching(/^error: spec.workflow.group\[1\].task: the app has no such task; did you mean shop.add\?/),
-    expect.stringMatching(/^error: spec.workflow.group\[2\].task: .* it has shop.add, typed, and/),
-    expect.stringMatching(/^warning: spec.workflow.group\[3\].task: .* this is fine only if the workers of another app consume its queue/),
+    expect.stringMatching(/^error: spec.workflow.group\[2\].task: .* its tasks are: shop.add, typed; to load more/),
+    expect.stringMatching(
+      /^warning: spec.workflow.group\[3\].task: .* this is fine only if the workers of another app consume its queue/,
+    ),
   ]);
 });
 
@@ -146,8 +148,12 @@ describe('the queues of the files', () => {
     ['those of another namespace', [plain.replace('w }', 'w, namespace: m }'), queue('q, namespace: o')], undefined],
     ['no route and no default', [plain, queue('q', '{ routes: [b] }')], 'task a matches the routes of no TaskQueue'],
     ['a queue for other tasks', [plain, queue('default', '{ tasks: [b] }')], 'takes only the tasks'],
-    ['a route to no pool', [plain, queue('q', '{ routes: ["a*"] }'), pool], 'is routed to TaskQueue q, but no WorkerPool'],
-    ['a name that none has', [workflow('{ task: a, queue: gpu }'), queue('default')], 'asks for queue "gpu"'],
+    [
+      'a route to no pool',
+      [plain, queue('q', '{ routes: ["a*"] }'), pool],
+      'is routed to TaskQueue q, but no WorkerPool',
+    ],
+    ['a name that none has', [workflow('{ task: a, queue: gpu }'), queue('default')], 'uses queue "gpu"'],
     ['escalateTo', [workflow('{ task: a, retry: { escalateTo: big } }'), queue('default')], 'queue "big"'],
   ])('%s', async (_, objects, said) => {
     expect((await check(objects)).said).toEqual(said === undefined ? [] : [expect.stringContaining(said)]);
@@ -171,7 +177,10 @@ describe('a task under unique', () => {
   test.each([
     [[queue('search', 'shop.reindex')], undefined],
     [[queue('search', 'reindex')], 'error: spec.unique[0].task: the app has no such task; did you mean shop.reindex?'],
-    [[queue('search', 'billing')], 'warning: spec.unique[0].task: the app has no such task; there are resize, '],
+    [
+      [queue('search', 'billing')],
+      'warning: spec.unique[0].task: the app has no such task; the known tasks are: resize, ',
+    ],
     [[queue('search', 'resize')], undefined],
     [[queue('other', 'shop.reindex')], 'warning: spec.unique[0].task: the app sends this task to its queue search'],
     [[queue('other', 'shop.reindex'), queue('search', 'shop.reindex')], undefined],
@@ -185,22 +194,34 @@ describe('a task under unique', () => {
     const { manifests } = parseManifests({ name: 'f', text: queue('q', 'resiz') });
     const known = { known: new Set(['resize']), severity: 'warning', missing: 'no module exports' } as const;
     expect(checkManifests(manifests, known).findings).toMatchObject([
-      { severity: 'warning', message: 'no module exports this task; did you mean resize?; it is "resiz"' },
+      { severity: 'warning', message: 'no module exports this task; did you mean resize? (got "resiz")' },
     ]);
   });
 });
 
 test.each([
-  ['{ perKey: { key: tenant } }', /spec\.perKey\.key: is not a valid key path; write kwargs\.tenant.*it is "tenant"/],
-  ['{ unique: [{ task: a, key: args.0 }] }', /spec\.unique\[0\]\.key: is not a valid key path; .*it is "args\.0"/],
+  ['{ perKey: { key: tenant } }', /spec\.perKey\.key: is not a valid key path; write kwargs\.tenant.*\(got "tenant"\)/],
+  ['{ unique: [{ task: a, key: args.0 }] }', /spec\.unique\[0\]\.key: is not a valid key path; .*\(got "args\.0"\)/],
   ['{ unique: [{ task: a }, { task: a, keep: Last }] }', /spec\.unique\[1\]: is a duplicate of spec\.unique\[0\]/],
-  ['{ unique: [{ task: a, maxDelay: 5s }] }', /spec\.unique\[0\]: maxDelay requires debounce; set debounce too, or remove maxDelay/],
-  ['{ unique: [{ task: a, debounce: 5 }] }', /spec\.unique\[0\]\.debounce: must be a duration like 90s.*it is 5/],
-  ['{ perKey: { key: "kwargs.a | b" } }', /spec\.perKey\.key: is not a valid key path; .*such as kwargs\.tenant \| args\[0\]/],
+  [
+    '{ unique: [{ task: a, maxDelay: 5s }] }',
+    /spec\.unique\[0\]: maxDelay requires debounce; set debounce too, or remove maxDelay/,
+  ],
+  ['{ unique: [{ task: a, debounce: 5 }] }', /spec\.unique\[0\]\.debounce: must be a duration like 90s.*\(got 5\)/],
+  [
+    '{ perKey: { key: "kwargs.a | b" } }',
+    /spec\.perKey\.key: is not a valid key path; .*such as kwargs\.tenant \| args\[0\]/,
+  ],
   ['{ perKey: { key: task, strictOrder: true } }', /spec\.perKey: strictOrder .* set maxInFlight: 1/],
   ['{ perKey: { key: task, strictOrder: true, maxInFlight: 2 } }', /spec\.perKey: strictOrder .* set maxInFlight: 1/],
-  ['{ unique: [{ task: a, ignoreHeaders: ["*-id"] }] }', /spec\.unique\[0\]\.ignoreHeaders\[0\]: is not a valid header name/],
-  ['{ canvases: {}, perKey: { key: task } }', /spec: perKey and unique cannot be combined with canvases; set them on the queues/],
+  [
+    '{ unique: [{ task: a, ignoreHeaders: ["*-id"] }] }',
+    /spec\.unique\[0\]\.ignoreHeaders\[0\]: is not a valid header name/,
+  ],
+  [
+    '{ canvases: {}, perKey: { key: task } }',
+    /spec: perKey and unique cannot be combined with canvases; set them on the queues/,
+  ],
 ])('a TaskQueue with %s is refused', (spec, said) => {
   const { manifests } = parseManifests({ name: 'f', text: object('TaskQueue', 'q', spec) });
   expect(checkManifests(manifests).findings.map(formatFinding)).toEqual([expect.stringMatching(said)]);

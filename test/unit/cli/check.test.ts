@@ -35,14 +35,14 @@ describe('what is wrong with a Workflow is told with its line, field, value and 
         'f.yaml:4:1: error: spec: does not specify what to run',
       ],
     ],
-    ['task: load\nargs: 5', ['f.yaml:6:3: error: spec.args: must be a list; it is 5']],
+    ['task: load\nargs: 5', ['f.yaml:6:3: error: spec.args: must be a list (got 5)']],
     [
       'chain:\n  - task: a\n  - group:\n      - task: "b*"',
       ['f.yaml:8:11: error: spec.chain[1].group[0].task: must be a task name'],
     ],
-    ['task: a\nchain: []', ['error: spec: has task and chain side by side']],
+    ['task: a\nchain: []', ['error: spec: has task and chain in the same element']],
     ['task: a\nretry: { maxRetries: many }', ['f.yaml:6:12: error: spec.retry.maxRetries']],
-    ['task: a\ncountdown: soon', ['f.yaml:6:3: error: spec.countdown', 'it is "soon"']],
+    ['task: a\ncountdown: soon', ['f.yaml:6:3: error: spec.countdown', '(got "soon")']],
   ])('%j', (spec, said) => {
     const all = check(object('Workflow', spec)).join('\n');
     for (const each of said) expect(all).toContain(each);
@@ -68,14 +68,17 @@ describe('what stands around the spec', () => {
   test.each([
     [
       'apiVersion: v1\nkind: Workflow\nmetadata: {name: a}\nspec: {task: a}',
-      '1:1: error: apiVersion: must be arpeggio.dev/v1alpha1; it is "v1"',
+      '1:1: error: apiVersion: must be arpeggio.dev/v1alpha1 (got "v1")',
     ],
     [
       'apiVersion: arpeggio.dev/v1alpha1\nkind: Workflw\nmetadata: {name: a}\nspec: {task: a}',
       '2:1: error: kind: there is no such kind; did you mean Workflow?',
     ],
     ['apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nspec: {task: a}', 'error: metadata.name: is missing'],
-    ['spec: {task: a}', 'f.yaml:1:1: error: the object has no apiVersion and no kind; a Workflow begins with apiVersion: '],
+    [
+      'spec: {task: a}',
+      'f.yaml:1:1: error: the object has no apiVersion and no kind; a Workflow begins with apiVersion: ',
+    ],
     [
       'apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nmetadata: {name: A_b}\nspec: {task: a}',
       'metadata.name: is not a valid object name',
@@ -110,26 +113,30 @@ describe('what stands around the spec', () => {
 describe('TaskQueues and WorkerPools', () => {
   test.each([
     ['TaskQueue', 'route: [a]', 'f.yaml:5:3: error: spec.route: unknown field; did you mean routes?'],
-    ['TaskQueue', 'routes: a', 'f.yaml:5:3: error: spec.routes: must be a list; it is "a"'],
+    ['TaskQueue', 'routes: a', 'f.yaml:5:3: error: spec.routes: must be a list (got "a")'],
     [
       'TaskQueue',
       'routes: ["a b "]',
       'error: spec.routes[0]: must be a task name or a glob, without leading or trailing',
     ],
     ['TaskQueue', 'routes: [a, b, a]', 'error: spec.routes[2]: is a duplicate of spec.routes[0]; remove'],
-    ['TaskQueue', 'image: x', 'error: spec.image: unknown field; the known fields are connection, queueName, queueType'],
+    [
+      'TaskQueue',
+      'image: x',
+      'error: spec.image: unknown field; the valid fields are connection, queueName, queueType',
+    ],
     ['WorkerPool', 'queues: []\nimage: x', 'error: spec.queues: the number of entries must be 1 or more'],
-    ['WorkerPool', 'queues: [a]\nimage: x\nconcurrency: 1001', 'spec.concurrency: must be 1000 at most; it is 1001'],
-    ['WorkerPool', 'queues: [a]\nimage: x\nconcurrency: "2"', 'error: spec.concurrency: must be a number; it is "2"'],
+    ['WorkerPool', 'queues: [a]\nimage: x\nconcurrency: 1001', 'spec.concurrency: must be 1000 at most (got 1001)'],
+    ['WorkerPool', 'queues: [a]\nimage: x\nconcurrency: "2"', 'error: spec.concurrency: must be a number (got "2")'],
     [
       'WorkerPool',
       'queues: [a]\nimage: x\nresources: { limits: { memory: 1Gb } }',
-      'error: spec.resources.limits.memory: is not a valid quantity; write 500m, 2 or 4Gi; it is "1Gb"',
+      'error: spec.resources.limits.memory: is not a valid quantity; write 500m, 2 or 4Gi (got "1Gb")',
     ],
     [
       'WorkerPool',
       'queues: [a]\nimage: x\nresources: { requests: { cpu: 0.5 } }',
-      'error: spec.resources.requests.cpu: must be an integer or a string; write 500m, or "0.5"; it is 0.5',
+      'error: spec.resources.requests.cpu: must be an integer or a string; write 500m, or "0.5" (got 0.5)',
     ],
     [
       'WorkerPool',
@@ -142,9 +149,9 @@ describe('TaskQueues and WorkerPools', () => {
     [
       'WorkerPool',
       'queues: [a]\nimage: x\ndrainTimeout: 200h',
-      'f.yaml:7:3: error: spec.drainTimeout: drainTimeout must be at most 168h; it is "200h"',
+      'f.yaml:7:3: error: spec.drainTimeout: drainTimeout must be at most 168h (got "200h")',
     ],
-    ['WorkerPool', 'queues: [a]\nimage: x\ndrainTimeout: 7d1s', 'drainTimeout must be at most 168h; it is "7d1s"'],
+    ['WorkerPool', 'queues: [a]\nimage: x\ndrainTimeout: 7d1s', 'drainTimeout must be at most 168h (got "7d1s")'],
     [
       'WorkerPool',
       'queues: [a]\nimage: x\nautoscaling: { minReplicas: 3, maxReplicas: 2 }',
@@ -167,7 +174,7 @@ describe('TaskQueues and WorkerPools', () => {
   test('two queues that claim a task equally are told of', () => {
     const text = `${object('TaskQueue', 'routes: [a, b]', 'one')}---\n${object('TaskQueue', 'routes: [c, b]', 'two')}`;
     expect(check(text)).toEqual([
-      expect.stringMatching(/^f\.yaml:11:15: error: spec\.routes\[1\]: TaskQueue one claims .*equally/),
+      expect.stringMatching(/^f\.yaml:11:15: error: spec\.routes\[1\]: the route b of TaskQueue one matches .*equally/),
     ]);
   });
 
@@ -192,7 +199,10 @@ describe('warnings', () => {
     ['args: [1.0]', 'warning: the API server would change 1.0 to 1'],
     ['args: [12345678901234567890]', 'warning: the API server supports only 64-bit integers'],
     ['args: [yes]', 'warning: kubectl reads yes as true'],
-    ['kwargs: { a: null }', 'f.yaml:6:13: warning: spec.kwargs.a: client-side kubectl apply drops fields whose value is null'],
+    [
+      'kwargs: { a: null }',
+      'f.yaml:6:13: warning: spec.kwargs.a: client-side kubectl apply drops fields whose value is null',
+    ],
     ['args: [{ deep: [{ b: ~ }] }]', 'warning: spec.args[0].deep[0].b: client-side'],
   ])('%s', (line, said) => {
     expect(check(object('Workflow', `task: a\n${line}`)).join('\n')).toContain(said);

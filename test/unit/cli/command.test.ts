@@ -49,7 +49,7 @@ describe('the command line', () => {
 
   test.each([
     [['rum'], 'there is no command rum; did you mean run?'],
-    [['fly'], 'there are run, check, from-celery, help, version'],
+    [['fly'], 'the commands are run, check, from-celery, help, version'],
     [['train.yaml'], 'use arpeggio run train.yaml'],
     [['run'], 'needs a FILE'],
     [['run', 'a', 'b'], 'takes one FILE and was given a, b'],

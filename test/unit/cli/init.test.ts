@@ -67,7 +67,7 @@ describe('what init prints', () => {
       },
     });
     expect(JSON.stringify(specs)).not.toContain('unique');
-    expect(text).toMatch(/AlreadyQueued.*No unique entry is suggested for lost.*NOTE: own needs its lock/s);
+    expect(text).toMatch(/AlreadyQueued.*No unique entry is suggested for lost.*NOTE: own still needs its lock/s);
     const turnedOn = parseManifests({ name: 'f', text: text.replaceAll(/# (?=unique:| {2}- )/g, '') });
     expect([...turnedOn.findings, ...checkManifests(turnedOn.manifests).findings]).toEqual([]);
     expect(turnedOn.manifests.slice(0, 2).map(({ value }) => value)).toMatchObject([
@@ -160,8 +160,11 @@ describe('what init prints', () => {
       app: { tasks: { a: { doubt: 'it raises\nkind: Pod' } } },
       says: 'a may also be routed to other queues, because it raises kind',
     },
-    { app: { queues: [queue('site'), queue('a,b')] }, says: 'the queue a,b has a name that is not valid for a TaskQueue' },
-    { app: { hasSchedule: true }, says: 'the app has a Celery beat schedule' },
+    {
+      app: { queues: [queue('site'), queue('a,b')] },
+      says: 'the queue a,b has a name that is not valid for a TaskQueue',
+    },
+    { app: { hasSchedule: true }, says: 'the app has a beat schedule' },
     { app: { gpuModules: ['torch'] }, says: 'the app imports torch' },
     { app: { broker: 'sqs' }, says: "the app's broker is sqs" },
     {
@@ -179,8 +182,11 @@ test.each([
   { options: { env: ['DEBUG'] }, says: '--env DEBUG has no value' },
   { options: { envFrom: ['.env'] }, says: '--env-from .env is neither secret/NAME nor configmap/NAME' },
   { options: { mount: ['secret/keys'] }, says: '--mount secret/keys is not KIND/NAME:/FOLDER' },
-  { options: { runAsUser: '0' }, says: 'spec.runAsUser is refused: pools never run as root (0). For files' },
-  { options: { timeout: 'soon' }, says: '--timeout soon must be a duration' },
+  {
+    options: { runAsUser: '0' },
+    says: 'an invalid spec.runAsUser: pools never run as root (0). If the image has files',
+  },
+  { options: { timeout: 'soon' }, says: '--timeout soon is not a valid duration' },
 ])('init refuses before it starts a pod: $says', ({ options, says }) => {
   expect(() => optionsOf(options)).toThrow(says);
 });
@@ -211,8 +217,8 @@ test('settings that a pool replaces or does not know are named, and so is a newe
   const settings = { SettingsReplaced: ['worker_pool'], SettingsUnknown: ['task_ack'], CeleryUntested: ['6.0.1'] };
   expect(printed({ settings }).text.match(/^# NOTE: .*/gm)).toEqual([
     expect.stringContaining('Celery 6.0.1 is newer'),
-    expect.stringContaining('not known what task_ack'),
-    '# NOTE: the pool replaces settings of the app: worker_pool by celery.pool.',
+    expect.stringContaining('task_ack, which Arpeggio does not recognize'),
+    '# NOTE: the pool replaces settings of the app: worker_pool with celery.pool.',
   ]);
 });
 
@@ -220,7 +226,7 @@ test('a setting that the pool will call unsafe is named first, with the way out'
   const { text } = printed({ settings: { SettingsUnknown: ['task_ack'], JsonRefused: ['pickle'] } });
   expect(text.match(/^# NOTE: .*/gm)).toEqual([
     expect.stringMatching(/accept only pickle.* add 'json' to accept_content/),
-    expect.stringContaining('not known what task_ack'),
+    expect.stringContaining('task_ack, which Arpeggio does not recognize'),
   ]);
 });
 
@@ -284,7 +290,7 @@ describe('init --apply', () => {
     async (labels) => {
       const { code, err, written } = await applied({}, labels);
       expect([code, written]).toEqual([2, []]);
-      expect(err).toContain('has TaskQueue mail already');
+      expect(err).toContain('already has TaskQueue mail');
     },
   );
 });

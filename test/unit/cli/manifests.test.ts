@@ -47,7 +47,10 @@ describe('the objects of a file', () => {
     ['text\n', '1:1: error: this document is text, not a Kubernetes object'],
     ['a: 1\nb:\n  c: 1\n  c: 2\n', '4:3: error: duplicate key c: kubectl would keep only the last value'],
     ['kind: List\nitems: [{kind: List, items: []}]\n', '2:9: error: this List is nested in another List'],
-    ['kind: WorkflowList\nitems: [{kind: TaskQueue}]\n', '2:9: error: this item is not a Workflow, but kubectl validates'],
+    [
+      'kind: WorkflowList\nitems: [{kind: TaskQueue}]\n',
+      '2:9: error: this item is not a Workflow, but kubectl validates',
+    ],
     ['kind: Workflow\nitems: 3\n', '2:8: error: items must be a list'],
     ['a: *x\n', '1:'],
     ['~: a\n', 'a key must be a string'],

@@ -25,12 +25,15 @@ test.each([
   ['{name: a, namespace: 5}', 'metadata.namespace: is not a valid namespace name'],
   ['{name: a, label: {a: b}}', 'metadata.label: unknown field; did you mean labels?'],
   ['{name: a, labels: [a]}', 'metadata.labels: must be an object'],
-  ['{name: a, labels: {version: 1.0}}', 'metadata.labels.version: must be a string; put it in quotes; it is 1.0'],
+  ['{name: a, labels: {version: 1.0}}', 'metadata.labels.version: must be a string; put it in quotes (got 1.0)'],
   ['{name: a, labels: {team: my team}}', 'metadata.labels.team: is not a valid label value'],
   [`{name: a, labels: {a: ${'x'.repeat(64)}}}`, 'metadata.labels.a: is not a valid label value'],
   ['{name: a, labels: {"A/b": c}}', 'metadata.labels."A/b": is not a valid key'],
   ['{name: a, labels: {a b: c}}', 'metadata.labels."a b": is not a valid key'],
-  ['{name: a, annotations: {on-call: yes}}', 'metadata.annotations.on-call: must be a string; put it in quotes; it is yes'],
+  [
+    '{name: a, annotations: {on-call: yes}}',
+    'metadata.annotations.on-call: must be a string; put it in quotes (got yes)',
+  ],
   ['text', 'metadata: must be an object'],
 ])('%s is refused: %s', (metadata, said) => {
   expect(messagesOf(metadata).join('\n')).toContain(said);

@@ -52,7 +52,9 @@ test.each([
 });
 
 test('a day without a time of the schedule is refused, with its next time', () => {
-  expect(() => choose([schedule({ cron: ['0 6 * * mon'] })], '2027-01-31')).toThrow('next one is 2027-02-01T06:00:00Z');
+  expect(() => choose([schedule({ cron: ['0 6 * * mon'] })], '2027-01-31')).toThrow(
+    'next run is at 2027-02-01T06:00:00Z',
+  );
 });
 
 test('a CronWorkflow gives its time to the template of its file, and -p wins over its values', () => {
@@ -74,5 +76,7 @@ test('a CronWorkflow gives its time to the template of its file, and -p wins ove
 test('a Workflow of the same file is meant, unless a time is given', () => {
   const plain = object('Workflow', 'once', { task: 'once' });
   expect([undefined, '2027-01-31'].map((at) => choose([berlin, plain], at).manifest.name)).toEqual(['once', 'nightly']);
-  expect(() => choose([plain], '2027-01-31')).toThrow('f contains no CronWorkflow, and --at applies only to a CronWorkflow');
+  expect(() => choose([plain], '2027-01-31')).toThrow(
+    'f contains no CronWorkflow, and --at applies only to a CronWorkflow',
+  );
 });

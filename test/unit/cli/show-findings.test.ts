@@ -24,7 +24,7 @@ test('of many findings that differ in their values a few are shown, and the othe
     .trimEnd()
     .split('\n');
   expect(lines).toHaveLength(7);
-  expect(lines[4]).toBe('f.yaml:5:1: warning: would serve 4.50 as 4.5; quote it');
+  expect(lines[4]).toBe('f.yaml:5:1: warning: would change 4.50 to 4.5; quote it');
   expect(lines[5]).toBe('f.yaml:40000:1: warning: is something else');
   expect(lines[6]).toBe('warning: 29995 more similar to the one at f.yaml:5:1; arpeggio check -o json lists all');
 });

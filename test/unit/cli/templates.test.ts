@@ -24,7 +24,7 @@ test.each([
   { objects: [template, calling('{ rows: 1 }')], says: [] },
   {
     objects: [calling('{ rows: many }'), template],
-    says: ['f:5:42: error: spec.template.parameters.rows: must be an integer, but is text; it is "many"'],
+    says: ['f:5:42: error: spec.template.parameters.rows: must be an integer, but is text (got "many")'],
   },
   {
     objects: [template.replace('$parameter: tag', '$parameter: tags'), calling('{ rows: 1 }')],
@@ -34,7 +34,7 @@ test.each([
   { objects: [`${head('WorkflowTemplate', 'argo').replace('arpeggio.dev', 'argoproj.io')}  steps: []\n`], says: [] },
   {
     objects: [template.replace('$parameter: tag', '$schedule: time')],
-    says: [/error: spec: holds \{"\$schedule": …\}; use a parameter here/],
+    says: [/error: spec: contains \{"\$schedule": …\}, which is not allowed in a template; use a parameter here/],
   },
   { objects: [template.replace('args: [', `args: ['{"$schedule": "time"}', `)], says: [] },
   {
@@ -43,7 +43,10 @@ test.each([
     ],
     says: [/error: spec.workflow: contains \{"\$parameter": …\}, which is only allowed in a WorkflowTemplate/],
   },
-  { objects: [calling('{}')], says: [/warning: spec.template.name: this WorkflowTemplate is not in the checked files/] },
+  {
+    objects: [calling('{}')],
+    says: [/warning: spec.template.name: this WorkflowTemplate is not in the checked files/],
+  },
   { objects: [`${calling('{}')}  dedline: 1h\n`], says: [/error: spec.dedline: unknown field; did you mean deadline/] },
   { objects: [`${head('Workflow', 'june')}  template: train\n`], says: [/error: spec.template: must be an object/] },
 ])('arpeggio check says $says', ({ objects, says }) => {

@@ -32,7 +32,7 @@ describe('sentinel:// URLs', () => {
     { text: 'sentinel://:x@a/0;sentinel://:y@b/0', says: 'so use the same ones as in the first URL' },
     { text: 'sentinel://a;sentinel://:y@b', says: 'so use the same ones as in the first URL' },
     { text: 'sentinel://;', says: 'names no host; write sentinel://host:26379/0' },
-    { text: 'sentinel://a?master_name=x', says: 'has unsupported options after ? or #' },
+    { text: 'sentinel://a?master_name=x', says: 'has options after ? or #' },
     { text: 'redis+sentinel://a/mymaster/0', says: 'write sentinel://host:26379/0 as in Celery' },
   ])('are refused: $text', ({ text, says }) => {
     const parsed = parseRedisAddress(text, { master: 'mymaster' });
@@ -64,7 +64,10 @@ describe('a connection through Sentinels', () => {
     { given: { sentinelPassword: 'p\n' }, says: 'key sentinelPassword is empty or has a line feed' },
     { given: { sentinelTls: 'true' }, says: 'key sentinelTls must be "all" or "servers"' },
     { given: { broker: 'redis://a', results: 'redis://a' }, says: 'key masterName applies only to sentinel:// URLs' },
-    { given: { broker: 'sentinel://a;sentinel://c' }, says: 'key broker names the host c, which this operator is not allowed' },
+    {
+      given: { broker: 'sentinel://a;sentinel://c' },
+      says: 'key broker names the host c, which this operator is not allowed',
+    },
   ])('is refused with the way out: $says', ({ given, says }) => {
     const parsed = parseConnection({ ...data, ...given }, { allowedHosts: ['a', 'b'] });
     expect(parsed.ok ? 'taken' : parsed.error.message).toContain(says);

@@ -24,8 +24,16 @@ describe('the value store of a connection', () => {
 
   test.each([
     { data: { ...account, values: 'https://host/bucket' }, key: 'values', says: /is not the URL of an object store/ },
-    { data: { ...account, values: 's3://me:top-secret@bucket' }, key: 'values', says: /credentials belong in valuesAccessKey and valuesSecretKey/ },
-    { data: { ...account, values: 's3://bucket?endpoint=minio:9000' }, key: 'values', says: /endpoint that is not a valid server URL/ },
+    {
+      data: { ...account, values: 's3://me:top-secret@bucket' },
+      key: 'values',
+      says: /credentials belong in valuesAccessKey and valuesSecretKey/,
+    },
+    {
+      data: { ...account, values: 's3://bucket?endpoint=minio:9000' },
+      key: 'values',
+      says: /endpoint that is not a valid server URL/,
+    },
     { data: { ...account, values: 's3://bucket?tls=no' }, key: 'values', says: /option other than/ },
     { data: { ...account, values: 's3://bucket/a b' }, key: 'values', says: /prefix with characters other than/ },
     { data: { ...account, values: 's3://UP_PER' }, key: 'values', says: /has an invalid S3 bucket name/ },
@@ -38,7 +46,11 @@ describe('the value store of a connection', () => {
     { data: { values: 's3://bucket' }, key: 'valuesAccessKey', says: /is missing/ },
     { data: { values: 's3://bucket', valuesAccessKey: 'me' }, key: 'valuesSecretKey', says: /is missing/ },
     { data: account, key: 'valuesAccessKey', says: /requires the key values/ },
-    { data: { ...account, values: 'volume://v' }, key: 'valuesAccessKey', says: /not used when the key values is a volume/ },
+    {
+      data: { ...account, values: 'volume://v' },
+      key: 'valuesAccessKey',
+      says: /not used when the key values is a volume/,
+    },
   ])('is refused with the key $key: $says', ({ data, key, says }) => {
     const parsed = parseValueAddress(data, undefined);
     expect(parsed).toEqual({ ok: false, error: [key, expect.stringMatching(says)] });

@@ -13,7 +13,7 @@ function openCosts(hasPods = true) {
   let [nowMs, runs] = [0, 0];
   let tell: (change: Change<Workflow>) => void = () => undefined;
   const workflows = { subscribe: (listener: typeof tell) => ((tell = listener), () => undefined) };
-  const deps = { reflectors: { workflows }, objectless: { subscribe: () => () => undefined } };
+  const deps = { reflectors: { workflows }, canvasRuns: { subscribe: () => () => undefined } };
   const costs = new RunCosts({ ...deps, nowMs: () => nowMs, hasPods: () => hasPods } as unknown as RunCostsDeps);
   const begin = (): Workflow => {
     const object = { metadata: { namespace: 'ml' }, status: { run: String((runs += 1)) } } as Workflow;

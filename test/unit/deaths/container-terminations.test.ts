@@ -96,13 +96,13 @@ test('the last version of a pod does not change why its container was killed', (
 test('a cause is written once the broker is back, although the pod has gone by then', async () => {
   let hear: (change: Change<Pod>) => void = () => undefined;
   const pods = { list: () => [], subscribe: (listener: typeof hear) => ((hear = listener), () => undefined) };
-  const bench = jobHarnessOf({ keepDeathCauses: recordDeathCauses }, { reflectors: { pods } });
+  const bench = jobHarnessOf({ recordDeathCauses }, { reflectors: { pods } });
   hear({ key: 'ml/p', object: podOf({ state: ended(137, 'OOMKilled') }) });
   hear({ key: 'ml/p', previous: podOf({ state: madeUp }, {}, later) });
   const tried: (readonly ContainerEnd[])[] = [];
   const recordContainerEnds = (_uid: string, ends: readonly ContainerEnd[]): Promise<void> =>
     tried.push(ends) === 1 ? Promise.reject(new Error('away')) : Promise.resolve();
-  bench.open({ ref: { namespace: 'ml', name: 'arpeggio' }, broker: { recordContainerEnds } });
+  bench.open({ ref: { namespace: 'ml', name: 'arpeggio' }, broker: { records: { recordContainerEnds } } });
   for (let second = 0; second < 5; second += 1) await bench.clock.pause(1_000);
   bench.end();
   const ends = [{ fromMs: 10_000, untilMs: 20_000, cause: 'out of memory (limit 256Mi)' }];

@@ -91,7 +91,11 @@ describe('a condition holds or does not', () => {
 describe('a condition is refused when it', () => {
   const variables = 'result, steps.NAME.result, steps.NAME.state, run.name, run.namespace and run.uid';
   test.each([
-    { why: 'is no CEL', text: 'result >', says: 'is not a valid CEL expression: Unexpected token: EOF, at character 9' },
+    {
+      why: 'is no CEL',
+      text: 'result >',
+      says: 'is not a valid CEL expression: Unexpected token: EOF, at character 9',
+    },
     { why: 'is two expressions', text: 'true true', says: 'is not a valid CEL expression: Unexpected character' },
     { why: 'is blank', text: ' ', says: 'is not a valid CEL expression' },
     {
@@ -110,13 +114,21 @@ describe('a condition is refused when it', () => {
       text: 'steps[result].state == "Failed"',
       says: 'uses steps without a step name',
     },
-    { why: 'stops at a step', text: 'has(steps.load)', says: 'uses steps.load without a field; write steps.load.result or .state' },
+    {
+      why: 'stops at a step',
+      text: 'has(steps.load)',
+      says: 'uses steps.load without a field; write steps.load.result or .state',
+    },
     {
       why: 'asks a step for more',
       text: 'steps.load.status == "x"',
       says: 'uses the unknown field steps.load.status; the available fields are steps.load.result and .state',
     },
-    { why: 'asks the run for more', text: 'run.labels.a == "x"', says: 'asks for run.labels; there are run.name' },
+    {
+      why: 'asks the run for more',
+      text: 'run.labels.a == "x"',
+      says: 'uses the unknown field run.labels; the available fields are run.name',
+    },
     {
       why: 'hides a name',
       text: '[1].all(result, result > 0)',
@@ -136,13 +148,21 @@ describe('a condition is refused when it', () => {
     { why: 'joins', text: 'result.join(",") == ""', says: 'calls join()' },
     { why: 'asks for the time', text: 'timestamp("2027-01-01T00:00:00Z") < result', says: 'calls timestamp()' },
     { why: 'adds apples and pears', text: '1 + "a" == 2', says: 'cannot be evaluated: no such overload' },
-    { why: 'gives a number', text: '1 + 1', says: 'evaluates to a value of type int; it must evaluate to true or false' },
+    {
+      why: 'gives a number',
+      text: '1 + 1',
+      says: 'evaluates to a value of type int; it must evaluate to true or false',
+    },
     { why: 'is long', text: `result == "${'x'.repeat(2040)}"`, says: 'is longer than 2048 characters' },
     { why: 'has many parts', text: Array(200).fill('1').join('+'), says: 'Exceeded maxAstNodes (250)' },
     { why: 'is deep', text: '('.repeat(50) + 'true' + ')'.repeat(50), says: 'Exceeded maxDepth (32)' },
     { why: 'is deep in another way', text: `${'!'.repeat(2000)}true`, says: 'Exceeded maxAstNodes (250)' },
-    { why: 'makes types without end', text: '[[[[[1]]]]] == [[[[[1]]]]]', says: 'more than 4 deep' },
-    { why: 'makes types with macros', text: '[[1]].map(x, [x]).map(y, [y]).size() == 1', says: 'more than 4 deep' },
+    { why: 'makes types without end', text: '[[[[[1]]]]] == [[[[[1]]]]]', says: 'more than 4 levels deep' },
+    {
+      why: 'makes types with macros',
+      text: '[[1]].map(x, [x]).map(y, [y]).size() == 1',
+      says: 'more than 4 levels deep',
+    },
   ])('$why', ({ text, says }) => {
     const parsed = parseCondition(text);
     expect(parsed.ok ? 'taken' : parsed.error).toContain(says);

@@ -38,7 +38,13 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, object, string]>([
   ['a b', null, {}, {}, 'by name and the other by position'],
   ['a=', null, {}, {}, 'by name and the other by position'],
   ['a b', ['b', 'a'], { library: 'celery-singleton' }, {}, 'by name and the other by position'],
-  ['', null, { endsBeforeRun: true }, { keep: 'Last' }, 'the lock keeps the first, whereas keep: Last keeps the newest'],
+  [
+    '',
+    null,
+    { endsBeforeRun: true },
+    { keep: 'Last' },
+    'the lock keeps the first, whereas keep: Last keeps the newest',
+  ],
 ])('a lock of (%s) on %j with %j has a rule whose difference is named', (...row) => {
   const [signature, keys, more, entry, difference] = row;
   const remarks = [expect.stringContaining(difference)];
@@ -61,5 +67,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
 );
 
 test('a blocking lock gets no rule, since its repeated calls run too', () => {
-  expect(ofLock('a', null, { isBlocking: true })).toEqual({ remarks: [expect.stringContaining('t needs its lock')] });
+  expect(ofLock('a', null, { isBlocking: true })).toEqual({
+    remarks: [expect.stringContaining('t still needs its lock')],
+  });
 });

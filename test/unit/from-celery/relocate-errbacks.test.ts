@@ -125,5 +125,7 @@ test('a header gets more errbacks than a spec may list as one group', () => {
 test('errbacks of errbacks that would multiply without end are refused', () => {
   const steps = Array.from({ length: 10 }, () => ({ task: 't', args: ['x'.repeat(1_000)] }));
   const canvas = Array.from({ length: 12 }).reduce<object>((inner) => chain(steps, inner), e);
-  expect(() => rootOf(canvas, true)).toThrow('canvas exceeds 100000000 characters when its errbacks are copied to its tasks');
+  expect(() => rootOf(canvas, true)).toThrow(
+    'canvas exceeds 100000000 characters when its errbacks are copied to its tasks',
+  );
 });

@@ -117,11 +117,11 @@ describe('the options of a signature', () => {
 
   test('stamps are told apart from them', () => {
     const options = { user: 'u1', stamped_headers: ['user'] };
-    const { spec, stamps, warnings: notes } = translated(chain([sig('a', [], { options }), sig('b', [], { options })]));
-    expect({ spec, stamps, notes }).toEqual({
+    const { spec, stamps, warnings } = translated(chain([sig('a', [], { options }), sig('b', [], { options })]));
+    expect({ spec, stamps, warnings }).toEqual({
       spec: { chain: [{ task: 'a' }, { task: 'b' }] },
       stamps: '{"user":"u1"}',
-      notes: [expect.stringContaining('a has the header stamps, which the YAML omits')],
+      warnings: [expect.stringContaining('a has the header stamps, which the YAML omits')],
     });
   });
 });
@@ -235,7 +235,7 @@ test.each([
   { options: { queue: "<unbound Queue gpu -> <unbound Exchange ''(direct)> -> >" }, fields: { queue: 'gpu' } },
 ])('options that Python printed as text are read: $options', ({ options, fields }) => {
   expect(translateCanvas(JSON.stringify(sig('a', [], { options })))).toMatchObject({
-    value: { spec: fields, notes: [] },
+    value: { spec: fields, warnings: [] },
   });
 });
 
@@ -266,19 +266,21 @@ describe('what has no counterpart', () => {
   });
 
   test('numbers keep their text, and a whole float is told', () => {
-    const { spec, warnings: notes } = translateCanvasText('{"task": "a", "args": [1.50, 1.0, 9007199254740993]}');
+    const { spec, warnings } = translateCanvasText('{"task": "a", "args": [1.50, 1.0, 9007199254740993]}');
     expect(JSON.stringify(spec)).toBe('{"task":"a","args":[1.50,1.0,9007199254740993]}');
-    expect(notes).toEqual(['the arguments of a contain 1.0, which a YAML Workflow passes to the task as an integer']);
+    expect(warnings).toEqual([
+      'the arguments of a contain 1.0, which a YAML Workflow passes to the task as an integer',
+    ]);
   });
 
   test.each([
-    { sent: '{"$result": "b"}', shown: { $$result: 'b' }, says: 'hold the key $result' },
-    { sent: '[NaN]', shown: ['NaN'], says: 'hold NaN or Infinity' },
-    { sent: '1180591620717411303424', shown: '1180591620717411303424', says: 'hold a number of more than 64 bits' },
+    { sent: '{"$result": "b"}', shown: { $$result: 'b' }, says: 'contain the key $result' },
+    { sent: '[NaN]', shown: ['NaN'], says: 'contain NaN or Infinity' },
+    { sent: '1180591620717411303424', shown: '1180591620717411303424', says: 'contain a number of more than 64 bits' },
     { sent: '{"b": 1, "a": 2}', shown: { b: 1, a: 2 }, says: 'a dictionary whose keys Kubernetes will sort' },
   ])('YAML has the nearest value for $sent, and says so', ({ sent, shown, says }) => {
-    const { spec, warnings: notes } = translateCanvasText(`{"task": "a", "args": [${sent}]}`);
-    expect({ args: spec.args, notes }).toEqual({ args: [shown], notes: [expect.stringContaining(says)] });
+    const { spec, warnings } = translateCanvasText(`{"task": "a", "args": [${sent}]}`);
+    expect({ args: spec.args, warnings }).toEqual({ args: [shown], warnings: [expect.stringContaining(says)] });
   });
 });
 

@@ -64,14 +64,14 @@ describe('TaskQueues from the settings of an app', () => {
       { name: 'heavy', spec: { routes: ['a'] } },
       { name: 'default', spec: { queueName: 'site' } },
     ];
-    expect(translated({ 'w@h': settings })).toEqual({ queues, notes: [] });
-    expect(translated(settings)).toEqual({ queues, notes: [] });
+    expect(translated({ 'w@h': settings })).toEqual({ queues, warnings: [] });
+    expect(translated(settings)).toEqual({ queues, warnings: [] });
   });
 
   test('each router that is given by its name is in a note, and the table beside it is read', () => {
-    const { queues, warnings: notes } = translated({ task_routes: ['shop.by_size', 'shop.by_app'] });
+    const { queues, warnings } = translated({ task_routes: ['shop.by_size', 'shop.by_app'] });
     expect(queues).toEqual([rest]);
-    expect(notes).toEqual([expect.stringContaining('shop.by_size'), expect.stringContaining('shop.by_app')]);
+    expect(warnings).toEqual([expect.stringContaining('shop.by_size'), expect.stringContaining('shop.by_app')]);
     expect(translated(['shop.by_size', { 'feed.*': 'feeds', 'web.load': 'feeds' }]).queues).toEqual([feeds, rest]);
   });
 
@@ -107,7 +107,7 @@ describe('TaskQueues from the settings of an app', () => {
     const settings = { task_queues: queues, task_routes: { resize: { routing_key: 'jobs.image.small' } } };
     expect(translated(settings)).toEqual({
       queues: [{ name: 'images', spec: { maxPriority: 5, routes: ['resize'] } }, rest],
-      notes: [],
+      warnings: [],
     });
   });
 
@@ -115,14 +115,14 @@ describe('TaskQueues from the settings of an app', () => {
     const printed = ['a_b', 'a-b', 'default'].map(
       (name) => `<unbound Queue ${name} -> <unbound Exchange ''(direct)> -> >`,
     );
-    const { queues, warnings: notes } = translated({ task_queues: printed });
+    const { queues, warnings } = translated({ task_queues: printed });
     expect(queues.map(({ name, spec }) => `${name} ${String(spec['queueName'])}`)).toEqual([
       'a-b a_b',
       'a-b-2 a-b',
       'default-2 default',
       'default celery',
     ]);
-    expect(notes).toEqual([expect.stringContaining('lacks queue_arguments')]);
+    expect(warnings).toEqual([expect.stringContaining('lacks queue_arguments')]);
   });
 
   test('globs in the order in which TaskQueues ask them need no note', () => {

@@ -38,7 +38,7 @@ describe('the structural checker', () => {
       schema: { type: 'object', properties: { a: { type: 'boolean' } } },
       says: 'x.a: has no description',
     },
-    { why: 'a reference', schema: { type: 'object', $ref: '#' }, says: 'x: holds $ref' },
+    { why: 'a reference', schema: { type: 'object', $ref: '#' }, says: 'x: has the forbidden key $ref' },
     { why: 'no type', schema: { description: 'd' }, says: 'x: has no single type' },
     { why: 'a list without bound', schema: { type: 'array', items: text }, says: 'x: is a list without maxItems' },
     {
@@ -177,7 +177,7 @@ describe('the Workflow CRD', () => {
   ])('says in words what %s has to look like', (path) => {
     const text = schemaAt('Workflow', path);
     expect(text).not.toHaveProperty('pattern');
-    expect(text['x-kubernetes-validations']?.[0]?.message).toMatch(/^is (no|neither) .*; write /);
+    expect(text['x-kubernetes-validations']?.[0]?.message).toMatch(/^must be a (duration|timestamp).* like /);
   });
 
   test('leaves shapes within long lists to expressions, which cost nothing', () => {

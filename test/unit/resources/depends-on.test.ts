@@ -28,7 +28,7 @@ test.each([
     { group: [step('x', 'a'), step('a', 'c'), step('b', 'a'), step('c', 'b')] },
     'spec.group[1].dependsOn: creates a dependency cycle: a → c → b → a; remove one of these dependencies from dependsOn',
   ],
-  ['a member that waits for itself', { chord: { header: [step('a', 'a')], body: { task: 't' } } }, 'next: a → a;'],
+  ['a member that waits for itself', { chord: { header: [step('a', 'a')], body: { task: 't' } } }, 'cycle: a → a;'],
   [
     'a misspelled name',
     { group: [step('users'), step('b', 'user')] },

@@ -83,7 +83,10 @@ describe('a task does not take', () => {
       fields: { retry: { backoff: '20m' } },
       says: 'spec.retry.backoff: is greater than maxBackoff, which defaults to 10m; increase maxBackoff as well',
     },
-    { fields: { retry: { backoff: '20s', maxBackoff: '10s' } }, says: 'spec.retry.backoff: is greater than maxBackoff' },
+    {
+      fields: { retry: { backoff: '20s', maxBackoff: '10s' } },
+      says: 'spec.retry.backoff: is greater than maxBackoff',
+    },
     { fields: { retry: { for: [] } }, says: 'spec.retry.for: is empty; leave it out to retry after every exception' },
     {
       fields: { retry: { when: 'attemps < 3' } },
@@ -91,10 +94,13 @@ describe('a task does not take', () => {
     },
     {
       fields: { retry: { when: 'error.code == 3' } },
-      says: 'spec.retry.when: asks for error.code; there are error.type, error.module and error.message',
+      says: 'spec.retry.when: uses the unknown field error.code; the available fields are error.type, error.module and error.message',
     },
     { fields: { retry: { when: 'attempt + 1' } }, says: 'spec.retry.when: evaluates to a value of type int' },
-    { fields: { retry: { when: 'steps.a.state == "Failed"' } }, says: 'spec.retry.when: uses the unknown variable steps' },
+    {
+      fields: { retry: { when: 'steps.a.state == "Failed"' } },
+      says: 'spec.retry.when: uses the unknown variable steps',
+    },
     { fields: { retry: { when: '' } }, says: 'spec.retry.when: is empty' },
     { fields: { retry: { for: ['Time Out'] } }, says: 'spec.retry.for[0]: is not a valid exception name' },
     { fields: { retry: { escalateTo: 'Large' } }, says: 'spec.retry.escalateTo: is not a valid object name' },
@@ -181,7 +187,10 @@ describe('a map', () => {
 
   test.each([
     { map: { over: [] }, says: 'spec.map: must have exactly one of task (a task name) and each (an element)' },
-    { map: { task: 't', each: list, over: [] }, says: 'spec.map: must have exactly one of task (a task name) and each' },
+    {
+      map: { task: 't', each: list, over: [] },
+      says: 'spec.map: must have exactly one of task (a task name) and each',
+    },
     { map: { task: 't', over: [], range: 3 }, says: 'spec.map: has both over and range; set only one of them' },
     {
       map: { task: 't' },
@@ -192,12 +201,24 @@ describe('a map', () => {
       says: 'spec.map.immutable: is not allowed in a map, because the task would not receive its item; remove it',
     },
     { map: { task: 't', over: 5 }, says: 'spec.map.over: must be a list, or {$result: name}' },
-    { map: { task: 't', range: '5' }, says: 'spec.map.range: must be an integer, or an object with the integers start, stop and step' },
+    {
+      map: { task: 't', range: '5' },
+      says: 'spec.map.range: must be an integer, or an object with the integers start, stop and step',
+    },
     { map: { task: 't', range: 1.5 }, says: 'spec.map.range: must be an integer' },
-    { map: { task: 't', range: { start: 1 } }, says: 'spec.map.range: must be an integer, or an object with the integers start, stop' },
-    { map: { task: 't', range: { stop: 1, by: 1 } }, says: 'spec.map.range: must be an integer, or an object with the integers start, stop' },
-    { map: { task: 't', range: { stop: 1, step: 0 } }, says: 'spec.map.range.step: is 0, so the range would never end' },
-    { map: { task: 't', range: 100_001 }, says: 'spec.map.range: makes 100001 items; 100000 are allowed' },
+    {
+      map: { task: 't', range: { start: 1 } },
+      says: 'spec.map.range: must be an integer, or an object with the integers start, stop',
+    },
+    {
+      map: { task: 't', range: { stop: 1, by: 1 } },
+      says: 'spec.map.range: must be an integer, or an object with the integers start, stop',
+    },
+    {
+      map: { task: 't', range: { stop: 1, step: 0 } },
+      says: 'spec.map.range.step: is 0, so the range would never end',
+    },
+    { map: { task: 't', range: 100_001 }, says: 'spec.map.range: produces 100001 items, but the limit is 100000' },
     {
       map: { task: 't', over: [[1], 2], unpack: true },
       says: 'spec.map.over[1]: must be a list, because unpack passes each item as a list of arguments',
@@ -257,7 +278,7 @@ describe('a run', () => {
     { fields: { deadline: '0s' }, says: 'spec.deadline: must be greater than zero' },
     { fields: { ttlAfterFinished: '8761h' }, says: 'spec.ttlAfterFinished: is longer than a year' },
     { fields: { suspend: 'yes' }, says: 'spec.suspend: must be true or false' },
-    { fields: { retryFailed: 4095 }, says: 'spec.retryFailed: may be 4094 at most' },
+    { fields: { retryFailed: 4095 }, says: 'spec.retryFailed: must be at most 4094' },
     { fields: { maxParallel: 0 }, says: 'spec.maxParallel: must be 1 or more' },
   ])('says $fields: $says', ({ fields, says }) => {
     expect(problemsOf({ task: 't', ...fields })).toContain(says);

@@ -169,7 +169,7 @@ describe('a spec that cannot', () => {
 
   test('says the first three of many problems, counts the rest, and names the command that shows them', () => {
     const problems = problemsOf({ group: [{}, {}, {}, {}, {}] });
-    expect(problems.split('; ')).toHaveLength(7);
+    expect(problems.split('; ')).toHaveLength(8);
     expect(problems).toMatch(/; and 2 more; run arpeggio check FILE to see all problems$/);
     expect(usages.check).toMatch(/^arpeggio check FILE/);
     expect(problemsOf({ group: [{}, {}, {}] })).not.toContain('more');

@@ -110,7 +110,7 @@ describe('but not', () => {
     {
       why: 'by a slip of the pen',
       spec: { chain: [named('load_data'), { task: 't', when: 'steps.loaddata.state == "x"' }] },
-      says: 'spec.chain[1].when: speaks of "loaddata", but no element has that name; did you mean load_data?',
+      says: 'spec.chain[1].when: refers to "loaddata", but no element has that name; did you mean load_data?',
     },
     {
       why: 'when it is another',
@@ -190,10 +190,16 @@ describe('{"$result": …} holds', () => {
     { element: mapOver('a.rows'), says: 'none' },
     {
       element: { task: 't', args: [{ $result: 'b.rows' }] },
-      says: 'args: speaks of "b", but no element has that name',
+      says: 'args: refers to "b", but no element has that name',
     },
-    { element: { task: 't', args: [{ $result: 'a.' }] }, says: 'args: speaks of "a."; write name, or name.key' },
-    { element: mapOver('a.rows[0]'), says: 'map.over: has the invalid $result reference "a.rows[0]"; write name, or name.key' },
+    {
+      element: { task: 't', args: [{ $result: 'a.' }] },
+      says: 'args: has the invalid $result reference "a."; write name, or name.key',
+    },
+    {
+      element: mapOver('a.rows[0]'),
+      says: 'map.over: has the invalid $result reference "a.rows[0]"; write name, or name.key',
+    },
     { element: mapOver(1), says: 'map.over: must be a list, or {$result: name}' },
     { element: { ...mapOver('m'), name: 'm' }, says: 'may not have finished' },
     { element: { task: 't', link: [mapOver('a')] }, says: 'link[0].map.over: must be a literal list within link' },

@@ -124,11 +124,14 @@ describe('a template', () => {
     [{ parameters: { v: {} }, task: 'a' }, 'spec.parameters: must be a list'],
     [{ task: 'a', parameters: [1, 2].map(() => ({ name: 'v', type: 'string' })) }, 'is also the name of'],
     [typed('string', { task: 'a', kwargs: { a: [use('w')] } }), 'spec.kwargs: uses "w", which is not a parameter'],
-    [typed('string', { task: 'a', args: [{ ...use('v'), b: 1 }] }), 'or beside another key'],
+    [typed('string', { task: 'a', args: [{ ...use('v'), b: 1 }] }), 'and the object must have no other keys'],
     [typed('string', { task: 'a', priority: use('v') }), 'spec.priority: must be an integer, but parameter v has'],
     [typed('string', { task: use('v') }), 'spec.task: cannot be a parameter'],
     [typed('object', { chain: [use('v')] }), 'spec.chain[0]: cannot be a parameter'],
-    [typed('string', { chain: [{ task: 'a', when: use('v') }] }), 'a parameter value is never evaluated as an expression'],
+    [
+      typed('string', { chain: [{ task: 'a', when: use('v') }] }),
+      'a parameter value is never evaluated as an expression',
+    ],
     [{ task: 'a', cancel: true }, 'spec.cancel: applies to a single run'],
     [{ chain: [{ group: [{ chain: [{ taks: 'a' }] }] }] }, 'spec.chain[0].group[0].chain[0].taks: unknown field'],
   ])('%j is refused, alone and when it is used', (spec, says) => {

@@ -132,7 +132,7 @@ describe('the state of a schedule', () => {
     const workflow = played.workflows[0]?.metadata.name ?? '';
     expect(played.schedule.status).toMatchObject({ state: 'Stuck', behind: { workflow, skipped: 2 } });
     expect(played.schedule.status?.conditions?.[0]?.message).toContain(
-      `2 times were skipped, because the run ${workflow}`,
+      `2 scheduled runs were skipped, because the run ${workflow}`,
     );
     expect(stateOf(played.end().at('03:10'))).toBe('Scheduled');
     expect(played.schedule.status).not.toHaveProperty('behind');

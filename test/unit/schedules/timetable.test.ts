@@ -41,7 +41,10 @@ test.each<[Timing, RegExp]>([
   [{ cron: ['@reboot'] }, /is not a known shorthand; use one of @hourly/],
   [{ cron: ['0 0 13 * fri'] }, /set days: Both .* or days: Either/],
   [{ cron: ['0 0 30 2 *'] }, /never matches/],
-  [{ cron: ['@daily'], timeZone: 'BST' }, /^spec.timeZone: is "BST", .*abbreviations are ambiguous; write a name such as/],
+  [
+    { cron: ['@daily'], timeZone: 'BST' },
+    /^spec.timeZone: is "BST", .*abbreviations are ambiguous; write a name such as/,
+  ],
   [{ cron: ['@daily'], timeZone: 'ist' }, /^spec.timeZone: is "ist", .*abbreviations are ambiguous/],
   [{ cron: ['@daily'], timeZone: 'Europe/Berln' }, /^spec.timeZone: .*did you mean Europe\/Berlin\?/],
   [{ every: '1500ms' }, /^spec.every: must be a whole number of seconds/],

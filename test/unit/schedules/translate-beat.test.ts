@@ -18,7 +18,7 @@ test('an entry keeps its arguments, its options, and the zone and deadline of th
     options: { queue: 'Slow', expires: 60 },
   };
   const settings = { TIME_ZONE: 'Europe/Berlin', CELERY_BEAT_CRON_STARTING_DEADLINE: 300 };
-  const { schedules, warnings: notes } = translated({
+  const { schedules, warnings } = translated({
     ...settings,
     CELERY_BEAT_SCHEDULE: { 'Daily report': entry, daily_report: entry },
   });
@@ -29,17 +29,23 @@ test('an entry keeps its arguments, its options, and the zone and deadline of th
     startingDeadline: '300s',
     workflow: { task: 'shop.report', args: [1], kwargs: { a: 'b' }, queue: 'slow', expires: '60s' },
   });
-  expect(notes).toEqual([]);
+  expect(warnings).toEqual([]);
 });
 
 test('it says that an interval shifts, and that entries alone have no zone', () => {
-  const { warnings: notes } = translated({ ping: { task: 'ping', schedule: 30 } });
-  expect(notes).toEqual([expect.stringContaining('are interpreted in UTC'), expect.stringContaining('at different times')]);
+  const { warnings } = translated({ ping: { task: 'ping', schedule: 30 } });
+  expect(warnings).toEqual([
+    expect.stringContaining('are interpreted in UTC'),
+    expect.stringContaining('at different times'),
+  ]);
 });
 
 test.each<[object, string]>([
   [{ schedule: '<solar: sunset at latitude 1, longitude: 2>' }, 'neither a crontab nor an interval'],
-  [{ schedule: '<crontab: <generator object <genexpr> at 0x7f> * * * * (m/h/dM/MY/d)>' }, 'cannot be read from the printed settings'],
+  [
+    { schedule: '<crontab: <generator object <genexpr> at 0x7f> * * * * (m/h/dM/MY/d)>' },
+    'cannot be read from the printed settings',
+  ],
   [{ schedule: '<crontab: 0 0 30 2 * (m/h/dM/MY/d)>' }, 'never matches'],
   [{ schedule: 0.5 }, 'whole seconds'],
   [{ kwargs: { api_key: '********' } }, 'has hidden one of its values'],

@@ -108,7 +108,7 @@ describe('toYaml', () => {
   });
 
   test('names what YAML cannot hold', () => {
-    expect(list.s(Number.NaN).toYaml()).toMatch(/^# the arguments of list hold NaN/);
+    expect(list.s(Number.NaN).toYaml()).toMatch(/^# the arguments of list contain NaN/);
   });
 });
 
@@ -146,7 +146,10 @@ test.each<[string, () => unknown]>([
   ['the option priority is 10; give a whole number from 0 to 9', () => list.applyAsync([], { priority: 10 })],
   ['the option eta is Invalid Date; give a valid Date', () => list.s().set({ eta: new Date('soon') })],
   ['rename id, which only Celery and Arpeggio set', () => list.s().set({ headers: { id: 1 } })],
-  ['pass an array as the first argument: applyAsync([], { countdown: 10 })', () => list.applyAsync(wrong({ countdown: 10 }))],
+  [
+    'pass an array as the first argument: applyAsync([], { countdown: 10 })',
+    () => list.applyAsync(wrong({ countdown: 10 })),
+  ],
   ['step 1 of the chain is a task; give a signature', () => chain(list.s(), wrong(list))],
   ['member 0 of the group is a promise', () => group(wrong([Promise.resolve()]))],
   ['the value is a Promise, which would be serialized as an empty object; await it', () => list.s(Promise.resolve())],

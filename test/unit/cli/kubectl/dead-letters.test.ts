@@ -25,7 +25,7 @@ async function dropped(words: readonly string[], options: object) {
 }
 
 test('a dead letter that is gone meanwhile keeps none of the others from being dropped', async () => {
-  const out = ['a is dropped\n', 'c is dropped\n'];
+  const out = ['a was dropped\n', 'c was dropped\n'];
   expect(await dropped([], { all: true })).toEqual({ code: 0, out, err: [] });
   // Whoever gives a name may have misspelt it.
   expect(await dropped(['a', 'b', 'c'], {})).toEqual({ code: 1, out, err: ['b: there is no such dead letter\n'] });

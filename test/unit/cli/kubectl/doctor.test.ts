@@ -30,7 +30,10 @@ test('-A examines the pools of all namespaces', async () => {
 });
 
 test.each([
-  { reason: 'MaxRunning', line: /Good +queue\/flows: .*new canvases in TaskQueue flows have to wait: the bound\n.*"maxRunning":10/ },
+  {
+    reason: 'MaxRunning',
+    line: /Good +queue\/flows: .*new canvases in TaskQueue flows have to wait: the bound\n.*"maxRunning":10/,
+  },
   { reason: 'TooManyRuns', line: /Bad +queue\/flows: .*new canvases in TaskQueue flows have to wait: the bound/ },
   { reason: 'OperatorFull', line: /Bad +queue\/flows: .*new canvases in TaskQueue flows have to wait: the bound/ },
 ])('a queue that holds canvases back with $reason is named', async ({ reason, line }) => {
@@ -69,7 +72,7 @@ test('a Redis whose limit is unknown is named once for its connection, and is no
 
 test('a task that died is named once for each cause, also when nothing is broken now', async () => {
   const failures = [
-    ['WorkerLost', 'out of memory (limit 1Gi): its worker started again'],
+    ['WorkerLost', 'out of memory (limit 1Gi): the worker restarted while the task was running'],
     ['PoisonMessage', 'out of memory (limit 1Gi): 3 workers died'],
     ['WorkerLost', 'its pod was deleted: the worker pod terminated'],
     ['ValueError', 'exit code 1'],
@@ -85,10 +88,9 @@ test('a task that died is named once for each cause, also when nothing is broken
     return listOf(path.endsWith('/taskfailures') ? failures : []);
   };
   const { out } = await performed(runDoctor, { answer });
-  expect([...out.matchAll(/Note +task\/hog: died .* ago: (.*)/g)].map(([, error]) => error)).toEqual([
-    'its pod was deleted: the worker pod terminated',
-    'out of memory (limit 1Gi): 3 workers died',
-  ]);
+  expect([...out.matchAll(/Note +task\/hog: its process or pod died .* ago: (.*)/g)].map(([, error]) => error)).toEqual(
+    ['its pod was deleted: the worker pod terminated', 'out of memory (limit 1Gi): 3 workers died'],
+  );
 });
 
 test('tasks that failed within the last hour are named in one note, unless they were retried', async () => {
@@ -146,7 +148,7 @@ test('of many failures with different errors, the latest are named and the rest 
     Array.from({ length: 30 }, (_, at) => endedRun(`r${at}`, 'Failed', `e${at}`, at / 2)),
   );
   expect(out.match(/Note +workflow/g)).toHaveLength(11);
-  expect(out).toContain('workflow/r10: e10; besides, 19 runs failed with other errors');
+  expect(out).toContain('workflow/r10: e10; in addition, 19 runs failed with other errors');
 });
 
 test('tasks that their keys hold are counted, and are no fault, also for somebody who may not see the keys', async () => {

@@ -107,7 +107,9 @@ describe('one run', () => {
     const steps = [{ id: 0, path: 'spec', state: 'Running', progress: '0/1', waitsFor: 'earlier' }];
     const held = { workflow: 'nightly', step: 2, path: 'spec.map.each.chain[0]', task: 'embed', attempt: 0 };
     const lines = view(workflow(spec, { state: 'Running', steps }), [{ ...held, state: 'Held' }]);
-    expect(lines.find((line) => line.includes('embed'))).toMatch(/Held {2}ready to run, but not yet sent to its queue$/);
+    expect(lines.find((line) => line.includes('embed'))).toMatch(
+      /Held {2}ready to run, but not yet sent to its queue$/,
+    );
   });
 
   test('says how many of the ended members of a map failed or were cancelled', () => {

@@ -22,7 +22,10 @@ function answer({ path }: KubeRequest): object | undefined {
 test.each([
   ['task/crashed', 'parse crashed failed in pod py-1: signal 11\nTry: kubectl arpeggio tasks show crashed -n ml'],
   ['crashed', 'parse crashed failed in pod py-1: signal 11'],
-  ['task/unknown', "the task is not registered in the worker that received it; is the module of parse in the pool's image?"],
+  [
+    'task/unknown',
+    "the task is not registered in the worker that received it; is the module of parse in the pool's image?",
+  ],
   ['task/busy', 'parse busy is running in pod py-1'],
   ['task/body', 'the stored result of task body is FAILURE: ChordError: a member failed'],
 ])('why %s says what became of a task that does not wait', async (word, says) => {
