@@ -19,7 +19,7 @@ test('each allowance is granted by some checker', () => {
     (name) => name.endsWith('.ts') && name !== 'allowances.ts',
   );
   const checkers = files.map((name) => read(`tools/simulation/oracle/${name}`)).join('\n');
-  expect(allowanceNames.filter((name) => !checkers.includes(`${name}: `))).toEqual([]);
+  expect(allowanceNames.filter((name) => !new RegExp(`${name}:\\s`).test(checkers))).toEqual([]);
 });
 
 test('the page of the simulation lists the invariants that have a minimum percentage, and no others', () => {
