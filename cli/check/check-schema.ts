@@ -45,7 +45,7 @@ function errorsOfIssue(
   const known = Object.keys(shapeAt(schema as unknown as SchemaNode, issue.path) ?? {});
   return issue.keys.map((key) => {
     const near = nearestWord(key, known);
-    const advice = near === undefined ? `the valid fields are ${known.join(', ')}` : `did you mean ${near}?`;
+    const advice = near === undefined ? `the known fields are ${known.join(', ')}` : `did you mean ${near}?`;
     return { path: `${path}.${key}`, message: `unknown field; ${advice}` };
   });
 }

@@ -19,7 +19,7 @@ export interface Finding extends Position {
 
 const maxValueLength = 60;
 
-/** Formats a finding on one line: `train.yaml:12:7: error: spec.chain[2].args: must be a list; it is 5`. */
+/** Formats a finding on one line: `train.yaml:12:7: error: spec.chain[2].args: must be a list (got 5)`. */
 export function formatFinding({ file, line, column, severity, path, message }: Finding): string {
   return plainLine(`${file}:${line}:${column}: ${severity}: ${path === undefined ? '' : `${path}: `}${message}`);
 }

@@ -4,9 +4,9 @@
 /** Each pattern of another language, with what to write in CEL instead. */
 const hints: readonly (readonly [sign: RegExp, advice: string])[] = [
   [/\$?\{\{|\$\{/, 'write the expression without braces: result.accuracy > 0.9'],
-  [/===/, 'write == for ==='],
-  [/!==/, 'write != for !=='],
-  [/<>/, 'write != for <>'],
+  [/===/, 'write == instead of "==="'],
+  [/!==/, 'write != instead of "!=="'],
+  [/<>/, 'write != instead of "<>"'],
   [/\band\b/i, 'write && instead of "and"'],
   [/\bor\b/i, 'write || instead of "or"'],
   [/\bnot\s+in\b/i, 'write !(a in b) instead of "a not in b"'],

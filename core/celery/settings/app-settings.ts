@@ -111,7 +111,7 @@ const workingWithCaveats: readonly SettingVerdict[] = [
   ),
   works(
     'task_ignore_result',
-    'Before Celery 5.6, a Workflow fails at a task that stores no result (`ResultsIgnored`).',
+    'Before Celery 5.6.3, a Workflow fails at a task that stores no result (`ResultsIgnored`).',
   ),
   works(
     'result_expires result_failure_expires',

@@ -27,7 +27,7 @@ const messages: Readonly<Record<Concern, (what: string) => string>> = {
     `results are written as ${what}, which workflows cannot read: set result_serializer = 'json'`,
   ResultsIgnored: (what) =>
     `results of ${what} are not stored, so a Workflow fails at these tasks: remove ignore_result and ` +
-    'task_ignore_result, or upgrade to Celery 5.6',
+    'task_ignore_result, or upgrade to Celery 5.6.3',
   AcknowledgedEarly: (what) =>
     `${what} is acknowledged before it runs, and lost if its pod dies: remove acks_late=False from its ` +
     'decorator, or set spec.acks: Early if that is intended',

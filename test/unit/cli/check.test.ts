@@ -123,7 +123,7 @@ describe('TaskQueues and WorkerPools', () => {
     [
       'TaskQueue',
       'image: x',
-      'error: spec.image: unknown field; the valid fields are connection, queueName, queueType',
+      'error: spec.image: unknown field; the known fields are connection, queueName, queueType',
     ],
     ['WorkerPool', 'queues: []\nimage: x', 'error: spec.queues: the number of entries must be 1 or more'],
     ['WorkerPool', 'queues: [a]\nimage: x\nconcurrency: 1001', 'spec.concurrency: must be 1000 at most (got 1001)'],
