@@ -32,17 +32,26 @@ const cannot = (what: string, group: string, where = 'in the namespace "ml"'): s
   `it is forbidden: User "ann" cannot ${what} in API group "${group}" ${where}`;
 
 test.each([
-  [cannot('patch resource "taskqueues"', 'arpeggio.dev'), '; ask for the role admin in the namespace ml'],
-  [cannot('patch resource "workerpools/scale"', 'arpeggio.dev'), '; ask for the role edit in the namespace ml'],
-  [cannot('list resource "deadletters"', 'data.arpeggio.dev'), '; ask for the role edit in the namespace ml'],
-  [cannot('get resource "pods/log"', ''), '; ask for the role view in the namespace ml'],
+  [
+    cannot('patch resource "taskqueues"', 'arpeggio.dev'),
+    '; ask an administrator for the role admin in the namespace ml',
+  ],
+  [
+    cannot('patch resource "workerpools/scale"', 'arpeggio.dev'),
+    '; ask an administrator for the role edit in the namespace ml',
+  ],
+  [
+    cannot('list resource "deadletters"', 'data.arpeggio.dev'),
+    '; ask an administrator for the role edit in the namespace ml',
+  ],
+  [cannot('get resource "pods/log"', ''), '; ask an administrator for the role view in the namespace ml'],
   [
     cannot('list resource "workflows"', 'arpeggio.dev', 'at the cluster scope'),
-    '; ask for the role view in the whole cluster, or name one namespace',
+    '; ask an administrator for the role view in the whole cluster, or specify a single namespace',
   ],
   [
     'resource "backlogs" in API group "data.arpeggio.dev" in the namespace "ml" is forbidden: User "ann" cannot delete it',
-    '; ask for the role edit in the namespace ml',
+    '; ask an administrator for the role edit in the namespace ml',
   ],
   [cannot('list resource "nodes"', '', 'at the cluster scope'), ''],
   ['workflows.arpeggio.dev "a" is forbidden: exceeded quota: runs', ''],
@@ -55,7 +64,7 @@ test('an action on many rows goes on after a refusal, and then repeats only what
   const run = (name: string): Promise<void> =>
     ran.push(name) === 2 ? Promise.reject(new Problem('Denied', 'you may not')) : Promise.resolve();
   const runAll = createBulkRunner(['a', 'b', 'c'].map((name) => ({ name, run: () => run(name) })));
-  await expect(runAll()).rejects.toThrow('2 of 3 are done.\nb: you may not');
+  await expect(runAll()).rejects.toThrow('The action succeeded for 2 of 3.\nb: you may not');
   await runAll();
   expect(ran).toEqual(['a', 'b', 'c', 'b']);
 });

@@ -4,7 +4,7 @@ import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 
 test('below the logs of other attempts, nothing says that no log is kept', () => {
   expect(describeMissingLog(0)).toMatch(/^no log of this attempt is kept/);
-  expect(describeMissingLog(3)).toBe('the logs above are those of its other attempts');
+  expect(describeMissingLog(3)).toBe("the logs above are from the task's other attempts");
 });
 
 test('the log of a crashed process does not call its attempt lost, since that may have failed', () => {

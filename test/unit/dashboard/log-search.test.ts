@@ -28,5 +28,5 @@ test('a search that finds nothing says how far it went', async () => {
   const pods = Array.from({ length: 70 }, (_, index) => `cpu-${index}`);
   const { searchedPods: asked } = await searchLogs(pods, 'task-1', () => Promise.resolve(''));
   expect(describeEmptySearch(asked, 70)).toContain('50 of the 70 pods');
-  expect(describeEmptySearch(0, 0)).toContain('sees none');
+  expect(describeEmptySearch(0, 0)).toContain('found no pod');
 });

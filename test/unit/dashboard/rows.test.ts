@@ -115,9 +115,13 @@ const cannotRun = { status: 'False', reason: 'BeatCannotRun', message: 'no node'
 test.each([
   { sending: { status: 'True', reason: 'Sending' }, says: [] },
   { sending: { status: 'False', reason: 'BeatStarting' }, says: [] },
-  { sending: cannotRun, says: ['does not send: no node'] },
-  { sending: cannotRun, paused: true, says: ['does not send: no node'] },
-  { sending: { status: 'True', reason: 'Sending' }, error: 'TypeError', says: ['could not send nightly: TypeError'] },
+  { sending: cannotRun, says: ['is not sending scheduled tasks: no node'] },
+  { sending: cannotRun, paused: true, says: ['is not sending scheduled tasks: no node'] },
+  {
+    sending: { status: 'True', reason: 'Sending' },
+    error: 'TypeError',
+    says: ['could not send entry nightly: TypeError'],
+  },
 ])('a beat with $sending.reason needs attention for $says', ({ sending, paused, error, says }) => {
   const conditions = [
     { type: 'Ready', status: 'True' },
@@ -130,6 +134,6 @@ test.each([
   } as unknown as WorkerPool;
   const known = { workflows: [], queues: [], pools: [poolRow(pool)], workers: [] };
   expect(attentionItemsOf(known, 0).map(({ why }) => why.sentence)).toEqual(
-    says.map((end) => `the beat of WorkerPool cpu ${end}`),
+    says.map((end) => `the Celery beat of WorkerPool cpu ${end}`),
   );
 });

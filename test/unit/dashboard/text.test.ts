@@ -39,7 +39,7 @@ test('a refusal of the Kubernetes API is shown with its own words, and a page of
   });
   expect(problemOf(502, '<html>Bad gateway</html>')).toMatchObject({
     kind: 'Unreachable',
-    message: 'The server answered with status 502.',
+    message: 'The server responded with HTTP status 502.',
   });
 });
 

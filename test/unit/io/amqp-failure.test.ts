@@ -9,14 +9,14 @@ test.each([
       `Operation failed: QueueDeclare; 404 (NOT-FOUND) with message "NOT_FOUND - home node 'rabbit@two' of durable queue 'jobs' in vhost 'shop' is down or inaccessible"`,
     ),
     reason: 'Unreachable',
-    says: 'its node rabbit@two is down, as the RabbitMQ at rabbit:5672 says: start that node again',
+    says: "the RabbitMQ at rabbit:5672 reports that the queue's node rabbit@two is down: restart that node",
   },
   {
     error: new ConnectionBlocked('low on disk'),
     reason: 'WritesRefused',
-    says: 'its disk is almost full: make room there',
+    says: 'its disk is almost full: free up disk space',
   },
-  { error: new Error('connect ETIMEDOUT'), reason: 'Unreachable', says: 'does not answer: restart it if it hangs' },
+  { error: new Error('connect ETIMEDOUT'), reason: 'Unreachable', says: 'does not respond: restart it if it hangs' },
 ])('$error.message means: $says', ({ error, reason, says }) => {
   const failure = describeAmqpFailure(address, error);
   expect(failure.reason).toBe(reason);

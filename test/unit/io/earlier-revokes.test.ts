@@ -8,7 +8,7 @@ const busy: ControlReply = { nodename: 'celery@busy', ticket: 't', answer: ['com
 /** Two workers hear each question. The busy one answers from the nth on. */
 function asking(nth: number, signal = new AbortController().signal) {
   const told: (readonly string[])[] = [];
-  const ask = () => Promise.resolve({ heard: 2, replies: [told.length + 1 < nth ? [quick] : [quick, busy]] });
+  const ask = () => Promise.resolve({ recipients: 2, replies: [told.length + 1 < nth ? [quick] : [quick, busy]] });
   return { told, done: queryEarlierRevokes({ inspect: ask }, (ids) => told.push(ids), signal) };
 }
 
@@ -20,7 +20,7 @@ test('a worker that is too busy to say what was revoked is asked again, and hold
 
 test('a worker that never answers is given up, and that is said', async () => {
   const { told, done } = asking(Infinity);
-  await expect(done).rejects.toThrow('the workers were asked 15 times what was revoked');
+  await expect(done).rejects.toThrow('the workers were queried 15 times for their revoked tasks');
   expect(told).toHaveLength(15);
 });
 

@@ -11,7 +11,7 @@ test.each(['postgres://user:se#cret@host/database', 'mysql://user:secret@host/da
       () => history.of('n').pageAfter(undefined, 1),
     ];
     for (const call of calls) {
-      await expect(call()).rejects.toThrow(/^ARPEGGIO_HISTORY_POSTGRES is no URL such as postgres:/);
+      await expect(call()).rejects.toThrow(/^ARPEGGIO_HISTORY_POSTGRES must be a URL such as postgres:/);
       await expect(call()).rejects.not.toThrow(/se#?cret/);
     }
     await history.close();
@@ -21,7 +21,7 @@ test.each(['postgres://user:se#cret@host/database', 'mysql://user:secret@host/da
 test('a missing Secret is named, and connects to nothing', async () => {
   const history = new PostgresHistory('');
   await expect(history.prepare()).rejects.toThrow(
-    /^the Secret that history\.postgresSecret of the chart names is missing/,
+    /^the Secret named by history\.postgresSecret in the Helm chart is missing/,
   );
   await history.close();
 });

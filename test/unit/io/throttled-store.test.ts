@@ -12,9 +12,9 @@ const digest = 'a'.repeat(64);
 test.each([
   { put: 429, head: 200, outcome: 'stored' },
   { put: 503, head: 200, outcome: 'stored' },
-  { put: 429, head: 404, outcome: 'answers the status 429' },
-  { put: 429, head: 429, outcome: 'answers the status 429' },
-  { put: 403, head: 200, outcome: 'answers the status 403' },
+  { put: 429, head: 404, outcome: 'responded with HTTP status 429' },
+  { put: 429, head: 429, outcome: 'responded with HTTP status 429' },
+  { put: 403, head: 200, outcome: 'responded with HTTP status 403' },
 ])('an upload that gets $put, of a value whose HEAD gets $head: $outcome', async ({ put, head, outcome }) => {
   const server = createServer(({ method, url }, response) => {
     const status = method === 'PUT' ? put : head;

@@ -105,7 +105,7 @@ describe('the configuration', () => {
 
   test('asks for a list that holds a result, and says of how much', () => {
     const wanted = { ARPEGGIO_MAX_RESULT_BYTES: '4096', ARPEGGIO_MAX_LIST_BYTES: '4095' };
-    expect(() => parseConfig({ ...least, ...wanted })).toThrow(/ARPEGGIO_MAX_LIST_BYTES is 4095;.*4096, or more/);
+    expect(() => parseConfig({ ...least, ...wanted })).toThrow(/ARPEGGIO_MAX_LIST_BYTES is 4095, but .*4096, or more/);
     expect(parseConfig({ ...least, ...wanted, ARPEGGIO_MAX_LIST_BYTES: '4096' }).payloadLimits).toEqual({
       resultBytes: 4_096,
       listBytes: 4_096,

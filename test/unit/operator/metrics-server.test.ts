@@ -23,7 +23,7 @@ async function scrape(): Promise<string> {
   return (await fetch(`http://127.0.0.1:${String(server?.port)}/metrics`)).text();
 }
 
-async function openWith(reflectors: object, share = allNamespaces): Promise<PrometheusMetrics> {
+async function openWith(reflectors: object, partition = allNamespaces): Promise<PrometheusMetrics> {
   const metrics = new PrometheusMetrics();
   const facts = {
     reflectors: {
@@ -36,7 +36,7 @@ async function openWith(reflectors: object, share = allNamespaces): Promise<Prom
       workflows: () => [],
       smallRuns: () => [],
       redisMemory: { get: () => undefined },
-      share,
+      partition,
       connections: { listReady: () => [], namespaces: () => new Set<string>() },
     }),
     nowMs: () => 0,
@@ -83,11 +83,11 @@ test('counts of deleted queues, pools and namespaces are told once more, and the
 });
 
 test('an operator reports the objects of its own namespaces alone', async () => {
-  const [taskQueues, share] = [
+  const [taskQueues, partition] = [
     copyOf('ours/mail', 'theirs/mail'),
     { ...allNamespaces, has: (name: string) => name === 'ours' },
   ];
-  await openWith({ taskQueues, workerPools: copyOf(), workflows: copyOf() }, share);
+  await openWith({ taskQueues, workerPools: copyOf(), workflows: copyOf() }, partition);
   const text = await scrape();
   expect(text).toContain('arpeggio_operator_namespace{namespace="ours"} 1');
   expect(text).toContain('arpeggio_queue_paused{namespace="ours",queue="mail"} 0');

@@ -21,7 +21,7 @@ afterEach(() => {
 /** Operators whose terms do nothing, on a clock that the test turns. Each namespace has one object. */
 function openCluster(namespaces: readonly string[], busyNamespaces: readonly string[] = []) {
   const clock = new ManualClock();
-  const timers = { nowMs: () => clock.nowMs(), after: clock.after.bind(clock), chance: () => 0.5 };
+  const timers = { nowMs: () => clock.nowMs(), after: clock.after.bind(clock), random: () => 0.5 };
   const api = new FakeApiServer({ nowText: () => '2026-01-01T00:00:00Z', newUid: () => 'uid' });
   const listeners: Parameters<WatchCache['subscribeToAll']>[0][] = [];
   const objectIn = (namespace: string) => ({ metadata: { namespace, name: 'queue' } });
@@ -44,7 +44,7 @@ function openCluster(namespaces: readonly string[], busyNamespaces: readonly str
     return { call } as unknown as KubeClient;
   };
   const start = async (pod: string) => {
-    const [share, stopping] = [new LocalPartition([copy], timers), new AbortController()];
+    const [partition, stopping] = [new LocalPartition([copy], timers), new AbortController()];
     const state = { terms: 0, isCut: false };
     const lead = (term: AbortSignal): Promise<void> => {
       state.terms += 1;
@@ -52,11 +52,11 @@ function openCluster(namespaces: readonly string[], busyNamespaces: readonly str
     };
     const lease = { client: clientOf(() => state.isCut), name, pod, unique: String(stops.push(stopping)) };
     const config = { sharedConnections: [], busyNamespaces };
-    const options = { lease, share, config, log: silent, timers, lead, connected: () => seen.connected };
+    const options = { lease, partition, config, log: silent, timers, lead, connected: () => seen.connected };
     const running = runPartitioned(options, stopping.signal);
     await settle();
     const stop = (): Promise<void> => (stopping.abort(), running);
-    return { state, stop, has: () => [...share.namespaces].toSorted().join(' ') };
+    return { state, stop, has: () => [...partition.namespaces].toSorted().join(' ') };
   };
   const tell = (namespace: string, as: 'object' | 'previous'): Promise<void> => {
     for (const listener of listeners) listener({ key: `${namespace}/queue`, [as]: objectIn(namespace) });
@@ -88,17 +88,17 @@ test('a fail-over takes under five seconds, and ends no term of the others', asy
   expect([x.has(), y.state.terms, z.state.terms]).toEqual(['', 1, 1]);
 });
 
-test('in a rollout each new pod gets the share of an old one within a look', async () => {
+test('in a rollout each new pod gets the partition of an old one within a poll', async () => {
   const { clock, start } = openCluster(['a', 'b', 'c', 'd']);
   const old = [await start('old-1'), await start('old-2')];
   await clock.advance(spreadMs);
   const fresh = [];
   for (const [at, each] of old.entries()) {
-    const [share, next] = [each.has(), await start(`new-${at}`)];
+    const [partition, next] = [each.has(), await start(`new-${at}`)];
     await clock.advance(3_000);
     await each.stop();
     await clock.advance(300);
-    expect(next.has()).toBe(share);
+    expect(next.has()).toBe(partition);
     fresh.push(next);
   }
   await clock.advance(spreadMs);

@@ -19,10 +19,14 @@ test.each([
 });
 
 test.each([
-  [{ spec: { deadline: '1h' } }, runOf('Running'), 'spec.deadline cannot change while canvas-1 has no Workflow'],
-  [{ metadata: { labels: { a: 'b' } } }, runOf('Running'), 'metadata.labels cannot change'],
+  [
+    { spec: { deadline: '1h' } },
+    runOf('Running'),
+    'spec.deadline cannot be changed while run canvas-1 has no Workflow object',
+  ],
+  [{ metadata: { labels: { a: 'b' } } }, runOf('Running'), 'metadata.labels cannot be changed'],
   [{ spec: { cancel: 'yes' } }, runOf('Running'), 'spec.cancel is "yes"; give true or false'],
-  [{ spec: { cancel: false } }, runOf('Cancelled', { cancel: true }), 'only if retryFailed is raised'],
+  [{ spec: { cancel: false } }, runOf('Cancelled', { cancel: true }), 'only if retryFailed is increased'],
   [{ spec: { retryFailed: 5 } }, runOf('Failed'), 'spec.retryFailed is 5; give 1'],
   [{ spec: { retryFailed: 1 } }, runOf('Running'), 'canvas-1 is Running'],
   [{ spec: { promote: true, cancel: true } }, runOf('Running'), 'cannot be combined'],

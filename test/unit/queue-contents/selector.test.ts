@@ -28,6 +28,9 @@ describe('a selector', () => {
   });
 
   test.each(['a b', 'queue=a=b', '=a', 'queue in mail'])('"%s" is refused', (text) => {
-    expect(parseSelector(text)).toEqual({ ok: false, error: expect.stringContaining('is no condition') as string });
+    expect(parseSelector(text)).toEqual({
+      ok: false,
+      error: expect.stringContaining('is not a valid selector') as string,
+    });
   });
 });

@@ -49,7 +49,7 @@ test('dropped tasks are no part of the rate at which workers take tasks', () => 
 test('why says how long a backlog takes, unless it is held up', () => {
   const queue = { status: { waiting: 5_800, rateOut: '4/s' }, spec: {} } as Parameters<typeof withBacklogWait>[1];
   expect(withBacklogWait({ sentence: 'busy', cause: 'PoolTooSmall' }, queue).sentence).toBe(
-    'busy; the last begins in about 24m',
+    'busy; the last waiting task starts in about 24m',
   );
   expect(withBacklogWait({ sentence: 'broken', cause: 'PoolBroken' }, queue).sentence).toBe('broken');
   expect([0, 45, 7_260].map(waitText)).toEqual(['about 1s', 'about 45s', 'about 2h1m']);
@@ -57,8 +57,10 @@ test('why says how long a backlog takes, unless it is held up', () => {
 
 test('the names ahead of a task are never more than its place allows', () => {
   const counts = new NameCounts('abcdefg'.split('').map((task, at) => ({ task, count: 1_000 * (at + 1) })));
-  expect(namesText(counts.topNames(28_000), 28_000)).toBe('7,000 g, 6,000 f, 5,000 e, 4,000 d, 3,000 c, 3,000 others');
-  expect(namesText(counts.topNames(13_500), 13_500)).toBe('7,000 g, 6,000 f, 500 e');
+  expect(namesText(counts.topNames(28_000), 28_000)).toBe(
+    'g (7,000), f (6,000), e (5,000), d (4,000), c (3,000), 3,000 others',
+  );
+  expect(namesText(counts.topNames(13_500), 13_500)).toBe('g (7,000), f (6,000), e (500)');
 });
 
 test.each([

@@ -50,7 +50,7 @@ describe('the tasks of a Workflow', () => {
       'nightly:chain-2.group-1',
       'nightly:finally-0',
     ]);
-    expect(parseWorkflowTaskName('at.night:chain-1.map.2')).toEqual({ workflow: 'at.night', place: 'chain-1.map.2' });
+    expect(parseWorkflowTaskName('at.night:chain-1.map.2')).toEqual({ workflow: 'at.night', path: 'chain-1.map.2' });
     expect(shown(aRun({ task: 'only' })).map(({ metadata }) => metadata.name)).toEqual(['nightly']);
   });
 

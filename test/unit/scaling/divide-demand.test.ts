@@ -56,28 +56,28 @@ describe('the work of queues', () => {
   });
 
   test('goes past a pool whose pods cannot run, which holds on to those it asked for', () => {
-    const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 0, asked: 4 } };
+    const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 0, requested: 4 } };
     const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(5, 1)]]));
     expect(shares.get('b')).toEqual({ waiting: 5, held: 1, inFlight: 0 });
     expect(shares.get('a')).toEqual({ waiting: 4, held: 0, inFlight: 0 });
   });
 
   test('leaves to such a pool what its running pods can do', () => {
-    const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 2, asked: 2 } };
+    const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 2, requested: 2 } };
     const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(5, 0, { a: 1 })]]));
     expect(shares.get('a')).toEqual({ waiting: 1, held: 0, inFlight: 1 });
     expect(shares.get('b')).toEqual({ waiting: 4, held: 0, inFlight: 0 });
   });
 
   test('that is too much for all goes to the last pool that can run pods, though a stuck one comes after it', () => {
-    const stuck = { ...aPool('b', 10, 'q'), stuck: { running: 1, asked: 1 } };
+    const stuck = { ...aPool('b', 10, 'q'), stuck: { running: 1, requested: 1 } };
     const shares = divideDemand([aPool('a', 3, 'q'), stuck], new Map([['q', aLoad(9)]]));
     expect(shares.get('a')?.waiting).toBe(8);
     expect(shares.get('b')?.waiting).toBe(1);
   });
 
   test('goes to the last pool when no pool can run pods', () => {
-    const stuck = { running: 0, asked: 1 };
+    const stuck = { running: 0, requested: 1 };
     const pools = [
       { ...aPool('a', 3, 'q'), stuck },
       { ...aPool('b', 3, 'q'), stuck },
@@ -87,7 +87,7 @@ describe('the work of queues', () => {
   });
 
   test('asks for nothing where there is none, of a stuck pool either', () => {
-    const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 0, asked: 4 } };
+    const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 0, requested: 4 } };
     const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(0)]]));
     expect(shares.get('a')).toEqual({ waiting: 0, held: 0, inFlight: 0 });
   });

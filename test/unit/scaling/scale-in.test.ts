@@ -1,25 +1,28 @@
 import { describe, expect, test } from 'vitest';
 import { planScaleIn, type ScaleInPod, type ScaleInPlan, type ScaleInTarget } from '#core/scaling/scale-in.ts';
 
-const idle = { template: 'new', isReady: true, held: 0, isResting: false, canRest: true, cost: 0 };
+const idle = { template: 'new', isReady: true, held: 0, isCordoned: false, canBeCordoned: true, cost: 0 };
 const busy = { ...idle, held: 1 };
-const resting = { ...idle, isResting: true };
-const finishing = { ...busy, isResting: true };
+const resting = { ...idle, isCordoned: true };
+const finishing = { ...busy, isCordoned: true };
 const starting = { ...idle, isReady: false };
 /** Of version 0.1.0. */
-const deaf = { ...busy, isResting: true, canRest: false };
+const deaf = { ...busy, isCordoned: true, canBeCordoned: false };
 
 type Pods = Readonly<Record<string, Omit<ScaleInPod, 'uid'>>>;
 
-function plan(pods: Pods, { replicas, wanted, most = 100 }: Omit<ScaleInTarget, 'maxReplicas'> & { most?: number }) {
+function plan(
+  pods: Pods,
+  { replicas, wanted, maxReplicas = 100 }: Omit<ScaleInTarget, 'maxReplicas'> & { maxReplicas?: number },
+) {
   const seen = Object.entries(pods).map(([uid, pod]) => ({ uid, ...pod }));
-  return planScaleIn(seen, { replicas, wanted, maxReplicas: most });
+  return planScaleIn(seen, { replicas, wanted, maxReplicas });
 }
 
 interface Case {
   readonly why: string;
   readonly pods: Pods;
-  readonly target: Omit<ScaleInTarget, 'maxReplicas'> & { most?: number };
+  readonly target: Omit<ScaleInTarget, 'maxReplicas'> & { maxReplicas?: number };
   readonly want: Partial<Omit<ScaleInPlan, 'costs'>> & { costs?: Readonly<Record<string, number>> };
 }
 
@@ -117,19 +120,19 @@ describe('pods that are to go', () => {
     {
       why: 'are asked at once, the least busy first, though they are busy',
       pods: { a: { ...finishing, held: 2 }, b: busy, c: resting },
-      target: { replicas: 3, wanted: 1, most: 1 },
+      target: { replicas: 3, wanted: 1, maxReplicas: 1 },
       want: { cordoned: ['c', 'a'], replicas: 1, costs: { b: 1 } },
     },
     {
       why: 'are not asked before all of them take nothing more',
       pods: { a: busy, b: idle, c: resting },
-      target: { replicas: 3, wanted: 1, most: 1 },
+      target: { replicas: 3, wanted: 1, maxReplicas: 1 },
       want: { replicas: 3, waitsFor: 'Rest' },
     },
     {
       why: 'are no more than the bound says, while the work asks for still fewer',
       pods: { a: finishing, b: finishing, c: resting, d: busy },
-      target: { replicas: 4, wanted: 1, most: 2 },
+      target: { replicas: 4, wanted: 1, maxReplicas: 2 },
       want: { replicas: 2, waitsFor: 'BusyPods' },
     },
   ])('above what somebody allows $why', expectPlan);

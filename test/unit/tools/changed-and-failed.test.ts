@@ -54,20 +54,41 @@ describe('in this repository', () => {
   });
 
   test.each([
-    ['python/arpeggio_launcher/celery_replacements.py', 'integration/celery-launcher', 'conformance/run-store'],
-    ['python/arpeggio_celery/__init__.py', 'integration/celery-package', 'conformance/run-store'],
-    ['worker-image/tasks/task-thread.ts', 'end-to-end/both-runtimes', 'conformance/run-store'],
-    ['charts/arpeggio/values.yaml', 'integration/workflow', 'end-to-end/both-runtimes'],
-    ['operator/main.ts', 'cluster/real-pods', 'integration/celery-launcher'],
-    ['cli/kubectl/main.ts', 'integration/kubectl-plugin', 'integration/workflow'],
-    ['dashboard/page/main.tsx', 'integration/dashboard-page/steering', 'integration/workflow'],
-    ['docs/operate/connections.md', 'integration/celery-client-settings', 'integration/workflow'],
-    ['test/support/shared-clusters/etcd-snapshot.ts', 'integration/workflow', 'conformance/run-store'],
-    ['test/integration/celery/greeted.py', 'integration/celery-launcher', 'conformance/run-store'],
-    ['tools/cluster/controlplane/main.go', 'servers/kube-real', 'conformance/run-store'],
+    [
+      'python/arpeggio_launcher/celery_replacements.py',
+      'integration/celery-pools/celery-launcher',
+      'conformance/run-store/run-store',
+    ],
+    [
+      'python/arpeggio_celery/__init__.py',
+      'integration/sent-canvases/celery-package',
+      'conformance/run-store/run-store',
+    ],
+    ['worker-image/tasks/task-thread.ts', 'end-to-end/both-runtimes', 'conformance/run-store/run-store'],
+    ['charts/arpeggio/values.yaml', 'integration/workflows/workflow', 'end-to-end/both-runtimes'],
+    ['operator/main.ts', 'cluster/real-pods', 'integration/celery-pools/celery-launcher'],
+    ['cli/kubectl/main.ts', 'integration/cli/kubectl-plugin', 'integration/workflows/workflow'],
+    ['dashboard/page/main.tsx', 'integration/dashboard-page/run-actions', 'integration/workflows/workflow'],
+    [
+      'docs/operate/connections.md',
+      'integration/celery-compatibility/celery-client-settings',
+      'integration/workflows/workflow',
+    ],
+    [
+      'test/support/shared-clusters/etcd-snapshot.ts',
+      'integration/workflows/workflow',
+      'conformance/run-store/run-store',
+    ],
+    [
+      'test/integration/celery/greeted.py',
+      'integration/celery-pools/celery-launcher',
+      'conformance/run-store/run-store',
+    ],
+    ['tools/cluster/controlplane/main.go', 'servers/kube-real', 'conformance/run-store/run-store'],
   ])('%s reaches %s and not %s', (changed, reached, other) => {
     const { tests, unknown } = reach([changed]);
     const has = (name: string): boolean => tests.some(({ path }) => path === `test/${name}.test.ts`);
+    expect(paths).toEqual(expect.arrayContaining([changed, `test/${other}.test.ts`]));
     expect([unknown, has(reached), has(other)]).toEqual([[], true, false]);
   });
 });

@@ -64,26 +64,26 @@ const situations: readonly Situation[] = [
   { is: 'one pool is broken and one paused', pools: [broken, pool('big', {}, { paused: true })], cause: 'PoolPaused', says: 'big is paused', command: 'resume pool/big', shown: ['InTrouble', 'Stuck'] },
   { is: 'one pool is broken and one starts', pools: [broken, pool('big', { replicas: 1, conditions: [progressing] })], cause: 'PodsStarting', says: '1 pod of WorkerPool big is starting', command: 'get pods', shown: ['Ready', 'Stuck'] },
   { is: 'its pool is at zero', pools: [pool('big', {})], cause: 'PodsStarting', says: 'big has no pod yet', shown: ['Ready', 'Ready'] },
-  { is: 'its pool is at maxReplicas', pools: [full], cause: 'PoolTooSmall', says: 'big is too small: it may have 2 pods', command: '{"maxReplicas":4}', shown: ['Ready', 'TooSmall'] },
-  { is: 'its fixed pool is busy', pools: [pool('big', pods(3, 3, 0), fixed(3))], cause: 'PoolTooSmall', says: 'it may have 3 pods', command: '--replicas=6', shown: ['Ready', 'TooSmall'] },
+  { is: 'its pool is at maxReplicas', pools: [full], cause: 'PoolTooSmall', says: 'big is too small: it is limited to 2 pods', command: '{"maxReplicas":4}', shown: ['Ready', 'TooSmall'] },
+  { is: 'its fixed pool is busy', pools: [pool('big', pods(3, 3, 0), fixed(3))], cause: 'PoolTooSmall', says: 'it is limited to 3 pods', command: '--replicas=6', shown: ['Ready', 'TooSmall'] },
   { is: 'its pool is busy and has a warning', pools: [pool('big', { ...full.status, conditions: [ready, atMaxReplicas, condition('SettingsSafe', 'False', 'AcknowledgedEarly', 'other')] })], cause: 'PoolTooSmall', says: 'too small', command: 'maxReplicas', shown: ['Ready', 'TooSmall'] },
   { is: 'its pool is busy and its routes conflict', status: told('False', 'RouteConflict', 'other'), pools: [full], cause: 'PoolTooSmall', says: 'too small', command: 'maxReplicas', shown: ['NotReady', 'TooSmall'] },
   { is: 'the next pod of its busy pool finds no node', pools: [pool('big', { ...pods(1, 4, 0), replicas: 2, conditions: [ready, atMaxReplicas, noNode] })], cause: 'PoolCannotGrow', says: 'cannot run all its pods: no GPU', command: 'describe pods', shown: ['Ready', 'PartlyStuck'] },
   { is: 'its pool lets tasks wait', pools: [pool('big', pods(1, 4, 0), { autoscaling: { maxReplicas: 2, tasksPerSlot: 9 } })], cause: 'SlotsBusy', says: 'tasksPerSlot allows 9', command: '{"tasksPerSlot":1}', shown: ['Ready', 'Ready'] },
-  { is: 'maxInFlight is reached', spec: { maxInFlight: 2 }, status: { inFlight: 2 }, pools: [full], cause: 'MaxInFlight', says: 'lets 2 tasks run at once', command: '{"maxInFlight":4}', shown: ['Ready', 'Ready'] },
+  { is: 'maxInFlight is reached', spec: { maxInFlight: 2 }, status: { inFlight: 2 }, pools: [full], cause: 'MaxInFlight', says: 'is limited to 2 running tasks at a time', command: '{"maxInFlight":4}', shown: ['Ready', 'Ready'] },
   { is: 'maxInFlight is far away', spec: { maxInFlight: 20 }, status: { inFlight: 8 }, pools: [full], cause: 'PoolTooSmall', says: 'too small', command: 'maxReplicas', shown: ['Ready', 'TooSmall'] },
-  { is: 'retries wait in workers and fill maxInFlight', spec: { maxInFlight: 2, etaWaitsIn: 'Worker' }, pools: [roomy], cause: 'MaxInFlight', says: 'a retry count as well', command: '{"etaWaitsIn":"Redis","maxInFlight":4}', shown: ['Ready', 'Ready'] },
-  { is: 'a rate leaves slots free', spec: { rateLimit: '6/m' }, pools: [pool('big', pods(1, 2, 1), fixed(1))], cause: 'RateLimit', says: 'lets 6/m begin', command: '{"rateLimit":null}', shown: ['Ready', 'Ready'] },
-  { is: 'a rate leaves its pool at zero', spec: { rateLimit: '1/h' }, pools: [pool('big', {})], cause: 'RateLimit', says: 'lets 1/h begin', command: 'rateLimit', shown: ['Ready', 'Ready'] },
-  { is: 'a rate is reached by a busy pool', spec: { rateLimit: '10/s' }, status: { rateOut: '9.8/s' }, pools: [full], cause: 'RateLimit', says: 'lets 10/s begin', command: 'rateLimit', shown: ['Ready', 'Ready'] },
+  { is: 'retries wait in workers and fill maxInFlight', spec: { maxInFlight: 2, etaWaitsIn: 'Worker' }, pools: [roomy], cause: 'MaxInFlight', says: 'a retry also count towards that limit', command: '{"etaWaitsIn":"Redis","maxInFlight":4}', shown: ['Ready', 'Ready'] },
+  { is: 'a rate leaves slots free', spec: { rateLimit: '6/m' }, pools: [pool('big', pods(1, 2, 1), fixed(1))], cause: 'RateLimit', says: 'is limited to a rate of 6/m', command: '{"rateLimit":null}', shown: ['Ready', 'Ready'] },
+  { is: 'a rate leaves its pool at zero', spec: { rateLimit: '1/h' }, pools: [pool('big', {})], cause: 'RateLimit', says: 'is limited to a rate of 1/h', command: 'rateLimit', shown: ['Ready', 'Ready'] },
+  { is: 'a rate is reached by a busy pool', spec: { rateLimit: '10/s' }, status: { rateOut: '9.8/s' }, pools: [full], cause: 'RateLimit', says: 'is limited to a rate of 10/s', command: 'rateLimit', shown: ['Ready', 'Ready'] },
   { is: 'a rate is not reached by a busy pool', spec: { rateLimit: '10/s' }, status: { rateOut: '30/m' }, pools: [full], cause: 'PoolTooSmall', says: 'too small', command: 'maxReplicas', shown: ['Ready', 'TooSmall'] },
-  { is: 'a rate is not reached by a pool that lets tasks wait', spec: { rateLimit: '10/s' }, status: { rateOut: '30/m' }, pools: [pool('big', pods(1, 4, 0), { autoscaling: { maxReplicas: 2, targetWait: '1h' } })], cause: 'SlotsBusy', says: 'targetWait lets tasks wait for 1h', command: '{"targetWait":null}', shown: ['Ready', 'Ready'] },
+  { is: 'a rate is not reached by a pool that lets tasks wait', spec: { rateLimit: '10/s' }, status: { rateOut: '30/m' }, pools: [pool('big', pods(1, 4, 0), { autoscaling: { maxReplicas: 2, targetWait: '1h' } })], cause: 'SlotsBusy', says: 'targetWait allows tasks to wait for 1h', command: '{"targetWait":null}', shown: ['Ready', 'Ready'] },
   { is: 'nothing is taken, though a rate and a free slot allow it', spec: { rateLimit: '10/s' }, status: { rateOut: '0/m' }, pools: [roomy], cause: 'Unknown', says: 'not known', shown: ['Ready', 'Ready'] },
   { is: 'its pool is at zero, and a rate would allow a task', spec: { rateLimit: '10/s' }, status: { rateOut: '0/m' }, pools: [pool('big', {})], cause: 'PodsStarting', says: 'big has no pod yet', shown: ['Ready', 'Ready'] },
   { is: 'all workers try to store a result', status: told('True', 'ValueStoreUnavailable', 'the volume of the PersistentVolumeClaim values is full'), pools: [full], cause: 'ValueStoreUnavailable', says: 'is full', command: 'describe pvc values -n ml', shown: ['InTrouble', 'Ready'] },
   { is: 'nobody serves its queue', status: told('True', 'NoWorkerPool'), pools: [], cause: 'NoWorkerPool', says: 'no WorkerPool serves TaskQueue gpu', command: '"value":"gpu"', shown: ['InTrouble'] },
   { is: 'workers outside of pools may serve it', pools: [], cause: 'Unknown', says: 'not known', shown: ['Ready'] },
-  { is: 'workers keep taking tasks', status: { rateOut: '80/s' }, pools: [roomy], cause: 'Backlog', says: 'workers take 80/s', shown: ['Ready', 'Ready'] },
+  { is: 'workers keep taking tasks', status: { rateOut: '80/s' }, pools: [roomy], cause: 'Backlog', says: 'workers are consuming tasks at 80/s', shown: ['Ready', 'Ready'] },
   { is: 'a slot is free and nothing is taken', pools: [roomy], cause: 'Unknown', says: 'the cause is not known; WorkerPool big has 1 of 4 slots busy', shown: ['Ready', 'Ready'] },
 ];
 
@@ -145,13 +145,15 @@ test('to judge all queues and pools, the dashboard looks at each only a few time
 
 test('pools that could not be read are not taken for none', () => {
   const queues = [queue('gpu', { waiting: 1 })];
-  expect(whyWorkflow(task, { queues }).sentence).toBe('train waits: the cause is not known; no WorkerPool can be seen');
+  expect(whyWorkflow(task, { queues }).sentence).toBe(
+    'train waits: the cause is not known; no information about the WorkerPools is available',
+  );
 });
 
 test('a task that has left its queue is not said to wait, whatever is wrong with that queue', () => {
   const queues = [queue('gpu', { waiting: 0, inFlight: 1 }, { paused: true })];
   expect(whyWorkflow(task, { queues, pools: [full] })).toEqual({
-    sentence: 'train was sent, and nothing waits in TaskQueue gpu; no worker has reported yet that it runs',
+    sentence: 'train was sent, and no tasks are waiting in TaskQueue gpu; no worker has reported starting it yet',
   });
 });
 
@@ -159,7 +161,7 @@ test('a map does not run just because a task of another run does', () => {
   const sentenceWith = (waiting: number): string =>
     whyWorkflow(map, { queues: [queue('gpu', { waiting, held: 90, inFlight: 8 })], pools: [full] }).sentence;
   expect(sentenceWith(9)).toMatch(/^train \(0\/99\) waits: /);
-  expect(sentenceWith(1)).toMatch(/^train \(0\/99\) runs, and more tasks wait: /);
+  expect(sentenceWith(1)).toMatch(/^train \(0\/99\) is running, and more tasks wait: /);
 });
 
 test('of several waiting steps, the one that needs a person is named', () => {

@@ -58,7 +58,7 @@ describe('the cause in a queue', () => {
     const conditions = [condition('Ready', 'False', 'WorkersTooOld', 'they are old')];
     const old = pool('big', { ...pods(0, 2), conditions });
     const around = { queues: [waits(0)], pools: [old] };
-    const sentence = 'WorkerPool big cannot run tasks by key: they are old';
+    const sentence = 'WorkerPool big cannot run tasks with perKey or unique: they are old';
     expect(whyQueue(waits(0), around).sentence).toBe(`50 tasks wait: ${sentence}`);
     expect(findTroubles(around)).toMatchObject([{ name: 'big', why: { sentence }, sufferers: [{ name: 'gpu' }] }]);
     const plain = queue('gpu', { waiting: 5, rateOut: '6/m' });
@@ -74,7 +74,7 @@ describe('the cause in a queue', () => {
     expect(whyPool(full, around).cause).toBe('KeyLimit');
     expect(whyQueue(waits(0), around)).toEqual({
       cause: 'KeyLimit',
-      sentence: '50 tasks wait: perKey of TaskQueue gpu lets 1 task of a key run at once',
+      sentence: '50 tasks wait: TaskQueue gpu limits each key to 1 running task at a time (perKey.maxInFlight)',
       command: 'kubectl arpeggio keys gpu -n ml',
     });
   });
@@ -97,28 +97,39 @@ describe('beside a pool that is too small, a parked task', () => {
     [
       ofMutex,
       'KeyLimit',
-      'its key, behind 1,200 of key "acme": perKey.maxInFlight lets 1 run at once, and workers have 1',
+      'because its key is at the concurrency limit (perKey.maxInFlight is 1, with 1 in flight); it is behind 1,200 tasks with key "acme"',
     ],
     [
       { reason: 'RateLimit', ahead: 0, soonestMs: 4_200 },
       'KeyLimit',
-      'its key, as the next of key "acme": perKey.rateLimit lets 10/m begin, this one in about 5s at the soonest',
+      'because its key is at the rate limit (perKey.rateLimit is 10/m); it is the next task with key "acme", and starts in about 5s at the earliest',
     ],
     [
       { reason: 'Debounce', key: '', soonestMs: 3_000 },
       'EqualCall',
-      'its debounce, which ends in about 3s at the soonest',
+      'for its debounce period, which ends in about 3s at the earliest',
     ],
-    [{ reason: 'EqualTask', survivor: 'y' }, 'EqualCall', 'the end of the equal task y, with key "acme"'],
-    [{ reason: 'Merged', key: '', survivor: 'y' }, 'EqualCall', 'the outcome of task y, into which it is merged'],
+    [
+      { reason: 'EqualTask', survivor: 'y' },
+      'EqualCall',
+      'for task y to finish, because it is a duplicate of that call (key "acme")',
+    ],
+    [
+      { reason: 'Merged', key: '', survivor: 'y' },
+      'EqualCall',
+      'for the result of task y, into which it was merged as a duplicate',
+    ],
   ])('with %o blames no pod', (facts, cause, words) => {
-    const sentence = `index x waits in TaskQueue gpu for ${words}`;
+    const sentence = `index x waits in TaskQueue gpu ${words}`;
     expect(whyWaitingTask(parkedTask(facts), around, 'ml')).toMatchObject({ cause, sentence });
   });
 
   test('that waits for its turn blames the pool, and an unreadable one gets the way out', () => {
     const why = whyWaitingTask(parkedTask({ key: '?', ahead: 3 }), around, 'ml');
-    expect([why.cause, why.sentence]).toEqual(['PoolTooSmall', expect.stringContaining('behind 3 of the unreadable')]);
+    expect([why.cause, why.sentence]).toEqual([
+      'PoolTooSmall',
+      expect.stringContaining('behind 3 tasks with an unreadable key'),
+    ]);
     expect(why.others?.[0]?.sentence).toContain('send the key in a header');
   });
 
@@ -142,7 +153,9 @@ describe('beside a pool that is too small, a parked task', () => {
     const answer = ({ path }: { path: string }) => found[path.split('/namespaces/ml/')[1] ?? ''] ?? listOf([]);
     const { out, err } = await performed(showWhy, { words: [word], answer });
     expect(err).toBe('');
-    expect(out.includes('possible deadlock: task parent runs, and its descendant x needs the permit')).toBe(isNamed);
+    const deadlock =
+      'possible deadlock: task parent is running, and its subtask x has the same key in TaskQueue gpu, so it needs the concurrency permit';
+    expect(out.includes(deadlock)).toBe(isNamed);
   });
 
   test('that is a step blames no pod either', async () => {
@@ -156,7 +169,9 @@ describe('beside a pool that is too small, a parked task', () => {
     };
     const answer = ({ path }: { path: string }) => found[path.split('/').at(-1) ?? ''] ?? listOf([]);
     const { out } = await performed(showWhy, { words: ['nightly'], answer });
-    expect(out).toMatch(/^index waits: in TaskQueue gpu for its key, behind 1,200 of key "acme".*\nTry: .* keys gpu/);
+    expect(out).toMatch(
+      /^index waits: in TaskQueue gpu because its key is at the concurrency limit \(perKey\.maxInFlight is 1, with 1 in flight\); it is behind 1,200 tasks with key "acme".*\nTry: .* keys gpu/,
+    );
     expect(out).not.toContain('WorkerPool');
   });
 });
@@ -164,7 +179,7 @@ describe('beside a pool that is too small, a parked task', () => {
 test('an ended task that was merged names its survivor', () => {
   const attempt = { task: 'index', taskId: 'x', state: 'Merged', mergedInto: 'y' } as TaskAttemptFields;
   expect(whyAttempt(attempt, 'ml')).toEqual({
-    sentence: 'index x was merged into y, and got its outcome',
+    sentence: "index x was merged as a duplicate into y, and received that task's result",
     command: 'kubectl arpeggio tasks show y -n ml',
   });
 });
@@ -203,7 +218,11 @@ describe('the busiest keys', () => {
       'no task in TaskQueue gpu has a key at kwargs.tenant',
     ],
     ['unreadable tasks', backlogOf([count('?', 9)]), 'cannot read the key of 9 of its tasks'],
-    ['the bound on RabbitMQ', { ...backlogOf([]), beyondMaxParked: 7 }, 'is reached, so 7 tasks wait in RabbitMQ'],
+    [
+      'the bound on RabbitMQ',
+      { ...backlogOf([]), beyondMaxParked: 7 },
+      'has reached maxParked, its limit on tasks in per-key queues in Redis, so 7 tasks wait in RabbitMQ',
+    ],
   ])('show %s', (_, backlog, words) => {
     expect(keyRuleWarnings(waits(0), backlog).map(({ sentence }) => sentence)).toEqual([
       expect.stringContaining(words),
@@ -216,7 +235,12 @@ describe('the busiest keys', () => {
 });
 
 test.each([
-  { why: 'many bypass a limit', spec: mutex, missingKey: 50, says: '50 of 1,000 messages in TaskQueue gpu lacked' },
+  {
+    why: 'many bypass a limit',
+    spec: mutex,
+    missingKey: 50,
+    says: '50 of 1,000 messages in TaskQueue gpu had no value at the key path',
+  },
   { why: 'many are not merged', spec: { unique: [{ task: 'a', key: 'args[0]' }] }, missingKey: 50, says: 'by unique' },
   { why: 'they are a small share', spec: mutex, missingKey: 49 },
   { why: 'they are few', spec: mutex, missingKey: 19, keyed: 19 },

@@ -113,7 +113,8 @@ describe('why names every blocker, each with its command', () => {
     const whole = pool('gpu', { beat: { entryCount: 2, entries } });
     const why = {
       cause: 'BeatTaskFails',
-      sentence: 'the beat of WorkerPool gpu sends e2, and its task t failed 2 times in a row, last with KeyError',
+      sentence:
+        'the Celery beat of WorkerPool gpu sends entry e2, but its task t failed 2 times in a row, most recently with KeyError',
       command: `kubectl arpeggio tasks show id -n ${whole.metadata.namespace}`,
     };
     for (const seen of [whole, poolRow(whole).seen])
@@ -136,7 +137,7 @@ describe('why names every blocker, each with its command', () => {
     const around = { queues: [queue('one', { waiting: 1 }, { paused: true })], pools: [] };
     const piling = schedule('s', 'Scheduled', '', { active: [{ workflow: 'nightly' }] });
     const { others } = whySchedule(piling, { ...around, runs: [observedRunOf(waitingIn('one'), around)] });
-    expect(others?.[0]?.sentence).toBe('its run nightly is held up: nap waits: TaskQueue one is paused');
+    expect(others?.[0]?.sentence).toBe('its run nightly is blocked: nap waits: TaskQueue one is paused');
   });
 
   test('of a schedule: a time that nobody asked to skip, until a later one has its run', () => {

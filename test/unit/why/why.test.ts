@@ -31,7 +31,7 @@ describe('why a Workflow', () => {
   test('waits: what its status says, if the queues cannot be read', () => {
     const message = '0 of 2 tasks done; waiting for a worker: TaskQueue gpu is paused. Try: kubectl arpeggio resume';
     expect(whyWorkflow(workflow('Running', message, { pausedQueue: 'gpu' })).sentence).toBe(
-      'its tasks wait: TaskQueue gpu is paused',
+      "the run's tasks are waiting: TaskQueue gpu is paused",
     );
   });
 
@@ -48,7 +48,7 @@ describe('why a Workflow', () => {
   test('goes on in a pod that drains: no advice to delete it', () => {
     const steps = [{ id: 1, path: 'spec', task: 'nap', state: 'Running', worker: 'cpu-1' }];
     expect(whyWorkflow(workflow('Running', '', { steps }), { stoppingPods: ['cpu-1'] })).toEqual({
-      sentence: 'nap runs in pod cpu-1, which stops when the task has ended',
+      sentence: 'nap is running in pod cpu-1, which will shut down when the task has ended',
       command: 'kubectl arpeggio logs nightly -n ml --follow',
     });
   });
@@ -70,7 +70,7 @@ describe('why a Workflow', () => {
   test('waits for a time, with the error of the last attempt', () => {
     const steps = [{ id: 1, path: 'spec', task: 'load', state: 'Scheduled', dueAt: at, lastError: 'OSError: away' }];
     expect(whyWorkflow(workflow('Running', '', { nextDueAt: at, steps })).sentence).toBe(
-      `load is tried again at ${at}, after it failed with OSError: away`,
+      `load failed with OSError: away and will be retried at ${at}`,
     );
   });
 
@@ -79,20 +79,23 @@ describe('why a Workflow', () => {
     const queues = [queue('gpu', { waiting: 0, inFlight: 2 })];
     expect(whyWorkflow(workflow('Running', '', { steps, running: 2 }), { queues, pools: [small] })).toMatchObject({
       cause: 'MaxParallel',
-      sentence: 'load (2/9) runs, and more tasks wait: spec.map.maxParallel holds back 5 members',
+      sentence:
+        'load (2/9) is running, and more tasks wait: spec.map.maxParallel is reached, so 5 members of the map cannot start yet',
     });
   });
 
   test('waits for itself: spec.maxParallel', () => {
     const steps = [{ id: 1, path: 'spec.group[0]', task: 'load', state: 'Held', queue: 'gpu' }];
     const limited = workflow('Running', '', { steps, held: 3, running: 2 }, { maxParallel: 2 });
-    expect(whyWorkflow(limited, { pools: [small] }).sentence).toContain('spec.maxParallel lets 2 tasks run at once');
+    expect(whyWorkflow(limited, { pools: [small] }).sentence).toContain(
+      'spec.maxParallel limits the run to 2 tasks at a time',
+    );
   });
 
   test('goes on: what runs, and where', () => {
     const steps = [{ id: 1, path: 'spec', task: 'load', state: 'Running', worker: 'cpu-1', progress: '3/9' }];
     expect(whyWorkflow(workflow('Running', '', { steps }))).toEqual({
-      sentence: 'load (3/9) runs in pod cpu-1',
+      sentence: 'load (3/9) is running in pod cpu-1',
       command: 'kubectl arpeggio logs nightly -n ml --follow',
     });
   });
@@ -141,13 +144,15 @@ describe('why a WorkerPool', () => {
 describe('why the tasks of a TaskQueue wait', () => {
   test('the pool is too small', () => {
     expect(whyQueue(queue('gpu', { waiting: 3, conditions: [ready] }), { pools: [small] }).sentence).toBe(
-      '3 tasks wait: WorkerPool gpu is too small: it may have 2 pods, and the work needs more',
+      '3 tasks wait: WorkerPool gpu is too small: it is limited to 2 pods, and the load needs more',
     );
   });
 
   test('its own limit', () => {
     const limited = queue('gpu', { waiting: 1, inFlight: 5, conditions: [ready] }, { maxInFlight: 5 });
-    expect(whyQueue(limited).sentence).toBe('1 task waits: maxInFlight of TaskQueue gpu lets 5 tasks run at once');
+    expect(whyQueue(limited).sentence).toBe(
+      '1 task waits: TaskQueue gpu is limited to 5 running tasks at a time (maxInFlight)',
+    );
   });
 
   test('the store for its large results does not work', () => {
@@ -162,7 +167,7 @@ describe('why the tasks of a TaskQueue wait', () => {
 
   test('nothing waits, and there are dead letters to look at', () => {
     expect(whyQueue(queue('gpu', { waiting: 0, dead: 2, conditions: [ready] }))).toEqual({
-      sentence: 'nothing waits in TaskQueue gpu; 2 dead letters',
+      sentence: 'no tasks are waiting in TaskQueue gpu; 2 dead letters',
       command: 'kubectl arpeggio dead list gpu -n ml',
     });
   });
@@ -171,7 +176,7 @@ describe('why the tasks of a TaskQueue wait', () => {
 test('a Workflow that is to run again says so, not how it failed', () => {
   const again = workflow('Failed', 'it failed', { state: 'Failed', retried: 0 }, { retryFailed: 1 });
   expect(whyWorkflow(again).sentence).toBe(
-    'spec.retryFailed was raised: it runs again as soon as the operator has room for it',
+    'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory',
   );
 });
 
@@ -179,7 +184,7 @@ test('a Workflow that goes on names what has failed already', () => {
   const steps = [{ id: 1, path: 'spec.group[0]', task: 'load', state: 'Running', worker: 'cpu-1' }];
   const failures = [{ step: 2, path: 'spec.group[1]', task: 'train', type: 'ValueError', message: 'no rows' }];
   expect(whyWorkflow(workflow('Running', '', { steps, failures, failed: 3 }))).toEqual({
-    sentence: 'load runs in pod cpu-1; train has failed with ValueError: no rows, and 2 more',
+    sentence: 'load is running in pod cpu-1; train has failed with ValueError: no rows, and 2 more',
     command: 'kubectl arpeggio logs nightly -n ml --failed',
   });
 });
@@ -201,15 +206,15 @@ test('a pool and a Workflow both say for which step a pod was started ahead', ()
     { ...guess, id: 'c', workflow: 'other', pods: 2 },
   ];
   const ahead = pool('gpu', { replicas: 3, readyReplicas: 3, ahead: { pods: 3, guesses } });
-  const started = `1 pod was started for train of Workflow nightly, expected from earlier runs at ${at}`;
+  const started = `1 pod was started in advance for train of Workflow nightly, expected from earlier runs at ${at}`;
   const nowMs = Date.parse(at) - 1;
   expect(whyPool(ahead, { nowMs }).sentence).toBe(
-    `WorkerPool gpu works: 3 pods ready; ${started}, and 2 more for other work`,
+    `WorkerPool gpu is running normally: 3 pods ready; ${started}, and 2 more for other work`,
   );
   expect(whyPool(ahead, { nowMs: nowMs + 1 }).sentence).toContain('from earlier runs at any moment, and 2 more');
   expect(whyPool(ahead).sentence).toContain('from earlier runs, and 2 more');
   const steps = [{ id: 1, path: 'spec.chain[0]', task: 'load', state: 'Running' }];
   expect(whyWorkflow(workflow('Running', '', { steps }), { queues: [], pools: [ahead], nowMs }).sentence).toBe(
-    `load runs; in WorkerPool gpu, ${started}`,
+    `load is running; in WorkerPool gpu, ${started}`,
   );
 });

@@ -12,7 +12,7 @@ import { TaskWorker } from '#worker/runtime/worker.ts';
 import { registryOf } from '#worker/tasks/registry.ts';
 import { ManualClock } from '../../support/fixtures/manual-clock.ts';
 
-function held(bounds: { most: number; maxTextLength: number }) {
+function held(bounds: { maxMessages: number; maxTextLength: number }) {
   const clock = new ManualClock();
   const startMs = clock.nowMs();
   const delayed = new DelayBuffer(bounds, {
@@ -29,7 +29,7 @@ function held(bounds: { most: number; maxTextLength: number }) {
 
 describe('messages that wait for their eta', () => {
   test('come when they are due', async () => {
-    const { clock, due, hold, delayed } = held({ most: 9, maxTextLength: 99 });
+    const { clock, due, hold, delayed } = held({ maxMessages: 9, maxTextLength: 99 });
     for (const [id, ms] of [
       ['b', 200],
       ['a', 100],
@@ -46,7 +46,7 @@ describe('messages that wait for their eta', () => {
   });
 
   test('are held as far as there is room, those that are due first', () => {
-    const { hold, delayed } = held({ most: 2, maxTextLength: 99 });
+    const { hold, delayed } = held({ maxMessages: 2, maxTextLength: 99 });
     expect([hold('late', 300), hold('later', 400)]).toEqual([[], []]);
     expect(hold('latest', 500)).toEqual(['latest']);
     expect(hold('soon', 100)).toEqual(['later']);
@@ -58,7 +58,7 @@ describe('messages that wait for their eta', () => {
   });
 
   test('take room by their length, but one always has it', () => {
-    const { hold, delayed } = held({ most: 9, maxTextLength: 10 });
+    const { hold, delayed } = held({ maxMessages: 9, maxTextLength: 10 });
     expect(hold('huge', 300, 'x'.repeat(50))).toEqual([]);
     expect(hold('small', 100, 'xx')).toEqual(['huge']);
     expect(hold('small2', 200, 'xxxxxxxx')).toEqual([]);
@@ -189,8 +189,8 @@ describe('messages that wait for their eta', () => {
     const [broker, results] = [new MemoryBroker(), new MemoryResultStore()];
     const claimed: number[] = [];
     class Counted extends MemoryConsumer {
-      override async claim(most: number): ReturnType<MemoryConsumer['claim']> {
-        const deliveries = await super.claim(most);
+      override async claim(maxMessages: number): ReturnType<MemoryConsumer['claim']> {
+        const deliveries = await super.claim(maxMessages);
         claimed.push(deliveries.reduce((sum, { text }) => sum + text.length, 0));
         return deliveries;
       }

@@ -63,26 +63,26 @@ describe('what a task returns leaves it', () => {
     {
       what: 'a promise that was not awaited',
       value: { image: Promise.resolve(1) },
-      why: '"image" is a Promise, of which a message would hold nothing; await it',
+      why: '"image" is a Promise, which would be serialized as an empty object; await it',
     },
     { what: 'a response', value: new Response('x'), why: 'the value is a Response' },
     { what: 'an iterator', value: { keys: new Map().keys() }, why: '"keys" is a Map Iterator' },
-    { what: 'a date that is none', value: { at: new Date('soon') }, why: '"at" is no valid date' },
+    { what: 'a date that is none', value: { at: new Date('soon') }, why: '"at" is an invalid date' },
     {
       what: 'a date that Python cannot read',
       value: new Date('+010000-01-01T00:00:00Z'),
-      why: 'a date that Python does not have',
+      why: "a date outside the range of Python's datetime",
     },
     { what: 'a Map by objects', value: new Map([[{}, 1]]), why: 'keys are objects' },
     {
       what: 'what is within itself',
       value: circle,
-      why: "the value is within itself: property 'back' closes the circle",
+      why: "the value has a circular reference: property 'back' closes the circle",
     },
     {
       what: 'a Map within itself',
       value: ((map) => map.set('a', map))(new Map<string, unknown>()),
-      why: 'within itself',
+      why: 'a circular reference',
     },
   ])('or fails by name: $what', ({ value, why }) => {
     expect(() => encodeValue(value)).toThrow(EncodeError);

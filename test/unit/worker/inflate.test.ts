@@ -51,7 +51,7 @@ describe('a message that is not compressed', () => {
   test('of 100 MB is refused unread, with what to do instead', () => {
     const decoded = decodeMessage(long(100));
     expect(decoded).toMatchObject({ ok: false, error: { code: 'TooLarge' } });
-    expect(decoded.ok ? '' : decoded.error.message).toContain('more than the 64 MiB');
+    expect(decoded.ok ? '' : decoded.error.message).toContain("more than the worker's limit of 64 MiB");
   });
 
   test.each([

@@ -90,11 +90,11 @@ describe('a large argument', () => {
   test('of another run is not read, nor one in another store', async () => {
     const values = new MemoryValueStore();
     const ofOther = messageOf('run', await keptOf(values, 'other'));
-    expect(JSON.stringify(await run(worker(values).given, ofOther))).toMatch(/has its values in memory:.*run/);
+    expect(JSON.stringify(await run(worker(values).given, ofOther))).toMatch(/can read values only from memory:.*run/);
     const elsewhere = toRunStateText(referenceText({ url: `s3://elsewhere/run/${'0'.repeat(64)}`, bytes: 5 }), true);
     expect(await run(worker(values).given, messageOf('run', elsewhere))).toMatchObject({ kind: 'Failed' });
     const own = messageOf('run', await keptOf(values, 'run'));
-    expect(JSON.stringify(await run(worker(undefined).given, own))).toMatch(/has no key values/);
+    expect(JSON.stringify(await run(worker(undefined).given, own))).toMatch(/has no value store \(the key values\)/);
   });
 });
 

@@ -66,8 +66,8 @@ describe('the log of a worker', () => {
   });
 
   test.each([
-    { kind: 'Ignored', text: 'a task raised Ignore: it leaves no result' },
-    { kind: 'Requeued', text: 'a task raised Reject: its message is back in its queue' },
+    { kind: 'Ignored', text: 'a task raised Ignore, so no result is stored' },
+    { kind: 'Requeued', text: 'a task raised Reject, so its message was requeued' },
   ] as const)('tells of a task that was $kind, which nobody else does', ({ kind, text }) => {
     expect(told({ kind })).toEqual([{ level: 'info', task: 'load', taskId: 'i', key: 'uid/3/0', text }]);
   });
@@ -80,24 +80,27 @@ describe('the log of a worker', () => {
   });
 
   test('does not repeat the message of an error that ended a thread', () => {
-    const lost = { message: 'its thread ended with Error: secret', told: 'its thread ended with Error' };
+    const lost = { message: 'its thread ended with Error: secret', logMessage: 'its thread ended with Error' };
     expect(told({ kind: 'Lost', ...lost })).toMatchObject([{ text: 'a task was lost: its thread ended with Error' }]);
   });
 
   test.each<{ outcome: Outcome; says: string }>([
     {
       outcome: { kind: 'Retried', afterSeconds: 1, maxRetries: 3, isBare: false, ...raised },
-      says: 'a task failed and asks to run again',
+      says: 'a task failed and requested a retry',
     },
-    { outcome: { kind: 'NotRegistered' }, says: 'no module of this worker has a task of this name' },
+    {
+      outcome: { kind: 'NotRegistered' },
+      says: 'received an unregistered task: no module of this worker exports a task of this name',
+    },
     { outcome: { kind: 'Lost', message: 'exit code 3' }, says: 'a task was lost: exit code 3' },
     {
       outcome: { kind: 'TimedOut', hardSeconds: 3 },
-      says: 'a task ran longer than its time limit of 3 s, and was ended',
+      says: 'a task ran longer than its time limit of 3 s, and was terminated',
     },
     {
       outcome: { kind: 'Poisonous', deaths: 3 },
-      says: 'a task is not run again here: 3 workers died while they ran it and no other',
+      says: 'a task will not run again in this queue: 3 workers died while running only this task',
     },
   ])('tells of $outcome.kind', ({ outcome, says }) => {
     expect(told(outcome)).toMatchObject([{ task: 'load', taskId: 'i', text: says }]);

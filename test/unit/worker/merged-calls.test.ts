@@ -76,14 +76,12 @@ describe('a survivor', () => {
   });
 
   test.each<[string, EndOutcome]>([
-    ['is tried again on other workers', { kind: 'Poisonous', deaths: 1, isTriedElsewhere: true }],
-    ['was not stored', { ...boom, kind: 'Failed', exception: celeryException('ValueNotStored') }],
-    ['has more than 8 MiB', { kind: 'Succeeded', resultText: json('x'.repeat(MAX_MERGED_RESULT_BYTES)) }],
-  ])('leaves a failure for older calls in place of an outcome that %s', async (reason, outcome) => {
+    ['that task is being retried on other workers', { kind: 'Poisonous', deaths: 1, isTriedElsewhere: true }],
+    ['the result was not stored', { ...boom, kind: 'Failed', exception: celeryException('ValueNotStored') }],
+    ['the result is larger than 8 MiB', { kind: 'Succeeded', resultText: json('x'.repeat(MAX_MERGED_RESULT_BYTES)) }],
+  ])('leaves a failure for older calls in place of the outcome if %s', async (reason, outcome) => {
     const [, text] = (await reportOf(outcome))?.split('Unshared ') ?? [];
-    const messageText: unknown = expect.stringContaining(
-      `the task first, whose outcome cannot be shared: it ${reason}.`,
-    );
+    const messageText: unknown = expect.stringContaining(`the task first, whose outcome cannot be shared: ${reason}.`);
     expect(received('second', { [mergedHeader]: text }).outcome).toMatchObject({ exception: { messageText } });
   });
 

@@ -106,9 +106,9 @@ describe('those that are no parameters come as one object where the function tak
 
 describe('what has no place is refused', () => {
   test.each<{ call: TaskFunction; args?: unknown[]; named: Record<string, unknown>; why: string }>([
-    { call: add, named: { x: 1, z: 2 }, why: 'no parameter is called z; there are x, y' },
-    { call: add, named: { a: 1, b: 2 }, why: 'no parameter is called a or b; there are x, y' },
-    { call: add, args: [1], named: { x: 3 }, why: 'the argument x is given twice: by its place and by its name' },
+    { call: add, named: { x: 1, z: 2 }, why: 'no parameter is called z; the parameters are x, y' },
+    { call: add, named: { a: 1, b: 2 }, why: 'no parameter is called a or b; the parameters are x, y' },
+    { call: add, args: [1], named: { x: 3 }, why: 'the argument x is given twice: by position and by name' },
     { call: (x: number, times = 2) => x * times, args: [1], named: { by: 3 }, why: 'no parameter is called by' },
   ])('$call: $args $named', ({ call, args = [], named, why }) => {
     expect(() => got(call, args, named)).toThrow(TypeError);
@@ -120,7 +120,9 @@ test('task({ parameters }) names them where the function does not', () => {
   const wrapped = (...args: number[]) => args;
   const parameters = parametersOf(wrapped, { parameters: ['x', 'y'], bind: true })!;
   expect(bindArguments(['context'], { y: 2, x: 1 }, parameters)).toEqual(['context', 1, 2]);
-  expect(() => bindArguments(['context'], { z: 2 }, parameters)).toThrow('no parameter is called z; there are x, y');
+  expect(() => bindArguments(['context'], { z: 2 }, parameters)).toThrow(
+    'no parameter is called z; the parameters are x, y',
+  );
   const open = parametersOf(wrapped, { parameters: ['x', '...options'] })!;
   expect(bindArguments([], { x: 1, lr: 2 }, open)).toEqual([1, { lr: 2 }]);
 });

@@ -15,7 +15,7 @@ test.each([
 ])('a task that %s (%j) is polled %i times in the next second', async (_name, end, polls) => {
   const [clock, pollPrimary] = [new ManualClock(), vi.fn<() => unknown>(() => Promise.resolve({ status: 'Away' }))];
   let nowMs = 0;
-  const ports = { survivors: { pollPrimary }, nowMs: () => nowMs, after: clock.after.bind(clock) };
+  const ports = { primaries: { pollPrimary }, nowMs: () => nowMs, after: clock.after.bind(clock) };
   const watcher = new PrimaryWatcher(ports as unknown as PrimaryWatcherPorts);
   watcher.began(message);
   nowMs = 900;

@@ -8,10 +8,10 @@ test('a soft time limit that a task throws on is told by its name, without frame
   expect(toRaisedError(reason, 'tasks')).toEqual({
     exception: {
       type: 'SoftTimeLimitExceeded',
-      messageText: '["the soft time limit is over"]',
+      messageText: '["the soft time limit was exceeded"]',
       module: 'billiard.exceptions',
       bases: [],
     },
-    traceback: 'SoftTimeLimitExceeded: the soft time limit is over',
+    traceback: 'SoftTimeLimitExceeded: the soft time limit was exceeded',
   });
 });

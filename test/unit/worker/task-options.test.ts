@@ -16,11 +16,14 @@ describe('an option that cannot be used is named, with the way out', () => {
     [{ retryJitter: 0.5 }, 'retryJitter is 0.5; give true or false'],
     [{ timeLimit: '1h30m' }, "timeLimit is '1h30m'; give seconds above 0: 5400, or leave it out for no limit"],
     [{ softTimeLimit: 0 }, 'softTimeLimit is 0; give seconds above 0'],
-    [{ timeLimit: 10, softTimeLimit: 20 }, 'softTimeLimit is 20, which is after timeLimit, 10; give a shorter one'],
+    [
+      { timeLimit: 10, softTimeLimit: 20 },
+      'softTimeLimit is 20, which is greater than timeLimit, 10; give a shorter one',
+    ],
     [{ ownProcess: 'yes' }, "ownProcess is 'yes'; give true or false"],
     [{ ownProcess: true, inline: true }, 'inline and ownProcess are both true; give one of them'],
     [{ ignoreResult: 'yes' }, "ignoreResult is 'yes'; give true or false"],
-    [{ priority: 10 }, 'priority is 10; give a whole number from 0 to 9, the most urgent'],
+    [{ priority: 10 }, 'priority is 10; give a whole number from 0 to 9, where 9 is the most urgent'],
   ])('%o', (options, message) => {
     expect(() => task(options as TaskOptions, send)).toThrow(`options of the task send: ${message}`);
   });
@@ -31,7 +34,7 @@ describe('an option that cannot be used is named, with the way out', () => {
     [{ maxRetries: -1 }, 'maxRetries is -1; give a whole number from 0, or null for no limit'],
     [{ maxRetries: Number.NaN }, 'maxRetries is NaN; give a whole number'],
     [{ max_retries: 3 }, 'there is no option max_retries; write maxRetries'],
-    [{ acksLate: true }, 'there is no option acksLate; there are name, inline'],
+    [{ acksLate: true }, 'there is no option acksLate; the options are name, inline'],
   ])('%o is only warned of, since modules with it have always loaded', (options, message) => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
     task(options as TaskOptions, send);

@@ -17,7 +17,7 @@ test('every task module that cannot be loaded is named, not only the first', asy
 
 test('a file in Python is told where it runs', async () => {
   await expect(loadTasks('examples/celery-app/tasks.py')).rejects.toThrow(
-    'tasks.py is no TypeScript and no JavaScript; tasks in Python run on Celery workers',
+    'tasks.py is neither TypeScript nor JavaScript; tasks in Python run on Celery workers',
   );
 });
 

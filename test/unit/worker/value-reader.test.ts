@@ -77,7 +77,9 @@ describe('a binary result', () => {
   test('that contains itself is refused before its bytes are copied again', () => {
     const [circle, added]: [Record<string, unknown>, unknown[]] = [{ bytes: Buffer.from('a') }, []];
     circle['self'] = circle;
-    expect(() => encodeValue(circle, { add: (each) => ({ at: added.push(each) }) })).toThrow('is within itself');
+    expect(() => encodeValue(circle, { add: (each) => ({ at: added.push(each) }) })).toThrow(
+      'has a circular reference',
+    );
     expect(added).toHaveLength(1);
   });
 

@@ -150,7 +150,7 @@ describe('the deciding script takes', () => {
     const publishes = Array.from({ length: 500 }, (_, step) => publish(step + 2));
     expect(advance(stored, 7, request({ publishes })).answer.ok).toBe(true);
     publishes.push(publish(502));
-    expect(() => advance(stored, 7, request({ publishes }))).toThrow('501 messages in one call; 500 are the most');
+    expect(() => advance(stored, 7, request({ publishes }))).toThrow('501 messages in one call; the maximum is 500');
   });
 });
 

@@ -75,7 +75,7 @@ describe('the value of', () => {
     const { plan, state } = view({ group: [t('a'), t('b')] }, { a: '1', b: { state: 'Succeeded' } });
     expect(() => valueOf(plan, state, { step: 0, member: 0 })).toThrow(ResultLost);
     expect(() => valueOf(plan, state, { step: 0, member: 0 })).toThrow(
-      'spec.group[1]: its result is needed and is not kept any more',
+      'spec.group[1]: its result is needed but is no longer stored',
     );
   });
 });
@@ -125,11 +125,11 @@ describe('a call', () => {
   });
 
   test.each([
-    { why: 'what comes in', given: {}, what: 'what comes in' },
+    { why: 'what comes in', given: {}, what: 'its input' },
     {
       why: 'a named list',
       given: { immutable: true, args: [{ $result: 'all' }] },
-      what: 'an argument that names results',
+      what: 'an argument with $result references',
     },
   ])('is held to another limit where one is set: $why', ({ given, what }) => {
     const spec = { chain: [{ name: 'all', group: [t('a'), t('b')] }, t('x', given)] };
@@ -138,7 +138,7 @@ describe('a call', () => {
     const call = (seen: RunView) => () => callOf(seen, taskNamed(seen, 'x'), 0, outcome);
     expect(call(held(2_008))).not.toThrow();
     expect(call(held(2_007))).toThrow(
-      `spec.chain[1]: ${what} is 2008 bytes, more than the 2007 that one message carries`,
+      `spec.chain[1]: ${what} is 2008 bytes, which exceeds the limit of 2007 for one message`,
     );
     expect(call(held(2_007))).toThrow(/return references.*administrator.*payloads\.maxListBytes/);
   });
@@ -291,7 +291,7 @@ describe('a failure', () => {
   test('that was not kept is said so', () => {
     expect(readError(decodeFailure(undefined).exc)).toMatchObject({
       type: 'Unknown',
-      message: 'the failure was not kept',
+      message: 'the details of the failure were not stored',
     });
   });
 

@@ -32,7 +32,7 @@ test('a member of a map ends only its own chain', () => {
   const spec = { map: { range: 3, each: { chain: [{ task: 'stop' }, { task: 'a' }] } } };
   const after = afterStop(aRunView(spec, { stop: [{ state: 'Published', member: 1 }] }), ['chain'], 1);
   expect(after.evaluation.states.filter((state) => state === 'PassedOver')).toHaveLength(1);
-  expect(describeEndedChains(after)).toBe('task stop (spec.map.each.chain[0], member 1) ended its chain');
+  expect(describeEndedChains(after)).toBe('task stop (spec.map.each.chain[0], member 1) ended its chain early');
 });
 
 test.for([

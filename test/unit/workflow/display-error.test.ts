@@ -7,7 +7,7 @@ function raised(module: string, type: string, ...args: readonly unknown[]): Fail
   return { exc: stringifyJson({ exc_type: type, exc_message: args, exc_module: module }), traceback: nullText };
 }
 
-const inWords = 'it ran longer than its time limit of 3 s, and was ended';
+const inWords = 'the task ran longer than its time limit of 3 s, and was terminated';
 
 describe('what status shows of an exception', () => {
   test.each<{ why: string; failure: Failure; type: string; message: string }>([
@@ -27,7 +27,7 @@ describe('what status shows of an exception', () => {
       why: 'parts of a second',
       failure: raised('billiard.exceptions', 'TimeLimitExceeded', 1.5),
       type: 'TimeLimitExceeded',
-      message: 'it ran longer than its time limit of 1.5 s, and was ended',
+      message: 'the task ran longer than its time limit of 1.5 s, and was terminated',
     },
     {
       why: "the operator's own words as they are",

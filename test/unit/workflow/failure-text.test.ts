@@ -39,12 +39,12 @@ describe('what a condition says of a failed step', () => {
     {
       why: "Celery's name for a task that no worker has, and what to look at",
       failure: { ...at, type: 'NotRegistered', message: 'load' },
-      says: "spec.chain[0]: task load failed with NotRegistered: the worker that took it has no task of that name; is the module of load in its pool's image? Celery's names contain the module, such as tasks.load",
+      says: "spec.chain[0]: task load failed with NotRegistered: the task is not registered in the worker that received it; is the module of load in the pool's image? Celery task names include the module, such as tasks.load",
     },
     {
       why: 'nothing about modules for a name that contains one',
       failure: { ...at, task: 'shop.load', type: 'NotRegistered', message: 'shop.load' },
-      says: "spec.chain[0]: task shop.load failed with NotRegistered: the worker that took it has no task of that name; is the module of shop.load in its pool's image?",
+      says: "spec.chain[0]: task shop.load failed with NotRegistered: the task is not registered in the worker that received it; is the module of shop.load in the pool's image?",
     },
     {
       why: "the operator's own words for a limit that no worker held",

@@ -16,7 +16,7 @@ describe('an eta', () => {
 
   test('that is later than a run may last is told with its place and the way out', () => {
     expect(lateEtaError(planned('2099-01-31T09:00:00+01:00'), createdAtMs)).toBe(
-      'spec.chain[1].eta: 2099-01-31T08:00:00Z is more than 497 days after the Workflow was created, which is as long as a run may last; create it later',
+      'spec.chain[1].eta: 2099-01-31T08:00:00Z is more than 497 days after the Workflow was created, which is the maximum duration of a run; create the Workflow later',
     );
   });
 });

@@ -11,11 +11,15 @@ describe('a Workflow that cannot begin', () => {
       { cancel: false, deadlineMs: 5_000, ageMs: 4_999 },
       undefined,
     ],
-    ['ends when it is cancelled', { cancel: true, ageMs: 0 }, ['Cancelled', 'it was cancelled before it could begin']],
+    [
+      'ends when it is cancelled',
+      { cancel: true, ageMs: 0 },
+      ['Cancelled', 'the Workflow was cancelled before it could start'],
+    ],
     [
       'ends when its deadline has passed since it was created',
       { cancel: false, deadlineMs: 5_000, ageMs: 5_000 },
-      ['DeadlineExceeded', 'its deadline of 5s passed before it could begin'],
+      ['DeadlineExceeded', "the Workflow's deadline of 5s passed before it could start"],
     ],
   ])('%s', (_, asked, expected) => {
     const end = endNeverStarted({ why, ...asked });

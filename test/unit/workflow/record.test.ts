@@ -163,7 +163,7 @@ describe('what is seen of a task is recorded', () => {
     const got = recorded(2, { why: '', seen }, { ...defaultPayloadLimits, resultBytes: 2_048 });
     expect(got?.slot.state).toBe(state);
     if (state === 'Succeeded') return;
-    const said = /spec\.chain\[1\].*2049 bytes.*2048 .*store it elsewhere.*administrator.*payloads\.maxResultBytes/;
+    const said = /spec\.chain\[1\].*2049 bytes.*2048; .*store it elsewhere.*administrator.*payloads\.maxResultBytes/;
     expect(got?.keep).toMatch(said);
   });
 });

@@ -92,17 +92,20 @@ describe('a run with a queue that nobody serves', () => {
   });
 
   test.each([
-    { againAt: undefined, then: '; its node counts as ready: if it stays so, delete the pod to run the task again' },
+    {
+      againAt: undefined,
+      then: '; the node is still reported as ready: if the worker does not recover, delete the pod to run the task again',
+    },
     {
       againAt: 't1',
-      then: ', and its node does not answer: if neither does until t1, the task goes back to its queue then',
+      then: '; the node is not responding either: unless one of them recovers by t1, the task is requeued at that time',
     },
   ])('names the silent worker that has a task of it: $then', ({ againAt, then }) => {
     const view = aRunView({ chain: [{ task: 'a' }] }, { a: [{ state: 'Running' }] });
     const report = { identity, view, rev: 1, begunAtMs: 0, suspended: false, reports: new Map<number, never>() };
     const silentWorker = { path: 'spec.chain[0]', pod: 'w-1', node: 'n', since: 't0', ...(againAt && { againAt }) };
     const status = statusOf({ ...report, silentWorker }, context);
-    const who = 'spec.chain[0] is with the worker in pod w-1 on node n, which has said nothing since t0';
+    const who = 'spec.chain[0] is held by the worker in pod w-1 on node n, which has not responded since t0';
     expect(status.conditions?.[0]?.message).toBe(`0 of 1 tasks done; ${who}${then}`);
     expect(status.silentWorker).toEqual(silentWorker);
   });

@@ -43,20 +43,20 @@ describe('what the condition says of a run', () => {
       why: 'that is cancelled, and waits for what runs',
       became: { a: [ok], b: [{ state: 'Running' }] },
       cancelled: 'Cancelled',
-      says: 'Cancelling: 1 of 3 tasks done; spec.cancel is true, and what runs was asked to stop: 1 task',
+      says: 'Cancelling: 1 of 3 tasks done; spec.cancel is true, so running tasks were asked to stop: 1 task',
     },
     {
       why: 'that was cancelled',
       became: { a: [ok], b: [gone] },
       cancelled: 'Cancelled',
-      says: 'Cancelled: 1 of 3 tasks had succeeded when it was cancelled, while spec.chain[1]: task b was waiting for a worker',
+      says: 'Cancelled: 1 of 3 tasks had succeeded when the run was cancelled, while spec.chain[1]: task b was waiting for a worker',
     },
     {
       why: 'whose deadline passed',
       became: { a: [stopped] },
       cancelled: 'DeadlineExceeded',
       deadlineMs: 5_000,
-      says: 'DeadlineExceeded: 0 of 3 tasks had succeeded when its deadline of 5s passed, while spec.chain[0]: task a was running',
+      says: "DeadlineExceeded: 0 of 3 tasks had succeeded when the run's deadline of 5s passed, while spec.chain[0]: task a was running",
     },
     {
       why: 'whose deadline passed in a further round',
@@ -65,7 +65,7 @@ describe('what the condition says of a run', () => {
       deadlineMs: 90_000,
       round: 1,
       roundAtMs: 60_000,
-      says: 'DeadlineExceeded: 1 of 3 tasks had succeeded when its deadline of 1m30s passed, while spec.chain[1]: task b was running',
+      says: "DeadlineExceeded: 1 of 3 tasks had succeeded when the run's deadline of 1m30s passed, while spec.chain[1]: task b was running",
     },
     {
       why: 'whose deadline had passed before a further round began',
@@ -74,7 +74,7 @@ describe('what the condition says of a run', () => {
       deadlineMs: 60_000,
       round: 1,
       roundAtMs: 60_000,
-      says: 'DeadlineExceeded: 1 of 3 tasks had succeeded when round 1 began, and its deadline of 1m, which counts from startedAt, had passed: raise or remove spec.deadline and raise spec.retryFailed in one change',
+      says: "DeadlineExceeded: 1 of 3 tasks had succeeded when retry round 1 started, but the run's deadline of 1m, measured from startedAt, had already passed: increase or remove spec.deadline and increase spec.retryFailed in the same update",
     },
     {
       why: 'that succeeded',

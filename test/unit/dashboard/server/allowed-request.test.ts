@@ -52,8 +52,8 @@ describe('of an object, only its spec is changed', () => {
     ['{"metadata":{"finalizers":null}}', 'metadata.finalizers'],
     ['{"metadata":null}', 'metadata.*'],
     ['{"status":{}}', 'status'],
-    ['[{"op":"remove","path":"/metadata/labels"}]', 'no JSON merge patch'],
-    ['{', 'no JSON merge patch'],
+    ['[{"op":"remove","path":"/metadata/labels"}]', 'not a JSON merge patch'],
+    ['{', 'not a JSON merge patch'],
   ])('%s', (body, refused) => {
     const why = patchViolationOf('PATCH', `${shop}/taskqueues/mail`, body);
     if (refused === undefined) expect(why).toBeUndefined();

@@ -75,7 +75,7 @@ describe('what is passed on', () => {
       response.writeHead(302, { location: elsewhere }).end();
     });
     const response = await fetch(url + log, { redirect: 'manual' });
-    expect(await response.text()).toContain('a redirect, which is not followed');
+    expect(await response.text()).toContain('a redirect, which the dashboard does not follow');
     expect(visits).toBe(0);
   });
 });

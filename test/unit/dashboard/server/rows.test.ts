@@ -92,7 +92,7 @@ describe('the row of a WorkerPool', () => {
     const lastDecision = { replicas: 5, reason: 'MaxReplicas', at: '2026-12-24T00:00:00Z', inputs: {} };
     const row = poolRow({ metadata, spec, status: { readyReplicas: 4, lastDecision } } as never);
     expect(row).toMatchObject({ min: 1, max: 5, desired: 5, ready: 4, queues: ['mail'] });
-    expect(row.decision).toBe('5 pods: The work needs more, maxReplicas holds.');
+    expect(row.decision).toBe('5 pods: The load needs more pods, but maxReplicas is the upper limit.');
   });
 });
 

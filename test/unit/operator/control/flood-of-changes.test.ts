@@ -54,7 +54,7 @@ async function aCluster(waiting = 0) {
     timers: processTimers,
     probedPools: silent,
     canvasQueueLimits: silent,
-    objectless: emptyCanvasRunRegistry(reflectors.workflows),
+    canvasRuns: emptyCanvasRunRegistry(reflectors.workflows),
     redisMemoryVerdicts: silent,
     runCosts: { statusCostOf: () => undefined },
     connections: { subscribe, get: () => ({ state: 'Opening' }), listReady: () => [] },

@@ -45,7 +45,7 @@ class SlowServer {
 
 function contend() {
   const clock = new ManualClock();
-  const timers = { nowMs: () => clock.nowMs(), after: clock.after.bind(clock), chance: () => 0.5 };
+  const timers = { nowMs: () => clock.nowMs(), after: clock.after.bind(clock), random: () => 0.5 };
   const server = new SlowServer(clock);
   const client = server as unknown as KubeClient;
   const { durationSeconds } = leaseTimes;
@@ -122,7 +122,7 @@ describe('the leader gate', () => {
 /** Somebody else holds the Lease, and this one looks whether it is free, as often as asked. */
 async function startStandby() {
   const clock = new ManualClock();
-  const timers = { nowMs: () => clock.nowMs(), after: clock.after.bind(clock), chance: () => 0.5 };
+  const timers = { nowMs: () => clock.nowMs(), after: clock.after.bind(clock), random: () => 0.5 };
   const server = new SlowServer(clock);
   const { durationSeconds } = leaseTimes;
   const leaseOf = (identity: string): Lease =>

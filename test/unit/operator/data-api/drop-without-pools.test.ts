@@ -17,14 +17,17 @@ function dropWhile(code: KubeErrorCode, done: string[]): Promise<unknown> {
     drop: { queue: 'mail', texts: () => Promise.resolve([]), forget },
   };
   const next = (): Promise<SearchStep> => Promise.resolve(step).finally(() => done.push('taken out'));
-  const queue = { contents: { waiting: { search: () => ({ next, place: {} }) } } };
+  const queue = { contents: { waiting: { search: () => ({ next, position: {} }) } } };
   const taskQueue = { metadata: { namespace: 'shop', name: 'mail' }, spec: {} };
-  const door = {
+  const gateway = {
     mayShow: () => Promise.resolve(true),
     list: () => Promise.resolve([taskQueue]),
     visit: (_all: unknown, _warnings: unknown, work: (...both: unknown[]) => unknown) => work(queue, taskQueue),
   };
-  const options = { door, workflows: { withWorkflowNames: (items: unknown) => items } } as unknown as ContentsOptions;
+  const options = {
+    gateway,
+    workflows: { withWorkflowNames: (items: unknown) => items },
+  } as unknown as ContentsOptions;
   const selection = { namespace: 'shop', labels: [], fields: [], limit: 1, after: undefined };
   return new QueuedTasks(client, options).removeSelected(selection);
 }

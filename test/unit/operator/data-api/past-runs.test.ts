@@ -24,12 +24,12 @@ function historyOf(namespaces: number): { history: HistoryDeps; read: () => numb
       return Promise.resolve(page);
     },
   });
-  const door = { list: () => Promise.resolve(queues), visit: () => Promise.resolve() };
+  const gateway = { list: () => Promise.resolve(queues), visit: () => Promise.resolve() };
   const client = {
     call: ({ path }: { path: string }) =>
       Promise.resolve(JSON.stringify({ metadata: { uid: path.split('/').at(-1) } })),
   };
-  return { history: { door, client, postgres: { of: storeOf } } as unknown as HistoryDeps, read: () => read };
+  return { history: { gateway, client, postgres: { of: storeOf } } as unknown as HistoryDeps, read: () => read };
 }
 
 test('a list of a thousand namespaces does not begin with everything that they have', async () => {

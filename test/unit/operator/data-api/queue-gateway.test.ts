@@ -4,7 +4,7 @@ import { QueueGateway, type QueueGatewayOptions } from '#data-api/contents/queue
 
 const queue = { metadata: { namespace: 'ml', name: 'mail' }, spec: { connection: 'arpeggio' } };
 
-function doorWhere(readNamespace: () => string): { readonly door: QueueGateway; readonly warnings: string[] } {
+function gatewayWhere(readNamespace: () => string): { readonly gateway: QueueGateway; readonly warnings: string[] } {
   const warnings: string[] = [];
   const call = ({ path }: { readonly path: string }): Promise<string> =>
     new Promise((resolve) => {
@@ -16,7 +16,7 @@ function doorWhere(readNamespace: () => string): { readonly door: QueueGateway; 
     });
   const log = { warn: (_fields: object, message: string) => warnings.push(message) };
   const options = { client: { call }, connections: {}, watchNamespaces: [], log };
-  return { door: new QueueGateway(options as unknown as QueueGatewayOptions), warnings };
+  return { gateway: new QueueGateway(options as unknown as QueueGatewayOptions), warnings };
 }
 
 // Kubernetes deletes whatever an API shows of a namespace that is being deleted: whole queues, for example.
@@ -37,8 +37,8 @@ test.each([
     warns: 2,
   },
 ])('of a namespace $why, queues are shown: $isShown', async ({ read, isShown, warns }) => {
-  const { door, warnings } = doorWhere(read);
-  expect((await door.list('ml')).length).toBe(isShown ? 1 : 0);
-  expect((await door.find('ml', 'mail')) !== undefined).toBe(isShown);
+  const { gateway, warnings } = gatewayWhere(read);
+  expect((await gateway.list('ml')).length).toBe(isShown ? 1 : 0);
+  expect((await gateway.find('ml', 'mail')) !== undefined).toBe(isShown);
   expect(warnings).toHaveLength(warns);
 });

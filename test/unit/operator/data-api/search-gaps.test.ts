@@ -5,11 +5,15 @@ import { searchGapsOf } from '#data-api/waiting/search-gaps.ts';
 
 test.each([
   { with: 'nothing unseen', status: { scheduled: 2, inFlight: 3 }, says: undefined },
-  { with: 'tasks that Workflows hold back', status: { held: 7 }, says: '7 more tasks than the broker' },
-  { with: 'timers of Workflows', status: { scheduled: 5 }, says: '3 more tasks than the broker' },
+  {
+    with: 'tasks that Workflows hold back',
+    status: { held: 7 },
+    says: '7 tasks in its latest count are not in the broker',
+  },
+  { with: 'timers of Workflows', status: { scheduled: 5 }, says: '3 tasks in its latest count are not in the broker' },
   { with: 'etas at its workers', spec: { etaWaitsIn: 'Worker' }, status: { inFlight: 1 }, says: 'inspect scheduled' },
   { with: 'workers that have no etas', spec: { etaWaitsIn: 'Worker' }, status: { inFlight: 0 }, says: undefined },
-  { with: 'a former place', status: { movedFrom: [{ waiting: 1 }] }, says: 'a former place' },
+  { with: 'a former place', status: { movedFrom: [{ waiting: 1 }] }, says: 'its previous connection or queueName' },
 ])('a search of a queue with $with says what it has not seen', async ({ spec = {}, status, says }) => {
   const waiting = { count: () => Promise.resolve(1), countScheduled: () => Promise.resolve(2) };
   const queue = { name: 'mail', connection: { broker: { traits: redisTraits } }, contents: { waiting } };

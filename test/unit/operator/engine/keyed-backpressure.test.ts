@@ -42,7 +42,7 @@ test('a wide run without keys has the usual window, and other runs get in beside
   expect(openWindow({ keyless: 46 }).fill('a', 5_000, 5_000)).toBe(46);
   const { window, fill } = openWindow({});
   fill('loud', 5_000, 5_000);
-  window.setKeyedQueues(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, keyless: 46 }]]));
+  window.setKeyedQueues(new Map([['q', { isRoundRobin: true, isFull: false, unsorted: 0, keyless: 46 }]]));
   expect(fill('quiet', 3, 5_000)).toBe(3);
 });
 

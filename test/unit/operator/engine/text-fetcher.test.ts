@@ -20,7 +20,7 @@ test('a list of many large results is fetched in several answers, for a Redis ma
     },
   };
   const memory = { texts, state: { maps: new Map() } };
-  const options = { key: { uid: 'u', run48: '0' }, memory, store, room: new WorkBudget() };
+  const options = { key: { uid: 'u', run48: '0' }, memory, store, workBudget: new WorkBudget() };
   const supplies = new TextFetcher(options as unknown as TextFetcherOptions);
   expect(await supplies.fetch([{ slots, length: slots.length * length }])).toBe(true);
   expect(slots.every((slot) => texts.get(slot) === `"${slot}"`)).toBe(true);

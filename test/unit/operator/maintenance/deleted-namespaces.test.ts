@@ -25,7 +25,7 @@ async function watch(
   let takenBack = 0;
   const pod = { metadata: { name: 'w-1', uid: 'u', ...(podDeletedAt && { deletionTimestamp: podDeletedAt }) } };
   const broker = {
-    heldIds: () => Promise.resolve(takenBack > 0 ? [] : held),
+    records: { heldIds: () => Promise.resolve(takenBack > 0 ? [] : held) },
     requeueFromUnresponsive: () => Promise.resolve((takenBack += 1)),
     revoke: (ids: ReadonlySet<string>) => Promise.resolve(void revoked.push([...ids])),
   };
@@ -34,12 +34,12 @@ async function watch(
   const drivenOutside = () => Promise.resolve(new Set(['00000000000c']));
   const namespace = JSON.stringify({ metadata: { deletionTimestamp: namespaceDeletedAt } });
   const bench = jobHarnessOf(
-    { stopUnwantedTasks: stopTasksOfDeletedNamespaces },
+    { stopTasksOfDeletedNamespaces },
     {
       deletedNamespaces: unwanted,
       reflectors: { pods: { group: () => [pod] }, workflows },
       client: { call: () => Promise.resolve(namespace) },
-      objectless: { list: () => [], drivenOutside },
+      canvasRuns: { list: () => [], drivenOutside },
     },
   );
   unwanted.subscribe((name) => told.push(name));

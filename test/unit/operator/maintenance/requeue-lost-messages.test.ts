@@ -15,16 +15,13 @@ const heldBy = (podUid: string, incarnation = 1) => ({ podUid, incarnation, queu
 function watch() {
   const world = { hasLease: false, pods: [] as object[], queues: [] as object[], retired: [] as unknown[][] };
   const broker = {
-    hasLease: () => Promise.resolve(world.hasLease),
+    records: { hasLease: () => Promise.resolve(world.hasLease) },
     retire: (...told: unknown[]) => Promise.resolve(world.retired.push(told)),
   };
   let hear: (change: Change<Pod>) => void = () => undefined;
   const pods = { subscribe: (listener: typeof hear) => ((hear = listener), () => undefined), group: () => world.pods };
   const reflectors = { pods, taskQueues: { group: () => world.queues } };
-  const [bench, connection] = [
-    jobHarnessOf({ returnLostMessages: requeueLostMessages }, { reflectors }),
-    { ref, broker },
-  ];
+  const [bench, connection] = [jobHarnessOf({ requeueLostMessages }, { reflectors }), { ref, broker }];
   bench.open(connection);
   const readFor = async (ms: number, taken: readonly ReturnType<typeof heldBy>[]): Promise<void> => {
     for (let passedMs = 0; passedMs < ms; passedMs += 250) {

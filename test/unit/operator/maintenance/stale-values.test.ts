@@ -18,8 +18,8 @@ test('large values are looked for although Workflows are deleted all the time', 
       return () => undefined;
     },
   };
-  const objectless = { selectUnknownUids: (uids: string[]) => uids };
-  const bench = jobHarnessOf({ deleteStaleValues }, { reflectors: { workflows }, objectless, config: {} });
+  const canvasRuns = { selectUnknownUids: (uids: string[]) => uids };
+  const bench = jobHarnessOf({ deleteStaleValues }, { reflectors: { workflows }, canvasRuns, config: {} });
   bench.open(connection);
   for (let seconds = 0; seconds < 60; seconds += 0.5) {
     onDeleted();
@@ -40,8 +40,8 @@ test('a run whose state stays hastens the scans for a minute only', async () => 
     exists: () => Promise.resolve(1),
   };
   const reflectors = { workflows: { list: () => [], subscribe: () => () => undefined } };
-  const objectless = { selectUnknownUids: (uids: string[]) => uids };
-  const bench = jobHarnessOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
+  const canvasRuns = { selectUnknownUids: (uids: string[]) => uids };
+  const bench = jobHarnessOf({ deleteStaleValues }, { reflectors, canvasRuns, config: {} });
   const connection = { ref: { namespace: 'ml', name: 'arpeggio' }, settings, results };
   bench.open(connection);
   for (let seconds = 0; seconds < 400; seconds += 1) await bench.clock.advance(1_000);

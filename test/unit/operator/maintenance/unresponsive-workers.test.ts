@@ -50,20 +50,18 @@ function watch(namespace = 'ml') {
   };
   const beganMs = clock.nowMs();
   const broker = {
-    hasLease: () => Promise.resolve(false),
-    recordContainerEnds: () => Promise.resolve(),
-    heldIds: () => Promise.resolve(['task-1']),
+    records: {
+      hasLease: () => Promise.resolve(false),
+      recordContainerEnds: () => Promise.resolve(),
+      heldIds: () => Promise.resolve(['task-1']),
+    },
     requeueFromUnresponsive: () => Promise.resolve(world.retiredAfterS.push((clock.nowMs() - beganMs) / 1_000)),
   };
   const group = () => [
     { ...pod, metadata: { ...pod.metadata, namespace }, status: world.isNodeLost ? { phase: 'Unknown' } : {} },
   ];
   const [board, connection] = [new ConnectionFindings<readonly UnresponsiveWorker[]>(), { ref, broker }];
-  const bench = jobHarnessOf(
-    { findSilentWorkers: findUnresponsiveWorkers },
-    { reflectors: { pods: { group } }, silent: board },
-    clock,
-  );
+  const bench = jobHarnessOf({ findUnresponsiveWorkers }, { reflectors: { pods: { group } }, silent: board }, clock);
   board.subscribe(() => (world.told += 1));
   const pass = async (seconds: number): Promise<void> => {
     for (let s = 0; s < seconds && world.retiredAfterS.length === 0; s += 1) {

@@ -52,10 +52,10 @@ const sends = (entry: object): Partial<BeatFacts> => ({
 test.each<[Partial<BeatFacts>, string, string]>([
   [{ pods: unpulled, reading: { cursors: {}, sender } }, 'True OldPodSends', 'cannot be pulled for pod new'],
   [{ pods: unpulled, reading: { cursors: {} } }, 'False BeatCannotRun', 'cannot be pulled'],
-  [{ pods: [{ ...pod, isUnscheduled: true }], reading: { cursors: {} } }, 'False BeatCannotRun', 'finds no node'],
+  [{ pods: [{ ...pod, isUnscheduled: true }], reading: { cursors: {} } }, 'False BeatCannotRun', 'cannot be scheduled'],
   [{ reading: { cursors: {}, sender: { ...sender, trouble: 'it waits' } } }, 'False BrokerRefuses', 'it waits'],
-  [{ pods: [{ ...pod, isReady: true }] }, 'Unknown BeatUnknown', 'does not answer'],
-  [sends({ error: 'TypeError' }), 'True Sending', 'but nightly could not be sent: TypeError'],
+  [{ pods: [{ ...pod, isReady: true }] }, 'Unknown BeatUnknown', 'is not responding'],
+  [sends({ error: 'TypeError' }), 'True Sending', 'but entry nightly could not be sent: TypeError'],
   [sends({ failing: { runs: 2, taskId: 'a', error: 'KeyError' } }), 'True Sending', 'nightly keeps failing: KeyError'],
 ])('the condition of %j is %s', (facts, expected, says) => {
   const usual = { namespace: 'ml', pool: 'cpu', app: 'shop', image: 'shop:1', pods: [] };

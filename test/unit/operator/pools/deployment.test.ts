@@ -188,7 +188,7 @@ describe('annotations of pods', () => {
     { name: 'karpenter.sh/do-not-disrupt', says: undefined },
     { name: 'karpenter.sh/do-not-disrupt-me', says: /allowedPodAnnotations/ },
     { name: 'iam.amazonaws.com/role', says: /iam\.amazonaws\.com\/role: .*allowedPodAnnotations/ },
-    { name: 'arpeggio.dev/connection-version', says: /the operator writes it itself/ },
+    { name: 'arpeggio.dev/connection-version', says: /it is reserved for the operator/ },
   ])('$name: $says', ({ name, says }) => {
     const refused = findForbiddenAnnotation({ [name]: 'x' }, [...allowed, 'arpeggio.dev/*']);
     if (says === undefined) expect(refused).toBeUndefined();

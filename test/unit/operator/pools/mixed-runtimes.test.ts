@@ -19,5 +19,8 @@ test.each([
 ])('Celery and TypeScript on one queue: refused is $why', ({ pool, isRefused }) => {
   const problem = findRuntimeConflict(pool, [typescript, pool]);
   if (!isRefused) expect(problem).toBeUndefined();
-  else expect(problem?.message).toMatch(/^TaskQueue work is served by WorkerPool ts of runtime TypeScript/);
+  else
+    expect(problem?.message).toMatch(
+      /^TaskQueue work is already served by WorkerPool ts, which has a different runtime \(TypeScript\)/,
+    );
 });

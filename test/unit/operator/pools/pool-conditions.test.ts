@@ -58,7 +58,7 @@ describe('a pool', () => {
       want: {
         status: 'True',
         reason: 'Progressing',
-        message: '1 of 1 pods are ready; new pods are replacing those with the settings of before',
+        message: '1 of 1 pods are ready; a rollout is replacing the pods that have the previous settings',
       },
     },
     {
@@ -90,7 +90,7 @@ describe('a pool', () => {
       facts: { pods: [aPod({ waitingReason: 'CreateContainerConfigError', waitingMessage: 'secret "x" not found' })] },
       want: {
         reason: 'ContainerConfigError',
-        message: 'the container of pod train-x cannot be made: secret "x" not found',
+        message: 'the container of pod train-x cannot be created: secret "x" not found',
       },
     },
     {
@@ -99,7 +99,7 @@ describe('a pool', () => {
       want: {
         reason: 'ContainerCrashing',
         message:
-          'the worker in pod train-x ended with exit code 3, saying: no tasks (4 restarts); see kubectl logs -n ml train-x --previous',
+          'the worker in pod train-x exited with code 3; its last output was: no tasks (4 restarts); see kubectl logs -n ml train-x --previous',
       },
     },
     {
@@ -108,7 +108,7 @@ describe('a pool', () => {
       want: {
         reason: 'ContainerCrashing',
         message:
-          'the worker in pod train-x used more memory than it may and was killed (4 restarts): raise spec.resources.limits.memory or lower spec.concurrency',
+          'the worker in pod train-x ran out of memory and was killed (4 restarts): raise spec.resources.limits.memory or lower spec.concurrency',
       },
     },
     {
@@ -145,7 +145,9 @@ describe('a pool', () => {
       want: {
         status: 'False',
         reason: 'PythonMissing',
-        message: expect.stringMatching(/has no program \/?\w.*: name the Python .* in spec\.celery\.command/) as string,
+        message: expect.stringMatching(
+          /has no executable \/?\w.*: set spec\.celery\.command to your app's Python interpreter/,
+        ) as string,
       },
     })),
     {
@@ -177,13 +179,13 @@ describe('pods', () => {
       pods: [aPod(), aPod({ isUnscheduled: true, schedulerMessage: 'no GPU' })],
       want: {
         status: 'False',
-        message: expect.stringMatching(/^1 of 2 pods find no node: no GPU\. Add a node/) as string,
+        message: expect.stringMatching(/^1 of 2 pods cannot be scheduled: no GPU\. Add a node/) as string,
       },
     },
     {
       why: 'whose claim is missing tell where it may be named',
       pods: [aPod({ isUnscheduled: true, schedulerMessage: 'persistentvolumeclaim "v" not found.' })],
-      want: { message: expect.stringMatching(/"v" not found\. See to that claim, .* the key values/) as string },
+      want: { message: expect.stringMatching(/"v" not found\. Fix that volume claim, .* the key "values"/) as string },
     },
   ])('$why', ({ pods, want }) => {
     expect(judgePodsSchedulable(pods)).toMatchObject(want);
@@ -195,10 +197,10 @@ describe('scaling', () => {
   const auto = { kind: 'Auto', ...bounds } as const;
 
   test.each([
-    { limit: 'WithinBounds', status: 'False', says: 'what the work asks for' },
+    { limit: 'WithinBounds', status: 'False', says: 'the number of pods matches the load' },
     { limit: 'WithinBounds', reason: 'ScaleDownDelay', status: 'False', says: 'after scaleDownDelay' },
-    { limit: 'WithinBounds', waitsFor: 'BusyPods', status: 'False', says: 'finish what they run' },
-    { limit: 'WithinBounds', waitsFor: 'Rollout', status: 'False', says: 'being replaced' },
+    { limit: 'WithinBounds', waitsFor: 'BusyPods', status: 'False', says: 'when their running tasks have finished' },
+    { limit: 'WithinBounds', waitsFor: 'Rollout', status: 'False', says: 'when the rollout has finished' },
     { limit: 'TooManyReplicas', status: 'True', says: 'maxReplicas, which is 9' },
     // Whatever number of pods is kept for now.
     { limit: 'TooFewReplicas', reason: 'ScaleDownDelay', status: 'True', says: 'minReplicas, which is 1' },

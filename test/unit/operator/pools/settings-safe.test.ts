@@ -28,7 +28,7 @@ test.each([
       status: 'True',
       reason: 'SettingsReplaced',
       message:
-        'the pool replaces settings of the app: broker_url and broker_vhost by broker of the connection, worker_concurrency by spec.concurrency, of_a_newer_launcher by its own value',
+        "the pool replaces settings of the app: broker_url and broker_vhost with the connection's broker, worker_concurrency with spec.concurrency, of_a_newer_launcher with its own value",
     },
   },
   {
@@ -60,7 +60,7 @@ test('of the queues to which an app sends, only those without a TaskQueue are na
   const told = { QueueMissing: ['celery', 'reports'] };
   const verdict = judgeSettingsSafe(withoutServedQueues(told, new Set(['celery'])));
   expect(verdict).toMatchObject({ status: 'False', reason: 'QueueMissing' });
-  expect(verdict?.message).toMatch(/^the app sends tasks to reports, /);
+  expect(verdict?.message).toMatch(/^the app sends tasks to the queue reports, /);
   const all = withoutServedQueues(told, new Set(['celery', 'reports']));
   expect(judgeSettingsSafe(all)).toMatchObject({ status: 'True' });
 });

@@ -18,7 +18,7 @@ async function idleOperator() {
     { readDepths },
     {
       reflectors: { taskQueues, pods: { group: () => [] } },
-      objectless: { isLoaded: () => true },
+      canvasRuns: { isLoaded: () => true },
       engines: { held: () => countsOf(world.held), scheduled: () => new Map() },
       ports: { pollIntervalMs: POLL_MS, readDepths: read },
     },

@@ -6,14 +6,14 @@ const mq = { connection: 'mq', brokerName: 'RabbitMQ' };
 const quorum = { 'x-queue-type': 'quorum' };
 
 test.each([
-  { args: quorum, policy: {}, reason: 'Kept', says: 'jobs keeps its messages until a worker takes them' },
-  { args: { 'x-max-length': 3, 'x-overflow': 'reject-publish' }, policy: {}, reason: 'Kept', says: 'keeps' },
-  { args: { 'x-max-length': 3 }, policy: { overflow: 'reject-publish' }, reason: 'Kept', says: 'keeps' },
+  { args: quorum, policy: {}, reason: 'Kept', says: 'queue jobs retains its messages until a worker consumes them' },
+  { args: { 'x-max-length': 3, 'x-overflow': 'reject-publish' }, policy: {}, reason: 'Kept', says: 'retains' },
+  { args: { 'x-max-length': 3 }, policy: { overflow: 'reject-publish' }, reason: 'Kept', says: 'retains' },
   {
     args: { 'x-max-length': 3 },
     policy: {},
     reason: 'OldestDropped',
-    says: "drops its oldest messages when more than 3 wait, and their tasks never run (the queue's argument x-max-length): set overflow to reject-publish in the policy lim",
+    says: "drops its oldest messages when more than 3 are waiting, and their tasks never run (the queue's argument x-max-length): set overflow to reject-publish in the policy lim",
   },
   {
     args: { 'x-overflow': 'drop-head' },
@@ -25,23 +25,23 @@ test.each([
     args: {},
     policy: { 'message-ttl': 60_000 },
     reason: 'MessagesExpire',
-    says: 'drops messages that wait for more than 60000 ms, and their tasks never run (message-ttl of policy lim): remove it there',
+    says: 'drops messages that wait for more than 60000 ms, and their tasks never run (message-ttl of policy lim): remove the setting from that policy',
   },
   {
     args: { 'x-expires': 5 },
     policy: {},
     reason: 'QueueExpires',
-    says: 'is deleted with its messages when no worker asks for them for 5 ms',
+    says: 'is deleted with its messages when no worker has consumed from it for 5 ms',
   },
   {
     args: quorum,
     policy: { 'delivery-limit': 3 },
     reason: 'LowDeliveryLimit',
-    says: '(delivery-limit of policy lim): raise it there to 10 or more',
+    says: '(delivery-limit of policy lim): raise the limit in that policy to 10 or more',
   },
-  { args: quorum, policy: { 'delivery-limit': 10 }, reason: 'Kept', says: 'keeps' },
-  { args: { ...quorum, 'x-delivery-limit': -1 }, policy: {}, reason: 'Kept', says: 'keeps' },
-  { args: {}, policy: { 'delivery-limit': 3 }, reason: 'Kept', says: 'keeps' },
+  { args: quorum, policy: { 'delivery-limit': 10 }, reason: 'Kept', says: 'retains' },
+  { args: { ...quorum, 'x-delivery-limit': -1 }, policy: {}, reason: 'Kept', says: 'retains' },
+  { args: {}, policy: { 'delivery-limit': 3 }, reason: 'Kept', says: 'retains' },
 ])('with the arguments $args and the policy $policy: $reason', ({ args, policy, reason, says }) => {
   const facts = factsOf({ arguments: args, policySettings: policy, policy: 'lim' });
   const verdict = judgeMessagesKept('jobs', { state: 'Known', facts }, mq);
@@ -53,7 +53,7 @@ test('what is not known is said to be unknown, with the way out', () => {
   expect(judgeMessagesKept('jobs', { state: 'NotAsked' }, mq)).toMatchObject({
     status: 'Unknown',
     message:
-      'whether RabbitMQ drops messages of jobs is not known: name its management API in the key management of connection mq',
+      'cannot check whether RabbitMQ drops messages from queue jobs: set the URL of its management API in the key management of the connection Secret mq',
   });
   const away = judgeMessagesKept('jobs', { state: 'Unavailable', message: 'it is away' }, mq);
   expect(away).toMatchObject({ status: 'Unknown', reason: 'ManagementUnavailable' });

@@ -44,7 +44,7 @@ test('namespaces that share a broker do not remove the rules of each other', asy
     written.push(...rules);
     return Promise.resolve();
   };
-  const connection = { rulesLocation: 'r', broker: { setRules } };
+  const connection = { rulesLocation: 'r', broker: { records: { setRules } } };
   const deps = {
     connections: { get: () => ({ state: 'Ready', connection }) },
     depths: { get: () => stored({ mail: '0 2 0' }) },

@@ -76,7 +76,7 @@ describe('the message', () => {
     expect(judgeRedisMemory(servers, [letters, ...others])).toMatchObject({
       status: 'False',
       message:
-        'the Redis at results:6379 uses 80 % of its maxmemory of 100 MiB, and at the current growth it is full in about 3 minutes. It needs about 50 MiB for dead letters, 30 MiB for results and other data. Raise maxmemory, or drop them',
+        'the Redis at results:6379 uses 80 % of its maxmemory of 100 MiB, and at the current growth rate it will be full in about 3 minutes. It uses about 50 MiB for dead letters, 30 MiB for results and other data. Raise maxmemory, or drop them',
     });
   });
 

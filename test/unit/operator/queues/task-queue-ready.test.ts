@@ -6,17 +6,17 @@ const facts = { queueName: 'gpu', connection: 'arpeggio', connectionState: 'Read
 test('a queue that nobody serves names the lists in which messages with a priority wait', () => {
   const message = judgeTaskQueueReady({ ...facts, priorityLists: ['gpu\x06\x163'] })?.message;
   expect(message).toContain(
-    'Messages with a priority lie in "gpu\\u0006\\u00163": if a Celery worker is there and idle',
+    'Messages with a priority are in the Redis lists "gpu\\u0006\\u00163": if an external Celery worker is running but idle',
   );
   expect(message).toContain('prioritySteps and prioritySeparator of connection arpeggio');
   expect(judgeTaskQueueReady({ ...facts, priorityLists: [] })?.message).not.toContain('priority');
   const served = judgeTaskQueueReady({ ...facts, isUnserved: false, priorityLists: ['gpu:3'] });
-  expect(served).toMatchObject({ reason: 'Ready', message: 'tasks go to gpu of connection arpeggio' });
+  expect(served).toMatchObject({ reason: 'Ready', message: 'tasks are sent to queue gpu of connection arpeggio' });
 });
 
 test('a queue that nobody serves names the settings of Celery that lead a worker elsewhere', () => {
   const message = judgeTaskQueueReady({ ...facts, priorityLists: [] })?.message;
-  expect(message).toContain('its broker_url or global_keyprefix is not that of connection arpeggio');
+  expect(message).toContain('its broker_url or global_keyprefix does not match connection arpeggio');
 });
 
 test('a queue whose largeValues have no store says so', () => {
@@ -26,13 +26,13 @@ test('a queue whose largeValues have no store says so', () => {
     lacksValueStore: true,
     priorityLists: [],
   })?.message;
-  expect(message).toMatch(/; largeValues has no effect until arpeggio has the key values$/);
+  expect(message).toMatch(/; largeValues has no effect until the connection Secret arpeggio has the key "values"$/);
 });
 
 test('a queue whose store for large values does not work can be used, and says why', () => {
   const verdict = judgeTaskQueueReady({ ...facts, valueStoreProblem: 'the store is full', priorityLists: [] });
   expect(verdict).toMatchObject({ status: 'True', reason: 'ValueStoreUnavailable' });
-  expect(verdict?.message).toMatch(/large results nowhere: the store is full$/);
+  expect(verdict?.message).toMatch(/large results cannot be stored: the store is full$/);
 });
 
 test('a queue whose weight a pool cannot keep names the pool', () => {
@@ -42,12 +42,14 @@ test('a queue whose weight a pool cannot keep names the pool', () => {
     ignoresWeight: { pool: 'python', brokerName: 'RabbitMQ' },
     priorityLists: [],
   })?.message;
-  expect(message).toMatch(/; weight has no effect in WorkerPool python: Celery takes from all queues of a RabbitMQ$/);
+  expect(message).toMatch(
+    /; weight has no effect in WorkerPool python, because on RabbitMQ Celery consumes from all its queues at once$/,
+  );
 });
 
 test('a paused queue still warns of what loses work', () => {
   const warnings = [{ reason: 'TasksLeftBehind', message: '3 tasks wait in its former place' }] as const;
   const verdict = judgeTaskQueueReady({ ...facts, isPaused: true, warnings, priorityLists: [] });
   expect(verdict).toMatchObject({ status: 'True', reason: 'Paused' });
-  expect(verdict?.message).toMatch(/what runs goes on; 3 tasks wait in its former place$/);
+  expect(verdict?.message).toMatch(/running tasks continue; 3 tasks wait in its former place$/);
 });

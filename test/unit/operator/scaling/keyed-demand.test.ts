@@ -123,7 +123,7 @@ describe('the demand of a queue with rules by key', () => {
   test('counts expected tasks as those of one key', () => {
     const own = poolOf('a');
     expect([...findQueueCapacities(own, [own], sourcesOf({ lines: {} })).values()]).toEqual([
-      { elsewhere: 0, most: 1 },
+      { elsewhere: 0, maxStarts: 1 },
     ]);
   });
 });
@@ -149,8 +149,8 @@ test.each([
   const reflectors = { taskQueues, workerPools: { group: () => [] } };
   const deps = { reflectors, connections: { get: () => state }, depths: {} } as unknown as JobDeps;
   const attempt = vi.fn();
-  const scope = { connection: { ref, rulesLocation: 'here' }, attempt, note: vi.fn() } as unknown as JobScope;
-  const reading = { ...readingOf({}), waiting: new Map(), linedQueues: new Set(['q']) };
+  const scope = { connection: { ref, rulesLocation: 'here' }, attempt, report: vi.fn() } as unknown as JobScope;
+  const reading = { ...readingOf({}), waiting: new Map(), keyedQueues: new Set(['q']) };
   const work = maintainKeyedQueues(deps, () => [])?.onConnection?.(scope);
   work?.see?.({ ref, reading, queues: new Set(), podUids: new Set() });
   expect(attempt).toHaveBeenCalledTimes(stay ? 0 : 1);

@@ -68,8 +68,8 @@ function live(seconds: number, at: (second: number) => Second, more: object = {}
 }
 
 function seenIn({ tasks = 0, taken = 0, room, isNew }: Second, currentReplicas: number): PoolObservation {
-  const rooms = new Map(room === undefined ? [] : [['gpu', room]]);
-  const outlook = { rooms, takenEver: taken, areRunsKnown: isNew !== true };
+  const capacities = new Map(room === undefined ? [] : [['gpu', room]]);
+  const outlook = { capacities, takenEver: taken, areRunsKnown: isNew !== true };
   const queues = { ok: true, value: { ref: { namespace: 'ml', name: 'a' }, queueNames: [] } } as const;
   return { queues, currentReplicas, pods: [], demand: { waiting: 0, held: 0, inFlight: tasks }, outlook };
 }

@@ -22,12 +22,12 @@ test.each<{
   kind?: 'Inner';
   room: object;
 }>([
-  { why: 'owed runs get places first', owesRecords: true, room: { bound: undefined, places: 0 } },
+  { why: 'owed runs get places first', owesRecords: true, room: { bound: undefined, workflows: 0 } },
   { why: 'a written bound counts all runs', canvases: { maxRunning: 2 }, load: { running: 2 }, room: { runs: 0 } },
   { why: 'a full engine leaves small runs', load: { live: 10_000 }, room: { bound: 'TooManyRuns', runs: Infinity } },
   { why: 'inner canvases have more', load: { live: 10_000 }, kind: 'Inner', room: { engineRuns: 10_000 } },
-  { why: 'but not without end', load: { live: 20_000 }, kind: 'Inner', room: { engineRuns: 0, places: 0 } },
-  { why: 'a Workflow would wait for memory', load: { unadmitted: 1 }, room: { lacksMemory: true, places: 0 } },
+  { why: 'but not without end', load: { live: 20_000 }, kind: 'Inner', room: { engineRuns: 0, workflows: 0 } },
+  { why: 'a Workflow would wait for memory', load: { unadmitted: 1 }, room: { lacksMemory: true, workflows: 0 } },
 ])('the room of a queue: $why', ({ canvases = {}, load, owesRecords = false, kind = 'Any' as const, room }) => {
   const loads = { objects: emptyRunCounts(), objectless: { ...emptyRunCounts(), ...load }, owesRecords };
   expect(capacityOf(queueWith(canvases), loads, kind)).toMatchObject(room);
@@ -57,7 +57,7 @@ test('the searches of all queues stay within their share of memory, and their qu
   const deps = {
     config: { memoryBytes: 16_000 },
     timers: { nowMs: () => 0 },
-    objectless: { isLoaded: () => true },
+    canvasRuns: { isLoaded: () => true },
     engines: { held: () => new Map() },
   };
   const all = new Map<string, ChildCanvasSearch>();
@@ -81,7 +81,7 @@ test('the searches of all queues stay within their share of memory, and their qu
     isSearchIncomplete: all.get('a')?.isSearchIncomplete === true,
     handedOut: 50,
   } as const;
-  expect(judgeTakesCanvases({ canvases: { maxRunning: 1 } }, hold, 50)?.message).toContain('may wait for ever');
+  expect(judgeTakesCanvases({ canvases: { maxRunning: 1 } }, hold, 50)?.message).toContain('may wait forever');
 });
 
 /** A quorum queue with one message, whose channel the test can break, and a clock. */

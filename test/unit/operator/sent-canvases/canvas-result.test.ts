@@ -28,7 +28,7 @@ function site() {
   const show = async (workflow: Workflow, isRevoked = false): Promise<string | undefined> => {
     const leader = new CanvasResultController({
       nowMs: () => Date.parse(finishedAt),
-      objectless: { workflowAt: () => workflow, settle: () => Promise.resolve() },
+      canvasRuns: { workflowAt: () => workflow, settle: () => Promise.resolve() },
       reflectors: { taskQueues: { get: () => undefined, group: () => [] } },
       ports: { get: () => ports },
       revoked: new Set(),

@@ -36,7 +36,7 @@ test('a canvas that would need too much memory is refused unread', () => {
   const text = encodeTaskMessage({ ...draft, queue: 'workflows', deliveryTag: 't' });
   expect(readCanvas(text, surroundings)).toMatchObject({
     is: 'End',
-    end: { exception: { messageText: expect.stringContaining('more than 47 MiB') as string } },
+    end: { exception: { messageText: expect.stringContaining('larger than 47 MiB') as string } },
   });
 });
 

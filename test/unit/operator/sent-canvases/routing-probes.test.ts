@@ -61,7 +61,7 @@ test('a ready pod that does not answer holds canvases back once', () => {
 });
 
 test.each([
-  { pool: silent('cpu', { paused: true }), says: 'WorkerPool cpu may have no pod' },
+  { pool: silent('cpu', { paused: true }), says: 'WorkerPool cpu is paused or limited to 0 pods' },
   {
     pool: silent('cpu', {}, { stuck: { condition: 'Ready', reason: 'AppNotImportable', message: '', running: 0 } }),
     says: 'WorkerPool cpu cannot run a pod (AppNotImportable)',

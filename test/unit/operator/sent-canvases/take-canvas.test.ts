@@ -21,7 +21,7 @@ async function taking(readings: readonly ParsedCanvas[]) {
     events: { recordEvent: (event: object) => events.push(event) },
     log: { warn: (fields: object) => logged.push(fields) },
     nowMs: () => 0,
-    objectless: { has: () => false, hasRunNamed: () => Promise.resolve(false) },
+    canvasRuns: { has: () => false, hasRunNamed: () => Promise.resolve(false) },
     reflectors: { workflows: { expected: { add: () => undefined } } },
     client: { call: () => Promise.resolve('{"metadata": {}}') },
   };
@@ -64,7 +64,7 @@ test('a canvas whose Workflow may have been created does not start without it wh
   const deps = {
     nowMs: () => 0,
     client: { call },
-    objectless: {
+    canvasRuns: {
       has: () => false,
       hasRunNamed: () => Promise.resolve(false),
       add: (_: unknown, run: unknown) => added.push(run),
@@ -104,8 +104,8 @@ test('only a few large canvases are taken at once', async () => {
 });
 
 test.each([
-  { count: 2, room: { bound: undefined, places: 98 } },
-  { count: 3, room: { bound: 'TooManyBytes', places: 0, engineRuns: 0, runs: Infinity } },
+  { count: 2, room: { bound: undefined, workflows: 98 } },
+  { count: 3, room: { bound: 'TooManyBytes', workflows: 0, engineRuns: 0, runs: Infinity } },
 ])('$count live canvases of 45 MiB leave $room.places places', async ({ count, room }) => {
   const all = Array.from({ length: count }, () => sized(45 * mib));
   const workflows = {
@@ -116,7 +116,7 @@ test.each([
   };
   const deps = {
     reflectors: { workflows },
-    objectless: emptyCanvasRunRegistry(),
+    canvasRuns: emptyCanvasRunRegistry(),
     term: AbortSignal.abort(),
   } as unknown as ControllerDeps;
   expect(capacityOf(queue, await new CanvasRunCounts(deps).of(queue), 'Any')).toMatchObject(room);

@@ -28,7 +28,7 @@ test('an ended run waits a moment for its record, but not for ever', async () =>
   expect(await add()).toBe('Later');
   nowMs = 20_000;
   expect(await add()).toBe('Done');
-  expect(warnings).toEqual(['the run ends without a record in the history']);
+  expect(warnings).toEqual(['the run has ended, but could not be recorded in the run history']);
 });
 
 test.each(['isForbidden', 'isRefusal'])('a run ends at once if Redis refuses its record: %s', (why) => {

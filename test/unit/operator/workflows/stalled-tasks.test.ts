@@ -19,7 +19,7 @@ interface Case {
   /** For how long nobody has taken anything from the queue of each connection. */
   readonly waitedMs: Readonly<Record<string, number>>;
   /** Where the task of a run at home on `a` goes. Default: to the queue of its home. */
-  readonly route?: { readonly isWatched: boolean; readonly isAsked: boolean } | undefined;
+  readonly route?: { readonly isWatched: boolean; readonly queriesWorkers: boolean } | undefined;
   readonly before?: string;
   /** Pools that cannot run their pods. */
   readonly stuck?: Readonly<Record<string, StuckPool>>;
@@ -30,9 +30,9 @@ interface Case {
   readonly found: string | undefined;
 }
 
-const ours = { isWatched: true, isAsked: false };
-const celerys = { isWatched: false, isAsked: true };
-const elsewhere = { isWatched: false, isAsked: false };
+const ours = { isWatched: true, queriesWorkers: false };
+const celerys = { isWatched: false, queriesWorkers: true };
+const elsewhere = { isWatched: false, queriesWorkers: false };
 
 function stalledAfter(waitedMs: Case['waitedMs'], isWatchedSinceEmpty: boolean): StalledQueues {
   let nowMs = 0;

@@ -25,7 +25,7 @@ function fullOperator(isInRedis = false) {
   const deps = {
     config: { memoryBytes: 30_000 },
     reflectors: { workflows },
-    objectless: emptyCanvasRunRegistry(workflows),
+    canvasRuns: emptyCanvasRunRegistry(workflows),
   };
   const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
   workflows.subscribe(({ key }) => admission.onWorkflowChange(key));
@@ -59,7 +59,7 @@ test('a map that waits counts with its members, so that one free place begins on
   const deps = {
     config: { memoryBytes: 2 ** 25 },
     reflectors: { workflows },
-    objectless: emptyCanvasRunRegistry(workflows),
+    canvasRuns: emptyCanvasRunRegistry(workflows),
   };
   const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
   const wide = outlineOf({ map: { task: 'a', range: 100_000 } });

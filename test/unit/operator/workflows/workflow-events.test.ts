@@ -39,13 +39,13 @@ describe('events of a Workflow', () => {
       why: 'suspend',
       shown: { state: 'Running' },
       next: { state: 'Suspended' },
-      tells: ['Normal SuspendRequested: nothing more is sent until spec.suspend is false'],
+      tells: ['Normal SuspendRequested: the run is suspended; no more tasks are sent until spec.suspend is false'],
     },
     {
       why: 'resume',
       shown: { state: 'Suspended' },
       next: { state: 'Running', progress: '2/5' },
-      tells: ['Normal Resumed: goes on at 2/5'],
+      tells: ['Normal Resumed: the run was resumed at progress 2/5'],
     },
     {
       why: 'a cancel of what stays suspended does not resume it',
@@ -59,7 +59,7 @@ describe('events of a Workflow', () => {
       shown: { silentWorker: { ...silent, pod: 'w-0' } },
       next: { silentWorker: silent },
       tells: [
-        'Warning WorkerSilent: spec.chain[0] is with the worker in pod w-1 on node n, which has said nothing since 2027-01-01T00:00:00Z: it runs again a minute after the node is lost, too',
+        'Warning WorkerSilent: spec.chain[0] is held by the worker in pod w-1 on node n, which has not responded since 2027-01-01T00:00:00Z; if the node stops responding too, the task runs again a minute later',
       ],
     },
     {
@@ -72,7 +72,7 @@ describe('events of a Workflow', () => {
       why: 'a round',
       shown: { retried: 1 },
       next: { retried: 2, round: 3 },
-      tells: ['Normal RetryRequested: round 3 runs again what failed or was cancelled'],
+      tells: ['Normal RetryRequested: retrying the failed and cancelled tasks (round 3)'],
     },
     {
       why: 'a loss of data, once for each time',
@@ -84,7 +84,7 @@ describe('events of a Workflow', () => {
       why: 'a wait for workers that nobody has promised',
       next: { state: 'Running', unservedQueue: 'gpu' },
       tells: [
-        'Warning NoWorkerPool: tasks wait in TaskQueue gpu, which no WorkerPool serves: make one whose spec.queues names it, or start a Celery worker for it',
+        'Warning NoWorkerPool: tasks wait in TaskQueue gpu, which no WorkerPool serves: create a WorkerPool that lists the queue in spec.queues, or start a Celery worker for the queue',
       ],
     },
     {
@@ -96,12 +96,12 @@ describe('events of a Workflow', () => {
     {
       why: 'tasks that vanished with their workers',
       next: { failures: [{ ...failure, type: 'WorkerLost' }] },
-      tells: ['Warning TasksLost: tasks were lost with their workers: 1 so far'],
+      tells: ['Warning TasksLost: tasks were lost because their workers died: 1 so far'],
     },
     {
       why: 'tasks of which a Celery worker says that they were lost',
       next: { failures: [failure, { ...failure, type: 'WorkerLostError' }] },
-      tells: ['Warning TasksLost: tasks were lost with their workers: 1 so far'],
+      tells: ['Warning TasksLost: tasks were lost because their workers died: 1 so far'],
     },
     {
       why: 'a handler that failed, without a word of what it said, though the workflow succeeded',
@@ -144,7 +144,7 @@ describe('events of a Workflow', () => {
         conditions: [condition],
       },
       tells: [
-        'Warning Failed: spec.chain[0]: task load failed with ValueError on cpu-1-2; spec.retryFailed: 1 runs again what failed',
+        'Warning Failed: spec.chain[0]: task load failed with ValueError on cpu-1-2; set spec.retryFailed to 1 to retry the failed tasks',
       ],
     },
     {
@@ -155,7 +155,7 @@ describe('events of a Workflow', () => {
         conditions: [condition],
       },
       tells: [
-        'Warning Failed: spec.chain[0]: task load failed with PoisonMessage: out of memory (limit 1Gi); spec.retryFailed: 1 runs again what failed',
+        'Warning Failed: spec.chain[0]: task load failed with PoisonMessage: out of memory (limit 1Gi); set spec.retryFailed to 1 to retry the failed tasks',
       ],
     },
     {
@@ -165,14 +165,16 @@ describe('events of a Workflow', () => {
         failures: [{ step: 1, path: 'spec.chain[1]', type: 'NotAList' }],
         conditions: [condition],
       },
-      tells: ['Warning Failed: spec.chain[1] failed with NotAList; spec.retryFailed: 1 runs again what failed'],
+      tells: [
+        'Warning Failed: spec.chain[1] failed with NotAList; set spec.retryFailed to 1 to retry the failed tasks',
+      ],
     },
     {
       why: 'the same failure of a further round',
       shown: { retried: 3 },
       next: { state: 'Failed', round: 1, retried: 3, failures: [failure], conditions: [condition] },
       tells: [
-        'Warning Failed: spec.chain[0]: task load failed with ValueError in round 1; spec.retryFailed: 4 runs again what failed',
+        'Warning Failed: spec.chain[0]: task load failed with ValueError in round 1; set spec.retryFailed to 4 to retry the failed tasks',
       ],
     },
   ])('$why', ({ spec = {}, shown = {}, next, tells }) => {
@@ -189,14 +191,17 @@ describe('events of a Workflow', () => {
       type: 'Warning',
       reason: 'RetryRefused',
       message:
-        'spec.cancel is true, so retryFailed: 2 begins no round; set cancel to false and retryFailed to 3 in one change',
+        'spec.cancel is true, so retryFailed: 2 starts no retry; set cancel to false and retryFailed to 3 in one change',
     };
     expect(notes).toMatchObject([told, told]);
   });
 
   test.each([
-    ['Running', 'what waits is withdrawn, and what runs is asked to stop'],
-    ['Finalizing', 'too late: its outcome stands already, and only its handlers are still to end'],
+    [
+      'Running',
+      'the run is being cancelled: waiting tasks are removed from their queues, and running tasks are asked to stop',
+    ],
+    ['Finalizing', 'cancel ignored: the outcome of the run is already decided, and only its handlers remain'],
   ] as const)('a cancel while it is %s', (stage, message) => {
     const notes: KubeEventInput[] = [];
     const workflow = { metadata: { name: 'train', namespace: 'ml' }, spec: { cancel: true } } as unknown as Workflow;
