@@ -286,7 +286,7 @@ export const settingsSafeReasons = {
   JsonRefused: 'accept_content does not include json, which the tasks of Workflows are serialized in.',
   ResultsNotJson: 'result_serializer is not json, so Workflows cannot read results.',
   ResultsIgnored:
-    'Tasks store no results, because ignore_result or task_ignore_result is set and Celery is older than 5.6.',
+    'Tasks store no results, because ignore_result or task_ignore_result is set and Celery is older than 5.6.3.',
   AcknowledgedEarly: 'Tasks with acks_late=False are lost when their pod dies.',
   ClientsLookElsewhere:
     "The app's clients read results from a different backend than the workers write to, such as a database " +
