@@ -41,7 +41,7 @@ export async function startLauncherTakers() {
 
   async function open(url: string, broker: Broker, podUid: string, queues: readonly string[]): Promise<LauncherTaker> {
     const worker = (workers += 1);
-    const taker: LauncherTaker & { isResting: boolean } = {
+    const taker: LauncherTaker & { isCordoned: boolean } = {
       ...(await call<{ incarnation: string; book: string }>(worker, 'open', url, podUid, queues)),
       isCordoned: false,
       async claim(most, atWork = 0) {

@@ -106,7 +106,7 @@ describe('a task that will be tried again', () => {
       { state: 'Scheduled', attempt: 1, dueAt, lastError: 'ValueError: no' },
     ]);
     expect(waiting.message).toBe(
-      `0 of 1 tasks done; spec: task a failed with ValueError: no, and is tried again at ${dueAt} (attempt 2)`,
+      `0 of 1 tasks done; spec: task a failed with ValueError: no, and will be retried at ${dueAt} (attempt 2)`,
     );
     await world.clock.advance(60_000);
     world.take();

@@ -196,7 +196,7 @@ test('a canvas of the client shares the cache with written Workflows', async () 
 });
 
 test.each([
-  [{ task: 'f', cache: {} }, 'spec.cache.ttl: is no duration'],
+  [{ task: 'f', cache: {} }, 'spec.cache.ttl: must be a duration like'],
   [{ task: 'f', cache: true }, 'spec.cache: must be an object, such as {ttl: 24h}'],
   [{ task: 'f', cache: { ttl: '0s' } }, 'spec.cache.ttl: must be longer than nothing'],
   [{ task: 'f', cache: { ttl: '1h', version: 3 } }, 'spec.cache.version: must be text; put a number in quotes'],

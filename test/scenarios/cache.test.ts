@@ -93,7 +93,7 @@ describe('equal calls at the same time', () => {
     const workflow = { metadata: { name: 'b', namespace: 'n' }, spec: {}, status: shown(second) };
     expect(whyWorkflow(workflow as never)).toEqual({
       cause: 'SameCall',
-      sentence: 'train waits: Workflow a runs the same call, and the cache will have its result',
+      sentence: 'train waits: Workflow a is already running the same call, and its cached result will be reused',
       command: 'kubectl arpeggio why a -n n',
     });
     await world.succeed(world.take(), 7);

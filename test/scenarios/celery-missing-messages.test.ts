@@ -161,7 +161,7 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     }
     expect(world.waiting).toEqual([]);
     expect(failureOf(driver)).toMatchObject({ type: 'NoResult' });
-    expect(failureOf(driver).message).toContain('its worker is done with it');
+    expect(failureOf(driver).message).toContain('the worker finished with the task');
   });
 
   test('fails with NoResult when the worker that ran it lives and is done with it', async () => {
@@ -213,12 +213,12 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
   test('is held while not every worker answers, which is said once', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
-    world.silence = '1 of 2 workers do not answer';
+    world.silence = '1 of 2 workers did not reply';
     world.drop(world.takeEarly());
     await world.clock.advance(600_000);
     expect(world.waiting).toEqual([]);
     expect(stateOf(driver)).toBe('Active');
-    expect(world.warnings).toEqual(['what became of a task that is in no queue is not judged for the present']);
+    expect(world.warnings).toEqual(['cannot determine yet what happened to a task that is no longer queued, because the query to the Celery workers was inconclusive']);
     world.silence = undefined;
     await world.clock.advance(30_000);
     expect(world.waiting).toHaveLength(1);

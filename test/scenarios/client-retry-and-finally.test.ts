@@ -45,13 +45,13 @@ describe('a canvas of the TypeScript client', () => {
   test('does not run with another finally than the one that its spec shows', async () => {
     const workflow = canvas.toWorkflow(options);
     const edited = { ...workflow, spec: { ...workflow.spec, finally: [{ task: 'flaky' }] } };
-    await expect(runWorkflow(edited, { tasks: tasksFailing(0) })).rejects.toThrow('holds other tasks or arguments');
+    await expect(runWorkflow(edited, { tasks: tasksFailing(0) })).rejects.toThrow('contains tasks or arguments that differ');
   });
 
   test.each([
     { retry: 3, says: 'the option retry is 3; give an object such as { maxRetries: 3 }' },
     { retry: { max_retries: 3 }, says: 'max_retries: unknown field; did you mean maxRetries?' },
-    { retry: { backoff: -1 }, says: 'backoff is no duration' },
+    { retry: { backoff: -1 }, says: 'backoff must be a duration like' },
     { finally: cleanUp.s(1), says: 'give a list of signatures' },
     { finally: [cleanUp], says: 'finally[0] is a task; give a signature' },
     { finally: [group([flaky.si(1)])], says: 'finally[0] must be a single task' },
@@ -73,7 +73,7 @@ test.each<{ options: SendOptions; spec: object }>([
   const message = decodeTaskMessage(text);
   const taskQueueOf = (queue: string): string => (queue === 'Big_Memory' ? 'big' : queue);
   const verdict = message.ok && classifyCanvasMessage(message.value, { nowMs: 0, taskQueueOf });
-  expect(verdict).toMatchObject({ verdict: 'Run', translation: { spec, notes: [] } });
+  expect(verdict).toMatchObject({ verdict: 'Run', translation: { spec, warnings: [] } });
 });
 
 test.each([

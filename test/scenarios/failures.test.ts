@@ -56,7 +56,7 @@ describe('status says of a run', () => {
     {
       why: 'of a map, and its place once',
       spec: { chain: [add, { map: { task: 'add' } }] },
-      says: 'spec.chain[1] failed with NotAList: what comes in is no list',
+      says: 'spec.chain[1] failed with NotAList: the input of the map is not a list',
       failed: 1,
     },
     {

@@ -98,7 +98,7 @@ test('a call that hides arguments leaves no key in the cache by which to check a
   const { workflow, offloadedCanvas, warnings: notes } = read(chain([...hiding, unlock('1234', cached)]));
   const tasks = planOfSent(workflow, offloadedCanvas).steps.filter((step) => step.kind === 'Task');
   expect(tasks.map(({ cache }) => cache?.ttlMs)).toEqual([undefined, undefined, 60_000]);
-  expect(notes).toEqual([expect.stringMatching(/^canvas.tasks\[0] runs without its cache.*remove kwargsrepr/)]);
+  expect(notes).toEqual([expect.stringMatching(/^canvas.tasks\[0] runs without caching.*remove kwargsrepr/)]);
 });
 
 test('a viewer who guesses the password cannot tell by the reference', () => {

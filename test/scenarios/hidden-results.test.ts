@@ -45,8 +45,8 @@ test('what the engine itself says of a failure is told in any case, for it holds
   const driver = await world.begin(await world.engine(), { chain: [{ task: 'a' }, { map: { task: 'b' } }] });
   await world.succeed(world.take(), secret);
   const { failures, conditions } = shown(driver, false);
-  expect(failures?.[0]).toMatchObject({ type: 'NotAList', message: expect.stringContaining('is no list') as string });
-  expect(conditions?.[0]?.message).toContain('let the step before return a list');
+  expect(failures?.[0]).toMatchObject({ type: 'NotAList', message: expect.stringContaining('is not a list') as string });
+  expect(conditions?.[0]?.message).toContain('make the previous step return a list');
 });
 
 test('a retry.when that cannot be judged says so without the words that it was asked about', async () => {

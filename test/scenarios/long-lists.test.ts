@@ -181,7 +181,7 @@ describe('with a value store', () => {
 
   test('a stored batch with too few results fails', async () => {
     const { message } = await ran({ chain: [batches(15, { task: 'short', batch: 15 }), reduce] });
-    expect(message).toMatch(/BatchMismatch: it got 15 items and returned a list of 14/);
+    expect(message).toMatch(/BatchMismatch: the task received 15 items and returned a list of 14/);
   });
 
   test('a condition reads a member of a list that is too long', async () => {
@@ -216,7 +216,7 @@ describe('without a value store, a list that is too long', () => {
     expect([root, names.length, world.waiting]).toEqual(['Failed', calls, []]);
     expect(status.failures?.[0]).toMatchObject({ path, type: 'ResultTooLarge' });
     expect(status.failures?.[0]?.message).toMatch(
-      new RegExp(`have 1\\d{4} bytes so far, and spec\\S+ can get ${listBytes}; .* values .*payloads.maxListBytes`),
+      new RegExp(`already total 1\\d{4} bytes, but spec\\S+ can receive at most ${listBytes}; .* values .*payloads.maxListBytes`),
     );
   });
 

@@ -40,7 +40,7 @@ describe('within maxFailures', () => {
       link: [{ task: 'yes' }],
       linkError: [{ task: 'no' }],
     });
-    expect([names, message]).toEqual([['boom', 'told', 'yes'], '0 of 1 tasks succeeded, 1 failed and did not count']);
+    expect([names, message]).toEqual([['boom', 'told', 'yes'], '0 of 1 tasks succeeded, 1 failed without failing the run']);
   });
 
   test('a member counts only after its retries', async () => {
@@ -215,10 +215,10 @@ describe('batch', () => {
   });
 
   test.each([
-    [[1], 'it got 2 items and returned a list of 1'],
-    [[1, 2, 3], 'it got 2 items and returned a list of 3'],
-    [{ secret: 1 }, 'it returned an object and no list'],
-    [null, 'it returned null and no list'],
+    [[1], 'the task received 2 items and returned a list of 1'],
+    [[1, 2, 3], 'the task received 2 items and returned a list of 3'],
+    [{ secret: 1 }, 'the task returned an object instead of a list'],
+    [null, 'the task returned null instead of a list'],
   ])('fails for the result %j', async (result, words) => {
     const { world, driver } = await begun({ map: { task: 'a', range: 2, batch: 3, retry: {} } });
     await world.succeed(world.take(), result);

@@ -205,14 +205,14 @@ describe('a map within a map fails with TooManyMembers', () => {
       [
         'TooManyMembers',
         3,
-        expect.stringContaining('the workflow would have 250001, and 250000 are allowed; use chunk'),
+        expect.stringContaining('the Workflow would have 250001 members, but at most 250000 are allowed; use chunk'),
       ],
     ]);
   });
 
   test('when task ids have no numbers for them', async () => {
     expect(await failures(2_048, 8_192, 8_193)).toEqual([
-      ['TooManyMembers', 1, expect.stringContaining('multiply to more than 16777216')],
+      ['TooManyMembers', 1, expect.stringContaining('multiplied by those of the enclosing maps exceeds 16777216')],
     ]);
   });
 });

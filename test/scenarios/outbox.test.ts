@@ -78,7 +78,7 @@ describe('while a broker apart from the results takes nothing, a run', () => {
     world.broker = 'Refuses';
     await world.succeed(first, 1);
     expect(driver.run.view.evaluation.states[1]).toBe('Succeeded');
-    expect(driver.error?.message).toContain('wait until their broker takes them: OOM');
+    expect(driver.error?.message).toContain('could not be sent, and are retried until the broker accepts them: OOM');
     world.broker = 'Takes';
     await world.clock.advance(6_000);
     expect(driver.error).toBeUndefined();

@@ -178,7 +178,7 @@ describe('a result beyond what a run keeps', () => {
 });
 
 test.each([
-  { what: 'is a warning', isClosed: false, warned: ['could not look for results; trying again'] },
+  { what: 'is a warning', isClosed: false, warned: ['could not poll for task results; trying again'] },
   { what: 'is no warning if the engine was closed meanwhile', isClosed: true, warned: [] },
 ])('a sweep that fails $what', async ({ isClosed, warned }) => {
   const world = new RunWorld();

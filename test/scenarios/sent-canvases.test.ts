@@ -57,7 +57,7 @@ describe('headers', () => {
     const [message] = await messagesOf(workflowOf(reading));
     expect(message).toMatchObject({ task: 'a', ignoreResult: false, id: expect.stringMatching(/^.{36}$/) as string });
     expect(message?.headers.get('arpeggio_key')).toMatch(/\/0\/0"$/);
-    expect(reading).toHaveProperty('notes.0', expect.stringContaining('has the header id, which only Arpeggio sets'));
+    expect(reading).toHaveProperty('warnings.0', expect.stringContaining('has the header id, which only Arpeggio sets'));
   });
 
   test('that the broker cannot carry are refused at once', () => {
@@ -189,7 +189,7 @@ describe('a template that a client calls by name', () => {
     expect(() => called(tenant('x'.repeat(70_000)))).toThrow('more than 65536 bytes of headers');
     const { metadata, ...rest } = called();
     const annotations = { ...metadata.annotations, 'arpeggio.dev/celery-headers': btoa('{"tenant":"{"}') };
-    expect(() => planOf({ ...rest, metadata: { ...metadata, annotations } })).toThrow('is damaged');
+    expect(() => planOf({ ...rest, metadata: { ...metadata, annotations } })).toThrow('cannot be parsed');
   });
 });
 
@@ -198,7 +198,7 @@ test('the id of a task of another run is not used, with a warning, and no refusa
   const text = runMessage(chain([sig('a', [], { options: { task_id: id } })]));
   const reading = readCanvas(text, canvasParseContext);
   expect(await messagesOf(workflowOf(reading))).toMatchObject([{ id: expect.stringMatching(/^aaaaaaaa-/) as string }]);
-  expect(reading).toHaveProperty('notes.0', expect.stringContaining('has the task_id of a task of a Workflow'));
+  expect(reading).toHaveProperty('warnings.0', expect.stringContaining('has a task_id that belongs to a task of a Workflow'));
   expect(clientIdsOfMessage(text).ids).toEqual([]);
 });
 
@@ -240,9 +240,9 @@ describe('a copy of the Workflow', () => {
   });
 
   test.each([
-    { changed: { chain: [{ task: 'a', args: [2] }] }, says: 'holds other tasks or arguments than the rest' },
-    { changed: { chain: [{ task: 'a', args: [1], retry: {} }] }, says: 'holds other tasks' },
-    { changed: { finally: [{ task: 'b' }] }, says: 'holds other tasks' },
+    { changed: { chain: [{ task: 'a', args: [2] }] }, says: 'contains tasks or arguments that differ from the rest' },
+    { changed: { chain: [{ task: 'a', args: [1], retry: {} }] }, says: 'contains tasks or arguments that differ' },
+    { changed: { finally: [{ task: 'b' }] }, says: 'contains tasks or arguments that differ' },
     { changed: { celeryCanvas: spec.celeryCanvas?.slice(4) }, says: 'is damaged; remove this field' },
   ])('does not run with $changed', ({ changed, says }) => {
     expect(() => planOf(copy(changed))).toThrow(`spec.celeryCanvas: ${says}`);

@@ -6,7 +6,7 @@ import { seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';
 
 const waiting = { task: 'a', waitLimit: '5s' };
-const notSent = 'it was not sent within its waitLimit of 5 s';
+const notSent = 'the task was not sent within its waitLimit of 5 s';
 
 async function messageOf(world: RunWorld, driver: RunDriver): Promise<string | undefined> {
   await world.clock.advance(6_000);
@@ -20,9 +20,9 @@ interface Row {
 }
 
 test.each<Row>([
-  { says: 'spec: no worker took it within its waitLimit of 5 s (queue ' },
+  { says: 'spec: no worker picked up the task within its waitLimit of 5 s (queue ' },
   {
-    says: 'no worker took it within its waitLimit of 5 s: its TaskQueue was paused',
+    says: 'no worker picked up the task within its waitLimit of 5 s: its TaskQueue was paused',
     prepare: (world) => {
       const { router } = world;
       world.router = (...asked) => {
@@ -40,12 +40,12 @@ test.each<Row>([
     prepare: (world) => (world.router = () => ({ reason: 'NoQueue', message: 'there is no TaskQueue gpu' })),
   },
   {
-    says: `spec.group[1]: ${notSent}: spec.maxParallel let 1 task run at once`,
+    says: `spec.group[1]: ${notSent}: spec.maxParallel limited the run to 1 task at a time`,
     spec: { group: [{ task: 'long' }, waiting] },
     prepare: (world) => (world.settings = { ...world.settings, maxParallel: 1 }),
   },
   {
-    says: 'spec.group[1]: it was not sent before it expired: it waited for the cache, because Workflow',
+    says: 'spec.group[1]: the task was not sent before it expired: it was waiting for the cached result of an equal call that Workflow',
     spec: { group: [{}, { expires: '5s' }].map((limit) => ({ task: 'a', cache: { ttl: '1h' }, ...limit })) },
   },
 ])('a limit that passes names what the task waited for: $says', async ({ says, spec = waiting, prepare }) => {
@@ -57,5 +57,5 @@ test.each<Row>([
 test('a limit that passes names a broker that takes nothing', async () => {
   const world = new ApartWorld();
   const { driver } = await world.begun(waiting);
-  expect(await messageOf(world, driver)).toContain(`${notSent}: the broker did not take its message`);
+  expect(await messageOf(world, driver)).toContain(`${notSent}: the broker did not accept its message`);
 });

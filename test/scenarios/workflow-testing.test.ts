@@ -39,7 +39,7 @@ describe('runWorkflow', () => {
     ]);
     expect(run.stateOf('spec.chain[1]')).toBe('Succeeded');
     expect(() => run.stateOf('spec.nowhere')).toThrow(
-      'no element stands at spec.nowhere; there are spec, spec.chain[0]',
+      'the workflow has no element at path spec.nowhere; the paths are spec, spec.chain[0]',
     );
   });
 
@@ -142,7 +142,7 @@ describe('runWorkflow', () => {
     const limited = await runWorkflow({ task: 'forever', timeLimit: '1h' }, forever);
     expect(limited).toMatchObject({
       state: 'Failed',
-      failures: [{ type: 'TimeLimitExceeded', message: 'it ran longer than its time limit of 3600 s, and was ended' }],
+      failures: [{ type: 'TimeLimitExceeded', message: 'the task ran longer than its time limit of 3600 s, and was terminated' }],
       clock: { elapsedMs: 3_600_000 },
     });
     const late = await runWorkflow({ task: 'forever', deadline: '2h' }, forever);
@@ -246,19 +246,19 @@ describe('runWorkflow', () => {
     [
       'an invalid workflow',
       { tsk: 'a' },
-      /^spec: does not say what to run.*\nspec.tsk: unknown field; did you mean task\?$/,
+      /^spec: does not specify what to run.*\nspec.tsk: unknown field; did you mean task\?$/,
     ],
     [
       'a path in place of a URL',
       './train.yaml',
-      "is read as YAML text and is a path; give a URL: new URL('./train.yaml', import.meta.url)",
+      "looks like a path, but a string is read as YAML text; pass a URL instead: new URL('./train.yaml', import.meta.url)",
     ],
     [
       'an object without a kind',
       { spec: { task: 'a' } },
-      'does not say what it is; a Workflow begins with apiVersion: arpeggio.dev/v1alpha1 and kind: Workflow',
+      'the object has no apiVersion and no kind; a Workflow begins with apiVersion: arpeggio.dev/v1alpha1 and kind: Workflow',
     ],
-    ['a task that is not given', { task: 'b' }, 'spec.task: the option tasks has not this task; there are a'],
+    ['a task that is not given', { task: 'b' }, 'spec.task: the option "tasks" does not have this task; the known tasks are: a'],
   ])('rejects %s', async (_why, spec, message) => {
     await expect(runWorkflow(spec, { tasks: { a: () => 1 } })).rejects.toThrow(message);
   });
@@ -267,13 +267,13 @@ describe('runWorkflow', () => {
     'rejects the options %j, for they hold no tasks',
     async (options) => {
       const run = runWorkflow({ task: 'a' }, options as unknown as TestOptions);
-      await expect(run).rejects.toThrow('give the tasks by their names: runWorkflow(workflow, { tasks: {');
+      await expect(run).rejects.toThrow('pass an object that maps task names to functions: runWorkflow(workflow, { tasks: {');
     },
   );
 
   test('rejects when the workflow never ends', async () => {
     await expect(runWorkflow({ task: 'a', suspend: true }, { tasks: { a: () => 1 } })).rejects.toThrow(
-      'the workflow does not end: it is Suspended',
+      'the workflow cannot finish: its state is Suspended',
     );
   });
 
@@ -352,8 +352,8 @@ describe('startWorkflow', () => {
 
   test('refuses a duration that is none, and sleep outside a task', async () => {
     const run = await startWorkflow(chain, { tasks });
-    expect(() => run.clock.advance('soon')).toThrow('soon is no duration; give 90s');
-    await expect(sleep('1s')).rejects.toThrow('can only be called in a task of a tested workflow');
+    expect(() => run.clock.advance('soon')).toThrow('soon is not a valid duration; give 90s');
+    await expect(sleep('1s')).rejects.toThrow('can only be called in a task of a workflow under test');
     await expect(startWorkflow(chain, { tasks, startAt: 'never' })).rejects.toThrow('startAt is never');
   });
 });

@@ -38,7 +38,7 @@ class ApiTime {
     nowMs: () => this.#clock.nowMs(),
     after: this.#clock.after.bind(this.#clock),
     // Steps of the golden ratio spread evenly between 0 and 1, and are the same in every run.
-    chance: () => (this.#chance = (this.#chance + 0.618) % 1),
+    random: () => (this.#chance = (this.#chance + 0.618) % 1),
   };
 
   through(client: KubeClient): KubeClient {

@@ -62,10 +62,10 @@ describe.each(rabbitReleases)('a RabbitMQ %s in trouble', (release) => {
     await expect.poll(() => events.publishAll([]).catch(() => undefined)).toBe(0);
     await server.ctl('set_vm_memory_high_watermark', 'absolute', '1MB');
     await expect.poll(() => transport.publish([message('classic', 'a')]).catch(() => ['refused'])).toEqual(['refused']);
-    await expect(transport.publish([message('classic', 'b')])).rejects.toThrow(/takes no messages until/);
+    await expect(transport.publish([message('classic', 'b')])).rejects.toThrow(/is blocking publishers until/);
     expect(transport.blockedBecause).toContain('memory');
     // A worker that sends its events must go on taking messages. Otherwise the server would never have memory again.
-    await expect(events.publishAll([])).rejects.toThrow(/takes no messages/);
+    await expect(events.publishAll([])).rejects.toThrow(/is blocking publishers/);
     const workers = transport.feed(['quorum']);
     expect(await workers.take(1)).toEqual([]);
     await Promise.all([events.close(), workers.close()]);

@@ -318,9 +318,9 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
   });
 
   test.each([
-    ['vhost', 'missing', /has no virtual host missing, or it is closed to this account/],
+    ['vhost', 'missing', /has no virtual host missing, or this account has no access to it/],
     ['password', 'wrong', /refuses the user name or the password/],
-    ['isGuarded', true, /^the host name 127.0.0.1 leads to 127.0.0.1, which is no place for a connection/],
+    ['isGuarded', true, /^the host name 127.0.0.1 resolves to 127.0.0.1, which the operator is not allowed to connect to/],
   ])('says what is wrong with the %s', async (field, value, said) => {
     const errors: string[] = [];
     const address = { ...rabbit.address, username: 'guest', password: 'guest', [field]: value };
@@ -340,7 +340,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     await once(server, 'listening');
     const address = { ...rabbit.address, tls: true, port: (server.address() as AddressInfo).port };
     expect(await open({ address, ca: cert }).waiting(['missing'])).toEqual(new Map());
-    await expect(open({ address }).waiting(['missing'])).rejects.toThrow(/put its authority into the key ca.crt/);
+    await expect(open({ address }).waiting(['missing'])).rejects.toThrow(/put its CA certificate in the key ca.crt/);
   });
 });
 

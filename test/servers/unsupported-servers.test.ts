@@ -83,7 +83,7 @@ describe('a connection that names', () => {
     const port = await serve(server, `sentinel monitor mymaster 127.0.0.1 ${watched} 1`, '--sentinel');
     for (const db of [0, 1])
       expect(await toldOf(`redis://127.0.0.1:${port}/${db}`)).toBe(
-        `UnsupportedServer broker: the Redis at 127.0.0.1:${port} is a Sentinel and holds no data: write sentinel:// instead of redis://, and add the key masterName with mymaster`,
+        `UnsupportedServer broker: the Redis at 127.0.0.1:${port} is a Sentinel, not a data server: write sentinel:// instead of redis://, and add the key masterName with mymaster`,
       );
   });
 
@@ -100,7 +100,7 @@ describe('a connection that names', () => {
     await node.call('CLUSTER', 'ADDSLOTSRANGE', 0, 16_383);
     await expect.poll(() => node.cluster('INFO')).toContain('cluster_state:ok');
     expect(await toldOf(await hiding(/server_mode|redis_mode|cluster_enabled/g, port))).toMatch(
-      /^UnsupportedServer .* spreads its keys over shards/,
+      /^UnsupportedServer .* is sharded, so it cannot store Celery's keys on one node/,
     );
   });
 
@@ -118,12 +118,12 @@ describe('a connection that names', () => {
     {
       what: 'a port that speaks TLS in plain, or Twemproxy',
       answer: () => undefined,
-      says: /^BrokerUnreachable .* where it speaks TLS, write rediss:\/\/; where it is a proxy .* name the Redis behind it$/,
+      says: /^BrokerUnreachable .* if it requires TLS, write rediss:\/\/; if it is a proxy .* use the address of the Redis behind it$/,
     },
     {
       what: 'a proxy that knows few commands',
       answer: () => "-ERR unknown command 'info'\r\n",
-      says: /^UnsupportedServer .* does not know a command that is needed .*: where it is a proxy, name the Redis behind it$/,
+      says: /^UnsupportedServer .* does not support a required command .*: if it is a proxy, use the address of the Redis behind it$/,
     },
     {
       what: 'a proxy without scripts',
@@ -131,7 +131,7 @@ describe('a connection that names', () => {
         if (command.includes('eval')) return '-ERR unsupported command\r\n';
         return command.includes('info') ? '$21\r\nredis_version:7.0.0\r\n\r\n' : '+OK\r\n';
       },
-      says: /^UnsupportedServer .* does not know a command that is needed/,
+      says: /^UnsupportedServer .* does not support a required command/,
     },
     {
       what: 'a node of a cluster through a proxy',

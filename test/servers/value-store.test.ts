@@ -79,7 +79,7 @@ test('a run whose name is a path is stored nowhere', async () => {
   const [, ...others] = stores.map(([, open]) => open());
   for (const store of others)
     await expect(store.put({ run: '../other', digest: 'a' }, Buffer.from('1'))).rejects.toThrow(
-      /does not name the run/,
+      /has no valid run id/,
     );
 });
 
@@ -102,9 +102,9 @@ test('a volume that is not mounted is neither written, nor taken for one without
 test('a refusal names the key of the connection that is wrong, and no secret', async () => {
   const place = placeOf('run', Buffer.from('1'));
   const cases: readonly (readonly [Partial<ObjectStoreAddress>, RegExp])[] = [
-    [{ bucket: 'no-such-bucket' }, /NoSuchBucket: make the bucket/],
-    [{ accessKey: 'nobody' }, /InvalidAccessKeyId: see to the key valuesAccessKey/],
-    [{ secretKey: 'wrong-secret' }, /SignatureDoesNotMatch: see to the key valuesSecretKey/],
+    [{ bucket: 'no-such-bucket' }, /NoSuchBucket: create the bucket/],
+    [{ accessKey: 'nobody' }, /InvalidAccessKeyId: check the key valuesAccessKey/],
+    [{ secretKey: 'wrong-secret' }, /SignatureDoesNotMatch: check the key valuesSecretKey/],
   ];
   for (const [changed, message] of cases) {
     const error: unknown = await new S3ValueStore({ address: addressOf(changed) })

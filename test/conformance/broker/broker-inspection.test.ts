@@ -142,11 +142,11 @@ describe.each([
       silent === undefined,
     );
     expect(census.holders).toEqual(new Map([['a', 'pool@0']]));
-    expect(whyNot(census)).toContain('1 of 2 workers do not answer');
+    expect(whyNot(census)).toContain('1 of 2 workers did not reply');
   });
 
   test('prove nothing when there are none: they may have no remote control', async () => {
-    expect(whyNot(await asked([], ['a']))).toContain('no worker hears');
+    expect(whyNot(await asked([], ['a']))).toContain('no worker is currently listening');
   });
 
   test('need not know the question: a celery beat holds nothing', async () => {
@@ -198,7 +198,7 @@ describe('asking in Redis', () => {
     // Where the break cut a call off, there is no census at all.
     const said = await asked.then(whyNot, (error: unknown) => (error as Error).message);
     worker.close();
-    expect(said).toMatch(/on their way back|did not answer/);
+    expect(said).toMatch(/may still be reconnecting|did not respond/);
   });
 
   test('names the permission that an account lacks', async () => {
@@ -265,7 +265,7 @@ test('an operator that listens for revoked canvases is no worker', async () => {
   const revoked: string[] = [];
   await canvases.subscribeToRevokes((ids) => revoked.push(...ids));
   const { broker, consume } = onRedis('listened:');
-  expect(whyNot(await broker.queryWorkers(new Set(['gone'])))).toBe('no worker hears remote control at present');
+  expect(whyNot(await broker.queryWorkers(new Set(['gone'])))).toBe('no worker is currently listening for remote control commands');
   const worker = await consume('pod');
   await worker.serveRemoteControl('pool@pod', answering(idle));
   const { workers } = await broker.queryWorkers(new Set(['gone']));

@@ -31,7 +31,7 @@ describe('a due message on its way to RabbitMQ', () => {
   test.each([false, undefined])('stays, and is found, if its arrival is %s', async (fate) => {
     const { schedule } = lending(() => Promise.resolve(fate));
     await schedule.store([early('one')]);
-    await expect(schedule.releaseAll()).rejects.toThrow('did not take');
+    await expect(schedule.releaseAll()).rejects.toThrow('did not accept');
     expect(await schedule.find(['one', 'other'])).toEqual(['one']);
   });
 

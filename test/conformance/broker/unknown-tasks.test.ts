@@ -68,7 +68,7 @@ describe.each([
     ]);
     const { queue, task } = asked;
     await answer([{ queue, task, availability: 'Elsewhere', atMs: heard[1]!.atMs }]);
-    expect((await ask(asked)).known).toEqual({ place: 'Elsewhere', atMs: heard[1]!.atMs });
+    expect((await ask(asked)).known).toEqual({ availability: 'Elsewhere', atMs: heard[1]!.atMs });
     expect((await ask({ ...asked, task: 'other' })).known).toBeUndefined();
   });
 });
@@ -79,6 +79,6 @@ test('questions and answers do not stay in Redis', async () => {
 
 test('where no operator is, nobody else can know it', async () => {
   const { known, requestedAtMs } = await queryTaskLocation(client, 'q:', asked);
-  expect(known).toEqual({ place: 'Nowhere', atMs: requestedAtMs });
+  expect(known).toEqual({ availability: 'Nowhere', atMs: requestedAtMs });
   expect(await unknownIn('q:')).toEqual([]);
 });

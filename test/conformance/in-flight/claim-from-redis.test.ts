@@ -88,7 +88,7 @@ describe('a Celery worker that acknowledges within its next request', () => {
 
 describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtime) => {
   const other = runtime === 'Celery' ? 'TypeScript' : 'Celery';
-  const unanswered = runtime === 'Celery' ? /closed|reset/i : 'the broker did not answer';
+  const unanswered = runtime === 'Celery' ? /closed|reset/i : 'the broker did not respond';
 
   async function lab(queues = ['q']) {
     const client = redis.client();

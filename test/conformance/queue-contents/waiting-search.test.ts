@@ -158,7 +158,7 @@ describe('a drop', () => {
     await client.config('SET', 'maxmemory', usedBytes - 4e6);
     expect(await drop('first')).toHaveLength(2);
     await client.config('SET', 'maxmemory', 1);
-    await expect(drop('second')).rejects.toThrow('the broker refused: OOM');
+    await expect(drop('second')).rejects.toThrow('the broker rejected the command: OOM');
     expect([await idsLeft(), await waiting.countScheduled()]).toEqual([['second'], 0]);
   });
 

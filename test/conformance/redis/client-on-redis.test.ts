@@ -46,9 +46,9 @@ test.each([
 test('a canvas is refused from the moment at which its queue takes none, and sent from the next at which it does', async () => {
   await canvasOf(1).delay();
   await admin.hset('arp:traffic', 'workflows', encodeTrafficRules({ maxInFlight: 1, weight: 2 }));
-  await expect(canvasOf(2).delay()).rejects.toThrow('no TaskQueue takes canvases');
+  await expect(canvasOf(2).delay()).rejects.toThrow('no TaskQueue accepts canvases');
   await admin.del('arp:traffic');
-  await expect(canvasOf(3).delay()).rejects.toThrow('no TaskQueue takes canvases');
+  await expect(canvasOf(3).delay()).rejects.toThrow('no TaskQueue accepts canvases');
   await admin.hset('arp:traffic', 'workflows', encodeTrafficRules({ takesCanvases: true, isPaused: true }));
   await canvasOf(4).delay();
   expect(await admin.llen('workflows')).toBe(2);

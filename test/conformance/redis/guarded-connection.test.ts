@@ -58,7 +58,7 @@ describe("a name in a connection's Secret", () => {
       );
       const failure = describeRedisFailure(address, error);
       expect(failure.reason).toBe('HostNotAllowed');
-      expect(failure.message).toContain(`redis.example.com leads to ${found.join(', ')}`);
+      expect(failure.message).toContain(`redis.example.com resolves to ${found.join(', ')}`);
       expect(came()).toBe(0);
     },
   );

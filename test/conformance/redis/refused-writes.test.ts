@@ -54,13 +54,13 @@ const refusals: readonly {
 }[] = [
   {
     why: 'is full',
-    says: /is full and takes no writes: raise its maxmemory/,
+    says: /is full and rejects writes: raise its maxmemory/,
     begin: (admin) => admin.config('SET', 'maxmemory', '1'),
     end: (admin) => admin.config('SET', 'maxmemory', '0'),
   },
   {
     why: 'lacks replicas',
-    says: /too few replicas follow it/,
+    says: /fewer connected replicas than min-replicas-to-write requires/,
     begin: (admin) => admin.config('SET', 'min-replicas-to-write', '1'),
     end: (admin) => admin.config('SET', 'min-replicas-to-write', '0'),
   },
@@ -77,7 +77,7 @@ const refusals: readonly {
   },
   {
     why: 'has become a replica',
-    says: /is a replica, which takes no writes: name its master/,
+    says: /is a read-only replica: use its master's address/,
     begin: (admin) => admin.replicaof('127.0.0.1', 1),
     end: (admin) => admin.replicaof('NO', 'ONE'),
   },

@@ -66,7 +66,7 @@ describe('a connection through Sentinels', () => {
     {
       what: 'another name',
       change: () => ({ keys: { masterName: 'main' } }),
-      says: `UnsupportedServer broker: the Sentinels know no server named main: correct masterName, they watch ${masterName}`,
+      says: `UnsupportedServer broker: the Sentinels have no master named main: correct masterName; they monitor ${masterName}`,
     },
     {
       what: 'a wrong password of the Sentinels',
@@ -76,17 +76,17 @@ describe('a connection through Sentinels', () => {
     {
       what: 'a port at which nothing listens',
       change: () => ({ url: 'sentinel://127.0.0.1:1' }),
-      says: `BrokerUnreachable broker: no Sentinel names the master ${masterName}: the Sentinel at 127.0.0.1:1 refuses`,
+      says: `BrokerUnreachable broker: no Sentinel returned the address of the master ${masterName}: the Sentinel at 127.0.0.1:1 refuses`,
     },
     {
       what: 'TLS that the Sentinels do not speak',
       change: () => ({ keys: { sentinelTls: 'all' } }),
-      says: 'does not answer, or does not speak TLS (then correct the key sentinelTls)',
+      says: 'does not respond, or does not use TLS (then correct the key sentinelTls)',
     },
     {
       what: "Sentinels that name a server on the operator's own machine",
       change: () => ({ allowedHosts: ['*', ...watched.sentinelPorts.map((port) => `127.0.0.1:${port}`)] }),
-      says: `HostNotAllowed broker: the Sentinels name 127.0.0.1 as master ${masterName}, which this operator may not reach`,
+      says: `HostNotAllowed broker: the Sentinels report 127.0.0.1 as master ${masterName}, which this operator is not allowed to connect to`,
     },
   ])('that gives $what is told what to write', async ({ change, says }) => {
     expect(await toldOf(change())).toContain(says);
@@ -94,7 +94,7 @@ describe('a connection through Sentinels', () => {
 
   test('that names the Redis itself is told that it is no Sentinel', async () => {
     const url = `sentinel://127.0.0.1:${await watched.master()}`;
-    expect(await toldOf({ url })).toContain('is no Sentinel: write redis:// for a Redis, or the port of its Sentinel');
+    expect(await toldOf({ url })).toContain('is not a Sentinel: write redis:// for a Redis, or use the port of its Sentinel');
   });
 });
 

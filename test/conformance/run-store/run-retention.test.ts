@@ -107,12 +107,12 @@ test('a run stays while the API server has its Workflow or it has no object, wha
   const [unseen, withoutObject] = runs.map(({ uid }) => uid);
   const subscribe = () => () => undefined;
   const listUncached = () => [{ metadata: { uid: 'promoted' }, status: { runUid: unseen } }];
-  const without = (uids: string[]) => new Set(uids.filter((uid) => uid !== withoutObject));
+  const selectUnknownUids = (uids: string[]) => new Set(uids.filter((uid) => uid !== withoutObject));
   const bench = jobHarnessOf(
     { collectRuns },
     {
       reflectors: { workflows: { subscribe, listUncached, group: () => [] } },
-      objectless: { subscribe, without },
+      canvasRuns: { subscribe, selectUnknownUids },
       ports: { retentionOn: () => stores.retention },
     },
   );

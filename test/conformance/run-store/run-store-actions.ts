@@ -65,7 +65,7 @@ export const action = fc.oneof(
       records,
       publishes: fc.array(publish, { maxLength: 5 }),
       expansions: fc.array(fc.record({ step: fc.constantFrom(4, 8), count: fc.nat({ max: 4 }) }), { maxLength: 1 }),
-      ledger: fc.array(fc.record({ queue: list, held: fc.nat({ max: 2 }) }), { maxLength: 2 }),
+      backlogCounts: fc.array(fc.record({ queue: list, held: fc.nat({ max: 2 }) }), { maxLength: 2 }),
       cancel: fc.constantFrom(undefined, undefined, undefined, 'Cancelled' as const, 'DeadlineExceeded' as const),
     }),
   },

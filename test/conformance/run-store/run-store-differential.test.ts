@@ -105,8 +105,8 @@ class Caller {
   async #restored(key: RunKey, what: Extract<Action, { does: 'restore' }>): Promise<unknown> {
     const known = this.#known.get(what.run);
     if (known === undefined) return undefined;
-    const { head, slots, kept, maps, backlogCounts: ledger, outbox } = known;
-    const request = { fence: this.#fence - what.back, head, slots, kept, maps, ledger, outbox };
+    const { head, slots, kept, maps, backlogCounts, outbox } = known;
+    const request = { fence: this.#fence - what.back, head, slots, kept, maps, backlogCounts, outbox };
     try {
       return await answered(this.opened.store.restore(key, request));
     } catch (error) {
@@ -115,7 +115,7 @@ class Caller {
   }
 
   #request(stored: StoredRun | undefined, what: Extract<Action, { does: 'advance' }>): AdvanceRequest {
-    const { ledger, cancel } = what;
+    const { backlogCounts, cancel } = what;
     const expansions = expansionsOf(stored, what.expansions);
     const maps = new Map([
       ...(stored?.maps ?? []),
@@ -131,7 +131,7 @@ class Caller {
           : dispatch,
     }));
     const rev = (stored?.head.rev ?? 0) - what.behind;
-    const request = { fence: this.#fence - what.back, rev, records, publishes, expansions, ledger };
+    const request = { fence: this.#fence - what.back, rev, records, publishes, expansions, backlogCounts };
     return cancel === undefined ? request : { ...request, cancel };
   }
 
@@ -143,7 +143,7 @@ class Caller {
       atTicks: what.atTicks,
       retried: what.atTicks,
     };
-    const request = { fence: this.#fence, rev: stored?.head.rev ?? 0, records: [], publishes: [], ledger: [] };
+    const request = { fence: this.#fence, rev: stored?.head.rev ?? 0, records: [], publishes: [], backlogCounts: [] };
     return { ...request, expansions: expansionsOf(stored, what.expansions), newRound };
   }
 }
@@ -178,9 +178,9 @@ function slotAt(maps: ExpandedMaps, { map, member, inner }: Place): number {
 /** A run as it stands; the clocks of the two stores are their own. */
 function plain(stored: StoredRun | undefined): unknown {
   if (stored === undefined) return undefined;
-  const { head, slots, kept, maps, backlogCounts: ledger, outbox } = stored;
+  const { head, slots, kept, maps, backlogCounts, outbox } = stored;
   const sorted = [kept, maps].map((map) => [...map].sort(([a], [b]) => a - b));
-  return { head: { ...head, begunAtMs: 0 }, slots: [...slots], sorted, ledger, outbox };
+  return { head: { ...head, begunAtMs: 0 }, slots: [...slots], sorted, backlogCounts, outbox };
 }
 
 test('the store in Redis answers and keeps what the rules in the core do, whatever it is asked', async () => {

@@ -19,8 +19,8 @@ async function fullRun(store: RunStore): Promise<{ run: RunKey; fence: number; k
   const expansions = [{ step: 3, base: 8, count: 10, width: 3, groups: 'AQ-_' }];
   const records = [succeeded(1, '"ü😀"'), succeeded(8, '1.0'), succeeded(37, '[ 2 ]')];
   const publishes = [outbox(5, 'e1'), outbox(6, 'e2')];
-  const ledger = [{ queue: 'q', held: 4 }];
-  await store.advance(run, request(fence, 0, { expansions, records, publishes, backlogCounts: ledger }));
+  const backlogCounts = [{ queue: 'q', held: 4 }];
+  await store.advance(run, request(fence, 0, { expansions, records, publishes, backlogCounts }));
   const { slots } = (await store.read(run))!;
   await store.advance(run, request(fence, 1, { newRound: { slots, atTicks: 12, retried: 1 } }));
   await store.advance(run, request(fence, 2, { cancel: 'Cancelled' }));
@@ -44,8 +44,8 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     const begun = await store.begin({ uid: run.uid, planVersion: 1, digest: 'older', fence });
     expect(begun.ok && begun.run).toEqual(run);
     const older = { expansions: [{ step: 40, base: 50, count: 2, width: 1 }], records: [succeeded(51, '"old"')] };
-    const ledger = ['q', 'old'].map((queue) => ({ queue, held: 9 }));
-    await store.advance(run, request(fence, 0, { ...older, publishes: [outbox(2, 'old')], backlogCounts: ledger }));
+    const backlogCounts = ['q', 'old'].map((queue) => ({ queue, held: 9 }));
+    await store.advance(run, request(fence, 0, { ...older, publishes: [outbox(2, 'old')], backlogCounts }));
     expect(await store.restore(run, { ...known, fence })).toEqual({ ok: true, rev: 3 });
     expect(await store.read(run)).toEqual(known);
     expect([await held(run, 'q'), await held(run, 'old')]).toEqual([4, 0]);
@@ -100,7 +100,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     const kept = new Map(Array.from({ length: huge.count }, (_, i) => [3 + i, succeeded(0, String(i)).keep!] as const));
     const slots = new Uint8Array((3 + huge.count) * slotBytes).fill(16, 3 * slotBytes);
     const { head } = (await store.read(run))!;
-    const known = { head: { ...head, rev: 9 }, slots, kept, maps: new Map([[1, huge]]), ledger: new Map(), outbox: [] };
+    const known = { head: { ...head, rev: 9 }, slots, kept, maps: new Map([[1, huge]]), backlogCounts: new Map(), outbox: [] };
     expect(await store.restore(run, { ...known, fence })).toEqual({ ok: true, rev: 9 });
     const stored = (await store.read(run))!;
     expect([stored.kept.size, stored.kept.get(100_002)]).toEqual([100_000, '99999']);

@@ -218,7 +218,7 @@ function roundSuite(open: () => Promise<OpenRunStore>): void {
   test('a new round may expand a map anew, with what is held', async () => {
     const { store, held, run, fence, slots } = await failedRun();
     const expansions = [{ step: 3, base: slots.length / slotBytes, count: 1, width: 3 }];
-    const given = { newRound: { slots, atTicks: 9, retried: 2 }, expansions, ledger: [{ queue: 'q', held: 1 }] };
+    const given = { newRound: { slots, atTicks: 9, retried: 2 }, expansions, backlogCounts: [{ queue: 'q', held: 1 }] };
     await store.advance(run, request(fence, 1, given));
     const stored = (await store.read(run))!;
     expect(stored.slots.length).toBe(slots.length + 3 * slotBytes);

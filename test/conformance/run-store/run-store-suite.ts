@@ -52,8 +52,8 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     });
     expect(begunAtMs).toBeGreaterThanOrEqual(now);
     expect(begunAtMs).toBeLessThanOrEqual(await store.nowMs());
-    const { slots, kept, maps, backlogCounts: ledger, outbox: waiting } = answer.stored;
-    expect([slots.length, kept.size, maps.size, ledger.size, waiting]).toEqual([0, 0, 0, 0, []]);
+    const { slots, kept, maps, backlogCounts, outbox: waiting } = answer.stored;
+    expect([slots.length, kept.size, maps.size, backlogCounts.size, waiting]).toEqual([0, 0, 0, 0, []]);
   });
 
   test('begun again it is found as it stands, whatever is said of its plan', async () => {
@@ -204,7 +204,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     const { run, fence } = await beginRun(store);
     const other = await beginRun(store, newUid(), fence);
     const told = (q: number, other: number) => ({
-      ledger: [
+      backlogCounts: [
         { queue: 'q', held: q },
         { queue: 'other', held: other },
       ],
@@ -344,8 +344,8 @@ function endSuite(open: () => Promise<OpenRunStore>): void {
   test('an ended run leaves registry and ledger; what it was can still be read; repeats are harmless', async () => {
     const { store, held } = await open();
     const { run, fence } = await beginRun(store);
-    const ledger = ['q', 'other'].map((queue) => ({ queue, held: 1 }));
-    await store.advance(run, request(fence, 0, { records: [succeeded(0, '1')], backlogCounts: ledger }));
+    const backlogCounts = ['q', 'other'].map((queue) => ({ queue, held: 1 }));
+    await store.advance(run, request(fence, 0, { records: [succeeded(0, '1')], backlogCounts }));
     for (const _ of [1, 2]) await store.end(run);
     expect(await store.registered(shard)).not.toContainEqual(run);
     expect([await held(run, 'q'), await held(run, 'other')]).toEqual([0, 0]);

@@ -188,8 +188,8 @@ test('the operator removes a deleted Workflow from the users of a cached value, 
   };
   const list = () => [{ metadata: { uid: 'live' }, spec: {} }];
   const reflectors = { workflows: { list, listUncached: list, subscribe: () => () => undefined } };
-  const objectless = { selectUnknownUids: (uids: string[]) => uids };
-  const bench = jobHarnessOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
+  const canvasRuns = { selectUnknownUids: (uids: string[]) => uids };
+  const bench = jobHarnessOf({ deleteStaleValues }, { reflectors, canvasRuns, config: {} });
   bench.open(connection);
   await bench.clock.advance(5_000);
   await expect.poll(() => client.smembers('o:arp:values:users:cache-3')).toEqual(['live']);

@@ -26,7 +26,7 @@ describe('arpeggio check', () => {
       'apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nmetadata: { name: x }\nspec: { task: a, args: [1.0] }\n';
     const { code, err } = await startCli(['check', '-'], { stdin }).ended;
     expect(code).toBe(0);
-    expect(err).toContain('stdin:4:25: warning: the API server would serve 1.0 as 1');
+    expect(err).toContain('stdin:4:25: warning: the API server would change 1.0 to 1');
   });
 
   test('names the options of a task that cannot be used, with their place and the way out', async () => {

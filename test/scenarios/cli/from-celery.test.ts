@@ -46,9 +46,9 @@ describe('arpeggio from-celery', () => {
 
   test.each([
     { input: '', says: 'stdin is empty; print it with json.dumps(canvas)' },
-    { input: "{'task': 'load'}", says: 'stdin is no JSON' },
-    { input: '[]x', says: 'stdin is no JSON' },
-    { input: '{"task": "load", "options": {"eta": "soon"}}', says: 'canvas.options.eta is no datetime' },
+    { input: "{'task': 'load'}", says: 'stdin is not valid JSON' },
+    { input: '[]x', says: 'stdin is not valid JSON' },
+    { input: '{"task": "load", "options": {"eta": "soon"}}', says: 'canvas.options.eta is not a datetime' },
   ])('refuses with a sentence, and prints nothing: $says', async ({ input, says }) => {
     const { code, out, err } = await printed(input);
     expect({ code, out }).toEqual({ code: 2, out: '' });

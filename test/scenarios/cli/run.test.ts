@@ -55,7 +55,7 @@ describe('the examples', () => {
     expect(cost).toMatchObject({ settled: true, steps: [{ slotSeconds: cost?.slotSeconds }] });
     expect(cost?.slotSeconds?.running).toBeGreaterThan(0);
     writeFileSync(other, 'my notes');
-    expect((await arpeggio(...example, other)).err).toContain('it is no cache of arpeggio run');
+    expect((await arpeggio(...example, other)).err).toContain('it is not a cache file written by arpeggio run');
     rmSync(folder, { recursive: true });
   });
 
@@ -86,7 +86,7 @@ describe('the examples', () => {
   test('what fails without a task is told with its place, once', async () => {
     const { code, err } = await run({ chain: [{ task: 'word' }, { map: { task: 'word' } }] });
     expect(code).toBe(1);
-    expect(err).toContain('\nspec.chain[1] failed with NotAList: what comes in is no list');
+    expect(err).toContain('\nspec.chain[1] failed with NotAList: the input of the map is not a list');
   });
 });
 
@@ -160,7 +160,7 @@ describe('what is written', () => {
     );
     const failed = { path: 'spec.map', task: 'word', state: 'Continued', errorType: 'BatchMismatch' };
     expect(JSON.parse(out)).toMatchObject(over.map((text, item) => ({ ...failed, item, value: `"${text}"` })));
-    expect([code, err]).toEqual([0, expect.stringContaining('22 tasks failed in all; -o failures lists each')]);
+    expect([code, err]).toEqual([0, expect.stringContaining('22 tasks failed in total; -o failures lists each')]);
   });
 
   test('a result with all its digits', async () => {
@@ -229,7 +229,7 @@ describe('cancelling', () => {
     const { code, err } = await process.ended;
     clearInterval(again);
     expect(code).toBe(130);
-    expect(err).toContain('left at once');
+    expect(err).toContain('exiting immediately');
   });
 
   test('SIGTERM cancels, and ends with 143', async () => {
@@ -242,7 +242,7 @@ describe('cancelling', () => {
   test('--timeout cancels, and ends with 124', async () => {
     const { code, err } = await run({ task: 'polite', finally: [{ task: 'tidy' }] }, '--timeout', '500ms');
     expect(code).toBe(124);
-    expect(err).toContain('--timeout 500ms passed: cancelling');
+    expect(err).toContain('--timeout 500ms expired: cancelling');
     expect(err).toContain('tidy after Cancelled');
   });
 
@@ -265,13 +265,13 @@ describe('what cannot be run ends with 2 and the way out', () => {
       why: 'no module',
       argv: ['run', '-', '-t', 'nowhere'],
       stdin: workflow({ task: 'word' }),
-      said: 'there is nothing at nowhere',
+      said: 'nowhere does not exist',
     },
     {
       why: 'a workflow in place of a module',
       argv: ['run', '-', '-t', 'examples/sum-of-squares/workflow.yaml'],
       stdin: workflow({ task: 'word' }),
-      said: 'workflow.yaml is no TypeScript and no JavaScript; give a task module that ends in .ts',
+      said: 'workflow.yaml is neither TypeScript nor JavaScript; give a task module that ends in .ts',
     },
     {
       why: 'an unknown task',
@@ -283,9 +283,9 @@ describe('what cannot be run ends with 2 and the way out', () => {
       why: 'several Workflows',
       argv: ['run', '-', '-t', tasks],
       stdin: two,
-      said: 'stdin holds 2 Workflows: choose one with --name one or --name two'.replace('stdin', '-'),
+      said: 'stdin contains 2 Workflows: choose one with --name one or --name two'.replace('stdin', '-'),
     },
-    { why: 'another name', argv: ['run', '-', '-t', tasks, '-n', 'three'], stdin: two, said: 'there are one, two' },
+    { why: 'another name', argv: ['run', '-', '-t', tasks, '-n', 'three'], stdin: two, said: 'it contains one, two' },
     { why: 'a broken file', argv: ['run', '-', '-t', tasks], stdin: 'kind: [', said: 'stdin:1:' },
     {
       why: 'an invalid spec',
@@ -303,7 +303,7 @@ describe('what cannot be run ends with 2 and the way out', () => {
       why: 'a suspended run',
       argv: ['run', '-', '-t', tasks],
       stdin: workflow({ task: 'word', suspend: true }),
-      said: 'nobody here would resume it',
+      said: 'a local run cannot be resumed',
     },
     { why: 'an unknown option', argv: ['run', '-', '--fast'], said: "Unknown option '--fast'" },
     {
@@ -338,11 +338,11 @@ describe('what cannot be run ends with 2 and the way out', () => {
 
 describe('a module that cannot be loaded is told by its place and the way out, and without a stack', () => {
   test.each([
-    { file: 'data.json', text: '{}', said: ' is no TypeScript and no JavaScript; give a task module that ends in .ts' },
+    { file: 'data.json', text: '{}', said: ' is neither TypeScript nor JavaScript; give a task module that ends in .ts' },
     {
       file: 'enum.ts',
       text: '\nenum A {\n  B,\n}\n',
-      said: ':2: SyntaxError: TypeScript enum is not supported in strip-only mode; Node takes types away',
+      said: ':2: SyntaxError: TypeScript enum is not supported in strip-only mode; Node only strips types',
     },
     { file: 'broken.ts', text: 'export function x( {', said: ':1: SyntaxError: ' },
     { file: 'throws.ts', text: '\n\nthrow new TypeError("at load");', said: ':3: TypeError: at load' },
