@@ -197,7 +197,7 @@ describe('the image of an entry', () => {
     ['the same one', ['app:2'], undefined, '1 from the cache'],
     ['another one', ['app:1'], 1, '1 from the cache, 1 produced by another image (app:1)'],
     ['one of two', ['app:1', 'app:2'], 1, '1 from the cache, 1 produced by another image (app:1 or app:2)'],
-    ['an unknown one', [], 1, '1 from the cache, 1 made by an unknown image'],
+    ['an unknown one', [], 1, '1 from the cache, 1 produced by an unknown image'],
   ])('shows in status, and with sameImage decides: %s', async (_, running, cachedByOtherImage, words) => {
     const { world, engine, images } = await withImages();
     images.running = running;

@@ -218,7 +218,9 @@ describe('a task of a Celery queue that is in no list and in no books', () => {
     await world.clock.advance(600_000);
     expect(world.waiting).toEqual([]);
     expect(stateOf(driver)).toBe('Active');
-    expect(world.warnings).toEqual(['cannot determine yet what happened to a task that is no longer queued, because the query to the Celery workers was inconclusive']);
+    expect(world.warnings).toEqual([
+      'cannot determine yet what happened to a task that is no longer queued, because the query to the Celery workers was inconclusive',
+    ]);
     world.silence = undefined;
     await world.clock.advance(30_000);
     expect(world.waiting).toHaveLength(1);

@@ -45,7 +45,9 @@ describe('a canvas of the TypeScript client', () => {
   test('does not run with another finally than the one that its spec shows', async () => {
     const workflow = canvas.toWorkflow(options);
     const edited = { ...workflow, spec: { ...workflow.spec, finally: [{ task: 'flaky' }] } };
-    await expect(runWorkflow(edited, { tasks: tasksFailing(0) })).rejects.toThrow('contains tasks or arguments that differ');
+    await expect(runWorkflow(edited, { tasks: tasksFailing(0) })).rejects.toThrow(
+      'contains tasks or arguments that differ',
+    );
   });
 
   test.each([

@@ -45,7 +45,10 @@ test('what the engine itself says of a failure is told in any case, for it holds
   const driver = await world.begin(await world.engine(), { chain: [{ task: 'a' }, { map: { task: 'b' } }] });
   await world.succeed(world.take(), secret);
   const { failures, conditions } = shown(driver, false);
-  expect(failures?.[0]).toMatchObject({ type: 'NotAList', message: expect.stringContaining('is not a list') as string });
+  expect(failures?.[0]).toMatchObject({
+    type: 'NotAList',
+    message: expect.stringContaining('is not a list') as string,
+  });
   expect(conditions?.[0]?.message).toContain('make the previous step return a list');
 });
 

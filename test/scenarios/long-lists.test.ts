@@ -216,7 +216,9 @@ describe('without a value store, a list that is too long', () => {
     expect([root, names.length, world.waiting]).toEqual(['Failed', calls, []]);
     expect(status.failures?.[0]).toMatchObject({ path, type: 'ResultTooLarge' });
     expect(status.failures?.[0]?.message).toMatch(
-      new RegExp(`already total 1\\d{4} bytes, but spec\\S+ can receive at most ${listBytes}; .* values .*payloads.maxListBytes`),
+      new RegExp(
+        `already total 1\\d{4} bytes, but spec\\S+ can receive at most ${listBytes}; .* values .*payloads.maxListBytes`,
+      ),
     );
   });
 

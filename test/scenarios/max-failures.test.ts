@@ -40,7 +40,10 @@ describe('within maxFailures', () => {
       link: [{ task: 'yes' }],
       linkError: [{ task: 'no' }],
     });
-    expect([names, message]).toEqual([['boom', 'told', 'yes'], '0 of 1 tasks succeeded, 1 failed without failing the run']);
+    expect([names, message]).toEqual([
+      ['boom', 'told', 'yes'],
+      '0 of 1 tasks succeeded, 1 failed without failing the run',
+    ]);
   });
 
   test('a member counts only after its retries', async () => {

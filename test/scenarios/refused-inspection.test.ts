@@ -25,5 +25,7 @@ test.each([
   await world.clock.advance(60_000);
   expect(world.take().task).toBe('open');
   expect(world.waiting).toEqual([]);
-  expect(warnings).toEqual(['the broker refused a query about queue closed, so lost tasks cannot be detected there for now']);
+  expect(warnings).toEqual([
+    'the broker refused a query about queue closed, so lost tasks cannot be detected there for now',
+  ]);
 });

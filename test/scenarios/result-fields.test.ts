@@ -47,7 +47,7 @@ describe('a field of a named result', () => {
   ])('that is not there fails the step that asks: $says', async ({ element, name, says }) => {
     const run = await ran(element, told(of(name)));
     expect(run.failures).toMatchObject([{ path: 'spec.chain[1]', type: 'NoSuchField' }]);
-    expect(run.message).toContain(`{$result: ${name}} finds nothing: ${says}`);
+    expect(run.message).toContain(`{$result: ${name}} cannot be resolved: ${says}`);
     expect(run.callsOf('tell')).toEqual([]);
   });
 });

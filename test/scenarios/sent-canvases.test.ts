@@ -57,7 +57,10 @@ describe('headers', () => {
     const [message] = await messagesOf(workflowOf(reading));
     expect(message).toMatchObject({ task: 'a', ignoreResult: false, id: expect.stringMatching(/^.{36}$/) as string });
     expect(message?.headers.get('arpeggio_key')).toMatch(/\/0\/0"$/);
-    expect(reading).toHaveProperty('warnings.0', expect.stringContaining('has the header id, which only Arpeggio sets'));
+    expect(reading).toHaveProperty(
+      'warnings.0',
+      expect.stringContaining('has the header id, which only Arpeggio sets'),
+    );
   });
 
   test('that the broker cannot carry are refused at once', () => {
@@ -198,7 +201,10 @@ test('the id of a task of another run is not used, with a warning, and no refusa
   const text = runMessage(chain([sig('a', [], { options: { task_id: id } })]));
   const reading = readCanvas(text, canvasParseContext);
   expect(await messagesOf(workflowOf(reading))).toMatchObject([{ id: expect.stringMatching(/^aaaaaaaa-/) as string }]);
-  expect(reading).toHaveProperty('warnings.0', expect.stringContaining('has a task_id that belongs to a task of a Workflow'));
+  expect(reading).toHaveProperty(
+    'warnings.0',
+    expect.stringContaining('has a task_id that belongs to a task of a Workflow'),
+  );
   expect(clientIdsOfMessage(text).ids).toEqual([]);
 });
 

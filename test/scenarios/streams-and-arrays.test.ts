@@ -9,16 +9,19 @@ const binary = { task: 'a', name: 'a', binary: true };
 test.each([
   {
     spec: { chain: [binary, { task: 'b', when: 'result != null' }] },
-    says: 'spec.chain[0].binary: is on a task whose result a condition reads',
+    says: 'spec.chain[0].binary: is set on a task whose result a condition reads',
   },
   {
     spec: { chain: [binary, { map: { task: 'b' } }] },
-    says: 'spec.chain[0].binary: is on a task whose result a map takes its items from',
+    says: 'spec.chain[0].binary: is set on a task whose result a map reads for its items',
   },
-  { spec: { map: { task: 'a', range: 2, chunk: 2, stream: true } }, says: 'spec.map.stream: cannot go with chunk' },
+  {
+    spec: { map: { task: 'a', range: 2, chunk: 2, stream: true } },
+    says: 'spec.map.stream: cannot be combined with chunk',
+  },
   { spec: { task: 'a', link: [{ task: 'b', stream: true }] }, says: 'spec.link[0].stream: is not supported within' },
   { spec: { task: 'a', finally: [{ task: 'b', binary: true }] }, says: 'spec.finally[0].binary: is not supported' },
-  { spec: { group: [], stream: true }, says: 'spec.stream: goes with a task only' },
+  { spec: { group: [], stream: true }, says: 'spec.stream: is valid only on a task' },
 ])('a spec is refused: $says', ({ spec, says }) => {
   const parsed = parseWorkflowSpec(spec);
   expect(parsed.ok ? '' : summariseProblems(parsed.error)).toContain(says);

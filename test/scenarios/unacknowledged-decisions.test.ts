@@ -87,7 +87,7 @@ test('a run is written back in the end, however often its shard is taken meanwhi
   const driver = await world.begin(await world.engine({ store: storeWith(world, { restore }) }), chain);
   world.store.lose(driver.run.key.uid);
   await world.succeed(world.take(), [1]);
-  expect(driver.error?.message).toContain('took shard');
+  expect(driver.error?.message).toContain('took over shard');
   await world.clock.advance(2_000);
   expect([refusals, driver.losses.times, driver.error]).toEqual([-1, 1, undefined]);
 });

@@ -142,7 +142,9 @@ describe('runWorkflow', () => {
     const limited = await runWorkflow({ task: 'forever', timeLimit: '1h' }, forever);
     expect(limited).toMatchObject({
       state: 'Failed',
-      failures: [{ type: 'TimeLimitExceeded', message: 'the task ran longer than its time limit of 3600 s, and was terminated' }],
+      failures: [
+        { type: 'TimeLimitExceeded', message: 'the task ran longer than its time limit of 3600 s, and was terminated' },
+      ],
       clock: { elapsedMs: 3_600_000 },
     });
     const late = await runWorkflow({ task: 'forever', deadline: '2h' }, forever);
@@ -258,7 +260,11 @@ describe('runWorkflow', () => {
       { spec: { task: 'a' } },
       'the object has no apiVersion and no kind; a Workflow begins with apiVersion: arpeggio.dev/v1alpha1 and kind: Workflow',
     ],
-    ['a task that is not given', { task: 'b' }, 'spec.task: the option "tasks" does not have this task; the known tasks are: a'],
+    [
+      'a task that is not given',
+      { task: 'b' },
+      'spec.task: the option "tasks" does not have this task; the known tasks are: a',
+    ],
   ])('rejects %s', async (_why, spec, message) => {
     await expect(runWorkflow(spec, { tasks: { a: () => 1 } })).rejects.toThrow(message);
   });
@@ -267,7 +273,9 @@ describe('runWorkflow', () => {
     'rejects the options %j, for they hold no tasks',
     async (options) => {
       const run = runWorkflow({ task: 'a' }, options as unknown as TestOptions);
-      await expect(run).rejects.toThrow('pass an object that maps task names to functions: runWorkflow(workflow, { tasks: {');
+      await expect(run).rejects.toThrow(
+        'pass an object that maps task names to functions: runWorkflow(workflow, { tasks: {',
+      );
     },
   );
 

@@ -55,7 +55,10 @@ describe.each(otherServers)('on %s', (name) => {
     for (const call of ["'GET', 'text'", "'SELECT', '0'", "'PUBLISH', 'b', '1'"])
       expect(isNotPermitted(await refused(weak, `return redis.call(${call})`))).toBe(true);
     const census = await new RedisBroker({ client: weak, prefix: '', settleMs: 0 }).queryWorkers(new Set(['a']));
-    expect(census.workers).toMatchObject({ ok: false, error: expect.stringContaining('is not permitted to send remote control commands') as string });
+    expect(census.workers).toMatchObject({
+      ok: false,
+      error: expect.stringContaining('is not permitted to send remote control commands') as string,
+    });
   });
 
   test('a script that finds no memory is told as that', async () => {

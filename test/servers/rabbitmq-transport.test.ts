@@ -320,7 +320,11 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
   test.each([
     ['vhost', 'missing', /has no virtual host missing, or this account has no access to it/],
     ['password', 'wrong', /refuses the user name or the password/],
-    ['isGuarded', true, /^the host name 127.0.0.1 resolves to 127.0.0.1, which the operator is not allowed to connect to/],
+    [
+      'isGuarded',
+      true,
+      /^the host name 127.0.0.1 resolves to 127.0.0.1, which the operator is not allowed to connect to/,
+    ],
   ])('says what is wrong with the %s', async (field, value, said) => {
     const errors: string[] = [];
     const address = { ...rabbit.address, username: 'guest', password: 'guest', [field]: value };

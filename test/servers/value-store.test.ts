@@ -78,9 +78,7 @@ test('a store whose account was changed is asked with the new one', async () => 
 test('a run whose name is a path is stored nowhere', async () => {
   const [, ...others] = stores.map(([, open]) => open());
   for (const store of others)
-    await expect(store.put({ run: '../other', digest: 'a' }, Buffer.from('1'))).rejects.toThrow(
-      /has no valid run id/,
-    );
+    await expect(store.put({ run: '../other', digest: 'a' }, Buffer.from('1'))).rejects.toThrow(/has no valid run id/);
 });
 
 test('a value on a volume has its name only when it is whole, and every user can delete it', async () => {

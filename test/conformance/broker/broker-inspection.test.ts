@@ -265,7 +265,9 @@ test('an operator that listens for revoked canvases is no worker', async () => {
   const revoked: string[] = [];
   await canvases.subscribeToRevokes((ids) => revoked.push(...ids));
   const { broker, consume } = onRedis('listened:');
-  expect(whyNot(await broker.queryWorkers(new Set(['gone'])))).toBe('no worker is currently listening for remote control commands');
+  expect(whyNot(await broker.queryWorkers(new Set(['gone'])))).toBe(
+    'no worker is currently listening for remote control commands',
+  );
   const worker = await consume('pod');
   await worker.serveRemoteControl('pool@pod', answering(idle));
   const { workers } = await broker.queryWorkers(new Set(['gone']));

@@ -94,7 +94,9 @@ describe('a connection through Sentinels', () => {
 
   test('that names the Redis itself is told that it is no Sentinel', async () => {
     const url = `sentinel://127.0.0.1:${await watched.master()}`;
-    expect(await toldOf({ url })).toContain('is not a Sentinel: write redis:// for a Redis, or use the port of its Sentinel');
+    expect(await toldOf({ url })).toContain(
+      'is not a Sentinel: write redis:// for a Redis, or use the port of its Sentinel',
+    );
   });
 });
 

@@ -100,7 +100,14 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     const kept = new Map(Array.from({ length: huge.count }, (_, i) => [3 + i, succeeded(0, String(i)).keep!] as const));
     const slots = new Uint8Array((3 + huge.count) * slotBytes).fill(16, 3 * slotBytes);
     const { head } = (await store.read(run))!;
-    const known = { head: { ...head, rev: 9 }, slots, kept, maps: new Map([[1, huge]]), backlogCounts: new Map(), outbox: [] };
+    const known = {
+      head: { ...head, rev: 9 },
+      slots,
+      kept,
+      maps: new Map([[1, huge]]),
+      backlogCounts: new Map(),
+      outbox: [],
+    };
     expect(await store.restore(run, { ...known, fence })).toEqual({ ok: true, rev: 9 });
     const stored = (await store.read(run))!;
     expect([stored.kept.size, stored.kept.get(100_002)]).toEqual([100_000, '99999']);

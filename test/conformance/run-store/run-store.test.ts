@@ -57,10 +57,7 @@ describe('what the run store leaves in Redis', () => {
     const backlogCounts = [{ queue: 'gpu', held: 2 }];
     const records = [succeeded(1, '1.0')];
     const expansions = [{ step: 3, base: 7, count: 2, width: 3 }];
-    await store.advance(
-      run,
-      request(fence, 0, { records, publishes: [outbox(2, 'e')], backlogCounts, expansions }),
-    );
+    await store.advance(run, request(fence, 0, { records, publishes: [outbox(2, 'e')], backlogCounts, expansions }));
     await store.advance(run, request(fence, 1, { records: [succeeded(11, '[2]')] }));
     const { uid, run48 } = run;
     expect(await own.hgetall(`keys-arp:r:${uid}:h`)).toEqual({

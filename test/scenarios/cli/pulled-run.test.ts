@@ -34,5 +34,8 @@ test('a run from a cluster goes on at home: what succeeded there keeps its resul
 
 test('a file that is no pulled run is refused with the way to one', async () => {
   const { code, err } = await arpeggio('run', '--from', fileOf('other.json', '{}'), '--tasks', 'none');
-  expect([code, err]).toEqual([2, expect.stringContaining('--from expects a file written by kubectl arpeggio pull NAME') as string]);
+  expect([code, err]).toEqual([
+    2,
+    expect.stringContaining('--from expects a file written by kubectl arpeggio pull NAME') as string,
+  ]);
 });

@@ -338,7 +338,11 @@ describe('what cannot be run ends with 2 and the way out', () => {
 
 describe('a module that cannot be loaded is told by its place and the way out, and without a stack', () => {
   test.each([
-    { file: 'data.json', text: '{}', said: ' is neither TypeScript nor JavaScript; give a task module that ends in .ts' },
+    {
+      file: 'data.json',
+      text: '{}',
+      said: ' is neither TypeScript nor JavaScript; give a task module that ends in .ts',
+    },
     {
       file: 'enum.ts',
       text: '\nenum A {\n  B,\n}\n',
