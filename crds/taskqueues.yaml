@@ -419,7 +419,7 @@ spec:
                       description: The size threshold, such as 256Ki or 1Mi. Results up to this size are still stored in Redis.
                   required:
                     - above
-                  description: Stores large results of this queue's tasks in the object store or on the volume set by the key values of the connection Secret. Only a reference is passed on, but the receiving task sees the value. This field has no effect if the connection has neither.
+                  description: Stores large results of this queue's tasks in the object store or on the volume set by the values key of the connection Secret. Only a reference is passed on, but the receiving task sees the value. This field has no effect if the connection has neither.
                   nullable: true
                 deadLetters:
                   type: object

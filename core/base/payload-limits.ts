@@ -38,7 +38,7 @@ export function raiseLimitHint(limit: keyof typeof settings): string {
 
 /** Advice for a list that is too large when no value store is configured. */
 export const valueStoreHint =
-  'configure a value store (object store or volume) in the key values of the connection Secret';
+  'configure a value store (object store or volume) in the values key of the connection Secret';
 
 export function listTooLargeHint(hasValueStore: boolean): string {
   return `${hasValueStore ? '' : `${valueStoreHint}, or `}return references instead of values; ${raiseLimitHint('listBytes')}`;

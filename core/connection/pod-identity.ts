@@ -45,7 +45,7 @@ export function identitySourceOf(env: Variables): IdentitySource | undefined {
 export const renewKeysBeforeMs = 5 * 60_000;
 
 export const noIdentityMessage =
-  'the key values of the connection Secret has identity=pod, but this pod has no AWS identity: give its ' +
+  'the values key of the connection Secret has identity=pod, but this pod has no AWS identity: give its ' +
   'service account an IAM role, with IRSA or EKS Pod Identity, and restart the pod';
 
 const tryLater = 'the service is overloaded or failing; this is usually temporary';

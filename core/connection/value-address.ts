@@ -56,11 +56,11 @@ export function parseValueAddress(
   if (values === undefined)
     return account === undefined
       ? ok(undefined)
-      : fail([account, `requires the key values, which is missing; set it to a URL such as ${example}`]);
+      : fail([account, `requires the values key, which is missing; set it to a URL such as ${example}`]);
   const volume = parseValueVolume(values.trim());
   if (volume === undefined) return parseObjectStore(values.trim(), data, allowedHosts);
   if (!volume.ok) return fail(['values', volume.error]);
-  return account === undefined ? volume : fail([account, 'is not used when the key values is a volume; remove it']);
+  return account === undefined ? volume : fail([account, 'is not used when the values key is a volume; remove it']);
 }
 
 function parseObjectStore(
@@ -85,9 +85,9 @@ function validateAccount(
     const key = accessKey === '' ? 'valuesSecretKey' : 'valuesAccessKey';
     return accessKey + secretKey === ''
       ? undefined
-      : [key, 'is not used when the key values has identity=pod; remove it'];
+      : [key, 'is not used when the values key has identity=pod; remove it'];
   }
-  const orIdentity = 'or add identity=pod to the URL in the key values';
+  const orIdentity = 'or add identity=pod to the URL in the values key';
   if (accessKey === '')
     return ['valuesAccessKey', `is missing; give the access key for the object store, ${orIdentity}`];
   return secretKey === '' ? ['valuesSecretKey', 'is missing; give the secret key for the object store'] : undefined;

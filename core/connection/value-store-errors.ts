@@ -2,14 +2,14 @@
 // for each. The Python launcher gets the same tables through generated code.
 
 const full = 'the store is full: increase its capacity, or delete finished Workflows';
-const otherRegion = "add the bucket's region as ?region= to the key values of the connection Secret";
+const otherRegion = "add the bucket's region as ?region= to the values key of the connection Secret";
 const closed = 'AWS has disabled the account or the bucket; contact AWS support';
 
 /** Advice for each error code of an object store, up to the code's first dot. */
 export const storeErrorAdvice: Readonly<Record<string, string>> = {
-  NoSuchBucket: 'create the bucket, or set another one in the key values of the connection Secret',
+  NoSuchBucket: 'create the bucket, or set another one in the values key of the connection Secret',
   AccessDenied:
-    'allow the account to get, put, list and delete objects under the prefix in the key values of the ' +
+    'allow the account to get, put, list and delete objects under the prefix in the values key of the ' +
     "connection Secret, and to use the bucket's KMS key if it has one",
   InvalidAccessKeyId:
     'check the key valuesAccessKey of the connection Secret, and the region or endpoint in its key values',
@@ -21,7 +21,7 @@ export const storeErrorAdvice: Readonly<Record<string, string>> = {
   TemporaryRedirect: `a new bucket takes time to become available; if this persists, ${otherRegion}`,
   ExpiredToken: "the pod's temporary credentials have expired: check the clock of its node",
   InvalidToken:
-    "the pod's credentials are not valid in this region: check ?region= in the key values of the connection Secret",
+    "the pod's credentials are not valid in this region: check ?region= in the values key of the connection Secret",
   InvalidObjectState:
     'the value was archived: exclude the objects under the prefix from lifecycle rules that archive them',
   AllAccessDisabled: closed,
@@ -39,7 +39,7 @@ export const missingValueMessage =
 /** Advice for all other codes: for failures of the store itself, and for requests that it rejects. */
 export const fallbackStoreAdvice = {
   ofStore: 'the store is overloaded or failing, or the network to it is slow',
-  ofRequest: 'check the key values of the connection Secret, and the permissions of its account',
+  ofRequest: 'check the values key of the connection Secret, and the permissions of its account',
 } as const;
 
 /** Codes that come with a 3xx or 4xx status although a retry may succeed. */
@@ -73,5 +73,5 @@ export const missingResultsMessage = 'results of its list are not in the Redis o
 
 export const unavailableArgumentMessage = 'an argument could not be loaded';
 export const binaryNeedsStoreMessage =
-  "the step sets binary, but this worker's connection has no value store; add the key values to the connection " +
+  "the step sets binary, but this worker's connection has no value store; add the values key to the connection " +
   'Secret, or remove binary';

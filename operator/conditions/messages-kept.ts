@@ -19,7 +19,7 @@ export function judgeMessagesKept(
   if (known.state === 'NotAsked') {
     const message =
       `cannot check whether ${brokerName} drops messages from queue ${queueName}: set the URL of its management ` +
-      `API in the key management of the connection Secret ${connection}`;
+      `API in the management key of the connection Secret ${connection}`;
     return verdict('Unknown', 'NoManagement', message);
   }
   if (known.state === 'Unavailable') {

@@ -1553,7 +1553,7 @@ LIST_AHEAD_BYTES = 16777216
 VALUE_READ_CONCURRENCY = 8
 UNREAD_RESULTS = "an argument could not be loaded"
 GONE_RESULTS = "results of its list are not in the Redis of the run"
-BINARY_NEEDS_STORE = "the step sets binary, but this worker's connection has no value store; add the key values to the connection Secret, or remove binary"
+BINARY_NEEDS_STORE = "the step sets binary, but this worker's connection has no value store; add the values key to the connection Secret, or remove binary"
 VALUE_URL_KEY = "arpeggio.dev/value"
 VALUE_MARK_KEY = "arpeggio.dev/mark"
 VALUE_RUNS_KEY = "arp:values"
@@ -1563,17 +1563,17 @@ VOLUME_TROUBLE_MS = 90000
 VOLUME_PATH = "/etc/arpeggio/values"
 GONE_VALUE = "is not there any more: a person or a lifecycle rule deleted it; create the Workflow again"
 STORE_WAYS_OUT = {
-    "NoSuchBucket": "create the bucket, or set another one in the key values of the connection Secret",
-    "AccessDenied": "allow the account to get, put, list and delete objects under the prefix in the key values of the connection Secret, and to use the bucket's KMS key if it has one",
+    "NoSuchBucket": "create the bucket, or set another one in the values key of the connection Secret",
+    "AccessDenied": "allow the account to get, put, list and delete objects under the prefix in the values key of the connection Secret, and to use the bucket's KMS key if it has one",
     "InvalidAccessKeyId": "check the key valuesAccessKey of the connection Secret, and the region or endpoint in its key values",
     "SignatureDoesNotMatch": "check the key valuesSecretKey of the connection Secret",
     "RequestTimeTooSkewed": "the clocks of this machine and of the store differ by more than 15 minutes",
-    "AuthorizationHeaderMalformed": "add the bucket's region as ?region= to the key values of the connection Secret",
-    "PermanentRedirect": "add the bucket's region as ?region= to the key values of the connection Secret",
-    "IllegalLocationConstraintException": "add the bucket's region as ?region= to the key values of the connection Secret",
-    "TemporaryRedirect": "a new bucket takes time to become available; if this persists, add the bucket's region as ?region= to the key values of the connection Secret",
+    "AuthorizationHeaderMalformed": "add the bucket's region as ?region= to the values key of the connection Secret",
+    "PermanentRedirect": "add the bucket's region as ?region= to the values key of the connection Secret",
+    "IllegalLocationConstraintException": "add the bucket's region as ?region= to the values key of the connection Secret",
+    "TemporaryRedirect": "a new bucket takes time to become available; if this persists, add the bucket's region as ?region= to the values key of the connection Secret",
     "ExpiredToken": "the pod's temporary credentials have expired: check the clock of its node",
-    "InvalidToken": "the pod's credentials are not valid in this region: check ?region= in the key values of the connection Secret",
+    "InvalidToken": "the pod's credentials are not valid in this region: check ?region= in the values key of the connection Secret",
     "InvalidObjectState": "the value was archived: exclude the objects under the prefix from lifecycle rules that archive them",
     "AllAccessDisabled": "AWS has disabled the account or the bucket; contact AWS support",
     "AccountProblem": "AWS has disabled the account or the bucket; contact AWS support",
@@ -1584,7 +1584,7 @@ STORE_WAYS_OUT = {
 }
 OTHER_WAYS_OUT = {
     "ofStore": "the store is overloaded or failing, or the network to it is slow",
-    "ofRequest": "check the key values of the connection Secret, and the permissions of its account",
+    "ofRequest": "check the values key of the connection Secret, and the permissions of its account",
 }
 PASSING_CODES = ["RequestTimeout","IncompleteBody","OperationAborted","TemporaryRedirect","KMS.ThrottlingException"]
 ISSUER_WAYS_OUT = {
@@ -1637,7 +1637,7 @@ RECORD_KEY = "arp:record"
 RECORD_BYTES_KEY = "arp:record:bytes"
 RESULT_KEY = "celery-task-meta-"
 REPLACES_HEADER = "arpeggio_replaces"
-NO_IDENTITY = "the key values of the connection Secret has identity=pod, but this pod has no AWS identity: give its service account an IAM role, with IRSA or EKS Pod Identity, and restart the pod"
+NO_IDENTITY = "the values key of the connection Secret has identity=pod, but this pod has no AWS identity: give its service account an IAM role, with IRSA or EKS Pod Identity, and restart the pod"
 RENEW_KEYS_BEFORE_MS = 300000
 FOLLOWS_HEADER = "arpeggio_follows"
 CLEARED_FIELD = "arpeggio_cleared"

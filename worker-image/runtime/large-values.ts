@@ -160,7 +160,7 @@ export class LargeValues {
     const { values } = this.#ports;
     const what = `an argument of ${bytes} bytes is in ${url}`;
     if (values === undefined)
-      throw new Error(`${what}, but this worker's connection Secret has no value store (the key values)`);
+      throw new Error(`${what}, but this worker's connection Secret has no value store (the values key)`);
     const digest = url.slice(-64);
     const run = isCacheFolder(folderOf(url)) ? folderOf(url) : ownRun;
     if (url !== `${values.url}/${run}/${digest}` || !/^[0-9a-f]{64}$/.test(digest))

@@ -39,7 +39,7 @@ class Sources:
         store, run, url = self._store, self._run, reference[shared.VALUE_URL_KEY]
         digest, what = url[-64:], f'an argument of {reference["bytes"]} bytes is in {url}'
         if store is None:
-            raise ValueUnavailable(f"{what}, but this worker's connection Secret has no value store (the key values)")
+            raise ValueUnavailable(f"{what}, but this worker's connection Secret has no value store (the values key)")
         folder = url[:-65].rpartition('/')[2]
         if folder.startswith(shared.CACHE_FOLDER_START):  # Any run may read the values of cached tasks.
             run = folder

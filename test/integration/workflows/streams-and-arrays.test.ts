@@ -159,7 +159,7 @@ test.each([
   { kind: 'masked', from: 'numpy', to: 'numpy', says: /EncodeError.*MaskedArray cannot be stored without losing/ },
   { kind: 'dates', from: 'numpy', to: 'typescript', says: /ValueUnavailable.*M8.*JavaScript does not support/ },
   { kind: 'dates', from: 'numpy', to: 'old', says: /ValueUnavailable.*M8.*add numpy to the image/ },
-  { kind: 'shared', from: 'storeless', to: 'numpy', says: /ValueNotStored.*add the key values/ },
+  { kind: 'shared', from: 'storeless', to: 'numpy', says: /ValueNotStored.*add the values key/ },
 ] as const)('an array of the kind $kind from $from to $to fails by name', async ({ kind, from, to, says }) => {
   const got = await endOf(from, task('make', from, { ...binary, args: [kind] }), task('show', to));
   expect(JSON.stringify(got)).toMatch(says);

@@ -40,16 +40,16 @@ describe('the value store of a connection', () => {
     {
       data: { ...account, values: 's3://bucket?identity=pod' },
       key: 'valuesAccessKey',
-      says: /not used when the key values has identity/,
+      says: /not used when the values key has identity/,
     },
     { data: { values: 's3://bucket?identity=node' }, key: 'values', says: /write identity=pod/ },
     { data: { values: 's3://bucket' }, key: 'valuesAccessKey', says: /is missing/ },
     { data: { values: 's3://bucket', valuesAccessKey: 'me' }, key: 'valuesSecretKey', says: /is missing/ },
-    { data: account, key: 'valuesAccessKey', says: /requires the key values/ },
+    { data: account, key: 'valuesAccessKey', says: /requires the values key/ },
     {
       data: { ...account, values: 'volume://v' },
       key: 'valuesAccessKey',
-      says: /not used when the key values is a volume/,
+      says: /not used when the values key is a volume/,
     },
   ])('is refused with the key $key: $says', ({ data, key, says }) => {
     const parsed = parseValueAddress(data, undefined);

@@ -94,7 +94,7 @@ describe('a large argument', () => {
     const elsewhere = toRunStateText(referenceText({ url: `s3://elsewhere/run/${'0'.repeat(64)}`, bytes: 5 }), true);
     expect(await run(worker(values).given, messageOf('run', elsewhere))).toMatchObject({ kind: 'Failed' });
     const own = messageOf('run', await keptOf(values, 'run'));
-    expect(JSON.stringify(await run(worker(undefined).given, own))).toMatch(/has no value store \(the key values\)/);
+    expect(JSON.stringify(await run(worker(undefined).given, own))).toMatch(/has no value store \(the values key\)/);
   });
 });
 

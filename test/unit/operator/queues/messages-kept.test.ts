@@ -53,7 +53,7 @@ test('what is not known is said to be unknown, with the way out', () => {
   expect(judgeMessagesKept('jobs', { state: 'NotAsked' }, mq)).toMatchObject({
     status: 'Unknown',
     message:
-      'cannot check whether RabbitMQ drops messages from queue jobs: set the URL of its management API in the key management of the connection Secret mq',
+      'cannot check whether RabbitMQ drops messages from queue jobs: set the URL of its management API in the management key of the connection Secret mq',
   });
   const away = judgeMessagesKept('jobs', { state: 'Unavailable', message: 'it is away' }, mq);
   expect(away).toMatchObject({ status: 'Unknown', reason: 'ManagementUnavailable' });
