@@ -28,6 +28,8 @@ test('what comes after the end of its task is told, and fails nobody', async () 
   const run = await runWorkflow({ task: 'forgets' }, { tasks: { forgets } });
   expect(run).toMatchObject({ state: 'Succeeded', result: 'done' });
   late.resolve(undefined);
-  await expect.poll(() => told.mock.calls.flat().join()).toMatch(/^task forgets \(\S+\) left an error .*audit service/);
+  await expect
+    .poll(() => told.mock.calls.flat().join())
+    .toMatch(/^task forgets \(\S+\) threw an uncaught error .*audit service/);
   told.mockRestore();
 });

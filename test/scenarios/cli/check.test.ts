@@ -9,7 +9,7 @@ describe('arpeggio check', () => {
   test('finds nothing wrong with the examples, and draws them', async () => {
     const { code, out, err } = await arpeggio('check', ...examples, 'examples/pools.yaml', '--tasks', 'examples');
     expect(code).toBe(0);
-    expect(err).toBe('0 errors, 0 warnings (5 sound Workflows, 3 TaskQueues, 3 WorkerPools)\n');
+    expect(err).toBe('0 errors, 0 warnings (5 valid Workflows, 3 TaskQueues, 3 WorkerPools)\n');
     expect(out).toContain('Workflow ml-pipeline\nchain\n├─ list_files\n├─ map');
   });
 

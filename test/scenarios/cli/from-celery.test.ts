@@ -32,7 +32,7 @@ describe('arpeggio from-celery', () => {
       ].join('\n'),
     );
     const checked = await startCli(['check', '-'], { stdin: out }).ended;
-    expect(checked.err).toBe('0 errors, 0 warnings (1 sound Workflow, 0 TaskQueues, 0 WorkerPools)\n');
+    expect(checked.err).toBe('0 errors, 0 warnings (1 valid Workflow, 0 TaskQueues, 0 WorkerPools)\n');
   });
 
   test('prints the TaskQueues of an app, and warns of what they cannot say', async () => {
@@ -41,7 +41,7 @@ describe('arpeggio from-celery', () => {
     expect(code).toBe(0);
     expect(err).toContain('warning: the route of video.* sets priority');
     const checked = await startCli(['check', '-'], { stdin: out }).ended;
-    expect(checked.err).toBe('0 errors, 0 warnings (0 sound Workflows, 2 TaskQueues, 0 WorkerPools)\n');
+    expect(checked.err).toBe('0 errors, 0 warnings (0 valid Workflows, 2 TaskQueues, 0 WorkerPools)\n');
   });
 
   test.each([

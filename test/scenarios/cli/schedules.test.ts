@@ -15,7 +15,7 @@ test('from-celery --beat prints schedules for which check shows the next five ti
   );
   expect(printed).toMatchObject({
     code: 2,
-    err: expect.stringMatching(/^error: the entry dusk is left out/) as string,
+    err: expect.stringMatching(/^error: the entry dusk is skipped/) as string,
   });
   const argo =
     'apiVersion: argoproj.io/v1alpha1\nkind: CronWorkflow\nmetadata: { name: friday }\nspec: { schedules: [] }\n';
@@ -48,9 +48,9 @@ test('check warns of a step that is longer than its field', async () => {
   const spec = { cron: ['*/60 * * * *', '*/90 * * * *', '0 */24 * * *', '0 */36 * * *'], workflow: { task: 'a' } };
   const schedule = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'CronWorkflow', metadata: { name: 'one' }, spec };
   const { code, err } = await piped(JSON.stringify(schedule), 'check');
-  expect([code, err.match(/warning: \S+ the step \d+/g)]).toEqual([
+  expect([code, err.match(/warning: \S+ the cron step \d+/g)]).toEqual([
     0,
-    ['warning: spec.cron[1]: the step 90', 'warning: spec.cron[3]: the step 36'],
+    ['warning: spec.cron[1]: the cron step 90', 'warning: spec.cron[3]: the cron step 36'],
   ]);
 });
 
@@ -58,5 +58,7 @@ test('run starts one run of a CronWorkflow, for the time of --at', async () => {
   const words = 'run examples/scheduled/cron-workflow.yaml -t examples/scheduled -n every-minute --at 2026-01-31T02:30';
   const { code, out, err } = await startCli(words.split(' ')).ended;
   expect([code, JSON.parse(out)]).toMatchObject([0, { startedAt: '2026-01-31T02:30:00Z' }]);
-  expect(err).toContain('every-minute: runs for 2026-01-31T02:30:00Z; previousTime is 2026-01-31T02:29:00Z\n');
+  expect(err).toContain(
+    'every-minute: running for the scheduled time 2026-01-31T02:30:00Z; previousTime is 2026-01-31T02:29:00Z\n',
+  );
 });
