@@ -12,7 +12,7 @@ export const storeErrorAdvice: Readonly<Record<string, string>> = {
     'allow the account to get, put, list and delete objects under the prefix in the values key of the ' +
     "connection Secret, and to use the bucket's KMS key if it has one",
   InvalidAccessKeyId:
-    'check the key valuesAccessKey of the connection Secret, and the region or endpoint in its key values',
+    'check the key valuesAccessKey of the connection Secret, and the region or endpoint in its values key',
   SignatureDoesNotMatch: 'check the key valuesSecretKey of the connection Secret',
   RequestTimeTooSkewed: 'the clocks of this machine and of the store differ by more than 15 minutes',
   AuthorizationHeaderMalformed: otherRegion,

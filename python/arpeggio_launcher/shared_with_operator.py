@@ -1565,7 +1565,7 @@ GONE_VALUE = "is not there any more: a person or a lifecycle rule deleted it; cr
 STORE_WAYS_OUT = {
     "NoSuchBucket": "create the bucket, or set another one in the values key of the connection Secret",
     "AccessDenied": "allow the account to get, put, list and delete objects under the prefix in the values key of the connection Secret, and to use the bucket's KMS key if it has one",
-    "InvalidAccessKeyId": "check the key valuesAccessKey of the connection Secret, and the region or endpoint in its key values",
+    "InvalidAccessKeyId": "check the key valuesAccessKey of the connection Secret, and the region or endpoint in its values key",
     "SignatureDoesNotMatch": "check the key valuesSecretKey of the connection Secret",
     "RequestTimeTooSkewed": "the clocks of this machine and of the store differ by more than 15 minutes",
     "AuthorizationHeaderMalformed": "add the bucket's region as ?region= to the values key of the connection Secret",
