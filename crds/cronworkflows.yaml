@@ -99,7 +99,7 @@ spec:
               type: object
               properties:
                 cron:
-                  description: 'Cron expressions of five fields: minute, hour, day of the month, month, weekday. Shorthands such as @daily work, too. A time that matches several expressions runs once.'
+                  description: When runs start, as cron expressions such as ["0 3 * * *"]. The five fields are minute, hour, day of the month, month and weekday. Shorthands such as @daily work, too. A time that matches several expressions runs once.
                   minItems: 1
                   maxItems: 32
                   type: array
@@ -109,7 +109,7 @@ spec:
                     maxLength: 400
                   nullable: true
                 every:
-                  description: The time between two runs, in whole seconds, such as 30s or 6h. It counts from 1970-01-01T00:00:00Z, so restarts do not shift it.
+                  description: The time between two runs, in whole seconds, such as 30s or 6h. Intervals are counted from 1970-01-01T00:00:00Z, so restarts do not shift them.
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
@@ -117,7 +117,7 @@ spec:
                       message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 offset:
-                  description: 'Shifts the start times of the interval. With every: 1h and offset: 5m, runs begin five minutes past each hour of UTC.'
+                  description: 'Shifts the start times of a schedule that uses the field `every`. With every: 1h and offset: 5m, runs begin five minutes past each hour of UTC.'
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
@@ -143,7 +143,7 @@ spec:
                     - Once
                     - Follow
                 jitter:
-                  description: Delays each run by less than this, to spread the load of many schedules. A run is never delayed until the next one is due.
+                  description: Delays each run by less than this duration, such as 5m, to spread the load of many schedules. A run is never delayed until the next one is due.
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
@@ -197,7 +197,7 @@ spec:
                       nullable: true
                   nullable: true
                 backfill:
-                  description: Starts one run for each scheduled time in a past time range, in order, alongside the regular runs. Times that have run before run again. Changing from or to starts a new backfill.
+                  description: Starts one run for each scheduled time in a past time range, in order, alongside the regular runs. Times that have run before run again. Changing backfill.from or backfill.to starts a new backfill.
                   type: object
                   properties:
                     from:
@@ -234,7 +234,7 @@ spec:
                   nullable: true
                 workflow:
                   type: object
-                  description: 'The spec of each Workflow: its tasks, or a template with parameters. In it, {$schedule: time} is replaced by the time of the run, and {$schedule: previousTime} by that of the previous run. The operator checks it and reports mistakes in the condition Ready.'
+                  description: 'The spec of each Workflow: its tasks, or a template with parameters. In it, the value {$schedule: time} is replaced by the scheduled time of the run, and {$schedule: previousTime} by that of the previous run. The operator checks the spec and reports mistakes in the condition Ready.'
                   x-kubernetes-preserve-unknown-fields: true
               required:
                 - workflow
@@ -257,7 +257,7 @@ spec:
                   minimum: 0
                   format: int64
                 conditions:
-                  description: 'Ready: runs can begin, unless spec.suspend is true.'
+                  description: The condition Ready is True if the schedule can start runs. It starts none while spec.suspend is true.
                   maxItems: 16
                   type: array
                   items:
@@ -358,7 +358,7 @@ spec:
                     - workflow
                     - state
                 lastSuccess:
-                  description: The time of the latest run that succeeded. Runs of a backfill do not count.
+                  description: The scheduled time of the latest run that succeeded. Runs of a backfill do not count.
                   type: string
                   maxLength: 64
                   format: date-time
@@ -378,7 +378,7 @@ spec:
                     message:
                       type: string
                       maxLength: 600
-                      description: How the latest of these runs ended.
+                      description: How the latest failed run ended.
                   required:
                     - runs
                     - workflow
@@ -394,7 +394,7 @@ spec:
                     skipped:
                       type: integer
                       minimum: 0
-                      description: How many runs were skipped because of this run.
+                      description: How many later runs were skipped because this run has not ended.
                       format: int64
                   required:
                     - workflow
@@ -426,7 +426,7 @@ spec:
                         maxLength: 36
                         description: The UID of the run's Workflow.
                       backfill:
-                        description: 'For a run of a backfill: the generation of that backfill.'
+                        description: 'For a run that spec.backfill started: the metadata.generation of the CronWorkflow that requested the backfill.'
                         type: integer
                         minimum: 0
                         format: int64
@@ -447,7 +447,7 @@ spec:
                     reason:
                       type: string
                       maxLength: 64
-                      description: Overlap, TemplateNotReady, Refused or TooManyRunning.
+                      description: 'Why the run cannot begin. Overlap: an earlier run has not ended. TemplateNotReady: the WorkflowTemplate cannot be used. Refused: the API server refused the Workflow. TooManyRunning: 100 earlier runs have not ended.'
                   required:
                     - time
                     - reason
@@ -500,7 +500,7 @@ spec:
                     state:
                       type: string
                       maxLength: 64
-                      description: 'Running, Done, or Restored: the backfill was restored from a backup and does not run again.'
+                      description: 'The state of the backfill: Running, Done or Restored. Restored means that the backfill was restored from a backup and does not run again.'
                     generation:
                       type: integer
                       minimum: 0
@@ -509,21 +509,21 @@ spec:
                     from:
                       type: string
                       maxLength: 64
-                      description: The start of the time range, as in spec.
+                      description: The start of the time range, as in spec.backfill.from.
                     to:
                       type: string
                       maxLength: 64
-                      description: The end of the time range, as in spec.
+                      description: The end of the time range, as in spec.backfill.to.
                     through:
                       type: string
                       maxLength: 64
                       format: date-time
-                      description: The end of the time range, or the time at which the regular schedule takes over.
+                      description: 'The time up to which the backfill starts runs: spec.backfill.to, or the time at which the regular schedule takes over.'
                     cursor:
                       type: string
                       maxLength: 64
                       format: date-time
-                      description: Runs have been started for all scheduled times up to this one.
+                      description: The backfill has started runs for all scheduled times up to this one.
                     started:
                       type: integer
                       minimum: 0
@@ -549,11 +549,11 @@ spec:
                   maxLength: 64
                   format: date-time
                 timing:
-                  description: The latest valid timing fields of the spec. The operator detects an edit by comparing them.
+                  description: A copy of the latest valid cron, every and related fields of spec. The operator compares it with spec to detect that the schedule was edited.
                   type: object
                   properties:
                     cron:
-                      description: 'Cron expressions of five fields: minute, hour, day of the month, month, weekday. Shorthands such as @daily work, too. A time that matches several expressions runs once.'
+                      description: When runs start, as cron expressions such as ["0 3 * * *"]. The five fields are minute, hour, day of the month, month and weekday. Shorthands such as @daily work, too. A time that matches several expressions runs once.
                       minItems: 1
                       maxItems: 32
                       type: array
@@ -562,12 +562,12 @@ spec:
                         minLength: 1
                         maxLength: 400
                     every:
-                      description: The time between two runs, in whole seconds, such as 30s or 6h. It counts from 1970-01-01T00:00:00Z, so restarts do not shift it.
+                      description: The time between two runs, in whole seconds, such as 30s or 6h. Intervals are counted from 1970-01-01T00:00:00Z, so restarts do not shift them.
                       type: string
                       maxLength: 32
                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$
                     offset:
-                      description: 'Shifts the start times of the interval. With every: 1h and offset: 5m, runs begin five minutes past each hour of UTC.'
+                      description: 'Shifts the start times of a schedule that uses the field `every`. With every: 1h and offset: 5m, runs begin five minutes past each hour of UTC.'
                       type: string
                       maxLength: 32
                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$

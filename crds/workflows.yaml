@@ -133,7 +133,7 @@ spec:
                   type: boolean
                   nullable: true
                 queue:
-                  description: The TaskQueue for the task. It must be in this namespace. Without this field, the routes of the TaskQueues decide, and then defaultQueue.
+                  description: The TaskQueue for the task. It must be in this namespace. If unset, spec.routes of the TaskQueues decide, and then spec.defaultQueue.
                   type: string
                   maxLength: 253
                   pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
@@ -145,7 +145,7 @@ spec:
                   maximum: 9
                   nullable: true
                 countdown:
-                  description: A delay, such as 90s. It counts from the moment when the task becomes due. The task waits in the operator, not in a worker.
+                  description: A delay, such as 90s. It counts from when the task could otherwise start. The task waits in the operator, not in a worker.
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
@@ -209,7 +209,7 @@ spec:
                         pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                       nullable: true
                     when:
-                      description: A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. It can use error.type, error.module, error.message and attempt, which is 0 for the first attempt. It is evaluated after the field for.
+                      description: A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. It can use error.type, error.module, error.message and attempt, which is 0 for the first attempt. It is evaluated after retry.for.
                       type: string
                       maxLength: 2048
                       minLength: 1
@@ -252,7 +252,7 @@ spec:
                       message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 cache:
-                  description: Use the result of an earlier equal call. A task with the same name, version and arguments that succeeded in this namespace is not run again. Equal calls at the same time run once.
+                  description: Use the result of an earlier equal call. A task with the same name, cache.version and arguments that succeeded in this namespace is not run again. Concurrent equal calls run once.
                   type: object
                   properties:
                     ttl:
@@ -275,11 +275,11 @@ spec:
                     - ttl
                   nullable: true
                 stream:
-                  description: If true, the task gets lists item by item. This applies to the result of the previous step and to each argument that is a $result. In place of a list the task gets an iterator in Python, and an async iterator in TypeScript.
+                  description: 'If true, the task gets lists item by item. This applies to the result of the previous step and to each {$result: name} argument. In place of a list the task gets an iterator in Python, and an async iterator in TypeScript.'
                   type: boolean
                   nullable: true
                 binary:
-                  description: If true, bytes and arrays in the result are kept binary. This applies to NumPy arrays and typed arrays, which the next task gets with their types. The connection needs a value store.
+                  description: If true, bytes and arrays in the result are kept binary. The next task gets NumPy and typed arrays with their types. The connection Secret must name a store in its key `values`.
                   type: boolean
                   nullable: true
                 maxFailures:
@@ -675,7 +675,7 @@ spec:
                             message: must contain only letters, digits and _, and not start with a digit
                         nullable: true
                       when:
-                        description: A condition in CEL. It can use result, steps.NAME.result, steps.NAME.state and run. If it is false, the element is passed over, and its input becomes its result.
+                        description: A condition in CEL. Its variables are result (the input), steps.NAME.result, steps.NAME.state and run. If false, the element does not run and returns its input.
                         type: string
                         maxLength: 2048
                         minLength: 1
@@ -7699,7 +7699,7 @@ spec:
                     required:
                       - task
                   nullable: true
-                  description: Tasks that run once at the very end, whatever the outcome. Each gets {state, reason, failed} as its first argument, unless immutable is true. For its fields see kubectl explain workflow.spec.link.
+                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless immutable is true. For its fields see kubectl explain workflow.spec.link.
                 defaultQueue:
                   description: The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. Without this field, it is the TaskQueue named default.
                   type: string
@@ -7792,7 +7792,7 @@ spec:
                         checksum:
                           type: string
                           maxLength: 8
-                          description: A checksum of name and parameters.
+                          description: A checksum of template.name and template.parameters.
                       required:
                         - generation
                         - fields
@@ -7922,7 +7922,7 @@ spec:
                   maximum: 2147483647
                   format: int64
                 held:
-                  description: Tasks that are due and not sent, because no worker can start them soon, maxParallel or suspend holds them back, no queue accepts them, or they are waiting for the cache.
+                  description: Tasks that are ready to run, but that the operator has not sent, because no worker can start them soon, maxParallel or suspend holds them back, no queue accepts them, or they are waiting for the cache.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -8003,11 +8003,11 @@ spec:
                   type: string
                   maxLength: 32
                 cost:
-                  description: The worker slot and GPU seconds that the run has used, including retries. Only the field settled is present if no worker has recorded its tasks, or if it took or used less than a second; the PastWorkflow then has the numbers.
+                  description: The worker and GPU time that the run has used, including retries. Only cost.settled is set if no worker has reported its tasks, or if it took or used less than a second; kubectl get pastworkflows then has the numbers.
                   type: object
                   properties:
                     slotSeconds:
-                      description: Worker slot time, summed over all slots. A task uses one slot.
+                      description: Worker time, summed over all slots. A slot runs one task at a time.
                       type: object
                       properties:
                         running:
@@ -8047,7 +8047,7 @@ spec:
                             type: integer
                             minimum: 0
                             maximum: 2147483647
-                            description: The step's number. A task inside a map has one number for all members.
+                            description: The step's number. All items of a map share one number.
                             format: int64
                           task:
                             type: string
@@ -8067,7 +8067,7 @@ spec:
                             required:
                               - running
                               - idle
-                            description: Worker slot time, summed over all slots. A task uses one slot.
+                            description: Worker time, summed over all slots. A slot runs one task at a time.
                           gpuSeconds:
                             description: GPU or other device time, summed over all devices. Tasks that share a GPU share its time.
                             type: object
@@ -8122,7 +8122,7 @@ spec:
                   maxLength: 12
                   pattern: ^[0-9a-f]{12}$
                 runUid:
-                  description: The UID of the run, if it began before this Workflow was created. Otherwise the run has the Workflow's UID.
+                  description: The UID of the run, if it began as a canvas from a Celery client before this Workflow was created. Otherwise the run has the Workflow's UID.
                   type: string
                   maxLength: 36
                 round:
@@ -8138,7 +8138,7 @@ spec:
                   maximum: 2147483647
                   format: int64
                 rev:
-                  description: The run's revision when this status was written. Every change of the run increments it.
+                  description: A counter of the changes to the run's state, as of when this status was written.
                   type: integer
                   minimum: 0
                   format: int64
@@ -8171,9 +8171,9 @@ spec:
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
-                        description: 'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is due and not sent yet. Queued: it was sent and not seen to start. Running: a worker runs it. Retrying: its worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or maxFailures allows that. Lost: it was lost with its worker. PassedOver: its condition was false, or a task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or an enclosing element was passed over or had no items. Cancelled: it was cancelled.'
+                        description: 'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is due, but the operator has not sent it yet. Queued: it was sent and not seen to start. Running: a worker runs it. Retrying: its worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or maxFailures allows that. Lost: it was lost with its worker. PassedOver: its when condition was false, or a task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or an enclosing element was passed over or had no items. Cancelled: it was cancelled.'
                       member:
-                        description: 'For a map with only one unfinished task: the member of that task. The field worker then refers to this task.'
+                        description: 'For a map with only one unfinished task: the index of its item, chunk or batch. The field worker then refers to that task.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -8202,23 +8202,23 @@ spec:
                         type: string
                         maxLength: 64
                       progress:
-                        description: The progress, such as 30/100. For a running task, these are the values done (or current) and total that it reported. For a map, they are its ended members and all its members.
+                        description: 'The progress, such as 30/100. For a running task: the values done (or current) and total that it reported. For a map: its ended items, chunks or batches out of all.'
                         type: string
                         maxLength: 64
                       failed:
-                        description: 'For a map: the ended members that failed, allowed or not.'
+                        description: 'For a map: the items, chunks or batches that failed, even if maxFailures allows it.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int64
                       cancelled:
-                        description: 'For a map: the ended members that were cancelled.'
+                        description: 'For a map: the items, chunks or batches that were cancelled.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int64
                       heldBack:
-                        description: 'For a map: the members that wait because of its maxParallel.'
+                        description: 'For a map: the items, chunks or batches that wait because of its maxParallel.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -8254,7 +8254,7 @@ spec:
                         type: string
                         maxLength: 253
                       queue:
-                        description: The TaskQueue in which the task waits, or from which it was consumed. Absent if the task succeeded.
+                        description: The TaskQueue in which the task waits or waited. Absent if the task succeeded.
                         type: string
                         maxLength: 253
                       pool:
@@ -8262,7 +8262,7 @@ spec:
                         type: string
                         maxLength: 253
                       worker:
-                        description: The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools may appear with its nodename. Absent while it is not known, such as for a task that succeeded within a second.
+                        description: The pod that runs or ran the task, for kubectl logs. Outside WorkerPools, it may be the Celery nodename. Absent if unknown, as for a task that succeeded within a second.
                         type: string
                         maxLength: 320
                     required:
@@ -8302,7 +8302,7 @@ spec:
                         maximum: 2147483647
                         format: int64
                       member:
-                        description: 'For a task inside a map: the member of the map. A member is an item, a chunk or a batch.'
+                        description: 'For a task inside a map: the index of its item, chunk or batch.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -8341,7 +8341,7 @@ spec:
                         type: string
                         maxLength: 1024
                       queue:
-                        description: The TaskQueue in which the task waits, or from which it was consumed. Absent if the task succeeded.
+                        description: The TaskQueue in which the task waits or waited. Absent if the task succeeded.
                         type: string
                         maxLength: 253
                       pool:
@@ -8349,7 +8349,7 @@ spec:
                         type: string
                         maxLength: 253
                       worker:
-                        description: The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools may appear with its nodename. Absent while it is not known, such as for a task that succeeded within a second.
+                        description: The pod that runs or ran the task, for kubectl logs. Outside WorkerPools, it may be the Celery nodename. Absent if unknown, as for a task that succeeded within a second.
                         type: string
                         maxLength: 320
                     required:
@@ -8382,7 +8382,7 @@ spec:
                         maxLength: 255
                         description: The task's name.
                       member:
-                        description: 'For a task inside a map: the member of the map. A member is an item, a chunk or a batch.'
+                        description: 'For a task inside a map: the index of its item, chunk or batch.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -8392,7 +8392,7 @@ spec:
                         maxLength: 255
                         description: The Celery task id of the attempt that is still running.
                       queue:
-                        description: The TaskQueue in which the task waits, or from which it was consumed. Absent if the task succeeded.
+                        description: The TaskQueue in which the task waits or waited. Absent if the task succeeded.
                         type: string
                         maxLength: 253
                       pool:
@@ -8400,7 +8400,7 @@ spec:
                         type: string
                         maxLength: 253
                       worker:
-                        description: The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools may appear with its nodename. Absent while it is not known, such as for a task that succeeded within a second.
+                        description: The pod that runs or ran the task, for kubectl logs. Outside WorkerPools, it may be the Celery nodename. Absent if unknown, as for a task that succeeded within a second.
                         type: string
                         maxLength: 320
                     required:
@@ -8447,7 +8447,7 @@ spec:
                           - Link
                           - LinkError
                           - Finally
-                        description: The kind of handler.
+                        description: 'The field of spec that defines the task: link, linkError or finally.'
                       path:
                         type: string
                         maxLength: 512
@@ -8457,7 +8457,7 @@ spec:
                         maxLength: 255
                         description: The task's name.
                       member:
-                        description: 'For a task inside a map: the member of the map. A member is an item, a chunk or a batch.'
+                        description: 'For a task inside a map: the index of its item, chunk or batch.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -8480,7 +8480,7 @@ spec:
                         type: string
                         maxLength: 1024
                       queue:
-                        description: The TaskQueue in which the task waits, or from which it was consumed. Absent if the task succeeded.
+                        description: The TaskQueue in which the task waits or waited. Absent if the task succeeded.
                         type: string
                         maxLength: 253
                       pool:
@@ -8488,7 +8488,7 @@ spec:
                         type: string
                         maxLength: 253
                       worker:
-                        description: The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools may appear with its nodename. Absent while it is not known, such as for a task that succeeded within a second.
+                        description: The pod that runs or ran the task, for kubectl logs. Outside WorkerPools, it may be the Celery nodename. Absent if unknown, as for a task that succeeded within a second.
                         type: string
                         maxLength: 320
                     required:
@@ -8497,7 +8497,7 @@ spec:
                       - task
                       - state
                 checkpoint:
-                  description: An internal record of which tasks had ended, and how, when this status was written. The operator continues from it if Redis has lost the run. It is not meant for people to read.
+                  description: An internal record of which tasks had ended, and how, when this status was written. The operator continues from it if Redis has lost the run.
                   type: string
                   maxLength: 40960
               description: The state of the Workflow.

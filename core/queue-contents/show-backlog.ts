@@ -44,23 +44,31 @@ const keyedColumns: readonly Column<BacklogFields>[] = [
   {
     name: 'Parked',
     type: 'integer',
-    description: 'Waiting tasks that are in per-key queues, because of perKey or unique.',
+    description:
+      'Waiting tasks that were moved to per-key queues in Redis, because the TaskQueue sets perKey or unique.',
     cell: ({ parked }) => parked,
   },
   {
     name: 'Merged',
     type: 'integer',
-    description: 'Duplicate calls that were merged into an equal call.',
+    description: 'Duplicate task calls that spec.unique of the TaskQueue merged into an equal call.',
     cell: ({ merged }) => merged,
   },
 ];
 
 export const keyBacklogColumns: readonly Column<KeyBacklog>[] = [
   ...keyedColumns,
-  { name: 'Keys', type: 'integer', description: 'Keys with waiting or running tasks.', cell: ({ keys }) => keys },
+  {
+    name: 'Keys',
+    type: 'integer',
+    description: 'How many values of perKey.key, such as tenants, have waiting or running tasks.',
+    cell: ({ keys }) => keys,
+  },
   {
     name: 'Busiest',
-    description: 'The three keys with the most tasks, each with its number of waiting tasks.',
+    description:
+      'The three values of perKey.key, such as tenants, with the most tasks, each with its number of waiting ' +
+      'tasks.',
     cell: ({ busiestKeys }) =>
       busiestKeys
         ?.slice(0, 3)
@@ -73,10 +81,16 @@ export const backlogColumns: readonly Column<Backlog>[] = [
   {
     name: 'Waiting',
     type: 'integer',
-    description: 'Tasks that are waiting for a worker, in the broker or held in the operator.',
+    description:
+      'Tasks that are waiting for a worker, in the broker or not yet sent to it by the operator (backpressure).',
     cell: ({ waiting }) => waiting,
   },
-  { name: 'Dead', type: 'integer', description: 'Dead letters.', cell: ({ dead }) => dead },
+  {
+    name: 'Dead',
+    type: 'integer',
+    description: 'Dead letters: messages that failed or could not be handled, kept with the reason.',
+    cell: ({ dead }) => dead,
+  },
   {
     name: 'Queue',
     priority: 1,

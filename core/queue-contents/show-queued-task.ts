@@ -69,7 +69,9 @@ export const queuedTaskColumns: readonly Column<QueuedTask>[] = [
   },
   {
     name: 'Ahead',
-    description: 'The tasks ahead of this one: counts by task name, or the number with the same key.',
+    description:
+      'The tasks ahead of this one: counts by task name, or the number that have the same value of perKey.key, ' +
+      'such as the same tenant.',
     cell: aheadText,
   },
   { name: 'Task-Id', priority: 1, description: "Celery's id of the task.", cell: ({ taskId }) => taskId },

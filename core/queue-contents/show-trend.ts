@@ -50,6 +50,11 @@ export function trendColumns(measure: string): readonly Column<Trend>[] {
       description: 'The number of minutes that have data.',
       cell: ({ points }) => points.length,
     },
-    { name: `Most-${measure}`, type: 'integer', description: 'The highest value in the last day.', cell: peakOf },
+    {
+      name: `Most-${measure}`,
+      type: 'integer',
+      description: 'The highest per-minute value of the metric in the last day.',
+      cell: peakOf,
+    },
   ];
 }

@@ -145,7 +145,7 @@ export const workflowTaskColumns: readonly Column<WorkflowTask>[] = [
     name: 'Attempt',
     type: 'integer',
     priority: 1,
-    description: 'How many times the task was started again.',
+    description: 'How many times the task was started again. It is 0 for the first attempt.',
     cell: ({ attempt }) => attempt,
   },
   { name: 'Queue', priority: 1, description: 'The TaskQueue to which the task is routed.', cell: ({ queue }) => queue },

@@ -58,7 +58,9 @@ export const queueFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:lines:<queue>$*', 'arp:lined'],
-    holds: 'The messages and permits of a queue with [`perKey` or `unique`](../operate/keys.md)',
+    holds:
+      'The waiting messages of a queue with [`perKey` or `unique`](../operate/keys.md), and which tasks count ' +
+      'towards its per-key limits',
     owner: 'a message',
     lifetime: 'until its task has ended',
     cap: '`maxParked`',
@@ -87,8 +89,8 @@ export const queueFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:traffic:places:<queue>', 'arp:traffic:next:<queue>', 'arp:traffic:direct:<queue>'],
     holds:
-      'The permits of `maxInFlight`, the next start time under a rate limit, and the routes for clients that ' +
-      'send canvases',
+      'The tasks that count towards `maxInFlight`, the next start time under a rate limit, and the routes for ' +
+      'clients that send canvases',
     owner: 'a TaskQueue',
     lifetime: '7 days after the last use',
     cap: 'three keys for each queue',
@@ -97,7 +99,7 @@ export const queueFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:traffic', 'arp:traffic:failed'],
-    holds: 'The rules of each queue, for workers and clients',
+    holds: 'The settings of each TaskQueue that workers and clients must follow, such as its limits',
     owner: 'a TaskQueue',
     lifetime: 'until it is deleted',
     cap: 'one field for each queue',
@@ -149,7 +151,9 @@ export const queueFamilies: readonly KeyFamily[] = [
 export const workerFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:w:<worker>', 'arp:rest:<pod>', 'arp:early:*', 'arp:void:<worker>'],
-    holds: "A worker's lease, its cordon flag, its early acknowledgements, and its cancelled claim requests",
+    holds:
+      "A worker's lease (proof that it is alive), the flag that tells it to take no more tasks, the messages " +
+      'that it acknowledged early, and its cancelled requests for messages',
     owner: 'a worker',
     lifetime: '10 s to an hour after the last renewal',
     cap: 'four keys for each worker',
@@ -167,7 +171,7 @@ export const workerFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:books'],
-    holds: 'The Celery workers that have an in-flight record',
+    holds: 'The Celery workers whose unacknowledged messages are tracked in Redis',
     owner: 'a worker',
     lifetime: 'until its messages are requeued',
     cap: 'one field for each worker',
@@ -206,8 +210,8 @@ export const workerFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:beat:<app>:*'],
     holds:
-      "The lease of an app's [beat](../celery/beat.md), its cursor for each entry, and its messages that are " +
-      'not yet published to RabbitMQ',
+      "The lease of an app's [beat](../celery/beat.md), how far it has got with each schedule entry, and its " +
+      'messages that are not yet published to RabbitMQ',
     owner: 'a Celery app',
     lifetime: '10 s for the lease, and 90 days after the last beat for the others',
     cap: 'one field for each entry',

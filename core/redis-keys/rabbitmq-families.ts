@@ -5,7 +5,7 @@ import { days, type KeyFamily } from './key-family.ts';
 export const rabbitFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:call:<call>'],
-    holds: 'Which worker holds a call, or that its task has finished. Used to deduplicate redeliveries',
+    holds: 'Which worker holds a task message, or that its task has finished. Used to deduplicate redeliveries',
     owner: 'a message',
     lifetime: 'while the task runs, at most 7 days. Then 10 s, or up to a day if a redelivery is likely',
     cap: 'one for each call',
@@ -13,7 +13,7 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:lost:<tag>', 'arp:copies-begun:<call>', 'arp:first-copy:<call>', 'arp:last-copy', 'arp:parked:<call>'],
-    holds: 'The state of redelivered and parked messages',
+    holds: 'The state of messages that were redelivered, or moved to per-key queues in Redis (`perKey` or `unique`)',
     owner: 'a message',
     lifetime: '10 s to 7 days',
     cap: 'a few for each such message',
@@ -31,7 +31,7 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:wishes', 'arp:parked-queues', 'arp:nodes'],
-    holds: 'How each queue is declared, the queues with parked messages, and the names of workers',
+    holds: 'How each queue is declared, the queues with messages in per-key queues in Redis, and the names of workers',
     owner: 'a queue or a worker',
     lifetime: '90 days after the TaskQueue is deleted for a declaration, and 7 days for a member of the other two keys',
     cap: 'one member for each',
@@ -41,7 +41,9 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:batching:<worker>', 'arp:active:<queue>', 'arp:full:<queue>'],
-    holds: 'Workers that record tasks in batches, the single active consumer, and queues that reject messages',
+    holds:
+      "Workers that write their running tasks to Redis in batches, a queue's single active consumer, and queues " +
+      'that reject messages',
     owner: 'a queue or a worker',
     lifetime: 'at most a day',
     cap: 'one for each',

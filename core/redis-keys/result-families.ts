@@ -5,14 +5,16 @@ import { days, hours, type KeyFamily } from './key-family.ts';
 export const resultFamilies: readonly KeyFamily[] = [
   {
     keys: ['celery-task-meta-<id>'],
-    holds: "A result. Some ids hold a worker's latest attempt event for a step",
+    holds:
+      "A task's result. Some of these keys instead hold a worker's latest report that a step of a run has " +
+      'started or ended',
     owner: 'a task',
     lifetime:
       '`result_expires`, by default a day. [Results needed to retry a Workflow written in ' +
-      'YAML](../operate/redis-sizing.md#what-a-run-keeps) last as long as their run, and attempt events 15 s ' +
+      "YAML](../operate/redis-sizing.md#what-a-run-keeps) last as long as their run, and workers' reports 15 s " +
       'to 7 days',
     cap: 'none',
-    deletedBy: 'Redis, or `forget()`. The operator deletes attempt events, duplicates and ignored results',
+    deletedBy: "Redis, or `forget()`. The operator deletes workers' reports, duplicates and ignored results",
     lingerSeconds: days,
   },
   {
@@ -26,7 +28,7 @@ export const resultFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:parts:<id>'],
-    holds: "The tasks of a step's replacement that have not ended",
+    holds: 'The unfinished tasks of a canvas with which a step replaced itself (`self.replace`)',
     owner: 'a step',
     lifetime: '7 days after the last change',
     cap: 'none',
@@ -45,7 +47,9 @@ export const resultFamilies: readonly KeyFamily[] = [
 export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:r:<uid>:h', 'arp:r:<uid>:s', 'arp:r:<uid>:x'],
-    holds: 'The header of a run, its state slots of 8 bytes per step, and its outbox',
+    holds:
+      'The header of a run (one execution of a Workflow or canvas), its state in 8 bytes per step, and its ' +
+      'messages that are not yet sent to the broker',
     owner: 'a run',
     lifetime: 'until its Workflow is deleted, and at most 7 days after its end',
     cap: '[the size of a run](limits.md)',
@@ -74,7 +78,7 @@ export const runFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:runs:<shard>', 'arp:q:<shard>:<queue>'],
-    holds: 'The registry of live runs, and how many of their messages backpressure holds back',
+    holds: 'The unfinished runs, and how many of their tasks the operator has not sent yet (backpressure)',
     owner: 'a run',
     lifetime: 'until the run ends',
     cap: 'one field for each live run',
@@ -92,7 +96,9 @@ export const runFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:e:<run48>'],
-    holds: "Reserves the 48 bits of an ended run's task ids, and its large values",
+    holds:
+      "A marker that reserves an ended run's task id prefix (48 bits), and its values in an object store or " +
+      'volume',
     owner: 'a run',
     lifetime: "as the run's state or results, whichever lasts longer, and at most 7 days",
     cap: 'one for each run',
@@ -101,8 +107,8 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:canvas:<run48>'],
     holds:
-      'The record of a [worker-driven run](../celery/runs-without-objects.md#small-runs), or a tombstone after ' +
-      'the operator has taken it over',
+      'The state of a [canvas whose workers send each next step](../celery/runs-without-objects.md#small-runs), ' +
+      'or a tombstone after the operator has taken it over',
     owner: 'a run',
     lifetime: '`ttlAfterFinished`. A tombstone lasts 10 minutes, or 7 days if a step may still be in flight',
     cap: '224 MiB of live runs, and `maxFinished`',
@@ -112,8 +118,8 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:objectless:<namespace>:<connection>:*'],
     holds:
-      '[CanvasRuns](../celery/runs-without-objects.md), the indexes of worker-driven runs, and the names of ' +
-      'recent runs',
+      '[CanvasRuns](../celery/runs-without-objects.md) (runs that have no Workflow object), the indexes of ' +
+      'those whose workers send each next step, and the names of recent runs',
     owner: 'a connection',
     lifetime:
       '`ttlAfterFinished` for a run, and a day or `records.maxAge` for a name. If no run is live, the keys ' +
@@ -125,7 +131,7 @@ export const runFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:fence:<shard>'],
-    holds: 'The fencing token of a shard',
+    holds: 'The fencing token of one of the 256 shards of runs, which stops a former leader from writing',
     owner: 'a connection',
     lifetime: '90 days after the last renewal',
     cap: '256 numbers',
@@ -167,7 +173,7 @@ export const recordFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:record', 'arp:record:*'],
-    holds: "The workers' attempt events, until the operator has aggregated them",
+    holds: "The workers' reports of started and ended tasks, until the operator has aggregated them",
     owner: 'a connection',
     lifetime: "a day for events, 8 days for the operator's read position",
     cap: '4 MiB',

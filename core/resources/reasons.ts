@@ -14,7 +14,9 @@ export const workflowReasons = {
   Cancelling:
     'The workflow was cancelled or its deadline passed. Waiting tasks were withdrawn, and running tasks were ' +
     'asked to stop and have up to 30 s to do so.',
-  Finalizing: 'The outcome is final, and the link, linkError and finally handlers are running.',
+  Finalizing:
+    'The outcome is final, and the callbacks (link), errbacks (linkError) and clean-up tasks (finally) are ' +
+    'running.',
   Succeeded: 'Every task that the workflow needed succeeded.',
   Failed: 'A task failed permanently, and the steps that depended on it were skipped.',
   Cancelled:
@@ -26,17 +28,19 @@ export const workflowReasons = {
   SpecChanged:
     'The spec was changed after the run started, so the run was stopped. Delete the workflow and recreate it.',
   TemplateNotFound: 'The WorkflowTemplate that spec.template names does not exist; the workflow waits until it does.',
-  NoQueue: 'A task is due, but no TaskQueue accepts it. The task waits until one does.',
+  NoQueue:
+    'A task is ready to run, but there is no TaskQueue that it can be sent to. The task waits until there is ' + 'one.',
   RouteConflict:
-    'A task is due, but the routes of two TaskQueues match it equally. The task waits until one of the routes is ' +
-    'changed.',
+    'A task is ready to run, but its name matches spec.routes of two TaskQueues equally well. The task waits ' +
+    'until one of the routes is changed.',
   QueuesWithDifferentResults:
     'A task is waiting, because its queue stores results in a different Redis server, database or prefix than ' +
     'the run uses.',
   QueueMoved:
     'Tasks were sent to a TaskQueue whose connection or queueName has changed since. They wait until it is changed back.',
   ConnectionNotReady:
-    'The connection of the run is unavailable. The run resumes automatically when the connection recovers.',
+    'The broker or result store that the run uses is unavailable. The run resumes automatically when the ' +
+    'connection recovers.',
   OperatorFull:
     'The operator does not have enough memory for more runs. The workflow starts automatically when other runs ' +
     'have ended.',
@@ -76,13 +80,16 @@ export const failureTypes = {
     'The task ran longer than its timeLimit, and its worker neither stopped it nor reported the timeout.',
   Expired: 'The task expired (see its field expires) before a worker started it.',
   Unstoppable: 'The task was asked to stop but kept running. Its result is ignored.',
-  NoSuchField: 'A $result names a field that the result does not have.',
-  NotAList: 'The input of a map is not a list or is too long, or an item to unpack is not a list.',
+  NoSuchField: 'A reference such as {$result: name.key} names a field that the result of that step does not have.',
+  NotAList: 'The input of a map is not a list or is too long, or the map sets unpack: true and an item is not a list.',
   BatchMismatch: 'The task of a map with batch did not return a list with exactly one result for each item.',
   TooManyFailures:
-    'More members of a map, group or chord failed than its maxFailures allows. The others were stopped or never sent.',
-  TooManyMembers: 'Expanding nested maps would exceed the maximum number of members in a workflow.',
-  ConditionFailed: 'The CEL expression of when, or of retry.when, could not be evaluated. The message gives the cause.',
+    'More items of a map, or elements of a group or chord, failed than its maxFailures allows. The others were ' +
+    'stopped or never sent.',
+  TooManyMembers:
+    'Expanding nested maps would exceed the maximum total number of map items and group elements in a workflow.',
+  ConditionFailed:
+    'The CEL expression in the field `when` or `retry.when` could not be evaluated. The message gives the cause.',
   NoResult:
     'The worker finished the task without storing a result: the task raised Ignore or Reject, its result is ' +
     'ignored, or its message could not be read.',
@@ -155,8 +162,9 @@ export const taskQueueReasons = {
     'hour.',
   ConnectionNotFound: 'The connection Secret does not exist in this namespace.',
   ConnectionInvalid: 'The connection Secret is invalid; the message names the key.',
-  HostNotAllowed: 'The connection names a host that the administrator did not allow.',
-  ConnectionTaken: 'Another namespace already uses the same server, database and prefix.',
+  HostNotAllowed: 'The connection Secret names a host that the administrator did not allow.',
+  ConnectionTaken:
+    "Another namespace already uses the same server, database and key prefix as the queue's connection Secret.",
   BrokerUnreachable: 'The broker is not responding.',
   ResultsUnreachable: 'The result store is not responding.',
   AuthenticationFailed: 'The broker or the result store refuses the user name or the password.',
@@ -169,8 +177,8 @@ export const taskQueueReasons = {
     'accepts them again.',
   RouteConflict: "Another TaskQueue in the namespace has a route that conflicts with one of this queue's routes.",
   TakenByWorkers:
-    'The queue is for canvases, which only the operator may consume, but a WorkerPool serves it. Remove the ' +
-    'queue from the pool.',
+    'The queue sets spec.canvases, so only the operator may consume from it, but a WorkerPool serves it. Remove ' +
+    'the queue from the pool.',
   QueueNameTaken: 'Another TaskQueue in the namespace uses the same queue name in the broker and the same connection.',
 } as const;
 
@@ -178,7 +186,7 @@ export const taskQueueReasons = {
 export const taskQueueEventReasons = {
   CanvasSimplified:
     'Part of a canvas is not supported and was left out; the message says which. This is reported on the queue ' +
-    'because the run has no Workflow.',
+    'because the run has no Workflow object.',
   CanvasRefused: 'A canvas was rejected, and its client receives a failure. The message gives the cause.',
   AskingApp:
     'Canvases are waiting for a worker pod to report the task routes of its Celery app. The message names the pool.',
@@ -196,8 +204,8 @@ export const messagesKeptReasons = {
     'The quorum queue drops a message after a few redeliveries, which happen when workers die or lose their ' +
     'connection.',
   NoManagement:
-    'It is unknown whether the queue can drop messages: the connection Secret has no management key, so only ' +
-    'message counts are read.',
+    'It is unknown whether the queue can drop messages: the connection Secret has no URL of the RabbitMQ ' +
+    'management API (its key `management`), so only message counts are read.',
   ManagementUnavailable:
     'It is unknown whether the queue can drop messages: the RabbitMQ management API is not responding. Nothing ' +
     'else depends on it.',
@@ -219,13 +227,14 @@ export const workerPoolReadyReasons = {
   QueueOfOtherRuntime:
     "An older pool with a different runtime serves one of this pool's queues. This pool runs no pods, because " +
     'Celery workers drop tasks that they have not registered.',
-  ConnectionNotReady: 'The connection of the queues cannot be used at present.',
+  ConnectionNotReady: "The broker or result store of the pool's queues cannot be used at present.",
   ImagePullFailed: "The image cannot be pulled; the message has the node's error.",
   ContainerCrashing: 'The worker container keeps exiting; the message says how it last terminated.',
   ContainerConfigError:
     'The container cannot be created, for example because a Secret or ConfigMap that it references is missing.',
   PythonMissing:
-    'The image of a Celery pool does not contain the executable in spec.celery.command, which defaults to python.',
+    'The image of a Celery pool does not contain the executable that spec.celery.command names, which defaults ' +
+    'to python.',
   CeleryMissing: "Celery is not installed in the image's Python environment.",
   CeleryTooOld: "The image's Celery version is older than 5.2.",
   CeleryUnsupported:
@@ -233,7 +242,9 @@ export const workerPoolReadyReasons = {
     'message names it.',
   RedisMissing: "The image has Celery but not its Redis client. Install 'celery[redis]' with pip.",
   PoolMissing: 'The image cannot load spec.celery.pool, for example because gevent or eventlet is not installed.',
-  DevicesUnknown: 'accelerator.perTask needs the UUIDs of the MIG devices, and nvidia-smi does not list them.',
+  DevicesUnknown:
+    'accelerator.perTask assigns GPUs to tasks and needs the UUIDs of the NVIDIA MIG devices, but nvidia-smi ' +
+    'does not list them.',
   AppNotImportable: 'The Celery app of spec.celery.app cannot be imported; the message says why.',
   CertificateRefused:
     'A Celery pod rejects the TLS certificate of a server of its connection, for example because it is for ' +
@@ -243,11 +254,12 @@ export const workerPoolReadyReasons = {
     'A pod is running, but its worker has not come online for a minute, for example because the image is not ' +
     'built FROM the Arpeggio worker image.',
   WorkersTooOld:
-    "The pool's workers do not consume from one of its queues, because they are too old for its settings: " +
-    'perKey and unique need version 0.4.0, and strictOrder, includeScheduled and alternative key paths need ' +
-    '0.5.0.',
-  AnnotationNotAllowed: 'spec.podAnnotations has an annotation that the administrator did not allow.',
-  LabelNotAllowed: 'spec.podLabels has a label that the administrator did not allow.',
+    "The pool's workers do not consume from one of its queues, because their Arpeggio version is too old for " +
+    'the settings of that TaskQueue: perKey and unique need version 0.4.0, and strictOrder, includeScheduled ' +
+    'and alternative key paths need 0.5.0.',
+  AnnotationNotAllowed:
+    'spec.podAnnotations has an annotation that is not listed in allowedPodAnnotations of the Helm chart.',
+  LabelNotAllowed: 'spec.podLabels has a label that is not listed in allowedPodLabels of the Helm chart.',
   SideContainerFailing: 'A sidecar or an init container cannot start or keeps failing; the message names it.',
   DeploymentNotOurs: 'A Deployment with the same name already exists and is not owned by this pool.',
   DeploymentRefused: 'The API server refuses the Deployment; the message says why.',
@@ -281,8 +293,8 @@ export const podsSchedulableReasons = {
  */
 export const settingsSafeReasons = {
   AllSafe: 'No setting of the Celery app loses, duplicates or hides tasks.',
-  ResultsElsewhere: 'The workers store results in a different backend than the connection specifies.',
-  SettingOverruled: 'The app changes a setting after the operator has set it; the message names it.',
+  ResultsElsewhere: 'The workers store results in a different backend than the connection Secret specifies.',
+  SettingOverruled: 'The Celery app changes a setting after the operator has set it; the message names it.',
   JsonRefused: 'accept_content does not include json, which the tasks of Workflows are serialized in.',
   ResultsNotJson: 'result_serializer is not json, so Workflows cannot read results.',
   ResultsIgnored:
@@ -292,14 +304,14 @@ export const settingsSafeReasons = {
     "The app's clients read results from a different backend than the workers write to, such as a database " +
     '(django-db) or RPC.',
   ClientsSendElsewhere:
-    'The app is configured for a different kind of broker than the connection, such as SQS, so its clients ' +
-    'send tasks that no pool receives.',
+    'The app is configured for a different kind of broker than the connection Secret specifies, such as SQS, so ' +
+    'its clients send tasks that no pool receives.',
   OwnStrategy:
     'A task buffers messages with a custom Strategy, as celery-batches does, but the pool does not let workers ' +
     'prefetch extra messages.',
   PrefixDiffers:
-    'The app has a different global_keyprefix than the connection, so its clients and the workers use ' +
-    'different Redis keys.',
+    'The app has a different global_keyprefix than the connection Secret specifies, so its clients and the ' +
+    'workers use different Redis keys.',
   QueueArgumentsDiffer:
     'The app declares a queue with different arguments than it has in RabbitMQ. The workers use the existing ' +
     'queue, but clients of the app cannot send to it.',
@@ -310,7 +322,7 @@ export const settingsSafeReasons = {
     'The workers are started with an option that is not allowed in celery.args, such as --beat; the message ' +
     'names it.',
   CeleryUntested:
-    'The image has a newer Celery version than pools are tested with. The status of the condition is Unknown.',
+    'The image has a newer Celery version than Arpeggio is tested with. The status of the condition is Unknown.',
   PoolTypeDiffers:
     "No setting is unsafe. The workers use the app's worker_pool instead of the prefork pool in the spec.",
   SettingsDormant:
@@ -327,7 +339,7 @@ export const scalingDecisionReasons = {
   NoDemand: 'No tasks are waiting or running.',
   Paused: 'spec.paused is true.',
   IdleTimeout: 'There is no work, but one pod is kept until idleTimeout has passed.',
-  StartAhead: 'Work is expected, and startAhead has pods ready for it.',
+  StartAhead: 'Work is expected soon, and pods were started or kept for it because of autoscaling.startAhead.',
   MinReplicas: 'The load needs fewer pods, but minReplicas is the lower limit.',
   MaxReplicas: 'The load needs more pods, but maxReplicas is the upper limit.',
   ScaleDownDelay: 'Fewer pods would be enough, but scaleDownDelay has not passed yet.',

@@ -14,21 +14,23 @@ export const aheadMetrics = {
     type: 'Counter',
     labels: ['namespace', 'pool', 'outcome'],
     help:
-      'Number of predictions for which `startAhead` provided pods in advance. `used`: the expected work arrived. ' +
-      '`unused`: it did not, and the pods were released.',
+      'Number of times that a pool started or kept pods for predicted work (`autoscaling.startAhead`). `used`: ' +
+      'the expected work arrived. `unused`: it did not, and the pods were released.',
   },
   arpeggio_pool_ahead_saved_seconds_total: {
     type: 'Counter',
     labels: ['namespace', 'pool'],
     help:
-      'Time that tasks did not have to wait for a pod, because `startAhead` started it in advance. Each used ' +
-      'prediction adds the part of the typical pod start time that had elapsed when the work arrived.',
+      'Time that tasks did not have to wait for a pod, because `autoscaling.startAhead` started it in advance. ' +
+      'Each correct prediction of work adds the part of the typical pod start time that had elapsed when the ' +
+      'work arrived.',
   },
   arpeggio_pool_ahead_wasted_seconds_total: {
     type: 'Counter',
     labels: ['namespace', 'pool'],
     help:
-      'Pod time wasted by starting pods in advance with `startAhead`, summed over all pods: all the time for ' +
-      'which they were held if the expected work never arrived, and otherwise their idle time until it arrived.',
+      'Pod time wasted by starting pods in advance with `autoscaling.startAhead`, summed over all pods. If the ' +
+      'expected work arrived, their idle time until then counts. If it never did, all the time for which they ' +
+      'were reserved counts.',
   },
 } as const;

@@ -6,9 +6,10 @@ export const costMetrics = {
     type: 'Counter',
     labels: ['namespace', 'pool', 'state'],
     help:
-      'Worker slot time of a pool, by use. `runs`: running tasks of Workflow or canvas runs. `runs_idle`: a pod ' +
-      'was starting or idling for such a run. `plain_tasks`: running other tasks. `unclaimed`: idle, and not ' +
-      'attributed to a run. `unknown`: task events from the worker are missing.',
+      'Worker time of a pool by use, summed over all slots (a slot runs one task at a time). `runs`: running ' +
+      'tasks of Workflow or canvas runs. `runs_idle`: a pod was starting for a task of such a run, or waiting ' +
+      "for the run's next task. `plain_tasks`: running other tasks. `unclaimed`: idle, and not attributed to a " +
+      "run. `unknown`: the worker's reports of its tasks are missing.",
   },
   arpeggio_cost_gpu_seconds_total: {
     type: 'Counter',
@@ -22,8 +23,9 @@ export const costMetrics = {
     type: 'Counter',
     labels: ['namespace', 'task', 'state'],
     help:
-      'Worker slot time by task name, including both steps of runs and standalone tasks. `running`: attempts of ' +
-      'the task were running. `idle`: a pod was starting or idling for the task as a step of a run.',
+      'Worker time by task name, summed over all slots (a slot runs one task at a time). `running`: the task ' +
+      'was running, on its own or in a Workflow or canvas. `idle`: only for a task in a Workflow or canvas, the ' +
+      'time before it in which its pod was starting up or waiting for it to arrive.',
   },
   arpeggio_cost_task_gpu_seconds_total: {
     type: 'Counter',

@@ -7,26 +7,28 @@ export const keyMetrics = {
     type: 'Gauge',
     labels: ['namespace', 'queue', 'state'],
     help:
-      'Waiting tasks that are parked in per-key queues because of `perKey` or `unique`. `startable`: they may ' +
-      'start within 10 s. `blocked`: they are waiting because of a per-key limit, or for an equal call to finish.',
+      'Waiting tasks that were moved to per-key queues in Redis, because the TaskQueue sets `perKey` or ' +
+      '`unique`. `startable`: they may start within 10 s. `blocked`: they are waiting because of a per-key ' +
+      'limit, or for an equal call to finish.',
   },
   arpeggio_queue_merged_total: {
     type: 'Counter',
     labels: ['namespace', 'queue'],
-    help: 'Duplicate calls that deduplication (`unique`) merged into an equal call.',
+    help: 'Duplicate task calls that did not run, because `unique` of the TaskQueue merged them into an equal call.',
   },
   arpeggio_queue_missing_key_total: {
     type: 'Counter',
     labels: ['namespace', 'queue'],
     help:
-      'Messages that had no value at the `key` path of `perKey` or `unique`, so that the per-key limit or ' +
-      'deduplication did not apply to them.',
+      'Messages that lacked the value, such as `kwargs.tenant`, that `perKey.key` or `unique[].key` of the ' +
+      'TaskQueue names. The per-key limit or deduplication did not apply to them.',
   },
   arpeggio_queue_separated_calls: {
     type: 'Gauge',
     labels: ['namespace', 'queue', 'task'],
     help:
-      'Equal calls of a task with `unique` that were not deduplicated because a message header differed, counted ' +
-      'since the last merge for that task. Absent below 20; `status.separatedByHeader` names the header.',
+      'Equal calls of a task that `unique` of the TaskQueue did not deduplicate, because a message header ' +
+      'differed. Counted since a call of that task was last deduplicated, and absent below 20. ' +
+      '`status.separatedByHeader` of the TaskQueue names the header.',
   },
 } as const;

@@ -20,8 +20,9 @@ export const metricLabels = {
   queue: 'The name of the TaskQueue.',
   pool: 'The name of the WorkerPool.',
   task:
-    'The name of the task. At most `metrics.taskNames` names (default 100) are reported for each namespace, and ' +
-    'all further ones are reported as `(other)`. A name that has not run for an hour can be replaced by a new one.',
+    'The name of the task. At most `metrics.taskNames` names (a Helm chart value, default 100) are reported for ' +
+    'each namespace, and all further ones are reported as `(other)`. A name that has not run for an hour can be ' +
+    'replaced by a new one.',
   schedule: 'The name of the CronWorkflow.',
   state: 'The state or category that is counted; see the metric for its values.',
   kind: 'Which pods are counted, or the kind of the object; see the metric.',
@@ -84,8 +85,9 @@ export const metrics = {
     type: 'Gauge',
     labels: ['namespace', 'queue'],
     help:
-      'How long the oldest waiting or held task has been waiting. Absent when no task is waiting, or when the ' +
-      'age is unknown. After a change of leader, it is counted from when the new leader took over.',
+      'How long the oldest task of the queue has been waiting, in the broker or held back by the operator. ' +
+      'Absent when no task is waiting, or when the age is unknown. After another operator pod has become the ' +
+      'leader, the age is counted from that moment.',
   },
   arpeggio_queue_workers: {
     type: 'Gauge',
@@ -100,14 +102,16 @@ export const metrics = {
   arpeggio_queue_condition: {
     type: 'Gauge',
     labels: ['namespace', 'queue', 'condition'],
-    help: '1 while a condition of the TaskQueue is True, 0 while it is False. Absent while it is Unknown.',
+    help: '1 while the status condition of the TaskQueue is True, 0 while it is False. Absent while it is Unknown.',
   },
   ...redisMetrics,
   arpeggio_broker_poll_seconds: {
     type: 'Histogram',
     labels: ['namespace'],
     buckets: passSeconds,
-    help: 'Time taken to read the depths of all queues of one connection. Failed reads are not counted.',
+    help:
+      'Time that the operator took to read the lengths of all queues of one broker connection. Failed reads are ' +
+      'not counted.',
   },
   arpeggio_pool_replicas: {
     type: 'Gauge',
@@ -126,7 +130,7 @@ export const metrics = {
   arpeggio_pool_condition: {
     type: 'Gauge',
     labels: ['namespace', 'pool', 'condition'],
-    help: '1 while a condition of the WorkerPool is True, 0 while it is False. Absent while it is Unknown.',
+    help: '1 while the status condition of the WorkerPool is True, 0 while it is False. Absent while it is Unknown.',
   },
   arpeggio_pool_at_limit: {
     type: 'Gauge',
@@ -160,7 +164,7 @@ export const metrics = {
   arpeggio_engine_dispatch_total: {
     type: 'Counter',
     labels: ['namespace', 'queue'],
-    help: 'Messages for tasks of Workflows that were sent to a queue. An attempt that is repeated counts again.',
+    help: 'Task messages that the operator sent to a queue for Workflows. An attempt that is repeated counts again.',
   },
   arpeggio_engine_data_losses_total: {
     type: 'Counter',
@@ -170,7 +174,7 @@ export const metrics = {
   arpeggio_engine_redispatch_total: {
     type: 'Counter',
     labels: ['namespace'],
-    help: 'Tasks that were sent again because Redis had lost data.',
+    help: 'Workflow tasks that the operator sent again because Redis had lost data.',
   },
   arpeggio_engine_status_bytes: {
     type: 'Histogram',
@@ -191,7 +195,8 @@ export const metrics = {
     buckets: taskSeconds,
     help:
       'Time from when an attempt of a Workflow task was sent until it ended, which includes its wait in the ' +
-      'queue and its running time. Attempts that ran during a change of leader are not counted.',
+      'queue and its running time. Attempts that ran while another operator pod became the leader are not ' +
+      'counted.',
   },
   arpeggio_task_wait_seconds: {
     type: 'Histogram',
@@ -236,8 +241,8 @@ export const metrics = {
     type: 'Counter',
     labels: ['namespace'],
     help:
-      'Number of times that task events from workers were lost. The three `arpeggio_task_attempt*` metrics then ' +
-      'undercount.',
+      "Number of times that workers' reports of started and ended tasks were lost before the operator read " +
+      'them. The three `arpeggio_task_attempt*` metrics then undercount.',
   },
   arpeggio_pool_tasks_ended_total: {
     type: 'Counter',
@@ -287,7 +292,7 @@ export const metrics = {
   arpeggio_apiserver_requests_total: {
     type: 'Counter',
     labels: ['method', 'code'],
-    help: 'Requests to the API server of Kubernetes.',
+    help: 'Requests from the operator to the Kubernetes API server.',
   },
   arpeggio_watch_lag_seconds: {
     type: 'Histogram',

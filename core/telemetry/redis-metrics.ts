@@ -3,7 +3,7 @@ export const redisMetrics = {
   arpeggio_broker_up: {
     type: 'Gauge',
     labels: ['namespace', 'connection'],
-    help: '1 while the operator can read the depth of a queue of the connection, else 0.',
+    help: '1 while the operator can read the length of a queue from the broker of the connection, else 0.',
   },
   arpeggio_redis_memory_used_bytes: {
     type: 'Gauge',
@@ -13,16 +13,20 @@ export const redisMetrics = {
   arpeggio_redis_memory_limit_bytes: {
     type: 'Gauge',
     labels: ['namespace', 'connection', 'server'],
-    help: 'The `maxmemory` of the server. Absent if it has none, or does not report it.',
+    help: 'The `maxmemory` of the Redis server. Absent if it has none, or does not report it.',
   },
   arpeggio_redis_memory_full_in_seconds: {
     type: 'Gauge',
     labels: ['namespace', 'connection', 'server'],
-    help: 'The time until the server reaches its `maxmemory` at the current growth. Absent while its memory does not grow, or the limit is unknown.',
+    help:
+      'The time until the Redis server reaches its `maxmemory` at the current growth. Absent while its memory ' +
+      'does not grow, or the limit is unknown.',
   },
   arpeggio_connection_writes_refused: {
     type: 'Gauge',
     labels: ['namespace', 'connection'],
-    help: '1 while a TaskQueue of the connection has the reason `WritesRefused` or `RedisFull`, else 0.',
+    help:
+      '1 while the broker or result store of the connection rejects writes, else 0. A TaskQueue then has a ' +
+      'condition with the reason `WritesRefused` or `RedisFull`.',
   },
 } as const;

@@ -4,8 +4,8 @@ export const scheduleMetrics = {
     type: 'Gauge',
     labels: ['namespace', 'state'],
     help:
-      'CronWorkflows, by the state that `kubectl get acwf` shows. In the states `Invalid`, `TemplateNotReady`, ' +
-      '`Refused` and `TooManyRunning`, no new run starts.',
+      'CronWorkflows, by the state that `kubectl get cronworkflows` shows. In the states `Invalid`, ' +
+      '`TemplateNotReady`, `Refused` and `TooManyRunning`, no new run starts.',
   },
   arpeggio_schedule_overdue_seconds: {
     type: 'Gauge',
@@ -42,8 +42,8 @@ export const scheduleMetrics = {
     type: 'Gauge',
     labels: ['namespace', 'pool'],
     help:
-      'Scheduled runs for which Celery beat sent no task, summed over the entries in `status.beat` of a pool ' +
-      'with `celery.beat`. The value decreases when an entry is removed. To see whether beat is sending, use the ' +
-      'condition `BeatSending` in `arpeggio_pool_condition`.',
+      'Runs of periodic tasks that Celery beat missed, for a WorkerPool that sets `celery.beat`. It is the sum ' +
+      "over the schedule entries in the pool's `status.beat`. The value decreases when an entry is removed. To " +
+      'see whether beat is sending, use the condition `BeatSending` in `arpeggio_pool_condition`.',
   },
 } as const;

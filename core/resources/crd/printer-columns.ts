@@ -65,7 +65,7 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
       name: 'Oldest',
       type: 'date',
       jsonPath: '.status.oldestSince',
-      description: 'A lower bound on how long the oldest waiting or held task has waited.',
+      description: 'A lower bound on how long the oldest task has waited, in the broker or held back by the operator.',
     },
     {
       name: 'In',
@@ -84,7 +84,7 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
       name: 'Scheduled',
       type: 'integer',
       jsonPath: '.status.scheduled',
-      description: 'Tasks of Workflows that are not due yet.',
+      description: 'Tasks that wait for their countdown, their eta or a retry.',
       priority: 1,
     },
     {
@@ -139,16 +139,21 @@ export const printerColumns: Readonly<Record<ResourceKind, readonly PrinterColum
       name: 'Busy',
       type: 'integer',
       jsonPath: '.status.slots.busy',
-      description: 'Worker slots that are running a task.',
+      description: 'Worker slots that are running a task. A slot runs one task at a time.',
     },
-    { name: 'Free', type: 'integer', jsonPath: '.status.slots.free', description: 'Worker slots that are idle.' },
+    {
+      name: 'Free',
+      type: 'integer',
+      jsonPath: '.status.slots.free',
+      description: 'Idle worker slots: how many more tasks the pods could run now.',
+    },
     {
       name: 'Why',
       type: 'string',
       jsonPath: '.status.why',
       description:
-        'Why the pool is missing pods, what is wrong with its beat, or else the reason for the latest scaling ' +
-        'decision.',
+        'Why the pool is missing pods, what is wrong with its Celery beat pod, or else the reason for the ' +
+        'latest scaling decision.',
     },
     age,
     { name: 'Queues', type: 'string', jsonPath: '.spec.queues', description: 'The TaskQueues it serves.', priority: 1 },

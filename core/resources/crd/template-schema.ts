@@ -9,8 +9,8 @@ import { buildWorkflowSpecSchema } from './workflow-schema.ts';
 
 const description =
   'The spec of a Workflow, and its parameters. {$parameter: name} is a placeholder for a value, allowed in ' +
-  'args, kwargs, over and any field that shows no type. The API server checks two levels of nested elements. ' +
-  'The operator checks the rest and reports mistakes in the condition Ready.';
+  'args, kwargs, over and any field for which kubectl explain shows no type. The API server checks two levels ' +
+  'of nested elements. The operator checks the rest and reports mistakes in the condition Ready.';
 
 export function buildTemplateSpecSchema(): OpenApiSchema {
   const spec = allowParameters({ ...buildWorkflowSpecSchema(), 'x-kubernetes-validations': elementRules });

@@ -12,39 +12,47 @@ export const backlogSchema = z
     waiting: z
       .int()
       .min(0)
-      .describe('Due tasks that no worker has received yet, whether in the broker or held in the operator.'),
+      .describe(
+        'Tasks that are ready to run and that no worker has received yet, whether they are in the broker or the ' +
+          'operator has not sent them yet (backpressure).',
+      ),
     held: z
       .int()
       .min(0)
       .describe(
-        'The waiting tasks of Workflows that the operator holds back, from the latest status of the TaskQueue. ' +
-          'Absent while it is not known.',
+        'How many of the waiting tasks belong to Workflows and have not been sent to the broker yet, because no ' +
+          'worker can start them soon. The number is from the latest status of the TaskQueue. Absent while it is ' +
+          'not known.',
       )
       .exactOptional(),
     scheduled: z.int().min(0).describe('Messages that are waiting for their eta or countdown.'),
     tasks: nameCounts(
-      'The five most common task names among the next messages in the broker. Absent in lists, and if none was ' +
-        'counted.',
+      'The five most common task names among the next messages in the broker. Absent when Backlogs are listed, ' +
+        'and if no message was counted.',
     ),
     counted: z
       .int()
       .min(1)
-      .describe('How many of the next messages were sampled for the field tasks: all, or about 20,000.')
+      .describe(
+        'How many messages at the front of the queue were read to count the task names in the field `tasks`: ' +
+          'all of them, or about 20,000.',
+      )
       .exactOptional(),
     ...keyedFields,
     dead: z.int().min(0).describe('The number of dead letters.'),
     stray: straySchema.exactOptional(),
   })
   .describe(
-    'The current counts of the TaskQueue with the same name. Delete this object to drop all waiting and scheduled tasks at once, without results. The TaskQueue and its dead letters stay.',
+    'The current message counts of the TaskQueue with the same name. Delete this object to drop all waiting and ' +
+      'scheduled tasks at once, without results. The TaskQueue and its dead letters stay.',
   );
 
 export const keyBacklogSchema = backlogSchema
   .omit({ tasks: true, counted: true, stray: true })
   .describe(
-    'The current counts of the TaskQueue with the same name, with the names of its busiest keys. Keys are task ' +
-      'arguments, so reading this needs more permissions than a Backlog. Lists include only TaskQueues with ' +
-      'perKey or unique.',
+    'The current message counts of the TaskQueue with the same name, and its busiest keys. A key is the value, ' +
+      'such as a tenant, by which spec.perKey groups tasks. Keys are task arguments, so reading a KeyBacklog ' +
+      'needs more permissions than a Backlog. Lists include only TaskQueues with perKey or unique.',
   );
 
 export type BacklogFields = z.output<typeof backlogSchema>;

@@ -4,20 +4,27 @@ import { z } from 'zod';
 export const cacheEntrySchema = z
   .strictObject({
     task: z.string().describe('The name of the task.'),
-    version: z.string().describe('The cache.version of the task. Empty if it had none.'),
+    version: z.string().describe('The cache.version that the Workflow set for the task. Empty if it set none.'),
     workflow: z.string().describe('The Workflow in which the task ran. It may have been deleted.'),
     image: z.string().exactOptional().describe('The image that produced the result. Absent if that is not known.'),
     expiresAt: z.string().describe('When the entry expires. It may be removed earlier.'),
-    bytes: z.int().min(0).describe('The bytes that the entry counts towards cache.maxBytes of the chart.'),
+    bytes: z
+      .int()
+      .min(0)
+      .describe('The size of the entry in bytes, as counted towards the limit cache.maxBytes of the Helm chart.'),
     largeBytes: z
       .int()
       .min(0)
       .exactOptional()
-      .describe("The size of the entry's large value, if it has one. The items of a batch share one large value."),
+      .describe(
+        'The size of the result in bytes, if it is stored in an object store or on a volume instead of Redis. ' +
+          'The items of one batch of a map share one such stored value.',
+      ),
   })
   .describe(
-    'A cached task result, which equal calls reuse instead of running. Its name is the cache key of the call, ' +
-      'or of one item of a chunk or batch. Delete it to make the next such call run again.',
+    'A cached task result, which later calls with the same task name, version and arguments reuse instead of ' +
+      "running. Its name is the cache key of the call, or of one item of a map's chunk or batch. Delete it to " +
+      'make the next such call run again.',
   );
 
 export type CacheEntryFields = z.output<typeof cacheEntrySchema>;

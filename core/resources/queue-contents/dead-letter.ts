@@ -14,7 +14,7 @@ export const messageFields = {
     'The positional arguments as JSON text. A long text ends in …, and lists show less of it than a single object.',
   ).exactOptional(),
   kwargs: text('The keyword arguments as JSON text, shown like args.').exactOptional(),
-  bytes: z.int().min(0).describe('The size of the message.'),
+  bytes: z.int().min(0).describe('The size of the message in bytes.'),
   workflow: text(
     'The name of the Workflow that sent the task, or its UID if the Workflow was deleted. Absent for tasks ' +
       'from other Celery clients.',
@@ -27,7 +27,7 @@ export const deadLetterSchema = z
     ...messageFields,
     reason: text(
       'Why the message was dead-lettered: Poison if the task killed its workers, or Failed if the task is not ' +
-        'registered on its worker, or if it failed and its TaskQueue has keepFailed.',
+        'registered on its worker, or if it failed and its TaskQueue sets deadLetters.keepFailed.',
     ),
     message: text('Why the message was dead-lettered, in a sentence.'),
     count: z

@@ -8,12 +8,16 @@ const keyFields = {
   line: z
     .enum(['Key', 'NoKey', 'Unreadable'])
     .describe(
-      'Key: the messages have a key. NoKey: they have no value at the path perKey.key. Unreadable: their ' +
-        'arguments cannot be read, and they count as one key.',
+      'Whether the messages have a key: the value, such as a tenant, at the path that spec.perKey.key of the ' +
+        'TaskQueue sets. Key: they have one. NoKey: they have no value there. Unreadable: their arguments cannot ' +
+        'be read, and all such messages count as one key.',
     ),
   key: z
     .string()
-    .describe('The key, as a JSON string without the quotes. A long key is truncated. Backlogs omit it.')
+    .describe(
+      'The value, such as a tenant, by which spec.perKey of the TaskQueue groups tasks, as a JSON string ' +
+        'without the quotes. A long key is truncated. A Backlog omits this field, but a KeyBacklog has it.',
+    )
     .exactOptional(),
 };
 
@@ -33,33 +37,54 @@ export const parkedSchema = z
         'StrictOrder',
       ])
       .describe(
-        'Why the task is waiting. Turn: no per-key limit blocks it. MaxInFlight and RateLimit: that limit of ' +
-          'perKey blocks it. Debounce: its debounce period has not passed. EqualTask: it starts after an equal ' +
-          'call (see survivor). Merged: it gets the outcome of that call. Outcome: that call has ended, and a ' +
+        'Why the task is waiting under spec.perKey or spec.unique of its TaskQueue. Turn: no per-key limit ' +
+          'blocks it, and it only waits for its turn. MaxInFlight and RateLimit: that limit of perKey blocks it. ' +
+          'Debounce: its debounce period has not passed. EqualTask: it starts after an equal call, whose id is in ' +
+          'the field survivor. Merged: it gets the outcome of that call. Outcome: that call has ended, and a ' +
           'worker must still store its outcome for this task. Suspended: its Workflow is suspended. Eta: it is a ' +
-          'unique call that is not due yet. StrictOrder: an earlier task of its key is waiting for a retry.',
+          'deduplicated call whose eta has not been reached. StrictOrder: an earlier task of its key is waiting ' +
+          'for a retry.',
       ),
     ...keyFields,
-    ahead: count().describe('How many tasks with the same key start before this one.').exactOptional(),
-    running: count().describe('How many tasks with the same key are in flight.').exactOptional(),
-    limit: z.string().describe('The value of the limit that blocks the task.').exactOptional(),
+    ahead: count()
+      .describe('How many tasks with the same key (the value of perKey.key, such as a tenant) start before this one.')
+      .exactOptional(),
+    running: count()
+      .describe(
+        'How many tasks with the same key (the value of perKey.key, such as a tenant) workers have received and ' +
+          'not finished.',
+      )
+      .exactOptional(),
+    limit: z
+      .string()
+      .describe('The value of perKey.maxInFlight or perKey.rateLimit, if that limit blocks the task.')
+      .exactOptional(),
     survivor: z.string().describe('The id of the task that this task is waiting for.').exactOptional(),
     soonestSeconds: count()
-      .describe('The minimum remaining delay from the rate limit, debounce or eta.')
+      .describe(
+        'The minimum number of seconds that the task must still wait because of a rate limit, debounce or its ' +
+          'eta.',
+      )
       .exactOptional(),
   })
-  .describe('Why the task is waiting. Present if it is in a per-key queue of a TaskQueue with perKey or unique.');
+  .describe(
+    'Why the task is waiting. Present if its TaskQueue sets perKey or unique, and the task was moved to the ' +
+      'queue for its key in Redis.',
+  );
 
 export type Parked = z.output<typeof parkedSchema>;
 
 const busyKeySchema = z
   .strictObject({
     ...keyFields,
-    waiting: count().describe('Waiting tasks of this key, merged ones included.'),
-    running: count().describe('Tasks of this key that are in flight.'),
-    merged: count().describe('Waiting tasks of this key that are merged into an equal call.'),
+    waiting: count().describe('Waiting tasks of this key, including duplicates that were merged into an equal call.'),
+    running: count().describe('Tasks of this key that workers have received and not finished.'),
+    merged: count().describe(
+      'Waiting tasks of this key that are duplicates, which spec.unique of the TaskQueue merged into an equal ' +
+        'call.',
+    ),
   })
-  .describe('The tasks of one key.');
+  .describe('The task counts for one value of perKey.key, such as one tenant.');
 
 export type BusyKey = z.output<typeof busyKeySchema>;
 
@@ -67,7 +92,10 @@ const cycleSchema = z
   .strictObject({
     rule: z
       .enum(['PerKey', 'Unique'])
-      .describe('PerKey: the running task holds a permit that the waiting one needs. Unique: they are equal calls.'),
+      .describe(
+        'The setting of the TaskQueue that blocks the waiting task. PerKey: it has the same key as the running ' +
+          'task, and that key is at its concurrency limit. Unique: the two tasks are equal calls.',
+      ),
     running: z.string().describe('The id of the running task.'),
     waiting: z.string().describe('The id of the waiting task, whose parent or root is the running one.'),
   })
@@ -78,31 +106,46 @@ export type KeyCycle = z.output<typeof cycleSchema>;
 /** The fields that a Backlog has for a keyed queue. */
 export const keyedFields = {
   parked: count()
-    .describe('How many of the waiting tasks are in per-key queues. Absent if the queue has neither perKey nor unique.')
+    .describe(
+      'How many of the waiting tasks were moved to per-key queues in Redis, where spec.perKey and spec.unique ' +
+        'of the TaskQueue are enforced. Absent if the queue has neither perKey nor unique.',
+    )
     .exactOptional(),
   merged: count()
-    .describe('How many duplicate calls were merged since the rules of the queue were set.')
+    .describe(
+      'How many duplicate task calls were merged into an equal call (spec.unique of the TaskQueue) since the ' +
+        "queue's perKey and unique rules were set.",
+    )
     .exactOptional(),
   beyondMaxParked: count()
     .describe(
-      'Tasks that stay in RabbitMQ, outside the per-key queues, because maxParked is reached. Absent otherwise.',
+      'How many tasks stay in RabbitMQ because the per-key queues in Redis have reached their size limit, ' +
+        'spec.maxParked of the TaskQueue. Absent below that limit.',
     )
     .exactOptional(),
   keys: count()
-    .describe('How many keys have waiting or running tasks. Absent without perKey, and in lists of backlogs.')
+    .describe(
+      'How many keys (values of perKey.key, such as tenants) have waiting or running tasks. Absent without ' +
+        'perKey, and in lists of backlogs.',
+    )
     .exactOptional(),
-  hasMoreKeys: z.literal(true).describe('Present if there are too many keys to count them all.').exactOptional(),
+  hasMoreKeys: z
+    .literal(true)
+    .describe('Present if there are too many keys (values of perKey.key) to count them all in the field `keys`.')
+    .exactOptional(),
   cycles: z
     .array(cycleSchema)
     .describe(
-      'Up to five running tasks that block a task that they sent themselves. This is a deadlock if the sender ' +
-        'waits for that task. Absent if none is found, and in lists of backlogs.',
+      'Up to five running tasks that sent a task which, because of perKey or unique, cannot finish before they ' +
+        'do. This is a deadlock if the sender waits for that task. Absent if none is found, and in lists of ' +
+        'backlogs.',
     )
     .exactOptional(),
   busiestKeys: z
     .array(busyKeySchema)
     .describe(
-      'The 20 keys with the most tasks. The entries for tasks with a missing or unreadable key are always included.',
+      'The 20 keys (values of perKey.key, such as tenants) with the most tasks. The entries for tasks with a ' +
+        'missing or unreadable key are always included.',
     )
     .exactOptional(),
 };

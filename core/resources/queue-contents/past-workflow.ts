@@ -9,8 +9,10 @@ const seconds = (description: string) => z.number().min(0).describe(description)
 const pastStepSchema = z.strictObject({
   path: text('The path of the step in spec.'),
   name: text('The name that the step was given in spec.').exactOptional(),
-  task: text('The name of the task. Absent for a map whose members have several tasks.').exactOptional(),
-  members: count().describe('For a map: its number of members.').exactOptional(),
+  task: text('The name of the task. Absent for a map that runs several tasks for each item.').exactOptional(),
+  members: count()
+    .describe('For a map: its number of items, or of chunks or batches if it groups its items.')
+    .exactOptional(),
   cached: count().describe('How many of its tasks took their result from the cache.').exactOptional(),
   seconds: seconds('The time from when the step could start until it ended. This includes the time in the queue.'),
 });
@@ -19,11 +21,11 @@ const pastFailureSchema = z.strictObject({
   path: text('The path of the task in spec.'),
   name: text('The name that the step was given in spec.').exactOptional(),
   task: text('The name of the task.').exactOptional(),
-  member: count().describe('For a task inside a map: the member of the map.').exactOptional(),
+  member: count().describe('For a task inside a map: the index of its item, chunk or batch.').exactOptional(),
   taskId: text("Celery's id of the attempt that failed.").exactOptional(),
   type: text('The type of the error, such as ValueError.'),
   message: text('The beginning of the error message.').exactOptional(),
-  pool: text('The WorkerPool of the worker.').exactOptional(),
+  pool: text('The WorkerPool of the worker that ran the task.').exactOptional(),
   worker: text('The pod that ran the task.').exactOptional(),
 });
 
@@ -43,8 +45,8 @@ export const pastWorkflowSchema = z
     queues: z.array(z.string()).describe('The TaskQueues to which its tasks were sent.'),
     cost: costSchema
       .describe(
-        'The worker slot and GPU seconds that the Workflow used. Absent if no worker has recorded its tasks. ' +
-          'Lists omit the steps.',
+        'The worker time and GPU time that the Workflow used, in seconds. Absent if no worker has recorded its ' +
+          'tasks. Lists omit the steps.',
       )
       .exactOptional(),
     failures: z

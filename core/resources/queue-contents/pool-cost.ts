@@ -6,11 +6,19 @@ const seconds = (description: string) => z.number().min(0).describe(description)
 
 const breakdownSchema = z.strictObject({
   runs: seconds('Time spent running tasks of Workflows and canvases.'),
-  runsIdle: seconds('Time that pods spent starting or waiting for a step of a run.'),
-  plainTasks: seconds('Time spent running tasks that belong to no run.'),
-  unclaimed: seconds('Idle time that belongs to no run, such as the time before a pod is removed.'),
-  unknown: seconds("Time that cannot be attributed, because the worker's attempt events are missing."),
-  total: seconds('The sum of the five parts.'),
+  runsIdle: seconds(
+    'Idle time that is charged to a Workflow or canvas: a pod was starting for one of its tasks, or waiting for ' +
+      'the next one.',
+  ),
+  plainTasks: seconds('Time spent running standalone tasks, which belong to no Workflow or canvas.'),
+  unclaimed: seconds(
+    'Idle time that is not charged to any Workflow or canvas, such as the time before a pod is removed.',
+  ),
+  unknown: seconds(
+    "Time that cannot be attributed, because the worker's reports of when its tasks started and ended are " +
+      'missing.',
+  ),
+  total: seconds('The sum of runs, runsIdle, plainTasks, unclaimed and unknown.'),
 });
 
 /** The fields of a PoolCost, without `apiVersion`, `kind` and `metadata`. */
@@ -18,7 +26,9 @@ export const poolCostSchema = z
   .strictObject({
     pool: z.string().describe('The WorkerPool, which may have been deleted. Empty for workers whose pod is unknown.'),
     since: z.iso.datetime().describe('The start of the counted period. It is midnight in UTC.'),
-    slotSeconds: breakdownSchema.describe('Worker slot time, summed over all slots.'),
+    slotSeconds: breakdownSchema.describe(
+      "Worker time in seconds, summed over all slots. A slot is a pod's capacity for one running task.",
+    ),
     gpuSeconds: breakdownSchema
       .exactOptional()
       .describe('GPU or other device time, summed over all devices. Absent if the pods had none.'),

@@ -25,13 +25,13 @@ export const queuedTaskSchema = z
       .int()
       .min(1)
       .describe(
-        'The position of the task in the queue. Position 1 is delivered next, unless keys are served ' +
-          'round-robin. Scheduled tasks come last, ordered by due time.',
+        'The position of the task in the queue. Position 1 is delivered next, unless the TaskQueue sets perKey, ' +
+          'which serves keys such as tenants round-robin. Scheduled tasks come last, ordered by due time.',
       ),
     scheduled: z.literal(true).describe('Present if the task is waiting for its eta.').exactOptional(),
     ahead: nameCounts(
-      'The five most common task names ahead of this task. Absent if it is scheduled, in a per-key queue, or ' +
-        'first.',
+      'The five most common task names ahead of this task. Absent if this task is first, waits for its eta, or ' +
+        'is in a per-key queue (perKey or unique of the TaskQueue).',
     ),
     expectedWaitSeconds: z
       .int()

@@ -16,7 +16,8 @@ export const runningTaskSchema = z
     kwargs: z.string().describe('The keyword arguments as JSON text, shown like args.').exactOptional(),
   })
   .describe(
-    "A task that a worker of a pool runs now, with its arguments. Its name is its id, or the name of its TaskAttempt. Delete it to revoke and stop it, like Celery's revoke with terminate.",
+    'A task that a worker of a pool runs now, with its arguments. The name of this object is the task id, or ' +
+      "the name of the task's TaskAttempt. Delete it to revoke and stop it, like Celery's revoke with terminate.",
   );
 
 export type RunningTaskFields = z.output<typeof runningTaskSchema>;

@@ -4,13 +4,16 @@ import { z } from 'zod';
 
 export const straySchema = z
   .strictObject({
-    connection: z.string().describe('The connection whose broker has the queue.'),
+    connection: z.string().describe('The connection Secret of the broker that has the queue.'),
     waiting: z.int().min(1).describe('How many messages wait in the queue.'),
     nearest: z
       .string()
       .describe('The most similar queue name that has a TaskQueue, in case of a typo.')
       .exactOptional(),
   })
-  .describe('Present if the queue has no TaskQueue. Arpeggio only reads such a queue, and drops nothing from it.');
+  .describe(
+    'Present if the queue exists in the broker, but no TaskQueue object defines it. Arpeggio only reads such a ' +
+      'queue, and drops nothing from it.',
+  );
 
 export type Stray = z.output<typeof straySchema>;

@@ -21,7 +21,7 @@ export type TaskAttemptState = (typeof attemptStates)[number];
 
 /** The fields that identify a release: the pods of one pod template of a pool. */
 export const releaseFields = {
-  pool: z.string().describe('The WorkerPool. Absent if it is unknown.').exactOptional(),
+  pool: z.string().describe("The WorkerPool of the worker's pod. Absent if it is unknown.").exactOptional(),
   revision: z.string().describe("The pod's label pod-template-hash. Absent if it is unknown.").exactOptional(),
   image: z.string().describe("The image of the pod's worker. Absent if it is unknown.").exactOptional(),
 };
@@ -35,8 +35,8 @@ export const taskAttemptSchema = z
       .enum(attemptStates)
       .describe(
         'The state of the attempt. Retried: it failed and was sent again. Lost: its worker was lost while it ' +
-          'ran. Unknown: it is no longer running, but its end was not recorded. Merged: it did not run, and got ' +
-          'the outcome of an equal call.',
+          'ran. Unknown: it is no longer running, but its end was not recorded. Merged: it was a duplicate ' +
+          '(spec.unique of the TaskQueue), so it did not run and got the outcome of an equal call.',
       ),
     queue: z.string().describe("The TaskQueue, or the queue's name in the broker if it has no TaskQueue."),
     retries: z.int().min(0).describe('How often the task was retried before this attempt.'),
@@ -69,7 +69,10 @@ export const taskAttemptSchema = z
       .exactOptional(),
     mergedInto: z
       .string()
-      .describe('For a Merged attempt: the id of the task whose outcome it received.')
+      .describe(
+        'For a duplicate call that did not run (state Merged): the id of the equal task whose outcome it ' +
+          'received.',
+      )
       .exactOptional(),
     traceback: z
       .string()
@@ -77,13 +80,16 @@ export const taskAttemptSchema = z
       .exactOptional(),
     tracebackOf: z
       .string()
-      .describe('Set if the traceback is that of another task with the same kind of error: the id of that task.')
+      .describe(
+        'The id of the task that the field traceback comes from. Present only if that is another task, which ' +
+          'failed with the same kind of error.',
+      )
       .exactOptional(),
     workflow: z.string().describe('The Workflow that sent the task. Lists omit this field.').exactOptional(),
   })
   .describe(
-    'One delivery of a task, from any client, to a worker of a pool. A task id is also accepted as the name, ' +
-      'and returns its latest attempt.',
+    'One delivery of a task, from any client, to a worker of a pool. Getting a TaskAttempt by a task id, ' +
+      'instead of its name, returns the latest attempt of that task.',
   );
 
 export type TaskAttemptFields = z.output<typeof taskAttemptSchema>;

@@ -14,7 +14,7 @@ export const taskLogSchema = z
       .enum(logStates)
       .describe('How the attempt ended. Unfinished: it is still running, or its pod was lost without warning.'),
     pod: z.string().describe('The pod that ran the attempt.'),
-    pool: z.string().describe('The WorkerPool of that pod.'),
+    pool: z.string().describe('The WorkerPool of the pod that ran the attempt.'),
     startTime: z.iso.datetime().describe("When the attempt began, by the worker's clock."),
     saveTime: z.iso.datetime().describe('When the worker saved this log.'),
     truncated: z.boolean().describe('True if earlier output of the attempt was cut off.'),
@@ -22,7 +22,7 @@ export const taskLogSchema = z
   })
   .describe(
     'The end of the log of one attempt, which outlives its pod. Reading it also needs permission to get ' +
-      'pods/log. A task id is accepted as the name, and returns its latest log.',
+      'pods/log. Getting a TaskLog by a task id, instead of its name, returns the latest log of that task.',
   );
 
 export type TaskLogFields = z.output<typeof taskLogSchema>;

@@ -12,14 +12,14 @@ export const taskResultSchema = z
       .describe('What the task returned, as JSON text. Absent if it failed, and if the text is too long to be shown.')
       .exactOptional(),
     error: z.string().describe('The type of the error with which the task failed, and its message.').exactOptional(),
-    traceback: z.string().describe("The worker's traceback of that error.").exactOptional(),
+    traceback: z.string().describe('The traceback of the error with which the task failed.').exactOptional(),
     doneTime: z.string().describe('When the task ended. Absent while it runs.').exactOptional(),
     worker: z.string().describe('The worker that ran the task, if recorded.').exactOptional(),
     workflow: z
       .string()
       .describe('The Workflow that sent the task. Absent for tasks from other Celery clients.')
       .exactOptional(),
-    bytes: z.int().min(0).describe('The size of the stored result.'),
+    bytes: z.int().min(0).describe('The size of the stored result in bytes.'),
     expirationTime: z.iso
       .datetime()
       .describe('When Redis deletes the result. Absent if it is kept for ever.')

@@ -19,14 +19,27 @@ const statisticsFields = {
   lost: z.int().min(0).describe('Attempts whose worker was lost while they ran.'),
   runSeconds: seconds.describe('The running time of successful attempts. Absent if there were none.').exactOptional(),
   waitSeconds: seconds
-    .describe('The waiting time, which is an estimate for tasks without an eta. Absent if none is known.')
+    .describe(
+      'How long attempts waited before they started. This is an estimate for tasks without an eta. Absent if ' +
+        'none is known.',
+    )
     .exactOptional(),
 };
 
 const release = z.strictObject({
   ...releaseFields,
-  firstSeenTime: z.iso.datetime().describe('When the first attempt of this task ended in this release.'),
-  lastSeenTime: z.iso.datetime().describe('When the last attempt of this task ended in this release.'),
+  firstSeenTime: z.iso
+    .datetime()
+    .describe(
+      "When the first attempt of this task ended on pods of this release (one version of a WorkerPool's pod " +
+        'template).',
+    ),
+  lastSeenTime: z.iso
+    .datetime()
+    .describe(
+      "When the latest attempt of this task ended on pods of this release (one version of a WorkerPool's pod " +
+        'template).',
+    ),
   ...statisticsFields,
 });
 
@@ -35,11 +48,24 @@ const point = z.strictObject({ time: z.iso.datetime().describe('The start of the
 /** The fields of a TaskSummary, without `apiVersion`, `kind` and `metadata`. */
 export const taskSummarySchema = z
   .strictObject({
-    task: z.string().describe('The name of the task. `(other)` combines all names beyond the limit on tracked names.'),
+    task: z
+      .string()
+      .describe(
+        'The name of the task. Only a limited number of names is tracked; all further tasks are counted together ' +
+          'as `(other)`.',
+      ),
     sinceTime: z.iso
       .datetime()
-      .describe('The start of the counted period: the selector `since`, rounded down to stepSeconds.'),
-    stepSeconds: z.int().describe('The length of an interval: a minute for the last two hours, otherwise an hour.'),
+      .describe(
+        'The start of the period that the statistics cover. Choose it with a field selector, such as ' +
+          '--field-selector since=24h. It is rounded down to a multiple of stepSeconds.',
+      ),
+    stepSeconds: z
+      .int()
+      .describe(
+        'The length in seconds of the intervals in which attempts are counted: a minute for a period within the ' +
+          'last two hours, otherwise an hour.',
+      ),
     ...statisticsFields,
     perMinute: z
       .number()
@@ -48,21 +74,49 @@ export const taskSummarySchema = z
     lastSeenTime: z.iso.datetime().describe('When the last attempt ended. Absent if none has.').exactOptional(),
     releases: z
       .array(release)
-      .describe('The statistics of each release (pod template of a pool) over its lifetime, newest first.'),
+      .describe(
+        'The statistics of the task for each release, over the whole lifetime of that release, newest first. A ' +
+          "release is one version of a WorkerPool's pod template.",
+      ),
     sinceRelease: z
       .strictObject({
-        runRatio: z.number().describe('afterSeconds divided by beforeSeconds. Above 1 the task got slower.'),
-        beforeSeconds: z.number().describe('The average running time in the previous release.'),
-        afterSeconds: z.number().describe('The average running time in the newest release.'),
-        before: z.string().describe('The image of the previous release, and its revision if the images are the same.'),
-        after: z.string().describe('The image of the newest release, and its revision if the images are the same.'),
-        time: z.iso.datetime().describe('When the newest release first ran the task.'),
+        runRatio: z
+          .number()
+          .describe(
+            "The task's average running time after the latest rollout of its pool, divided by that before it " +
+              '(afterSeconds / beforeSeconds). Above 1, the task got slower.',
+          ),
+        beforeSeconds: z
+          .number()
+          .describe("The task's average running time in the previous release (pod template) of its pool."),
+        afterSeconds: z
+          .number()
+          .describe("The task's average running time in the newest release (pod template) of its pool."),
+        before: z
+          .string()
+          .describe(
+            "The image of the pool's previous release (pod template). If both releases have the same image, the " +
+              'pod-template-hash is added.',
+          ),
+        after: z
+          .string()
+          .describe(
+            "The image of the pool's newest release (pod template). If both releases have the same image, the " +
+              'pod-template-hash is added.',
+          ),
+        time: z.iso.datetime().describe("When the pool's newest release (pod template) first ran the task."),
       })
-      .describe('Compares the two newest releases of one pool in which the task succeeded at least three times.')
+      .describe(
+        "How the task's running time changed with the latest rollout. It compares the two newest releases (pod " +
+          'templates) of one WorkerPool in which the task succeeded at least three times.',
+      )
       .exactOptional(),
     series: z
       .array(point)
-      .describe('The intervals in which attempts ended, oldest first. Only when a single task is requested.')
+      .describe(
+        'The statistics for each interval of stepSeconds in which attempts ended, oldest first. Present only ' +
+          'when a single task is requested.',
+      )
       .exactOptional(),
   })
   .describe('Rate, failures, retries, waiting and running time of the tasks with one name, from any client.');

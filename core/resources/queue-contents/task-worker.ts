@@ -6,7 +6,7 @@ const running = z.strictObject({
   attempt: z.string().describe('The name of the TaskAttempt.'),
   task: z.string().describe('The name of the task.'),
   taskId: z.string().describe("Celery's id of the task."),
-  queue: z.string().describe('The TaskQueue.'),
+  queue: z.string().describe('The TaskQueue from which the task was consumed.'),
   startTime: z.iso.datetime().describe("When the attempt started, by the worker's clock."),
   runSeconds: z.number().describe('How long the attempt has run so far.'),
 });
@@ -17,7 +17,10 @@ export const taskWorkerSchema = z
     ...releaseFields,
     lastHeardTime: z.iso
       .datetime()
-      .describe('When the operator last read an attempt event from this worker. An idle worker writes none.'),
+      .describe(
+        'When the operator last read a report from this worker that a task had started or ended. An idle worker ' +
+          'sends no reports.',
+      ),
     ended: z.int().min(0).describe('Attempts that ended in this pod.'),
     failed: z.int().min(0).describe('Attempts in this pod that failed permanently or were rejected.'),
     running: z.array(running).describe('The attempts that the worker is running now, oldest first.'),

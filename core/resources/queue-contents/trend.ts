@@ -11,7 +11,7 @@ const pointsDescription =
 const queuePointSchema = z.strictObject({
   at,
   waiting: number('The peak number of waiting tasks, in the broker or held back by the operator.'),
-  inFlight: number('The peak number of tasks in flight.'),
+  inFlight: number('The peak number of tasks that workers had received and not finished.'),
   inPerSecond: number('The average number of tasks that arrived per second.'),
   outPerSecond: number('The average number of tasks that left the queue per second.'),
   oldestSeconds: number('The peak age of the oldest waiting task.'),
@@ -21,8 +21,8 @@ const poolPointSchema = z.strictObject({
   at,
   desired: number('The peak number of desired pods.'),
   ready: number('The peak number of pods whose worker had started.'),
-  busySlots: number('How many slots ran a task, on average.'),
-  slots: number('How many slots the pods had, on average.'),
+  busySlots: number('How many worker slots were running a task, on average. A slot runs one task at a time.'),
+  slots: number('How many tasks the pods could run at once, on average.'),
 });
 
 /** The fields of a QueueTrend, without `apiVersion`, `kind` and `metadata`. */

@@ -17,19 +17,25 @@ export const workflowProgressSchema = z
     steps: z
       .array(
         z.strictObject({
-          id: count().describe('The number of the step.'),
+          id: count().describe('The number of the step, as in status.steps of the Workflow.'),
           path: text('The path of the step in spec.'),
           name: text('The name that the step was given in spec.').exactOptional(),
           task: text('The name of the task.').exactOptional(),
           state: text('The state of the step.'),
           attempt: count().describe('How often the task was started again.').exactOptional(),
           taskId: text("Celery's id of the latest attempt.").exactOptional(),
-          progress: text('For a map: finished members out of all members, such as 17/200.').exactOptional(),
-          failed: count().describe('For a map: the ended members that failed.').exactOptional(),
-          cancelled: count().describe('For a map: the ended members that were cancelled.').exactOptional(),
+          progress: text(
+            'For a map: how many of its items, chunks or batches have finished, out of all, such as 17/200.',
+          ).exactOptional(),
+          failed: count().describe('For a map: how many of its items, chunks or batches failed.').exactOptional(),
+          cancelled: count()
+            .describe('For a map: how many of its items, chunks or batches were cancelled.')
+            .exactOptional(),
         }),
       )
-      .describe('The steps that status.steps would list now.'),
+      .describe(
+        'The current state of the steps, as status.steps of the Workflow would show it if it were written now.',
+      ),
   })
   .describe(
     'The live progress of the run with the same name. The status of a long run is written only every few minutes.',

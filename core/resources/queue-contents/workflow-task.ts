@@ -22,9 +22,7 @@ export const workflowTaskSchema = z
     path: text('The path of the task in spec, such as spec.chain[2].group[0].'),
     name: text('The name that the step was given in spec.').exactOptional(),
     task: text('The name of the task.'),
-    member: count()
-      .describe('For a task inside a map: the member of the map. A member is an item, a chunk or a batch.')
-      .exactOptional(),
+    member: count().describe('For a task inside a map: the index of its item, chunk or batch.').exactOptional(),
     itemPath: itemPath(),
     // Not named `items`, because kubectl treats an object with that field as a list.
     failedItems: z
@@ -32,7 +30,9 @@ export const workflowTaskSchema = z
       .describe('For a failed task inside a map: its item, or all items of its chunk or batch.')
       .exactOptional(),
     state: text(
-      'The state of the task, as in status.steps: Waiting, Scheduled, Held, Queued, Running, Retrying, Succeeded, Failed, Continued, Lost, PassedOver, Skipped or Cancelled.',
+      'The state of the task: Waiting, Scheduled, Held, Queued, Running, Retrying, Succeeded, Failed, ' +
+        'Continued, Lost, PassedOver, Skipped or Cancelled. For their meanings, see kubectl explain ' +
+        'workflow.status.steps.state.',
     ),
     attempt: count().describe('How often the task was started again. It is 0 for the first attempt.'),
     taskId: text("Celery's id of the latest attempt. Absent for a task that was never sent.").exactOptional(),
@@ -51,7 +51,7 @@ export const workflowTaskSchema = z
       .exactOptional(),
     finishedAt: timestamp().describe('When the task ended, successfully or not.').exactOptional(),
     queue: text('The TaskQueue to which the task is sent.').exactOptional(),
-    pool: text('The WorkerPool of the worker.').exactOptional(),
+    pool: text('The WorkerPool of the worker that runs or ran the task.').exactOptional(),
     worker: text(
       'The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools may appear with its nodename. Absent while it is not known.',
     ).exactOptional(),
@@ -64,6 +64,6 @@ export const workflowTaskSchema = z
     ).exactOptional(),
     traceback: text("The worker's traceback of the error. Lists leave this field out.").exactOptional(),
   })
-  .describe('A task of a Workflow. A map has one for each of its members.');
+  .describe('A task of a Workflow. A map has one WorkflowTask for each of its items, chunks or batches.');
 
 export type WorkflowTaskFields = z.output<typeof workflowTaskSchema>;

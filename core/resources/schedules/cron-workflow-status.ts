@@ -17,7 +17,12 @@ const runFields = {
 const activeSchema = z.strictObject({
   ...runFields,
   uid: z.string().max(36).describe("The UID of the run's Workflow."),
-  backfill: total().exactOptional().describe('For a run of a backfill: the generation of that backfill.'),
+  backfill: total()
+    .exactOptional()
+    .describe(
+      'For a run that spec.backfill started: the metadata.generation of the CronWorkflow that requested the ' +
+        'backfill.',
+    ),
 });
 
 const skipSchema = z.strictObject({
@@ -29,15 +34,19 @@ const skipSchema = z.strictObject({
 
 const backfillSchema = z.strictObject({
   state: shortText().describe(
-    'Running, Done, or Restored: the backfill was restored from a backup and does not run again.',
+    'The state of the backfill: Running, Done or Restored. Restored means that the backfill was restored from a ' +
+      'backup and does not run again.',
   ),
   generation: total().describe(
     'The metadata.generation that requested the backfill. The names of its Workflows end with this number.',
   ),
-  from: z.string().max(64).describe('The start of the time range, as in spec.'),
-  to: z.string().max(64).describe('The end of the time range, as in spec.'),
-  through: timestamp().describe('The end of the time range, or the time at which the regular schedule takes over.'),
-  cursor: timestamp().describe('Runs have been started for all scheduled times up to this one.'),
+  from: z.string().max(64).describe('The start of the time range, as in spec.backfill.from.'),
+  to: z.string().max(64).describe('The end of the time range, as in spec.backfill.to.'),
+  through: timestamp().describe(
+    'The time up to which the backfill starts runs: spec.backfill.to, or the time at which the regular schedule ' +
+      'takes over.',
+  ),
+  cursor: timestamp().describe('The backfill has started runs for all scheduled times up to this one.'),
   started: total().describe('How many runs the backfill has started.'),
   failed: total().describe('How many runs of the backfill did not succeed.'),
 });
@@ -45,7 +54,11 @@ const backfillSchema = z.strictObject({
 export const cronWorkflowStatusSchema = z
   .strictObject({
     observedGeneration: observedGeneration(),
-    conditions: conditionsSchema.exactOptional().describe('Ready: runs can begin, unless spec.suspend is true.'),
+    conditions: conditionsSchema
+      .exactOptional()
+      .describe(
+        'The condition Ready is True if the schedule can start runs. It starts none while spec.suspend is true.',
+      ),
     state: shortText().exactOptional().describe('The reason of the condition Ready, repeated for the STATE column.'),
     schedule: z
       .string()
@@ -70,19 +83,19 @@ export const cronWorkflowStatusSchema = z
       .describe('The latest run that has ended. Runs of a backfill do not count.'),
     lastSuccess: timestamp()
       .exactOptional()
-      .describe('The time of the latest run that succeeded. Runs of a backfill do not count.'),
+      .describe('The scheduled time of the latest run that succeeded. Runs of a backfill do not count.'),
     failing: z
       .strictObject({
         runs: total().describe('How many runs in a row have ended without success.'),
         workflow: runFields.workflow,
-        message: z.string().max(scheduleLimits.failureCharacters).describe('How the latest of these runs ended.'),
+        message: z.string().max(scheduleLimits.failureCharacters).describe('How the latest failed run ended.'),
       })
       .exactOptional()
       .describe('The runs since the latest success, if all of them failed. Runs of a backfill do not count.'),
     behind: z
       .strictObject({
         workflow: runFields.workflow,
-        skipped: total().describe('How many runs were skipped because of this run.'),
+        skipped: total().describe('How many later runs were skipped because this run has not ended.'),
       })
       .exactOptional()
       .describe('The unfinished run that causes later runs to be skipped or delayed.'),
@@ -95,7 +108,11 @@ export const cronWorkflowStatusSchema = z
     waiting: z
       .strictObject({
         time: runFields.time,
-        reason: shortText().describe('Overlap, TemplateNotReady, Refused or TooManyRunning.'),
+        reason: shortText().describe(
+          'Why the run cannot begin. Overlap: an earlier run has not ended. TemplateNotReady: the ' +
+            'WorkflowTemplate cannot be used. Refused: the API server refused the Workflow. TooManyRunning: 100 ' +
+            'earlier runs have not ended.',
+        ),
       })
       .exactOptional()
       .describe('The earliest run that is due and cannot begin.'),
@@ -111,7 +128,10 @@ export const cronWorkflowStatusSchema = z
     timing: z
       .strictObject(timingFields)
       .exactOptional()
-      .describe('The latest valid timing fields of the spec. The operator detects an edit by comparing them.'),
+      .describe(
+        'A copy of the latest valid cron, every and related fields of spec. The operator compares it with spec ' +
+          'to detect that the schedule was edited.',
+      ),
   })
   .describe('What the schedule has done, and what it does next.');
 

@@ -37,8 +37,8 @@ export const cronWorkflowSpecSchema = z
     jitter: limitedDuration()
       .exactOptional()
       .describe(
-        'Delays each run by less than this, to spread the load of many schedules. A run is never delayed until ' +
-          'the next one is due.',
+        'Delays each run by less than this duration, such as 5m, to spread the load of many schedules. A run is ' +
+          'never delayed until the next one is due.',
       ),
     overlap: z
       .enum(['Allow', 'Skip', 'Wait', 'Replace'])
@@ -71,7 +71,7 @@ export const cronWorkflowSpecSchema = z
       .exactOptional()
       .describe(
         'Starts one run for each scheduled time in a past time range, in order, alongside the regular runs. ' +
-          'Times that have run before run again. Changing from or to starts a new backfill.',
+          'Times that have run before run again. Changing backfill.from or backfill.to starts a new backfill.',
       ),
     workflowLabels: z
       .record(z.string().max(317), z.string().max(63))
@@ -80,9 +80,9 @@ export const cronWorkflowSpecSchema = z
     workflow: z
       .record(z.string(), z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields': true }))
       .describe(
-        'The spec of each Workflow: its tasks, or a template with parameters. In it, {$schedule: time} is ' +
-          'replaced by the time of the run, and {$schedule: previousTime} by that of the previous run. The ' +
-          'operator checks it and reports mistakes in the condition Ready.',
+        'The spec of each Workflow: its tasks, or a template with parameters. In it, the value {$schedule: ' +
+          'time} is replaced by the scheduled time of the run, and {$schedule: previousTime} by that of the ' +
+          'previous run. The operator checks the spec and reports mistakes in the condition Ready.',
       ),
   })
   .meta({

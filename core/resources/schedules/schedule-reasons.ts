@@ -6,13 +6,14 @@ export const cronWorkflowReasons = {
   Waiting: 'A run is due, and waits until an earlier one has ended.',
   Skipping: 'Runs are being skipped, because an earlier run has not ended; the message names it.',
   Stuck:
-    'Runs are being skipped or delayed by a run that has taken at least 30 s, and over twice as long as the ' +
-    'retained successful runs; the message names it.',
+    'Runs are being skipped or delayed by an unfinished run that is unusually slow; the message names it. It ' +
+    'has taken at least 30 s, and over twice as long as the successful runs that are still kept.',
   Failing: 'Runs start on schedule, but the latest two or more did not succeed; the message has the last error.',
   Suspended: 'spec.suspend is true: no run begins.',
   Invalid: 'The spec is invalid, so no runs start; the message names the field.',
   TemplateNotReady:
-    'The template is missing, is invalid, or does not accept the parameter values. A run that is due waits.',
+    'The WorkflowTemplate is missing, is invalid, or does not accept the parameter values. A run that is due ' +
+    'waits.',
   Refused: 'The API server refused the Workflow of a run, for example because of a quota. The operator tries again.',
   TooManyRunning: 'A run is due, and waits because 100 earlier ones have not ended.',
 } as const;
@@ -27,7 +28,7 @@ export const skipReasons = {
   Suspended: 'spec.suspend was true.',
   Edited: 'The schedule was changed before the run started, and the new schedule does not include that time.',
   Invalid: 'The spec was invalid.',
-  TemplateNotReady: 'The template could not be used for as long as the run waited.',
+  TemplateNotReady: 'The WorkflowTemplate could not be used for as long as the run waited.',
   Refused: "The API server refused the run's Workflow for as long as the run waited.",
   TooManyRunning: '100 earlier runs were still unfinished for as long as the run waited.',
 } as const;

@@ -12,19 +12,21 @@ export const timingFields = {
     .max(32)
     .exactOptional()
     .describe(
-      'Cron expressions of five fields: minute, hour, day of the month, month, weekday. Shorthands such as ' +
-        '@daily work, too. A time that matches several expressions runs once.',
+      'When runs start, as cron expressions such as ["0 3 * * *"]. The five fields are minute, hour, day of the ' +
+        'month, month and weekday. Shorthands such as @daily work, too. A time that matches several expressions ' +
+        'runs once.',
     ),
   every: positiveDuration()
     .exactOptional()
     .describe(
-      'The time between two runs, in whole seconds, such as 30s or 6h. It counts from 1970-01-01T00:00:00Z, so restarts do not shift it.',
+      'The time between two runs, in whole seconds, such as 30s or 6h. Intervals are counted from ' +
+        '1970-01-01T00:00:00Z, so restarts do not shift them.',
     ),
   offset: limitedDuration()
     .exactOptional()
     .describe(
-      'Shifts the start times of the interval. With every: 1h and offset: 5m, runs begin five minutes past ' +
-        'each hour of UTC.',
+      'Shifts the start times of a schedule that uses the field `every`. With every: 1h and offset: 5m, runs ' +
+        'begin five minutes past each hour of UTC.',
     ),
   timeZone: z
     .string()

@@ -9,8 +9,9 @@ export const deadLettersSchema = z
       .boolean()
       .exactOptional()
       .describe(
-        'If true, the message of a task that fails permanently becomes a dead letter with the reason Failed, ' +
-          'so that it can be sent again. Tasks of Workflows are excluded, because retryFailed runs them again.',
+        'If true, the message of a task that fails permanently becomes a dead letter with the reason Failed, so ' +
+          'that it can be sent again. Tasks of Workflows are excluded, because spec.retryFailed of the Workflow ' +
+          'runs them again.',
       ),
     maxKept: z
       .int()
@@ -23,6 +24,7 @@ export const deadLettersSchema = z
       .describe('How long a dead letter is kept, such as 7d. Without this field, only maxKept limits retention.'),
   })
   .describe(
-    'Which messages are kept as dead letters, besides those that no worker could handle, and their retention ' +
-      'limits. Dead letters over a limit are deleted within a minute.',
+    'Settings for dead letters: messages that are set aside so that you can inspect them and send them again. ' +
+      'Messages that no worker could handle always become dead letters. Dead letters that exceed maxKept or ttl ' +
+      'are deleted within a minute.',
   );

@@ -35,26 +35,33 @@ export const rateLimit = () =>
 export const perKeySchema = z
   .strictObject({
     key: keyPath().describe(
-      'The path of the key in a message: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for ' +
-        'the name of the task. With alternatives such as kwargs.tenant | args[0], the first that has a value is ' +
-        'used. Messages without the key share one key that has no limits. Those whose arguments cannot be read, ' +
-        'such as pickled ones, count as one key with limits.',
+      'Where to find the key, the value by which tasks are grouped, in each message. Examples: kwargs.tenant, ' +
+        'args[0], args[-1].user.id, headers.tenant, or task for the name of the task. With alternatives such as ' +
+        'kwargs.tenant | args[0], the first that has a value is used. Messages that have no value there form one ' +
+        'group, to which the perKey limits do not apply. Messages whose arguments cannot be read, such as pickled ' +
+        'ones, form one group to which they do apply.',
     ),
     maxInFlight: z
       .int()
       .min(1)
       .max(10_000)
       .exactOptional()
-      .describe('The maximum number of tasks of one key that are in flight at once. 1 makes it a mutex.'),
+      .describe(
+        'The maximum number of tasks with the same value of perKey.key, such as the same tenant, that workers ' +
+          'may process at once. With 1, they run one at a time.',
+      ),
     rateLimit: rateLimit()
       .exactOptional()
-      .describe('How many tasks of one key may start in a second, minute or hour: 10/s, 5/m or 100/h.'),
+      .describe(
+        'How many tasks with the same value of perKey.key, such as the same tenant, may start in a second, ' +
+          'minute or hour: 10/s, 5/m or 100/h.',
+      ),
     strictOrder: z
       .boolean()
       .exactOptional()
       .describe(
-        'The next task of a key waits until the previous one has finished, including its retries and their ' +
-          'countdowns. Needs maxInFlight: 1.',
+        'If true, tasks with the same value of perKey.key run strictly in order: each waits until the previous ' +
+          'one has finished, including its retries and their countdowns. Needs maxInFlight: 1.',
       ),
   })
   .meta({
@@ -66,8 +73,9 @@ export const perKeySchema = z
     ],
   })
   .describe(
-    'Serves the keys of this queue, such as tenants, round-robin, and limits each key. Order is preserved ' +
-      "within a key. The queue's own limits also apply.",
+    'Groups the tasks of this queue by a key from their message, such as a tenant id. Workers serve the keys ' +
+      'round-robin, and each key can have a concurrency limit and a rate limit. Order is preserved within a key. ' +
+      "The queue's own limits also apply.",
   );
 
 export const uniqueSchema = z
@@ -78,33 +86,39 @@ export const uniqueSchema = z
         key: keyPath()
           .exactOptional()
           .describe(
-            'The value that identifies equal calls, as a path like perKey.key. The default is all arguments. ' +
-              'Calls without this key are never merged, nor are calls with different perKey keys.',
+            'The part of a call that is compared to find duplicates, such as kwargs.order_id, args[0].user.id ' +
+              'or headers.tenant. By default all arguments are compared. A call that has no value there is never ' +
+              'treated as a duplicate. If the queue also sets perKey, duplicates must have the same value of ' +
+              'perKey.key too.',
           ),
         ignoreHeaders: z
           .array(headerPattern())
           .max(50)
           .exactOptional()
           .describe(
-            "Headers that may differ between merged calls. Case does not matter, and - equals _. A final * matches any ending, so ['*'] ignores all. Calls that differ in another header run one after the other and never share an outcome. Celery's own headers and well-known tracing headers are always ignored.",
+            'Message headers that are ignored when calls are compared to find duplicates, such as x-request-id. ' +
+              "Names are case-insensitive, and - and _ are treated alike. A final * matches any ending, so ['*'] " +
+              'ignores all headers. Calls that differ in another header run one after the other and never share ' +
+              "an outcome. Celery's own headers and well-known tracing headers are always ignored.",
           ),
         includeScheduled: z
           .boolean()
           .exactOptional()
           .describe(
-            'If true, a call with a countdown or eta is deduplicated from the moment it is sent. By default ' +
-              'that starts once it is due.',
+            'If true, a call with a countdown or eta is deduplicated from the moment it is sent. By default it ' +
+              'is deduplicated only once it is due.',
           ),
         keep: z
           .enum(['First', 'Last'])
           .exactOptional()
           .describe(
-            'First, the default: a new call is merged into an equal call that is waiting or running. Last: a ' +
-              'new call replaces a waiting one, and runs after a running one.',
+            'Which of several equal calls runs. First, the default: a new call does not run if an equal call is ' +
+              'waiting or running, and gets the outcome of that call. Last: a new call replaces an equal call ' +
+              'that is waiting, and runs after one that is running.',
           ),
         debounce: positiveDuration()
           .exactOptional()
-          .describe('A call is delayed until no equal call has arrived for this duration.'),
+          .describe('A call is delayed until no equal call of the task has arrived for this duration, such as 30s.'),
         maxDelay: positiveDuration()
           .exactOptional()
           .describe(
@@ -125,8 +139,8 @@ export const uniqueSchema = z
   .max(100)
   .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['task'] })
   .describe(
-    'Deduplicated tasks: equal calls are merged and run once. The caller of a merged call gets the outcome of ' +
-      'the one that runs.',
+    'The tasks to deduplicate. Equal calls of such a task, by default those with the same arguments, are ' +
+      'merged: one of them runs, and all callers get its outcome.',
   );
 
 export const maxParkedSchema = z
@@ -134,37 +148,44 @@ export const maxParkedSchema = z
   .max(8)
   .regex(/^[1-9][0-9]{0,5}(Ki|Mi|Gi)$/, 'is not a valid size; write 64Mi or 1Gi')
   .describe(
-    'With perKey or unique: the maximum total size of parked messages (those in per-key queues in Redis). ' +
-      'Further messages stay in RabbitMQ, in order. At this limit, on both brokers, Workflows send no more than ' +
-      `to any other queue. The default is ${DEFAULT_MAX_PARKED}.`,
+    'With perKey or unique, waiting messages are moved to per-key queues in Redis. This field limits their ' +
+      'total size, such as 64Mi or 1Gi. Further messages stay in RabbitMQ, in order. At this limit, with either ' +
+      'broker, the operator holds back tasks of Workflows as it does for a queue without perKey or unique. The ' +
+      `default is ${DEFAULT_MAX_PARKED}.`,
   );
 
 export const keyedStatusFields = {
   parked: count()
     .exactOptional()
     .describe(
-      'With perKey or unique: how many of the waiting messages are in per-key queues in Redis, merged ones ' +
-        'included. Absent while it is not known.',
+      'With perKey or unique: how many of the waiting messages are in per-key queues in Redis, including ' +
+        'duplicates that were merged into an equal call. Absent while it is not known.',
     ),
   startable: count()
     .exactOptional()
     .describe(
-      'How many of the parked tasks could start within 10 s under the limits of their keys. With more than 100 ' +
-        'keys it is an estimate.',
+      'With perKey or unique: how many of the tasks that wait in per-key queues could start within 10 s under ' +
+        'the per-key limits. With more than 100 keys, the number is an estimate.',
     ),
   merged: count()
     .exactOptional()
-    .describe('With unique: how many duplicate calls were merged since the rules of the queue were set.'),
+    .describe(
+      "With spec.unique: how many duplicate task calls were merged into an equal call since the queue's perKey " +
+        'and unique rules were set.',
+    ),
   missingKey: count()
     .exactOptional()
     .describe(
-      'How many messages lacked the key of perKey or unique since the rules last changed. They bypass the limits of perKey, and are not merged. Absent if none did.',
+      'How many messages lacked the value, such as kwargs.tenant, that spec.perKey.key or spec.unique[].key ' +
+        'names, since those rules last changed. Such messages bypass the limits of perKey, and are not ' +
+        'deduplicated. Absent if there were none.',
     ),
   keyed: count()
     .exactOptional()
     .describe(
-      'Present with missingKey: how many messages were checked for a key in the same period, whether they had ' +
-        'one or not.',
+      'How many messages were checked for the value that spec.perKey.key or spec.unique[].key names, since ' +
+        'those rules last changed. status.missingKey counts the ones that lacked it, and this field is present ' +
+        'only together with it.',
     ),
   separatedByHeader: z
     .array(
@@ -172,13 +193,14 @@ export const keyedStatusFields = {
         .strictObject({
           task: z.string().max(255).describe('The name of the task.'),
           header: z.string().max(255).describe('The name of the header that differed.'),
-          calls: count().describe('How many equal calls were not merged since the last merge.'),
+          calls: count().describe('How many equal calls were not deduplicated since a call of this task last was.'),
         })
         .describe('A task whose equal calls are not merged.'),
     )
     .max(100)
     .exactOptional()
     .describe(
-      'The unique tasks of which at least 20 equal calls in a row were not merged, because a header differed. See ignoreHeaders.',
+      'The tasks in spec.unique for which at least 20 equal calls in a row were not deduplicated, because a ' +
+        'message header differed. To ignore that header, list it in spec.unique[].ignoreHeaders.',
     ),
 };

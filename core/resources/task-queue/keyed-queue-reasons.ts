@@ -7,13 +7,14 @@ export const keyedQueueReasons = {
     'The queue can be used, but perKey and unique are not enforced: only workers of a WorkerPool enforce them, ' +
     'and no pool serves the queue.',
   KeyNotFound:
-    'The queue can be used, but many tasks are waiting and none of them has the key that perKey.key specifies.',
+    'The queue can be used, but many tasks are waiting and none of them has a value at the path in ' +
+    'spec.perKey.key, such as kwargs.tenant.',
   WorkersIgnoreHeaders:
-    'The queue can be used and has unique, but a pool runs workers of version 0.4.0, which merge calls even if ' +
-    'their headers differ.',
+    'The queue can be used and sets spec.unique, but a pool runs workers of Arpeggio 0.4.0, which treat calls ' +
+    'as duplicates even if their headers differ.',
   HeaderPreventsMerging:
-    'The queue can be used, but equal calls of a unique task are not merged, because a header differs each ' +
-    'time. The message names the header.',
+    'The queue can be used, but equal calls of a task in spec.unique are not deduplicated, because a message ' +
+    'header differs each time. The message names the header.',
   ParkedWithoutPool:
     'Tasks are waiting in per-key queues in Redis (perKey or unique), but no WorkerPool serves the queue any ' +
     'more. Other workers cannot read them there.',

@@ -13,9 +13,9 @@ export const largeValuesSchema = z
       .describe('The size threshold, such as 256Ki or 1Mi. Results up to this size are still stored in Redis.'),
   })
   .describe(
-    "Stores large results of this queue's tasks in the object store or on the volume set by the values key of " +
-      'the connection Secret. Only a reference is passed on, but the receiving task sees the value. This field ' +
-      'has no effect if the connection has neither.',
+    "Stores large results of this queue's tasks outside Redis, in the object store or on the volume that the " +
+      'key `values` of the connection Secret names. Only a reference is passed on, but the receiving task sees ' +
+      'the value. This field has no effect if the Secret names neither.',
   );
 
 const unitBytes: Readonly<Record<string, number>> = { Ki: 1024, Mi: 1024 ** 2 };

@@ -19,11 +19,12 @@ export const canvasesSchema = z.strictObject({
     .max(limits.runningCanvases)
     .exactOptional()
     .describe(
-      'How many canvases from this queue may run at once. Further messages wait in the queue. A run shares its ' +
-        'permit with one canvas at a time that its tasks send. Runs that only wait for a countdown or an eta do ' +
-        `not count. Without this field canvases start immediately, and at most ${canvasDefaults.maxRunning} ` +
-        `unfinished runs have a Workflow, or ${canvasDefaults.maxRunningWithWorkflowAfter} with workflowAfter. The ` +
-        'others get a Workflow later.',
+      'How many canvases from this queue may run at once. Further messages wait in the queue. If tasks of a ' +
+        'running canvas send further canvases, one of those at a time may run without counting towards the limit. ' +
+        'Runs that only wait for a countdown or an eta do not count. Without this field, all canvases start ' +
+        `immediately, but at most ${canvasDefaults.maxRunning} unfinished ones have a Workflow object ` +
+        `(${canvasDefaults.maxRunningWithWorkflowAfter} if workflowAfter is set). The others get their Workflow ` +
+        'later.',
     ),
   maxFinished: z
     .int()
@@ -44,16 +45,18 @@ export const canvasesSchema = z.strictObject({
     .enum(['Workers', 'Operator'])
     .exactOptional()
     .describe(
-      'Who sends the steps of a small canvas that has no Workflow. With Workers, the default, each worker ' +
-        'sends the next step as in Celery, so runs continue while the operator is down. With Operator, the ' +
-        'operator sends every step: it restores runs after a loss of Redis data, serves teams round-robin, and ' +
-        'records every run in the history. A queue with maxRunning always uses Operator.',
+      'Who sends the tasks of a small canvas (at most 32 elements) that runs without a Workflow object; see ' +
+        'workflowAfter. With Workers, the default, each worker sends the next step as in Celery, so runs continue ' +
+        'while the operator is down. With Operator, the operator sends every step: it restores runs after a loss ' +
+        'of Redis data, shares workers equally between teams (the label arpeggio.dev/team), and records every run ' +
+        'in the history. A queue with maxRunning always uses Operator.',
     ),
   workflowAfter: limitedDuration()
     .exactOptional()
     .describe(
-      'If set, a run is stored only in Redis at first. A Workflow is created for it when its tasks have run ' +
-        'for this long, such as 10s, when it fails, or on request. Time in a queue does not count. Without this ' +
-        'field, each canvas gets a Workflow.',
+      'If set, a canvas from this queue starts without a Workflow object, and its state is stored only in ' +
+        'Redis. A Workflow is created for it when its tasks have run for this long, such as 10s, when it fails, ' +
+        'or when you run kubectl arpeggio promote. Time in a queue does not count. Without this field, each ' +
+        'canvas gets a Workflow.',
     ),
 });

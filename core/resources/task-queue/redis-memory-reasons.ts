@@ -11,8 +11,10 @@ export const redisMemoryReasons = {
     'A Redis of the connection refuses writes for lack of memory, or has done so within the last 30 s. The ' +
     'message says what is using the memory.',
   NoMemoryLimit:
-    'Unknown: a Redis of the connection has no maxmemory, so it grows until its host or container kills it.',
-  MemoryLimitUnknown: 'Unknown: a Redis of the connection does not report its maxmemory.',
+    'A Redis of the connection has no maxmemory, so it grows until its host or container kills it. The status ' +
+    'of the condition is Unknown.',
+  MemoryLimitUnknown:
+    'A Redis of the connection does not report its maxmemory. The status of the condition is Unknown.',
 } as const;
 
 export type RedisMemoryReason = keyof typeof redisMemoryReasons;

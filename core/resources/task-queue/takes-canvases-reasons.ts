@@ -4,12 +4,12 @@
  */
 export const takesCanvasesReasons = {
   NoneHeld: 'No limit is delaying new canvases.',
-  Paused: 'spec.paused is true.',
+  Paused: 'The operator starts no canvases from the queue, because spec.paused is true.',
   MaxRunning: 'Canvases are waiting in the queue, because canvases.maxRunning is reached.',
   TooManyRuns: 'Canvases are waiting, because the queue has reached the maximum number of unfinished runs.',
   TooManyBytes:
     "Canvases are waiting, because the canvases of the queue's unfinished runs have reached the total size limit.",
-  OperatorFull: 'Runs of the queue are waiting until the operator has enough free memory.',
+  OperatorFull: 'Canvases from the queue are waiting until the operator has enough free memory.',
   WorkflowsForbidden:
     'Canvases are waiting in the queue, because a quota or a missing permission prevents creating their Workflows.',
 } as const;

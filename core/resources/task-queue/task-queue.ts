@@ -49,7 +49,9 @@ export const taskQueueSpecSchema = z
       .max(255)
       .exactOptional()
       .describe(
-        'Only for classic queues of RabbitMQ: the number of priorities, if the operator has to create the queue. Use 9 for the priorities of Workflows. Celery applications must declare the same x-max-priority. Without this field, RabbitMQ ignores priorities.',
+        'Only for classic queues of RabbitMQ: the number of priorities, if the operator has to create the ' +
+          'queue. Use 9 to cover the task priorities of Workflows, which are 0 to 9. Celery applications must ' +
+          'declare the same x-max-priority. Without this field, RabbitMQ ignores priorities.',
       ),
     queueArguments: queueArgumentsSchema.exactOptional(),
     routes: z
@@ -89,8 +91,8 @@ export const taskQueueSpecSchema = z
       .max(10_000)
       .exactOptional()
       .describe(
-        'The maximum number of tasks of this queue that are in flight at once, across all pods. Other tasks ' +
-          'wait in the queue, and no pods are started for them.',
+        'The maximum number of tasks of this queue that workers may process at once, across all pods. Other ' +
+          'tasks wait in the queue, and no pods are started for them.',
       ),
     rateLimit: rateLimit()
       .exactOptional()
@@ -112,10 +114,10 @@ export const taskQueueSpecSchema = z
       .enum(['Batched', 'Synchronous'])
       .exactOptional()
       .describe(
-        'Only for Celery pools on RabbitMQ: when a worker records in Redis that it runs a task. Batched, the ' +
-          'default: a busy worker writes every 50 ms, so a worker crash or a duplicate delivery in that time may ' +
-          'go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces the ' +
-          'pods of the Celery pools that serve the queue.',
+        'Only for Celery pools on RabbitMQ: when a worker writes to Redis that it is running a task. Batched, ' +
+          'the default: a busy worker writes every 50 ms, so a worker crash or a duplicate delivery in that time ' +
+          'may go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces ' +
+          'the pods of the Celery pools that serve the queue.',
       ),
     largeValues: largeValuesSchema.exactOptional(),
     deadLetters: deadLettersSchema.exactOptional(),
@@ -130,9 +132,10 @@ export const taskQueueSpecSchema = z
     canvases: canvasesSchema
       .exactOptional()
       .describe(
-        'Makes this a queue of canvases; {} is enough. Celery clients send canvases with ' +
-          "send_task('arpeggio.run', [canvas]), and the operator creates a Workflow for each. No worker may " +
-          'consume from this queue. To set this field, you need permission to create Workflows.',
+        'Makes this a queue on which the operator receives Celery canvases (chains, groups and chords) to run. ' +
+          "Write canvases: {} for the defaults. Celery clients send canvases with send_task('arpeggio.run', " +
+          '[canvas]), and the operator creates a Workflow for each. No worker may consume from this queue. To set ' +
+          'this field, you need permission to create Workflows.',
       ),
   })
   .meta({
@@ -167,7 +170,8 @@ export const taskQueueSpecSchema = z
 
 const rate = () => z.string().max(20);
 const rateDescription =
-  'per minute (5/m) or per second (12/s), over the last minute. It is updated with the other numbers, and otherwise once a minute. It is absent in the same cases as oldestSince.';
+  'per minute (5/m) or per second (12/s), over the last minute. The rate is updated when other counts in status ' +
+  'change, and otherwise once a minute. It is absent in the same cases as status.oldestSince.';
 
 export const maxFormerLocations = 8;
 
@@ -179,16 +183,16 @@ export const taskQueueStatusSchema = z
       .describe(
         'Ready: the queue can be used, because its connection works and its routes conflict with no other ' +
           'queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker consumes them. ' +
-          'TakesCanvases, only with canvases: no limit delays new canvases. RedisMemoryAvailable: each Redis of ' +
-          'the connection uses less than 80 % of its maxmemory.',
+          'TakesCanvases, only with spec.canvases: no limit delays new canvases. RedisMemoryAvailable: each Redis ' +
+          'of the connection uses less than 80 % of its maxmemory.',
       ),
     queueName: z.string().max(253).exactOptional().describe('The name that the queue has in the broker.'),
-    connection: z.string().max(253).exactOptional().describe('The connection that the queue uses.'),
+    connection: z.string().max(253).exactOptional().describe('The name of the connection Secret that the queue uses.'),
     movedFrom: z
       .array(
         z
           .strictObject({
-            connection: z.string().max(253).describe('The connection that the queue used.'),
+            connection: z.string().max(253).describe('The name of the connection Secret that the queue used.'),
             queueName: z.string().max(253).describe('The name that the queue had in the broker.'),
             at: timestamp().describe('When the operator saw the change.'),
             waiting: count()
@@ -202,8 +206,8 @@ export const taskQueueStatusSchema = z
       .max(maxFormerLocations)
       .exactOptional()
       .describe(
-        'The locations of the queue before connection or queueName changed. No pool serves them. An empty ' +
-          'location is listed for an hour after the change.',
+        'The broker queues that this TaskQueue used before spec.connection or spec.queueName changed. No pool ' +
+          'serves them. An empty one is listed for an hour after the change.',
       ),
     waiting: count()
       .exactOptional()
@@ -212,8 +216,9 @@ export const taskQueueStatusSchema = z
     held: count()
       .exactOptional()
       .describe(
-        'Due tasks of Workflows that the operator holds back until a worker can start them soon. They count ' +
-          'towards scaling. Absent while it is not known.',
+        'Tasks of Workflows that are ready to run, but that the operator does not send to the broker until a ' +
+          'worker can start them soon (backpressure). Autoscaling counts them as load. Absent while it is not ' +
+          'known.',
       ),
     dead: count()
       .exactOptional()
@@ -224,29 +229,32 @@ export const taskQueueStatusSchema = z
       .exactOptional()
       .describe(
         'Messages that workers have received and not finished. Absent while it is not known. With RabbitMQ, ' +
-          'workers outside WorkerPools count only if the connection Secret has a management key.',
+          'workers outside WorkerPools count only if the connection Secret has the URL of the management API, in ' +
+          'its key `management`.',
       ),
     scheduled: count()
       .exactOptional()
       .describe(
-        "Tasks that wait for their countdown, their eta or a retry. They do not count towards scaling. Messages in Celery's delay queues on RabbitMQ are unknown and not included. Absent while it is not known.",
+        'Tasks that wait for their countdown, their eta or a retry. Autoscaling does not count them as load. ' +
+          "Messages in Celery's delay queues on RabbitMQ are unknown and not included. Absent while it is not " +
+          'known.',
       ),
     oldestSince: timestamp()
       .exactOptional()
       .describe(
-        'The oldest waiting or held task has waited since this time or longer: an operator that has just ' +
-          'started has no earlier data. Absent if no task waits. Also absent if workers outside WorkerPools ' +
-          'serve the queue, because the tasks that they consume are not counted.',
+        'Since when the oldest task has been waiting, in the broker or held back by the operator. If the ' +
+          'operator has just started, the task may have waited longer. Absent if no task waits. Also absent if ' +
+          'workers outside WorkerPools serve the queue, because the tasks that they consume are not counted.',
       ),
     rateIn: rate().exactOptional().describe(`How many tasks arrived, ${rateDescription}`),
     rateOut: rate()
       .exactOptional()
-      .describe(`How many tasks were consumed by workers or withdrawn, ${rateDescription}`),
+      .describe(`How many tasks left the queue, consumed by workers or withdrawn, ${rateDescription}`),
     rateTaken: rate()
       .exactOptional()
       .describe(
-        'The part of rateOut that workers consumed. Present only if other tasks were withdrawn or dropped in ' +
-          'that minute.',
+        'The rate at which workers consumed tasks over the last minute. Present only if other tasks were ' +
+          'withdrawn or dropped in that minute; otherwise see rateOut.',
       ),
     workers: count()
       .exactOptional()

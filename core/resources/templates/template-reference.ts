@@ -21,7 +21,7 @@ export type TemplateReference = z.output<typeof templateReferenceSchema>;
 const resolvedSchema = z.strictObject({
   generation: z.int().min(0).describe('The metadata.generation that the template had.'),
   fields: z.array(z.string().max(63)).max(32).describe('The fields of spec that came from the template.'),
-  checksum: z.string().max(8).describe('A checksum of name and parameters.'),
+  checksum: z.string().max(8).describe('A checksum of template.name and template.parameters.'),
 });
 
 /** `spec.template` of a Workflow. */

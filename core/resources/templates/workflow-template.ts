@@ -27,7 +27,7 @@ export const parameterSchema = z.strictObject(
       .min(1, 'is empty; list the allowed values or leave it out')
       .max(maxChoices, `has more than ${maxChoices} entries`)
       .exactOptional()
-      .describe('The only values that are allowed.'),
+      .describe('The only values that the parameter may have.'),
     description: z
       .string('must be text')
       .max(1024, 'is longer than 1024 characters')

@@ -18,7 +18,8 @@ const failingSchema = z.strictObject({
   ),
   taskId: text().describe('The task id of the latest failed run.'),
   error: text().describe(
-    "The error of the latest failed run. With the chart's showResults: false, only the exception class.",
+    'The error of the latest failed run. If the Helm chart sets showResults: false, only the exception class is ' +
+      'shown.',
   ),
 });
 
@@ -38,7 +39,7 @@ const beatEntrySchema = z.strictObject({
       'When the entry is due next. Absent after a one-off entry has run, and if a custom schedule class of the ' +
         'app decides the time.',
     ),
-  sent: count().describe('How many runs were sent.'),
+  sent: count().describe('How many times beat has sent the task of this entry.'),
   missed: count().describe(
     'How many scheduled runs were missed, because several came due while beat was unavailable, or the task ' +
       'could not be sent.',

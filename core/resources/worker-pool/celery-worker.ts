@@ -56,9 +56,10 @@ export const celeryWorkerSchema = z
       .exactOptional()
       .describe(
         'Settings of the app and its image that the operator must not override. ResultBackend: the app keeps ' +
-          'its result_backend, such as django-db, and tasks of Workflows also store their results in the ' +
-          "connection. Entrypoint: the image's ENTRYPOINT runs once, with the worker's command as its arguments. " +
-          'Home: HOME is that of the image instead of /tmp, which Poetry and pip --user require.',
+          'its result_backend, such as django-db, and tasks of Workflows also store their results in the result ' +
+          "store of the connection Secret. Entrypoint: the image's ENTRYPOINT runs once, with the worker's " +
+          'command as its arguments. Home: HOME keeps its value from the image instead of becoming /tmp; Poetry ' +
+          'and pip --user need this.',
       ),
     canvasQueue: z
       .string()
@@ -66,8 +67,9 @@ export const celeryWorkerSchema = z
       .max(255)
       .exactOptional()
       .describe(
-        "The queue through which canvases started by tasks are sent to Arpeggio. Use the broker's name of a " +
-          'TaskQueue with spec.canvases, such as workflows. The workers install arpeggio_celery in the app; the ' +
+        "If set, the chains, groups and chords that this pool's tasks start are sent to this queue, so that " +
+          'Arpeggio runs them. The queue must be a TaskQueue that sets spec.canvases; give its name in the ' +
+          'broker, such as workflows. The workers add the arpeggio_celery integration to the app themselves; the ' +
           'image does not need that package.',
       ),
     beat: celeryBeatSchema

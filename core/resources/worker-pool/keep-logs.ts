@@ -8,6 +8,6 @@ export const keepLogsSchema = z
   .exactOptional()
   .describe(
     'Which task logs are stored to outlive the pod. Failures, the default, stores the last 16 KiB of each ' +
-      'unsuccessful attempt in the results Redis. All also stores those of successful attempts. None stores no ' +
-      'logs.',
+      'unsuccessful attempt in the Redis that holds task results. All also stores those of successful attempts. ' +
+      'None stores no logs.',
   );

@@ -93,7 +93,7 @@ export const containerSettings = {
 };
 
 const argumentList = () => z.array(z.string().max(32_768)).max(64).exactOptional();
-const port = () => z.number().int().min(1).max(65_535).describe('The port in the pod.');
+const port = () => z.number().int().min(1).max(65_535).describe('The number of the port to probe.');
 
 const startupProbeSchema = z.strictObject({
   exec: z
@@ -131,7 +131,7 @@ const sideContainerSchema = z.strictObject({
     .string()
     .min(1)
     .max(500)
-    .describe('The image. It runs as the user of the worker, unless runAsUser names another.'),
+    .describe('The image of the container. It runs as the same user as the worker, unless runAsUser names another.'),
   imagePullPolicy: z
     .enum(['Always', 'IfNotPresent', 'Never'])
     .exactOptional()
@@ -139,10 +139,16 @@ const sideContainerSchema = z.strictObject({
   command: argumentList().describe("The program to run. The default is the image's ENTRYPOINT."),
   args: argumentList().describe("The program's arguments. The default is the image's CMD."),
   env: containerSettings.env.exactOptional().describe('Environment variables of this container.'),
-  envFrom: environmentSourcesSchema.exactOptional().describe('ConfigMaps and Secrets whose keys become its variables.'),
+  envFrom: environmentSourcesSchema
+    .exactOptional()
+    .describe('ConfigMaps and Secrets whose keys become environment variables of this container.'),
   resources: resourcesSchema.exactOptional().describe('CPU and memory of this container.'),
   runAsUser: containerSettings.runAsUser.exactOptional().describe("The container's user ID, never 0 (root)."),
-  volumeMounts: z.array(mountSchema).max(32).exactOptional().describe('The volumes that it shares with the worker.'),
+  volumeMounts: z
+    .array(mountSchema)
+    .max(32)
+    .exactOptional()
+    .describe('The volumes that this container shares with the worker.'),
   startupProbe: startupProbeSchema
     .exactOptional()
     .describe('Only for a sidecar: the containers after it start when this probe has succeeded.'),

@@ -16,7 +16,7 @@ const expressions = <const T extends readonly [string, ...string[]]>(operators: 
           .array(labelValue())
           .max(256)
           .exactOptional()
-          .describe('The values. Exists and DoesNotExist have none.'),
+          .describe('The label values to compare with. Leave this out for the operators Exists and DoesNotExist.'),
       }),
     )
     .max(32)
@@ -52,7 +52,12 @@ const podRules = z.strictObject({
     .exactOptional()
     .describe('Rules that must all hold.'),
   preferredDuringSchedulingIgnoredDuringExecution: z
-    .array(z.strictObject({ weight: weight(), podAffinityTerm: podTerm.describe('The rule.') }))
+    .array(
+      z.strictObject({
+        weight: weight(),
+        podAffinityTerm: podTerm.describe('The pods that this preference refers to, and their topology domain.'),
+      }),
+    )
     .max(16)
     .exactOptional()
     .describe('Rules that the scheduler tries to satisfy.'),
@@ -92,7 +97,7 @@ const claimSchema = z.strictObject({
     .describe('A ResourceClaimTemplate in this namespace, from which each pod gets its own claim.'),
   resourceClaimName: objectName()
     .exactOptional()
-    .describe('Instead, a ResourceClaim in this namespace that all pods share.'),
+    .describe('A ResourceClaim in this namespace that all pods share. Set either this or resourceClaimTemplateName.'),
 });
 
 export const placementSettings = {
@@ -114,5 +119,8 @@ export const placementSettings = {
     .max(8)
     .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] })
     .exactOptional()
-    .describe('Devices that the worker gets by dynamic resource allocation, instead of accelerator.'),
+    .describe(
+      'Devices that the worker gets by Kubernetes dynamic resource allocation, as an alternative to ' +
+        'spec.accelerator.',
+    ),
 } as const;

@@ -16,7 +16,7 @@ const acceleratorSchema = z.strictObject({
     .regex(/^[a-z0-9.-]+\/[A-Za-z0-9_.-]+$/, 'is not a valid extended resource name; write one such as nvidia.com/gpu')
     .default('nvidia.com/gpu')
     .describe('The extended resource that the device plugin offers on nodes.'),
-  count: z.number().int().min(1).max(64).default(1).describe('Devices for each pod.'),
+  count: z.number().int().min(1).max(64).default(1).describe('How many devices, such as GPUs, each pod gets.'),
   perTask: z
     .number()
     .int()
@@ -24,7 +24,9 @@ const acceleratorSchema = z.strictObject({
     .max(64)
     .exactOptional()
     .describe(
-      'How many devices each task sees, if a pod has several. Each process of a Celery worker gets its own devices, in CUDA_VISIBLE_DEVICES or ROCR_VISIBLE_DEVICES. By default, every task sees all devices. Needs celery.pool prefork, and concurrency x perTask = count.',
+      'How many devices each task sees, if a pod has several. Each process of a Celery worker gets its own ' +
+        'devices, in CUDA_VISIBLE_DEVICES or ROCR_VISIBLE_DEVICES. By default, every task sees all devices. Needs ' +
+        'celery.pool: prefork, and spec.concurrency x perTask must equal accelerator.count.',
     ),
   products: z
     .array(z.string().min(1).max(63))
@@ -33,16 +35,17 @@ const acceleratorSchema = z.strictObject({
     .meta({ 'x-kubernetes-list-type': 'set' })
     .exactOptional()
     .describe(
-      'The acceptable device models, as values of the node label. The label is nvidia.com/gpu.product, ' +
-        'nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other vendors it ' +
-        'is <resource>.product. The default is any model.',
+      'The device models that the pods may use, as values of the node label that names the model. Unless ' +
+        'productLabel is set, that label is nvidia.com/gpu.product, nvidia.com/mig-1g.5gb.product, ' +
+        'amd.com/gpu.product-name or gpu.intel.com/product. For other vendors it is <resource>.product. The ' +
+        'default is any model.',
     ),
   productLabel: labelKey()
     .exactOptional()
     .describe(
-      "The node label that products is compared with, instead of the vendor's. An autoscaler starts a node " +
-        'only for a label that it recognizes, such as karpenter.k8s.aws/instance-gpu-name or ' +
-        'cloud.google.com/gke-accelerator.',
+      "The node label whose value must be one of accelerator.products, instead of the vendor's own label. A " +
+        'node autoscaler starts a node only for a label that it recognizes, such as ' +
+        'karpenter.k8s.aws/instance-gpu-name or cloud.google.com/gke-accelerator.',
     ),
 });
 
@@ -75,7 +78,10 @@ export const podSettings = {
     .regex(/^\S+$/, 'is not a valid image: it must not contain whitespace')
     .exactOptional()
     .describe(
-      'The image of the workers. With runtime TypeScript, build it FROM the Arpeggio worker image, with the task modules in /app/tasks. The default is workerImage of the Helm chart. That image must then contain tasks, and the plain worker image has none. With runtime Celery, use any image in which Celery and your Celery app are installed.',
+      'The image of the workers. With runtime TypeScript, build it FROM the Arpeggio worker image, with the ' +
+        'task modules in /app/tasks. The default is workerImage of the Helm chart, which works only if you set it ' +
+        'to an image with your tasks: the plain worker image has none. With runtime Celery, use any image in ' +
+        'which Celery and your Celery app are installed.',
     ),
   imagePullPolicy: z
     .enum(['Always', 'IfNotPresent', 'Never'])
@@ -153,9 +159,10 @@ export const podSettings = {
   livenessProbe: livenessProbeSchema
     .exactOptional()
     .describe(
-      'A liveness probe for the worker container. If it fails, the worker finishes its tasks and restarts. It ' +
-        'must also pass while the worker is not consuming tasks. With runtime Celery it begins when the worker ' +
-        "is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.",
+      'A liveness probe for the worker container. If it fails, the worker finishes its tasks and restarts. The ' +
+        'probe must also pass while the worker is not consuming tasks. With runtime Celery, probing begins when ' +
+        "the worker is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's " +
+        'probe.',
     ),
   sidecars: sideContainersSchema
     .exactOptional()

@@ -49,7 +49,7 @@ const podFieldsSchema = z
       )
       .min(1)
       .max(64)
-      .describe('The files.'),
+      .describe('The files to create, each with one field of the pod.'),
   })
   .exactOptional()
   .describe('Fields of the pod, such as its labels, as files.');
@@ -115,7 +115,7 @@ export const volumeSources = {
       medium: z
         .enum(['Memory'])
         .exactOptional()
-        .describe("Memory keeps the files in memory. The default is the node's disk."),
+        .describe("Set to Memory to keep the files in memory. The default is the node's disk."),
       sizeLimit: quantity()
         .exactOptional()
         .describe('A size, such as 10Gi. The pod is evicted if the folder holds more.'),
@@ -151,7 +151,14 @@ export const volumeSources = {
     .describe('A volume that a CSI driver creates for each pod, such as one with secrets from a vault.'),
   projected: z
     .strictObject({
-      sources: z.array(projectionSchema).min(1).max(16).describe('Where the files come from. Each entry has one key.'),
+      sources: z
+        .array(projectionSchema)
+        .min(1)
+        .max(16)
+        .describe(
+          'Where the files come from. Each entry sets one of configMap, secret, downwardAPI and ' +
+            'serviceAccountToken.',
+        ),
     })
     .exactOptional()
     .describe('Files from several sources in one folder.'),

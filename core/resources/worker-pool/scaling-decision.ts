@@ -12,7 +12,9 @@ export const scalingDecisionSchema = z.strictObject({
     .max(1024)
     .exactOptional()
     .describe(
-      'With the reason StartAhead: the work for which pods were started or kept. Otherwise with targetWait: how the tasks for each slot were computed, or why they are not known yet.',
+      'Details of the decision. If the reason is StartAhead: the expected work for which pods were started or ' +
+        'kept. Otherwise, if autoscaling.targetWait is set: how inputs.tasksPerSlot was computed, or why it is ' +
+        'not known yet.',
     ),
   inputs: z
     .strictObject({
@@ -20,17 +22,18 @@ export const scalingDecisionSchema = z.strictObject({
       held: count()
         .exactOptional()
         .describe(
-          'Due tasks of Workflows that the operator held back until a worker could start them soon. Absent ' +
-            'when it was not known.',
+          'Tasks of Workflows that were ready to run, but that the operator had not sent to the broker yet ' +
+            '(backpressure). Absent when it was not known.',
         ),
       inFlight: count()
         .exactOptional()
         .describe('Messages that workers had received and not finished. Absent when it was not known.'),
-      slotsPerReplica: count().exactOptional().describe('The number of task slots of one pod.'),
+      slotsPerReplica: count().exactOptional().describe('How many tasks one pod runs at the same time.'),
       tasksPerSlot: count()
         .exactOptional()
         .describe(
-          'How many tasks each slot may have before another pod is added. With targetWait, the operator computed this number.',
+          'How many tasks may wait or run for each worker slot before another pod is added. A slot runs one ' +
+            'task at a time. With autoscaling.targetWait, the operator computed this number.',
         ),
       targetWait: z.string().max(32).exactOptional().describe('How long a task may wait, if the spec sets targetWait.'),
       taskTime: z

@@ -23,7 +23,7 @@ export const startAheadSchema = duration()
 const time = () => z.string().max(32);
 
 export const podStartSchema = z.strictObject({
-  usual: time().describe('The median of the recent startup times, such as 61.2s.'),
+  usual: time().describe('The median of the recent pod startup times, such as 61.2s.'),
   latest: z
     .array(time())
     .max(podStartSampleSize)
@@ -42,16 +42,26 @@ const predictionSchema = z.strictObject({
     .string()
     .max(64)
     .describe('The source of the prediction: Timer, DelayedMessage, Schedule, Beat or History.'),
-  expectedAt: timestamp().describe('When the work was expected, as predicted at the time in the field since.'),
-  pods: count().describe('How many pods are reserved for this work now.'),
-  since: timestamp().exactOptional().describe('When these pods were reserved. Absent while there are none.'),
+  expectedAt: timestamp().describe(
+    'When the work was expected to arrive, as predicted when pods were reserved for it.',
+  ),
+  pods: count().describe('How many pods are reserved for this expected work now.'),
+  since: timestamp()
+    .exactOptional()
+    .describe('When pods were reserved for this expected work. Absent while none are reserved.'),
   kept: z
     .boolean()
     .exactOptional()
-    .describe('True if these pods already existed, and would otherwise have been removed.'),
+    .describe(
+      'True if the pods that are reserved for this expected work already existed, and would otherwise have been ' +
+        'removed.',
+    ),
   spent: time()
     .exactOptional()
-    .describe('How long pods were reserved for this work earlier. This counts towards startAhead.'),
+    .describe(
+      'How long pods were reserved for this work earlier. This counts towards the time limit in ' +
+        'autoscaling.startAhead.',
+    ),
 });
 
 export const aheadStatusSchema = z.strictObject({
@@ -60,7 +70,10 @@ export const aheadStatusSchema = z.strictObject({
     .array(predictionSchema.describe('Work that is expected.'))
     .max(maxPredictions)
     .meta({ 'x-kubernetes-list-type': 'atomic' })
-    .describe('The expected work for which pods are reserved, or were reserved and that has not arrived yet.'),
+    .describe(
+      'The work that autoscaling.startAhead predicts: work for which pods are reserved now, and work that had ' +
+        'pods reserved earlier and has not arrived yet.',
+    ),
 });
 
 export type PodStart = z.output<typeof podStartSchema>;

@@ -38,12 +38,16 @@ const autoscalingSchema = z
       .max(10_000)
       .default(1)
       .describe(
-        'How many tasks may wait or run for each slot before another pod is added: pods = tasks / (concurrency x tasksPerSlot), rounded up.',
+        'How many tasks may wait or run for each worker slot before another pod is added. A pod has ' +
+          'spec.concurrency slots, so pods = tasks / (concurrency x tasksPerSlot), rounded up.',
       ),
     targetWait: duration()
       .exactOptional()
       .describe(
-        'How long a task may wait for a slot, such as 30s. The operator measures how long tasks take, and computes the tasks for each slot from that. The start of a new pod adds to the wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses tasksPerSlot 1.',
+        'How long a task may wait for a free worker, such as 30s. The operator measures how long tasks take, ' +
+          'and computes tasksPerSlot, and so the number of pods, from that. The start of a new pod adds to the ' +
+          'wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses tasksPerSlot ' +
+          '1.',
       )
       .meta(maxHoursRule('targetWait', 24)),
     scaleDownDelay: duration()
@@ -98,7 +102,10 @@ export const workerPoolSpecSchema = z
       .min(1)
       .max(1000)
       .default(1)
-      .describe('How many tasks one pod runs at the same time. This is its number of slots.'),
+      .describe(
+        "How many tasks one pod runs at the same time. Other fields and metrics call this the pod's number of " +
+          'slots.',
+      ),
     prefetch: z
       .number()
       .int()
@@ -106,10 +113,10 @@ export const workerPoolSpecSchema = z
       .max(1000)
       .exactOptional()
       .describe(
-        "Celery's worker_prefetch_multiplier: how many tasks a Celery worker reserves for each slot, including " +
-          'the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait ' +
-          'behind long ones. The default is the smallest value that works well with the Celery version of the ' +
-          'image.',
+        "Celery's worker_prefetch_multiplier: how many tasks a Celery worker reserves for each task that it can " +
+          'run at once, including the running one. More than 1 is faster for tasks of milliseconds, but short ' +
+          'tasks may then wait behind long ones. The default is the smallest value that works well with the ' +
+          'Celery version of the image.',
       ),
     acks: z
       .enum(['Late', 'Early'])
@@ -182,16 +189,18 @@ export const workerPoolStatusSchema = z
       .min(0)
       .exactOptional()
       .describe(
-        "Present while the pool's workers are too old for some options of perKey and unique. 0: they are older " +
-          'than version 0.4.0 and support none. 1: they are version 0.4.0.',
+        "Present while the pool's workers are too old for some options of the TaskQueue fields perKey and " +
+          'unique. 0: the workers are older than Arpeggio 0.4.0 and support none of them. 1: the workers are ' +
+          'Arpeggio 0.4.0.',
       ),
     continuesCanvases: z
       .boolean()
       .exactOptional()
       .describe(
-        "Whether the pool's workers send the next steps of small canvases themselves, which needs version " +
-          "0.5.0. Absent until a worker has run with the pool's image. Unless it is true, the operator sends " +
-          "every step of a canvas that uses one of the pool's queues.",
+        "Whether the pool's workers can send the next task of a small Celery canvas (at most 32 elements) " +
+          'themselves, without the operator. This needs workers of Arpeggio 0.5.0. Absent until a worker has run ' +
+          "with the pool's image. Unless it is true, the operator sends every step of a canvas that uses one of " +
+          "the pool's queues.",
       ),
     rolledOutGeneration: z
       .int()
@@ -206,8 +215,8 @@ export const workerPoolStatusSchema = z
       .max(64)
       .exactOptional()
       .describe(
-        'For the WHY column: the reason why the pool is missing pods, what is wrong with its beat, or else the ' +
-          'reason for its latest scaling decision.',
+        'For the WHY column: the reason why the pool is missing pods, what is wrong with its Celery beat pod, ' +
+          'or else the reason for its latest scaling decision.',
       ),
     conditions: conditionsSchema
       .exactOptional()
@@ -225,8 +234,8 @@ export const workerPoolStatusSchema = z
     readyReplicas: count().exactOptional().describe('Pods whose worker has started.'),
     slots: z
       .strictObject({
-        busy: count().describe('Slots that are running a task.'),
-        free: count().describe('Slots that are idle.'),
+        busy: count().describe('How many tasks the pods are running. Each uses one slot.'),
+        free: count().describe('Idle slots: how many more tasks the pods could run now.'),
       })
       .exactOptional()
       .describe('The slots of all pods. A slot runs one task at a time. Absent while it is not known.'),
@@ -239,7 +248,9 @@ export const workerPoolStatusSchema = z
     ahead: aheadStatusSchema
       .exactOptional()
       .describe('With autoscaling.startAhead: the expected work for which pods were started or kept.'),
-    beat: beatStatusSchema.exactOptional().describe('With celery.beat: the last and the next run of each entry.'),
+    beat: beatStatusSchema
+      .exactOptional()
+      .describe('With spec.celery.beat: the last and the next run of each periodic task in the beat schedule.'),
     lastDecision: scalingDecisionSchema
       .exactOptional()
       .describe('The latest decision about the number of pods, with its inputs.'),

@@ -12,7 +12,7 @@ const runningAndIdle = () =>
     idle: seconds('Seconds that pods spent starting or waiting idle for these tasks.'),
   });
 
-const slotSecondsDescription = 'Worker slot time, summed over all slots. A task uses one slot.';
+const slotSecondsDescription = 'Worker time, summed over all slots. A slot runs one task at a time.';
 
 const usageSchema = z.strictObject({
   slotSeconds: runningAndIdle().describe(slotSecondsDescription),
@@ -22,7 +22,7 @@ const usageSchema = z.strictObject({
 });
 
 const stepCostSchema = z.strictObject({
-  step: count().describe("The step's number. A task inside a map has one number for all members."),
+  step: count().describe("The step's number. All items of a map share one number."),
   task: z.string().max(255).describe("The task's name."),
   ...usageSchema.shape,
 });

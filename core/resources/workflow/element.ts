@@ -81,7 +81,8 @@ export const stepFields = {
     .max(limits.conditionCharacters, `is longer than ${limits.conditionCharacters} characters`)
     .exactOptional()
     .describe(
-      'A condition in CEL. It can use result, steps.NAME.result, steps.NAME.state and run. If it is false, the element is passed over, and its input becomes its result.',
+      'A condition in CEL. Its variables are result (the input), steps.NAME.result, steps.NAME.state and run. ' +
+        'If false, the element does not run and returns its input.',
     ),
   onFailure: z
     .enum(failurePolicies, 'must be Fail or Continue')

@@ -50,7 +50,9 @@ export const retrySchema = z.strictObject(
       .max(limits.conditionCharacters, `is longer than ${limits.conditionCharacters} characters`)
       .exactOptional()
       .describe(
-        'A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. It can use error.type, error.module, error.message and attempt, which is 0 for the first attempt. It is evaluated after the field for.',
+        'A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. It ' +
+          'can use error.type, error.module, error.message and attempt, which is 0 for the first attempt. It is ' +
+          'evaluated after retry.for.',
       ),
     escalateTo: objectName()
       .exactOptional()

@@ -28,7 +28,8 @@ const executionFields = {
   queue: objectName()
     .exactOptional()
     .describe(
-      'The TaskQueue for the task. It must be in this namespace. Without this field, the routes of the TaskQueues decide, and then defaultQueue.',
+      'The TaskQueue for the task. It must be in this namespace. If unset, spec.routes of the TaskQueues ' +
+        'decide, and then spec.defaultQueue.',
     ),
   priority: z
     .int('must be an integer')
@@ -42,7 +43,8 @@ const executionFields = {
   countdown: limitedDuration()
     .exactOptional()
     .describe(
-      'A delay, such as 90s. It counts from the moment when the task becomes due. The task waits in the operator, not in a worker.',
+      'A delay, such as 90s. It counts from when the task could otherwise start. The task waits in the ' +
+        'operator, not in a worker.',
     ),
   eta: instant().exactOptional().describe('The earliest time to run the task. Example: 2027-01-31T08:00:00Z.'),
   expires: durationOrInstant()
@@ -81,7 +83,8 @@ export type ScalarOption = Exclude<keyof typeof executionFields, 'retry'>;
 export const cacheField = cacheSchema
   .exactOptional()
   .describe(
-    'Use the result of an earlier equal call. A task with the same name, version and arguments that succeeded in this namespace is not run again. Equal calls at the same time run once.',
+    'Use the result of an earlier equal call. A task with the same name, cache.version and arguments that ' +
+      'succeeded in this namespace is not run again. Concurrent equal calls run once.',
   );
 
 /** How a task receives and returns large data. Like `cache`, these fields are for regular steps only. */
@@ -91,15 +94,15 @@ export const dataFields = {
     .exactOptional()
     .describe(
       'If true, the task gets lists item by item. This applies to the result of the previous step and to each ' +
-        'argument that is a $result. In place of a list the task gets an iterator in Python, and an async ' +
-        'iterator in TypeScript.',
+        '{$result: name} argument. In place of a list the task gets an iterator in Python, and an async iterator ' +
+        'in TypeScript.',
     ),
   binary: z
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, bytes and arrays in the result are kept binary. This applies to NumPy arrays and typed arrays, ' +
-        'which the next task gets with their types. The connection needs a value store.',
+      'If true, bytes and arrays in the result are kept binary. The next task gets NumPy and typed arrays with ' +
+        'their types. The connection Secret must name a store in its key `values`.',
     ),
 } as const;
 

@@ -9,13 +9,14 @@ export const taskLocationFields = () => ({
     .string()
     .max(253)
     .exactOptional()
-    .describe('The TaskQueue in which the task waits, or from which it was consumed. Absent if the task succeeded.'),
+    .describe('The TaskQueue in which the task waits or waited. Absent if the task succeeded.'),
   pool: z.string().max(253).exactOptional().describe('The WorkerPool of the worker.'),
   worker: z
     .string()
     .max(limits.nodenameCharacters)
     .exactOptional()
     .describe(
-      'The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools may appear with its nodename. Absent while it is not known, such as for a task that succeeded within a second.',
+      'The pod that runs or ran the task, for kubectl logs. Outside WorkerPools, it may be the Celery nodename. ' +
+        'Absent if unknown, as for a task that succeeded within a second.',
     ),
 });

@@ -13,9 +13,7 @@ export const stateNameSchema = () =>
 const path = () => z.string().max(512);
 export const taskId = () => z.string().max(255);
 const member = () =>
-  count()
-    .exactOptional()
-    .describe('For a task inside a map: the member of the map. A member is an item, a chunk or a batch.');
+  count().exactOptional().describe('For a task inside a map: the index of its item, chunk or batch.');
 export const itemPath = () =>
   z
     .array(count())
@@ -32,15 +30,16 @@ export const stepStatusSchema = z.strictObject({
   name: elementNameField(),
   task: taskNameField().exactOptional().describe("The task's name. Absent if the element is not a task."),
   state: stateNameSchema().describe(
-    'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is due ' +
-      'and not sent yet. Queued: it was sent and not seen to start. Running: a worker runs it. Retrying: its ' +
-      'worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or ' +
-      'maxFailures allows that. Lost: it was lost with its worker. PassedOver: its condition was false, or a ' +
-      'task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or ' +
-      'an enclosing element was passed over or had no items. Cancelled: it was cancelled.',
+    'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is due, ' +
+      'but the operator has not sent it yet. Queued: it was sent and not seen to start. Running: a worker runs ' +
+      'it. Retrying: its worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, and ' +
+      'onFailure or maxFailures allows that. Lost: it was lost with its worker. PassedOver: its when condition ' +
+      'was false, or a task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded ' +
+      'before it began, or an enclosing element was passed over or had no items. Cancelled: it was cancelled.',
   ),
   member: member().describe(
-    'For a map with only one unfinished task: the member of that task. The field worker then refers to this task.',
+    'For a map with only one unfinished task: the index of its item, chunk or batch. The field worker then ' +
+      'refers to that task.',
   ),
   attempt: count().exactOptional().describe('How often the task was started again. It is 0 for the first attempt.'),
   taskId: taskId()
@@ -66,11 +65,16 @@ export const stepStatusSchema = z.strictObject({
     .max(64)
     .exactOptional()
     .describe(
-      'The progress, such as 30/100. For a running task, these are the values done (or current) and total that it reported. For a map, they are its ended members and all its members.',
+      'The progress, such as 30/100. For a running task: the values done (or current) and total that it ' +
+        'reported. For a map: its ended items, chunks or batches out of all.',
     ),
-  failed: count().exactOptional().describe('For a map: the ended members that failed, allowed or not.'),
-  cancelled: count().exactOptional().describe('For a map: the ended members that were cancelled.'),
-  heldBack: count().exactOptional().describe('For a map: the members that wait because of its maxParallel.'),
+  failed: count()
+    .exactOptional()
+    .describe('For a map: the items, chunks or batches that failed, even if maxFailures allows it.'),
+  cancelled: count().exactOptional().describe('For a map: the items, chunks or batches that were cancelled.'),
+  heldBack: count()
+    .exactOptional()
+    .describe('For a map: the items, chunks or batches that wait because of its maxParallel.'),
   cached: count()
     .exactOptional()
     .describe('How many tasks of the step took their result from the cache: 1 for a task, and up to all for a map.'),
@@ -132,7 +136,9 @@ export const notStoppedSchema = z.strictObject({
 });
 
 export const handlerStatusSchema = z.strictObject({
-  kind: z.enum(['Link', 'LinkError', 'Finally']).describe('The kind of handler.'),
+  kind: z
+    .enum(['Link', 'LinkError', 'Finally'])
+    .describe('The field of spec that defines the task: link, linkError or finally.'),
   path: path().describe('The path of the handler in spec.'),
   task: taskNameField().describe("The task's name."),
   member: member(),

@@ -58,8 +58,8 @@ export const workflowStatusSchema = z
     held: count()
       .exactOptional()
       .describe(
-        'Tasks that are due and not sent, because no worker can start them soon, maxParallel or suspend holds ' +
-          'them back, no queue accepts them, or they are waiting for the cache.',
+        'Tasks that are ready to run, but that the operator has not sent, because no worker can start them ' +
+          'soon, maxParallel or suspend holds them back, no queue accepts them, or they are waiting for the cache.',
       ),
     nextDueAt: timestamp()
       .exactOptional()
@@ -114,9 +114,9 @@ export const workflowStatusSchema = z
     cost: statusCostSchema
       .exactOptional()
       .describe(
-        'The worker slot and GPU seconds that the run has used, including retries. Only the field settled is ' +
-          'present if no worker has recorded its tasks, or if it took or used less than a second; the ' +
-          'PastWorkflow then has the numbers.',
+        'The worker and GPU time that the run has used, including retries. Only cost.settled is set if no ' +
+          'worker has reported its tasks, or if it took or used less than a second; kubectl get pastworkflows ' +
+          'then has the numbers.',
       ),
     result: z
       .unknown()
@@ -138,8 +138,8 @@ export const workflowStatusSchema = z
       .max(36)
       .exactOptional()
       .describe(
-        "The UID of the run, if it began before this Workflow was created. Otherwise the run has the Workflow's " +
-          'UID.',
+        'The UID of the run, if it began as a canvas from a Celery client before this Workflow was created. ' +
+          "Otherwise the run has the Workflow's UID.",
       ),
     round: count()
       .exactOptional()
@@ -158,7 +158,7 @@ export const workflowStatusSchema = z
       .int()
       .min(0)
       .exactOptional()
-      .describe("The run's revision when this status was written. Every change of the run increments it."),
+      .describe("A counter of the changes to the run's state, as of when this status was written."),
     steps: z
       .array(stepStatusSchema)
       .max(limits.statusSteps)
@@ -192,7 +192,8 @@ export const workflowStatusSchema = z
       .max(limits.checkpointBytes)
       .exactOptional()
       .describe(
-        'An internal record of which tasks had ended, and how, when this status was written. The operator continues from it if Redis has lost the run. It is not meant for people to read.',
+        'An internal record of which tasks had ended, and how, when this status was written. The operator ' +
+          'continues from it if Redis has lost the run.',
       ),
   })
   .describe('The state of the Workflow.');

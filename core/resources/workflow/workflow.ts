@@ -24,7 +24,8 @@ export const runFields = {
     .max(maxHandlers)
     .exactOptional()
     .describe(
-      'Tasks that run once at the very end, whatever the outcome. Each gets {state, reason, failed} as its first argument, unless immutable is true.',
+      'Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, ' +
+        '{state, reason, failed}, unless immutable is true.',
     ),
   defaultQueue: objectName()
     .exactOptional()

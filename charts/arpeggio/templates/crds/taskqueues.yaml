@@ -50,7 +50,7 @@ spec:
         - name: Oldest
           type: date
           jsonPath: .status.oldestSince
-          description: A lower bound on how long the oldest waiting or held task has waited.
+          description: A lower bound on how long the oldest task has waited, in the broker or held back by the operator.
         - name: In
           type: string
           jsonPath: .status.rateIn
@@ -66,7 +66,7 @@ spec:
         - name: Scheduled
           type: integer
           jsonPath: .status.scheduled
-          description: Tasks of Workflows that are not due yet.
+          description: Tasks that wait for their countdown, their eta or a retry.
           priority: 1
         - name: Workers
           type: integer
@@ -134,7 +134,7 @@ spec:
                     - classic
                     - quorum
                 maxPriority:
-                  description: 'Only for classic queues of RabbitMQ: the number of priorities, if the operator has to create the queue. Use 9 for the priorities of Workflows. Celery applications must declare the same x-max-priority. Without this field, RabbitMQ ignores priorities.'
+                  description: 'Only for classic queues of RabbitMQ: the number of priorities, if the operator has to create the queue. Use 9 to cover the task priorities of Workflows, which are 0 to 9. Celery applications must declare the same x-max-priority. Without this field, RabbitMQ ignores priorities.'
                   type: integer
                   minimum: 1
                   maximum: 255
@@ -282,7 +282,7 @@ spec:
                   type: boolean
                   nullable: true
                 maxInFlight:
-                  description: The maximum number of tasks of this queue that are in flight at once, across all pods. Other tasks wait in the queue, and no pods are started for them.
+                  description: The maximum number of tasks of this queue that workers may process at once, across all pods. Other tasks wait in the queue, and no pods are started for them.
                   type: integer
                   minimum: 1
                   maximum: 10000
@@ -301,22 +301,22 @@ spec:
                       type: string
                       maxLength: 255
                       pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)( +\| +(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*))*$
-                      description: 'The path of the key in a message: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for the name of the task. With alternatives such as kwargs.tenant | args[0], the first that has a value is used. Messages without the key share one key that has no limits. Those whose arguments cannot be read, such as pickled ones, count as one key with limits.'
+                      description: 'Where to find the key, the value by which tasks are grouped, in each message. Examples: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for the name of the task. With alternatives such as kwargs.tenant | args[0], the first that has a value is used. Messages that have no value there form one group, to which the perKey limits do not apply. Messages whose arguments cannot be read, such as pickled ones, form one group to which they do apply.'
                     maxInFlight:
-                      description: The maximum number of tasks of one key that are in flight at once. 1 makes it a mutex.
+                      description: The maximum number of tasks with the same value of perKey.key, such as the same tenant, that workers may process at once. With 1, they run one at a time.
                       type: integer
                       minimum: 1
                       maximum: 10000
                       format: int64
                       nullable: true
                     rateLimit:
-                      description: 'How many tasks of one key may start in a second, minute or hour: 10/s, 5/m or 100/h.'
+                      description: 'How many tasks with the same value of perKey.key, such as the same tenant, may start in a second, minute or hour: 10/s, 5/m or 100/h.'
                       type: string
                       maxLength: 20
                       pattern: ^(\d*[1-9]\d*(\.\d+)?|0+\.\d*[1-9]\d*)(\/[smh])?$
                       nullable: true
                     strictOrder:
-                      description: 'The next task of a key waits until the previous one has finished, including its retries and their countdowns. Needs maxInFlight: 1.'
+                      description: 'If true, tasks with the same value of perKey.key run strictly in order: each waits until the previous one has finished, including its retries and their countdowns. Needs maxInFlight: 1.'
                       type: boolean
                       nullable: true
                   required:
@@ -324,7 +324,7 @@ spec:
                   x-kubernetes-validations:
                     - rule: '!has(self.strictOrder) || !self.strictOrder || (has(self.maxInFlight) && self.maxInFlight == 1)'
                       message: 'strictOrder runs the tasks of a key one at a time; set maxInFlight: 1 in perKey too'
-                  description: Serves the keys of this queue, such as tenants, round-robin, and limits each key. Order is preserved within a key. The queue's own limits also apply.
+                  description: Groups the tasks of this queue by a key from their message, such as a tenant id. Workers serve the keys round-robin, and each key can have a concurrency limit and a rate limit. Order is preserved within a key. The queue's own limits also apply.
                   nullable: true
                 unique:
                   maxItems: 100
@@ -341,13 +341,13 @@ spec:
                           - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
                             message: must be a task name without * ? [ ] or leading or trailing spaces
                       key:
-                        description: The value that identifies equal calls, as a path like perKey.key. The default is all arguments. Calls without this key are never merged, nor are calls with different perKey keys.
+                        description: The part of a call that is compared to find duplicates, such as kwargs.order_id, args[0].user.id or headers.tenant. By default all arguments are compared. A call that has no value there is never treated as a duplicate. If the queue also sets perKey, duplicates must have the same value of perKey.key too.
                         type: string
                         maxLength: 255
                         pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)( +\| +(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*))*$
                         nullable: true
                       ignoreHeaders:
-                        description: Headers that may differ between merged calls. Case does not matter, and - equals _. A final * matches any ending, so ['*'] ignores all. Calls that differ in another header run one after the other and never share an outcome. Celery's own headers and well-known tracing headers are always ignored.
+                        description: Message headers that are ignored when calls are compared to find duplicates, such as x-request-id. Names are case-insensitive, and - and _ are treated alike. A final * matches any ending, so ['*'] ignores all headers. Calls that differ in another header run one after the other and never share an outcome. Celery's own headers and well-known tracing headers are always ignored.
                         maxItems: 50
                         type: array
                         items:
@@ -356,17 +356,17 @@ spec:
                           pattern: ^([^*]+\*?|\*)$
                         nullable: true
                       includeScheduled:
-                        description: If true, a call with a countdown or eta is deduplicated from the moment it is sent. By default that starts once it is due.
+                        description: If true, a call with a countdown or eta is deduplicated from the moment it is sent. By default it is deduplicated only once it is due.
                         type: boolean
                         nullable: true
                       keep:
-                        description: 'First, the default: a new call is merged into an equal call that is waiting or running. Last: a new call replaces a waiting one, and runs after a running one.'
+                        description: 'Which of several equal calls runs. First, the default: a new call does not run if an equal call is waiting or running, and gets the outcome of that call. Last: a new call replaces an equal call that is waiting, and runs after one that is running.'
                         type: string
                         enum:
                           - First
                           - Last
                       debounce:
-                        description: A call is delayed until no equal call has arrived for this duration.
+                        description: A call is delayed until no equal call of the task has arrived for this duration, such as 30s.
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
@@ -390,13 +390,13 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - task
-                  description: 'Deduplicated tasks: equal calls are merged and run once. The caller of a merged call gets the outcome of the one that runs.'
+                  description: 'The tasks to deduplicate. Equal calls of such a task, by default those with the same arguments, are merged: one of them runs, and all callers get its outcome.'
                   nullable: true
                 maxParked:
                   type: string
                   maxLength: 8
                   pattern: ^[1-9][0-9]{0,5}(Ki|Mi|Gi)$
-                  description: 'With perKey or unique: the maximum total size of parked messages (those in per-key queues in Redis). Further messages stay in RabbitMQ, in order. At this limit, on both brokers, Workflows send no more than to any other queue. The default is 192Mi.'
+                  description: With perKey or unique, waiting messages are moved to per-key queues in Redis. This field limits their total size, such as 64Mi or 1Gi. Further messages stay in RabbitMQ, in order. At this limit, with either broker, the operator holds back tasks of Workflows as it does for a queue without perKey or unique. The default is 192Mi.
                   nullable: true
                 etaWaitsIn:
                   description: 'Where a message waits for its eta or countdown. Redis, the default: in Redis, where it needs no pod. Worker: in the memory of a worker, as in Celery, where it bypasses paused and rateLimit. A change to Worker returns all scheduled messages to the queue.'
@@ -405,7 +405,7 @@ spec:
                     - Redis
                     - Worker
                 inFlightRecord:
-                  description: 'Only for Celery pools on RabbitMQ: when a worker records in Redis that it runs a task. Batched, the default: a busy worker writes every 50 ms, so a worker crash or a duplicate delivery in that time may go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces the pods of the Celery pools that serve the queue.'
+                  description: 'Only for Celery pools on RabbitMQ: when a worker writes to Redis that it is running a task. Batched, the default: a busy worker writes every 50 ms, so a worker crash or a duplicate delivery in that time may go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces the pods of the Celery pools that serve the queue.'
                   type: string
                   enum:
                     - Batched
@@ -420,13 +420,13 @@ spec:
                       description: The size threshold, such as 256Ki or 1Mi. Results up to this size are still stored in Redis.
                   required:
                     - above
-                  description: Stores large results of this queue's tasks in the object store or on the volume set by the values key of the connection Secret. Only a reference is passed on, but the receiving task sees the value. This field has no effect if the connection has neither.
+                  description: Stores large results of this queue's tasks outside Redis, in the object store or on the volume that the key `values` of the connection Secret names. Only a reference is passed on, but the receiving task sees the value. This field has no effect if the Secret names neither.
                   nullable: true
                 deadLetters:
                   type: object
                   properties:
                     keepFailed:
-                      description: If true, the message of a task that fails permanently becomes a dead letter with the reason Failed, so that it can be sent again. Tasks of Workflows are excluded, because retryFailed runs them again.
+                      description: If true, the message of a task that fails permanently becomes a dead letter with the reason Failed, so that it can be sent again. Tasks of Workflows are excluded, because spec.retryFailed of the Workflow runs them again.
                       type: boolean
                       nullable: true
                     maxKept:
@@ -444,7 +444,7 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
                           message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
-                  description: Which messages are kept as dead letters, besides those that no worker could handle, and their retention limits. Dead letters over a limit are deleted within a minute.
+                  description: 'Settings for dead letters: messages that are set aside so that you can inspect them and send them again. Messages that no worker could handle always become dead letters. Dead letters that exceed maxKept or ttl are deleted within a minute.'
                   nullable: true
                 weight:
                   description: The share of this queue when several queues of one WorkerPool have work. A queue with weight 3 starts three times as many tasks as one with weight 1. The default is 1. Celery pools on RabbitMQ ignore it.
@@ -454,11 +454,11 @@ spec:
                   format: int64
                   nullable: true
                 canvases:
-                  description: Makes this a queue of canvases; {} is enough. Celery clients send canvases with send_task('arpeggio.run', [canvas]), and the operator creates a Workflow for each. No worker may consume from this queue. To set this field, you need permission to create Workflows.
+                  description: 'Makes this a queue on which the operator receives Celery canvases (chains, groups and chords) to run. Write canvases: {} for the defaults. Celery clients send canvases with send_task(''arpeggio.run'', [canvas]), and the operator creates a Workflow for each. No worker may consume from this queue. To set this field, you need permission to create Workflows.'
                   type: object
                   properties:
                     maxRunning:
-                      description: How many canvases from this queue may run at once. Further messages wait in the queue. A run shares its permit with one canvas at a time that its tasks send. Runs that only wait for a countdown or an eta do not count. Without this field canvases start immediately, and at most 100 unfinished runs have a Workflow, or 1000 with workflowAfter. The others get a Workflow later.
+                      description: How many canvases from this queue may run at once. Further messages wait in the queue. If tasks of a running canvas send further canvases, one of those at a time may run without counting towards the limit. Runs that only wait for a countdown or an eta do not count. Without this field, all canvases start immediately, but at most 100 unfinished ones have a Workflow object (1000 if workflowAfter is set). The others get their Workflow later.
                       type: integer
                       minimum: 1
                       maximum: 10000
@@ -480,13 +480,13 @@ spec:
                           message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                     driver:
-                      description: 'Who sends the steps of a small canvas that has no Workflow. With Workers, the default, each worker sends the next step as in Celery, so runs continue while the operator is down. With Operator, the operator sends every step: it restores runs after a loss of Redis data, serves teams round-robin, and records every run in the history. A queue with maxRunning always uses Operator.'
+                      description: 'Who sends the tasks of a small canvas (at most 32 elements) that runs without a Workflow object; see workflowAfter. With Workers, the default, each worker sends the next step as in Celery, so runs continue while the operator is down. With Operator, the operator sends every step: it restores runs after a loss of Redis data, shares workers equally between teams (the label arpeggio.dev/team), and records every run in the history. A queue with maxRunning always uses Operator.'
                       type: string
                       enum:
                         - Workers
                         - Operator
                     workflowAfter:
-                      description: If set, a run is stored only in Redis at first. A Workflow is created for it when its tasks have run for this long, such as 10s, when it fails, or on request. Time in a queue does not count. Without this field, each canvas gets a Workflow.
+                      description: If set, a canvas from this queue starts without a Workflow object, and its state is stored only in Redis. A Workflow is created for it when its tasks have run for this long, such as 10s, when it fails, or when you run kubectl arpeggio promote. Time in a queue does not count. Without this field, each canvas gets a Workflow.
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
@@ -514,7 +514,7 @@ spec:
                   minimum: 0
                   format: int64
                 conditions:
-                  description: 'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker consumes them. TakesCanvases, only with canvases: no limit delays new canvases. RedisMemoryAvailable: each Redis of the connection uses less than 80 % of its maxmemory.'
+                  description: 'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker consumes them. TakesCanvases, only with spec.canvases: no limit delays new canvases. RedisMemoryAvailable: each Redis of the connection uses less than 80 % of its maxmemory.'
                   maxItems: 16
                   type: array
                   items:
@@ -565,11 +565,11 @@ spec:
                   type: string
                   maxLength: 253
                 connection:
-                  description: The connection that the queue uses.
+                  description: The name of the connection Secret that the queue uses.
                   type: string
                   maxLength: 253
                 movedFrom:
-                  description: The locations of the queue before connection or queueName changed. No pool serves them. An empty location is listed for an hour after the change.
+                  description: The broker queues that this TaskQueue used before spec.connection or spec.queueName changed. No pool serves them. An empty one is listed for an hour after the change.
                   maxItems: 8
                   type: array
                   items:
@@ -578,7 +578,7 @@ spec:
                       connection:
                         type: string
                         maxLength: 253
-                        description: The connection that the queue used.
+                        description: The name of the connection Secret that the queue used.
                       queueName:
                         type: string
                         maxLength: 253
@@ -606,37 +606,37 @@ spec:
                   maximum: 2147483647
                   format: int64
                 parked:
-                  description: 'With perKey or unique: how many of the waiting messages are in per-key queues in Redis, merged ones included. Absent while it is not known.'
+                  description: 'With perKey or unique: how many of the waiting messages are in per-key queues in Redis, including duplicates that were merged into an equal call. Absent while it is not known.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 startable:
-                  description: How many of the parked tasks could start within 10 s under the limits of their keys. With more than 100 keys it is an estimate.
+                  description: 'With perKey or unique: how many of the tasks that wait in per-key queues could start within 10 s under the per-key limits. With more than 100 keys, the number is an estimate.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 merged:
-                  description: 'With unique: how many duplicate calls were merged since the rules of the queue were set.'
+                  description: 'With spec.unique: how many duplicate task calls were merged into an equal call since the queue''s perKey and unique rules were set.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 missingKey:
-                  description: How many messages lacked the key of perKey or unique since the rules last changed. They bypass the limits of perKey, and are not merged. Absent if none did.
+                  description: How many messages lacked the value, such as kwargs.tenant, that spec.perKey.key or spec.unique[].key names, since those rules last changed. Such messages bypass the limits of perKey, and are not deduplicated. Absent if there were none.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 keyed:
-                  description: 'Present with missingKey: how many messages were checked for a key in the same period, whether they had one or not.'
+                  description: How many messages were checked for the value that spec.perKey.key or spec.unique[].key names, since those rules last changed. status.missingKey counts the ones that lacked it, and this field is present only together with it.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 separatedByHeader:
-                  description: The unique tasks of which at least 20 equal calls in a row were not merged, because a header differed. See ignoreHeaders.
+                  description: The tasks in spec.unique for which at least 20 equal calls in a row were not deduplicated, because a message header differed. To ignore that header, list it in spec.unique[].ignoreHeaders.
                   maxItems: 100
                   type: array
                   items:
@@ -654,7 +654,7 @@ spec:
                         type: integer
                         minimum: 0
                         maximum: 2147483647
-                        description: How many equal calls were not merged since the last merge.
+                        description: How many equal calls were not deduplicated since a call of this task last was.
                         format: int64
                     required:
                       - task
@@ -662,7 +662,7 @@ spec:
                       - calls
                     description: A task whose equal calls are not merged.
                 held:
-                  description: Due tasks of Workflows that the operator holds back until a worker can start them soon. They count towards scaling. Absent while it is not known.
+                  description: Tasks of Workflows that are ready to run, but that the operator does not send to the broker until a worker can start them soon (backpressure). Autoscaling counts them as load. Absent while it is not known.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -674,32 +674,32 @@ spec:
                   maximum: 2147483647
                   format: int64
                 inFlight:
-                  description: Messages that workers have received and not finished. Absent while it is not known. With RabbitMQ, workers outside WorkerPools count only if the connection Secret has a management key.
+                  description: Messages that workers have received and not finished. Absent while it is not known. With RabbitMQ, workers outside WorkerPools count only if the connection Secret has the URL of the management API, in its key `management`.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 scheduled:
-                  description: Tasks that wait for their countdown, their eta or a retry. They do not count towards scaling. Messages in Celery's delay queues on RabbitMQ are unknown and not included. Absent while it is not known.
+                  description: Tasks that wait for their countdown, their eta or a retry. Autoscaling does not count them as load. Messages in Celery's delay queues on RabbitMQ are unknown and not included. Absent while it is not known.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 oldestSince:
-                  description: 'The oldest waiting or held task has waited since this time or longer: an operator that has just started has no earlier data. Absent if no task waits. Also absent if workers outside WorkerPools serve the queue, because the tasks that they consume are not counted.'
+                  description: Since when the oldest task has been waiting, in the broker or held back by the operator. If the operator has just started, the task may have waited longer. Absent if no task waits. Also absent if workers outside WorkerPools serve the queue, because the tasks that they consume are not counted.
                   type: string
                   maxLength: 64
                   format: date-time
                 rateIn:
-                  description: How many tasks arrived, per minute (5/m) or per second (12/s), over the last minute. It is updated with the other numbers, and otherwise once a minute. It is absent in the same cases as oldestSince.
+                  description: How many tasks arrived, per minute (5/m) or per second (12/s), over the last minute. The rate is updated when other counts in status change, and otherwise once a minute. It is absent in the same cases as status.oldestSince.
                   type: string
                   maxLength: 20
                 rateOut:
-                  description: How many tasks were consumed by workers or withdrawn, per minute (5/m) or per second (12/s), over the last minute. It is updated with the other numbers, and otherwise once a minute. It is absent in the same cases as oldestSince.
+                  description: How many tasks left the queue, consumed by workers or withdrawn, per minute (5/m) or per second (12/s), over the last minute. The rate is updated when other counts in status change, and otherwise once a minute. It is absent in the same cases as status.oldestSince.
                   type: string
                   maxLength: 20
                 rateTaken:
-                  description: The part of rateOut that workers consumed. Present only if other tasks were withdrawn or dropped in that minute.
+                  description: The rate at which workers consumed tasks over the last minute. Present only if other tasks were withdrawn or dropped in that minute; otherwise see rateOut.
                   type: string
                   maxLength: 20
                 workers:

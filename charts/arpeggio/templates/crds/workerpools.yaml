@@ -42,15 +42,15 @@ spec:
         - name: Busy
           type: integer
           jsonPath: .status.slots.busy
-          description: Worker slots that are running a task.
+          description: Worker slots that are running a task. A slot runs one task at a time.
         - name: Free
           type: integer
           jsonPath: .status.slots.free
-          description: Worker slots that are idle.
+          description: 'Idle worker slots: how many more tasks the pods could run now.'
         - name: Why
           type: string
           jsonPath: .status.why
-          description: Why the pool is missing pods, what is wrong with its beat, or else the reason for the latest scaling decision.
+          description: Why the pool is missing pods, what is wrong with its Celery beat pod, or else the reason for the latest scaling decision.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
@@ -160,7 +160,7 @@ spec:
                         maxLength: 1024
                       nullable: true
                     keep:
-                      description: 'Settings of the app and its image that the operator must not override. ResultBackend: the app keeps its result_backend, such as django-db, and tasks of Workflows also store their results in the connection. Entrypoint: the image''s ENTRYPOINT runs once, with the worker''s command as its arguments. Home: HOME is that of the image instead of /tmp, which Poetry and pip --user require.'
+                      description: 'Settings of the app and its image that the operator must not override. ResultBackend: the app keeps its result_backend, such as django-db, and tasks of Workflows also store their results in the result store of the connection Secret. Entrypoint: the image''s ENTRYPOINT runs once, with the worker''s command as its arguments. Home: HOME keeps its value from the image instead of becoming /tmp; Poetry and pip --user need this.'
                       maxItems: 3
                       type: array
                       items:
@@ -171,7 +171,7 @@ spec:
                           - Home
                       nullable: true
                     canvasQueue:
-                      description: The queue through which canvases started by tasks are sent to Arpeggio. Use the broker's name of a TaskQueue with spec.canvases, such as workflows. The workers install arpeggio_celery in the app; the image does not need that package.
+                      description: If set, the chains, groups and chords that this pool's tasks start are sent to this queue, so that Arpeggio runs them. The queue must be a TaskQueue that sets spec.canvases; give its name in the broker, such as workflows. The workers add the arpeggio_celery integration to the app themselves; the image does not need that package.
                       type: string
                       minLength: 1
                       maxLength: 255
@@ -316,7 +316,7 @@ spec:
                       message: 'maxTasksPerChild and maxMemoryPerChild need pool: prefork, because the other pool types have no child processes to replace'
                   nullable: true
                 image:
-                  description: The image of the workers. With runtime TypeScript, build it FROM the Arpeggio worker image, with the task modules in /app/tasks. The default is workerImage of the Helm chart. That image must then contain tasks, and the plain worker image has none. With runtime Celery, use any image in which Celery and your Celery app are installed.
+                  description: 'The image of the workers. With runtime TypeScript, build it FROM the Arpeggio worker image, with the task modules in /app/tasks. The default is workerImage of the Helm chart, which works only if you set it to an image with your tasks: the plain worker image has none. With runtime Celery, use any image in which Celery and your Celery app are installed.'
                   type: string
                   minLength: 1
                   maxLength: 500
@@ -361,20 +361,20 @@ spec:
                       pattern: ^[a-z0-9.-]+\/[A-Za-z0-9_.-]+$
                     count:
                       default: 1
-                      description: Devices for each pod.
+                      description: How many devices, such as GPUs, each pod gets.
                       type: integer
                       minimum: 1
                       maximum: 64
                       format: int64
                     perTask:
-                      description: How many devices each task sees, if a pod has several. Each process of a Celery worker gets its own devices, in CUDA_VISIBLE_DEVICES or ROCR_VISIBLE_DEVICES. By default, every task sees all devices. Needs celery.pool prefork, and concurrency x perTask = count.
+                      description: 'How many devices each task sees, if a pod has several. Each process of a Celery worker gets its own devices, in CUDA_VISIBLE_DEVICES or ROCR_VISIBLE_DEVICES. By default, every task sees all devices. Needs celery.pool: prefork, and spec.concurrency x perTask must equal accelerator.count.'
                       type: integer
                       minimum: 1
                       maximum: 64
                       format: int64
                       nullable: true
                     products:
-                      description: The acceptable device models, as values of the node label. The label is nvidia.com/gpu.product, nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other vendors it is <resource>.product. The default is any model.
+                      description: The device models that the pods may use, as values of the node label that names the model. Unless productLabel is set, that label is nvidia.com/gpu.product, nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other vendors it is <resource>.product. The default is any model.
                       minItems: 1
                       maxItems: 32
                       type: array
@@ -385,7 +385,7 @@ spec:
                       x-kubernetes-list-type: set
                       nullable: true
                     productLabel:
-                      description: The node label that products is compared with, instead of the vendor's. An autoscaler starts a node only for a label that it recognizes, such as karpenter.k8s.aws/instance-gpu-name or cloud.google.com/gke-accelerator.
+                      description: The node label whose value must be one of accelerator.products, instead of the vendor's own label. A node autoscaler starts a node only for a label that it recognizes, such as karpenter.k8s.aws/instance-gpu-name or cloud.google.com/gke-accelerator.
                       type: string
                       minLength: 1
                       maxLength: 317
@@ -505,7 +505,7 @@ spec:
                                             - Lt
                                           description: How the label is compared with values.
                                         values:
-                                          description: The values. Exists and DoesNotExist have none.
+                                          description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                           maxItems: 256
                                           type: array
                                           items:
@@ -559,7 +559,7 @@ spec:
                                             - Lt
                                           description: How the label is compared with values.
                                         values:
-                                          description: The values. Exists and DoesNotExist have none.
+                                          description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                           maxItems: 256
                                           type: array
                                           items:
@@ -619,7 +619,7 @@ spec:
                                             - DoesNotExist
                                           description: How the label is compared with values.
                                         values:
-                                          description: The values. Exists and DoesNotExist have none.
+                                          description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                           maxItems: 256
                                           type: array
                                           items:
@@ -688,7 +688,7 @@ spec:
                                                 - DoesNotExist
                                               description: How the label is compared with values.
                                             values:
-                                              description: The values. Exists and DoesNotExist have none.
+                                              description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                               maxItems: 256
                                               type: array
                                               items:
@@ -708,7 +708,7 @@ spec:
                                 required:
                                   - labelSelector
                                   - topologyKey
-                                description: The rule.
+                                description: The pods that this preference refers to, and their topology domain.
                             required:
                               - weight
                               - podAffinityTerm
@@ -757,7 +757,7 @@ spec:
                                             - DoesNotExist
                                           description: How the label is compared with values.
                                         values:
-                                          description: The values. Exists and DoesNotExist have none.
+                                          description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                           maxItems: 256
                                           type: array
                                           items:
@@ -826,7 +826,7 @@ spec:
                                                 - DoesNotExist
                                               description: How the label is compared with values.
                                             values:
-                                              description: The values. Exists and DoesNotExist have none.
+                                              description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                               maxItems: 256
                                               type: array
                                               items:
@@ -846,7 +846,7 @@ spec:
                                 required:
                                   - labelSelector
                                   - topologyKey
-                                description: The rule.
+                                description: The pods that this preference refers to, and their topology domain.
                             required:
                               - weight
                               - podAffinityTerm
@@ -915,7 +915,7 @@ spec:
                                     - DoesNotExist
                                   description: How the label is compared with values.
                                 values:
-                                  description: The values. Exists and DoesNotExist have none.
+                                  description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                   maxItems: 256
                                   type: array
                                   items:
@@ -933,7 +933,7 @@ spec:
                       - whenUnsatisfiable
                   nullable: true
                 resourceClaims:
-                  description: Devices that the worker gets by dynamic resource allocation, instead of accelerator.
+                  description: Devices that the worker gets by Kubernetes dynamic resource allocation, as an alternative to spec.accelerator.
                   maxItems: 8
                   type: array
                   items:
@@ -952,7 +952,7 @@ spec:
                         pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
                         nullable: true
                       resourceClaimName:
-                        description: Instead, a ResourceClaim in this namespace that all pods share.
+                        description: A ResourceClaim in this namespace that all pods share. Set either this or resourceClaimTemplateName.
                         type: string
                         minLength: 1
                         maxLength: 253
@@ -1292,7 +1292,7 @@ spec:
                         type: object
                         properties:
                           medium:
-                            description: Memory keeps the files in memory. The default is the node's disk.
+                            description: Set to Memory to keep the files in memory. The default is the node's disk.
                             type: string
                             enum:
                               - Memory
@@ -1485,7 +1485,7 @@ spec:
                                         required:
                                           - path
                                           - fieldRef
-                                      description: The files.
+                                      description: The files to create, each with one field of the pod.
                                   required:
                                     - items
                                   nullable: true
@@ -1513,7 +1513,7 @@ spec:
                                   required:
                                     - path
                                   nullable: true
-                            description: Where the files come from. Each entry has one key.
+                            description: Where the files come from. Each entry sets one of configMap, secret, downwardAPI and serviceAccountToken.
                         required:
                           - sources
                         nullable: true
@@ -1547,7 +1547,7 @@ spec:
                               required:
                                 - path
                                 - fieldRef
-                            description: The files.
+                            description: The files to create, each with one field of the pod.
                         required:
                           - items
                         nullable: true
@@ -1662,7 +1662,7 @@ spec:
                       message: 'two ports have the same containerPort and protocol: remove one'
                   nullable: true
                 livenessProbe:
-                  description: A liveness probe for the worker container. If it fails, the worker finishes its tasks and restarts. It must also pass while the worker is not consuming tasks. With runtime Celery it begins when the worker is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.
+                  description: A liveness probe for the worker container. If it fails, the worker finishes its tasks and restarts. The probe must also pass while the worker is not consuming tasks. With runtime Celery, probing begins when the worker is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.
                   type: object
                   properties:
                     exec:
@@ -1826,7 +1826,7 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 500
-                        description: The image. It runs as the user of the worker, unless runAsUser names another.
+                        description: The image of the container. It runs as the same user as the worker, unless runAsUser names another.
                       imagePullPolicy:
                         description: When nodes pull the image. The default is that of Kubernetes.
                         type: string
@@ -1948,7 +1948,7 @@ spec:
                           - name
                         nullable: true
                       envFrom:
-                        description: ConfigMaps and Secrets whose keys become its variables.
+                        description: ConfigMaps and Secrets whose keys become environment variables of this container.
                         maxItems: 32
                         type: array
                         items:
@@ -2036,7 +2036,7 @@ spec:
                         format: int64
                         nullable: true
                       volumeMounts:
-                        description: The volumes that it shares with the worker.
+                        description: The volumes that this container shares with the worker.
                         maxItems: 32
                         type: array
                         items:
@@ -2096,7 +2096,7 @@ spec:
                                 type: integer
                                 minimum: 1
                                 maximum: 65535
-                                description: The port in the pod.
+                                description: The number of the port to probe.
                                 format: int64
                             required:
                               - port
@@ -2109,7 +2109,7 @@ spec:
                                 type: integer
                                 minimum: 1
                                 maximum: 65535
-                                description: The port in the pod.
+                                description: The number of the port to probe.
                                 format: int64
                             required:
                               - port
@@ -2153,7 +2153,7 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 500
-                        description: The image. It runs as the user of the worker, unless runAsUser names another.
+                        description: The image of the container. It runs as the same user as the worker, unless runAsUser names another.
                       imagePullPolicy:
                         description: When nodes pull the image. The default is that of Kubernetes.
                         type: string
@@ -2275,7 +2275,7 @@ spec:
                           - name
                         nullable: true
                       envFrom:
-                        description: ConfigMaps and Secrets whose keys become its variables.
+                        description: ConfigMaps and Secrets whose keys become environment variables of this container.
                         maxItems: 32
                         type: array
                         items:
@@ -2363,7 +2363,7 @@ spec:
                         format: int64
                         nullable: true
                       volumeMounts:
-                        description: The volumes that it shares with the worker.
+                        description: The volumes that this container shares with the worker.
                         maxItems: 32
                         type: array
                         items:
@@ -2423,7 +2423,7 @@ spec:
                                 type: integer
                                 minimum: 1
                                 maximum: 65535
-                                description: The port in the pod.
+                                description: The number of the port to probe.
                                 format: int64
                             required:
                               - port
@@ -2436,7 +2436,7 @@ spec:
                                 type: integer
                                 minimum: 1
                                 maximum: 65535
-                                description: The port in the pod.
+                                description: The number of the port to probe.
                                 format: int64
                             required:
                               - port
@@ -2470,13 +2470,13 @@ spec:
                   pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                 concurrency:
                   default: 1
-                  description: How many tasks one pod runs at the same time. This is its number of slots.
+                  description: How many tasks one pod runs at the same time. Other fields and metrics call this the pod's number of slots.
                   type: integer
                   minimum: 1
                   maximum: 1000
                   format: int64
                 prefetch:
-                  description: 'Celery''s worker_prefetch_multiplier: how many tasks a Celery worker reserves for each slot, including the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait behind long ones. The default is the smallest value that works well with the Celery version of the image.'
+                  description: 'Celery''s worker_prefetch_multiplier: how many tasks a Celery worker reserves for each task that it can run at once, including the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait behind long ones. The default is the smallest value that works well with the Celery version of the image.'
                   type: integer
                   minimum: 1
                   maximum: 1000
@@ -2508,7 +2508,7 @@ spec:
                       message: is not a valid size; write 500Mi or 2Gi. Celery's own option is in KiB, so 12000 in Celery is 12000Ki here
                   nullable: true
                 keepLogs:
-                  description: Which task logs are stored to outlive the pod. Failures, the default, stores the last 16 KiB of each unsuccessful attempt in the results Redis. All also stores those of successful attempts. None stores no logs.
+                  description: Which task logs are stored to outlive the pod. Failures, the default, stores the last 16 KiB of each unsuccessful attempt in the Redis that holds task results. All also stores those of successful attempts. None stores no logs.
                   type: string
                   enum:
                     - Failures
@@ -2533,13 +2533,13 @@ spec:
                       format: int64
                     tasksPerSlot:
                       default: 1
-                      description: 'How many tasks may wait or run for each slot before another pod is added: pods = tasks / (concurrency x tasksPerSlot), rounded up.'
+                      description: How many tasks may wait or run for each worker slot before another pod is added. A pod has spec.concurrency slots, so pods = tasks / (concurrency x tasksPerSlot), rounded up.
                       type: integer
                       minimum: 1
                       maximum: 10000
                       format: int64
                     targetWait:
-                      description: How long a task may wait for a slot, such as 30s. The operator measures how long tasks take, and computes the tasks for each slot from that. The start of a new pod adds to the wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses tasksPerSlot 1.
+                      description: How long a task may wait for a free worker, such as 30s. The operator measures how long tasks take, and computes tasksPerSlot, and so the number of pods, from that. The start of a new pod adds to the wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses tasksPerSlot 1.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
                           message: must be a duration like 90s, 1h30m or 7d
@@ -2658,12 +2658,12 @@ spec:
                   minimum: 0
                   format: int64
                 keyRulesVersion:
-                  description: 'Present while the pool''s workers are too old for some options of perKey and unique. 0: they are older than version 0.4.0 and support none. 1: they are version 0.4.0.'
+                  description: 'Present while the pool''s workers are too old for some options of the TaskQueue fields perKey and unique. 0: the workers are older than Arpeggio 0.4.0 and support none of them. 1: the workers are Arpeggio 0.4.0.'
                   type: integer
                   minimum: 0
                   format: int64
                 continuesCanvases:
-                  description: Whether the pool's workers send the next steps of small canvases themselves, which needs version 0.5.0. Absent until a worker has run with the pool's image. Unless it is true, the operator sends every step of a canvas that uses one of the pool's queues.
+                  description: Whether the pool's workers can send the next task of a small Celery canvas (at most 32 elements) themselves, without the operator. This needs workers of Arpeggio 0.5.0. Absent until a worker has run with the pool's image. Unless it is true, the operator sends every step of a canvas that uses one of the pool's queues.
                   type: boolean
                 rolledOutGeneration:
                   description: 'The latest metadata.generation that was fully rolled out: the pool was ready and had no older pods. While it is the current generation, starting pods are due to scaling, not to a rollout.'
@@ -2671,7 +2671,7 @@ spec:
                   minimum: 0
                   format: int64
                 why:
-                  description: 'For the WHY column: the reason why the pool is missing pods, what is wrong with its beat, or else the reason for its latest scaling decision.'
+                  description: 'For the WHY column: the reason why the pool is missing pods, what is wrong with its Celery beat pod, or else the reason for its latest scaling decision.'
                   type: string
                   maxLength: 64
                 conditions:
@@ -2745,13 +2745,13 @@ spec:
                       type: integer
                       minimum: 0
                       maximum: 2147483647
-                      description: Slots that are running a task.
+                      description: How many tasks the pods are running. Each uses one slot.
                       format: int64
                     free:
                       type: integer
                       minimum: 0
                       maximum: 2147483647
-                      description: Slots that are idle.
+                      description: 'Idle slots: how many more tasks the pods could run now.'
                       format: int64
                   required:
                     - busy
@@ -2801,7 +2801,7 @@ spec:
                     usual:
                       type: string
                       maxLength: 32
-                      description: The median of the recent startup times, such as 61.2s.
+                      description: The median of the recent pod startup times, such as 61.2s.
                     latest:
                       maxItems: 5
                       type: array
@@ -2849,23 +2849,23 @@ spec:
                             type: string
                             maxLength: 64
                             format: date-time
-                            description: When the work was expected, as predicted at the time in the field since.
+                            description: When the work was expected to arrive, as predicted when pods were reserved for it.
                           pods:
                             type: integer
                             minimum: 0
                             maximum: 2147483647
-                            description: How many pods are reserved for this work now.
+                            description: How many pods are reserved for this expected work now.
                             format: int64
                           since:
-                            description: When these pods were reserved. Absent while there are none.
+                            description: When pods were reserved for this expected work. Absent while none are reserved.
                             type: string
                             maxLength: 64
                             format: date-time
                           kept:
-                            description: True if these pods already existed, and would otherwise have been removed.
+                            description: True if the pods that are reserved for this expected work already existed, and would otherwise have been removed.
                             type: boolean
                           spent:
-                            description: How long pods were reserved for this work earlier. This counts towards startAhead.
+                            description: How long pods were reserved for this work earlier. This counts towards the time limit in autoscaling.startAhead.
                             type: string
                             maxLength: 32
                         required:
@@ -2876,12 +2876,12 @@ spec:
                           - pods
                         description: Work that is expected.
                       x-kubernetes-list-type: atomic
-                      description: The expected work for which pods are reserved, or were reserved and that has not arrived yet.
+                      description: 'The work that autoscaling.startAhead predicts: work for which pods are reserved now, and work that had pods reserved earlier and has not arrived yet.'
                   required:
                     - pods
                     - guesses
                 beat:
-                  description: 'With celery.beat: the last and the next run of each entry.'
+                  description: 'With spec.celery.beat: the last and the next run of each periodic task in the beat schedule.'
                   type: object
                   properties:
                     entryCount:
@@ -2930,7 +2930,7 @@ spec:
                             type: integer
                             minimum: 0
                             maximum: 2147483647
-                            description: How many runs were sent.
+                            description: How many times beat has sent the task of this entry.
                             format: int64
                           missed:
                             type: integer
@@ -2964,7 +2964,7 @@ spec:
                               error:
                                 type: string
                                 maxLength: 300
-                                description: 'The error of the latest failed run. With the chart''s showResults: false, only the exception class.'
+                                description: 'The error of the latest failed run. If the Helm chart sets showResults: false, only the exception class is shown.'
                             required:
                               - runs
                               - taskId
@@ -3000,7 +3000,7 @@ spec:
                       format: date-time
                       description: When the decision was made.
                     message:
-                      description: 'With the reason StartAhead: the work for which pods were started or kept. Otherwise with targetWait: how the tasks for each slot were computed, or why they are not known yet.'
+                      description: 'Details of the decision. If the reason is StartAhead: the expected work for which pods were started or kept. Otherwise, if autoscaling.targetWait is set: how inputs.tasksPerSlot was computed, or why it is not known yet.'
                       type: string
                       maxLength: 1024
                     inputs:
@@ -3013,7 +3013,7 @@ spec:
                           maximum: 2147483647
                           format: int64
                         held:
-                          description: Due tasks of Workflows that the operator held back until a worker could start them soon. Absent when it was not known.
+                          description: Tasks of Workflows that were ready to run, but that the operator had not sent to the broker yet (backpressure). Absent when it was not known.
                           type: integer
                           minimum: 0
                           maximum: 2147483647
@@ -3025,13 +3025,13 @@ spec:
                           maximum: 2147483647
                           format: int64
                         slotsPerReplica:
-                          description: The number of task slots of one pod.
+                          description: How many tasks one pod runs at the same time.
                           type: integer
                           minimum: 0
                           maximum: 2147483647
                           format: int64
                         tasksPerSlot:
-                          description: How many tasks each slot may have before another pod is added. With targetWait, the operator computed this number.
+                          description: How many tasks may wait or run for each worker slot before another pod is added. A slot runs one task at a time. With autoscaling.targetWait, the operator computed this number.
                           type: integer
                           minimum: 0
                           maximum: 2147483647

@@ -94,7 +94,7 @@ spec:
                         description: The value for runs that set none. Without this field, every run must set a value.
                         x-kubernetes-preserve-unknown-fields: true
                       enum:
-                        description: The only values that are allowed.
+                        description: The only values that the parameter may have.
                         minItems: 1
                         maxItems: 100
                         type: array
@@ -133,13 +133,13 @@ spec:
                   type: boolean
                   nullable: true
                 queue:
-                  description: The TaskQueue for the task. It must be in this namespace. Without this field, the routes of the TaskQueues decide, and then defaultQueue.
+                  description: The TaskQueue for the task. It must be in this namespace. If unset, spec.routes of the TaskQueues decide, and then spec.defaultQueue.
                   x-kubernetes-preserve-unknown-fields: true
                 priority:
                   description: From 0 to 9, where 9 is the most urgent. This applies to every broker. If unset, the task is sent as Celery sends a task without a priority.
                   x-kubernetes-preserve-unknown-fields: true
                 countdown:
-                  description: A delay, such as 90s. It counts from the moment when the task becomes due. The task waits in the operator, not in a worker.
+                  description: A delay, such as 90s. It counts from when the task could otherwise start. The task waits in the operator, not in a worker.
                   x-kubernetes-preserve-unknown-fields: true
                 eta:
                   description: 'The earliest time to run the task. Example: 2027-01-31T08:00:00Z.'
@@ -174,7 +174,7 @@ spec:
                         pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                       nullable: true
                     when:
-                      description: A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. It can use error.type, error.module, error.message and attempt, which is 0 for the first attempt. It is evaluated after the field for.
+                      description: A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. It can use error.type, error.module, error.message and attempt, which is 0 for the first attempt. It is evaluated after retry.for.
                       x-kubernetes-preserve-unknown-fields: true
                     escalateTo:
                       description: The TaskQueue for retries, such as one whose workers have more memory. It must be in this namespace. A task that killed its worker goes there at once.
@@ -196,7 +196,7 @@ spec:
                   description: The longest wait for a worker. It counts from the moment when the attempt is due. After it, the attempt fails with WaitLimitExceeded.
                   x-kubernetes-preserve-unknown-fields: true
                 cache:
-                  description: Use the result of an earlier equal call. A task with the same name, version and arguments that succeeded in this namespace is not run again. Equal calls at the same time run once.
+                  description: Use the result of an earlier equal call. A task with the same name, cache.version and arguments that succeeded in this namespace is not run again. Concurrent equal calls run once.
                   type: object
                   properties:
                     ttl:
@@ -213,11 +213,11 @@ spec:
                     - ttl
                   nullable: true
                 stream:
-                  description: If true, the task gets lists item by item. This applies to the result of the previous step and to each argument that is a $result. In place of a list the task gets an iterator in Python, and an async iterator in TypeScript.
+                  description: 'If true, the task gets lists item by item. This applies to the result of the previous step and to each {$result: name} argument. In place of a list the task gets an iterator in Python, and an async iterator in TypeScript.'
                   type: boolean
                   nullable: true
                 binary:
-                  description: If true, bytes and arrays in the result are kept binary. This applies to NumPy arrays and typed arrays, which the next task gets with their types. The connection needs a value store.
+                  description: If true, bytes and arrays in the result are kept binary. The next task gets NumPy and typed arrays with their types. The connection Secret must name a store in its key `values`.
                   type: boolean
                   nullable: true
                 maxFailures:
@@ -483,7 +483,7 @@ spec:
                             message: must contain only letters, digits and _, and not start with a digit
                         nullable: true
                       when:
-                        description: A condition in CEL. It can use result, steps.NAME.result, steps.NAME.state and run. If it is false, the element is passed over, and its input becomes its result.
+                        description: A condition in CEL. Its variables are result (the input), steps.NAME.result, steps.NAME.state and run. If false, the element does not run and returns its input.
                         x-kubernetes-preserve-unknown-fields: true
                       onFailure:
                         description: What happens if this element fails. With Continue, the Workflow proceeds as if the element returned null. The default is Fail.
@@ -5528,7 +5528,7 @@ spec:
                     required:
                       - task
                   nullable: true
-                  description: Tasks that run once at the very end, whatever the outcome. Each gets {state, reason, failed} as its first argument, unless immutable is true. For its fields see kubectl explain workflowtemplate.spec.link.
+                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless immutable is true. For its fields see kubectl explain workflowtemplate.spec.link.
                 defaultQueue:
                   description: The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. Without this field, it is the TaskQueue named default.
                   x-kubernetes-preserve-unknown-fields: true
@@ -5547,7 +5547,7 @@ spec:
                 showResult:
                   description: Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true.
                   x-kubernetes-preserve-unknown-fields: true
-              description: 'The spec of a Workflow, and its parameters. {$parameter: name} is a placeholder for a value, allowed in args, kwargs, over and any field that shows no type. The API server checks two levels of nested elements. The operator checks the rest and reports mistakes in the condition Ready.'
+              description: 'The spec of a Workflow, and its parameters. {$parameter: name} is a placeholder for a value, allowed in args, kwargs, over and any field for which kubectl explain shows no type. The API server checks two levels of nested elements. The operator checks the rest and reports mistakes in the condition Ready.'
               x-kubernetes-validations:
                 - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                   message: give exactly one of task, chain, group, chord, map
