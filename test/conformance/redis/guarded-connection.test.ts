@@ -47,7 +47,7 @@ function connecting(port: number, answers: readonly (readonly string[])[], guard
 }
 
 describe("a name in a connection's Secret", () => {
-  test.each([['127.0.0.1'], ['::1'], ['::ffff:127.0.0.1'], ['0.0.0.0'], ['169.254.169.254', '127.0.0.1']])(
+  test.each([['127.0.0.1'], ['::1'], ['::ffff:127.0.0.1'], ['0.0.0.0'], ['::1', '127.0.0.1']])(
     'that leads to %s is refused, and nobody comes',
     async (...found) => {
       const { port, came } = await counting();

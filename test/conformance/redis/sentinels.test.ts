@@ -6,6 +6,10 @@ import { openRedis } from '#io/redis/open-redis.ts';
 import { openConnection } from '#operator/connections/open-connection.ts';
 import { callRedis } from '../../support/redis/call.ts';
 import { masterName, startSentinelRedis, type SentinelRedis } from '../../support/redis/sentinel.ts';
+import { freePort } from '../../../tools/cluster/free-port.ts';
+
+/** A port that is reserved for this file, and on which nothing listens. */
+const closedAddress = `127.0.0.1:${await freePort()}`;
 
 let watched: SentinelRedis;
 const sentinelPassword = 'of-sentinels';
@@ -75,8 +79,8 @@ describe('a connection through Sentinels', () => {
     },
     {
       what: 'a port at which nothing listens',
-      change: () => ({ url: 'sentinel://127.0.0.1:1' }),
-      says: `BrokerUnreachable broker: no Sentinel returned the address of the master ${masterName}: the Sentinel at 127.0.0.1:1 refuses`,
+      change: () => ({ url: `sentinel://${closedAddress}` }),
+      says: `BrokerUnreachable broker: no Sentinel returned the address of the master ${masterName}: the Sentinel at ${closedAddress} refuses`,
     },
     {
       what: 'TLS that the Sentinels do not speak',

@@ -14,6 +14,7 @@ import { celeryPython, runPython, withGreenPools, type CeleryRelease } from '../
 import { launchCelery, startLaunched, type LaunchOptions } from '../../support/launched-celery.ts';
 import { BASELINE_PYTHON, NEWEST_PYTHON, OLDEST_PYTHON } from '../../support/python/interpreters.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
+import { freePort } from '../../../tools/cluster/free-port.ts';
 
 const app = new URL('../celery/pods.py', import.meta.url).pathname;
 const django = new URL('../celery/django_pods.py', import.meta.url).pathname;
@@ -188,7 +189,7 @@ test('a launcher that is larger than an argument may be still reaches Python', a
 });
 
 test('a worker waits for a broker that is away, and says so', async () => {
-  const pod = await launchCelery({ app, redisUrl: 'redis://:secret@127.0.0.1:1/0', podUid: 'early' });
+  const pod = await launchCelery({ app, redisUrl: `redis://:secret@127.0.0.1:${await freePort()}/0`, podUid: 'early' });
   try {
     await expect.poll(() => pod.output()).toContain('the broker is unavailable, so the worker is waiting for it: ');
     expect([pod.child.exitCode, pod.output()]).toEqual([null, expect.not.stringContaining('secret')]);

@@ -8,6 +8,7 @@ import { until } from '../../../tools/cluster/kube-api.ts';
 import { operatorName, operatorNamespace, type InstalledChart } from '../../support/kubernetes/chart.ts';
 import { startOperatorProcess, type OperatorProcess } from '../../support/processes/operator-process.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+import { freePort } from '../../../tools/cluster/free-port.ts';
 
 let cluster: BorrowedCluster;
 let chart: InstalledChart;
@@ -85,7 +86,7 @@ describe('the operator', () => {
   test('waits, unready and alive, for an API server that does not answer', async () => {
     const kubeconfig = await readFile(chart.kubeconfigPath, 'utf8');
     const file = join(cluster.folder, 'away.kubeconfig');
-    await writeFile(file, kubeconfig.replace(/https:\/\/127\.0\.0\.1:\d+/, 'https://127.0.0.1:1'));
+    await writeFile(file, kubeconfig.replace(/https:\/\/127\.0\.0\.1:\d+/, `https://127.0.0.1:${await freePort()}`));
     const away = await startProcess('pod-4', { KUBECONFIG: file, ARPEGGIO_DIVIDE_WORK: 'true' });
     await until('it lives', 60_000, async () => (await away.health('/healthz')) === 200);
     expect(await away.health('/readyz')).toBe(503);

@@ -9,6 +9,10 @@ import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { type RunningRedis, startRedis } from '../../support/redis.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+import { freePort } from '../../../tools/cluster/free-port.ts';
+
+/** A port that is reserved for this file, and on which nothing listens. */
+const closedAddress = `127.0.0.1:${await freePort()}`;
 
 let cluster: BorrowedCluster;
 let server: RunningRedis;
@@ -162,15 +166,18 @@ describe('a task queue', () => {
     },
     {
       why: 'names a host that is not allowed',
-      data: { broker: 'redis://10.0.0.1/0', results: 'redis://10.0.0.1/0' },
+      data: {
+        broker: `redis://${closedAddress.replace('127.0.0.1', '127.0.0.2')}/0`,
+        results: `redis://${closedAddress.replace('127.0.0.1', '127.0.0.2')}/0`,
+      },
       reason: 'HostNotAllowed',
-      says: /10\.0\.0\.1/,
+      says: /127\.0\.0\.2/,
     },
     {
       why: 'names a port where nobody listens',
-      data: { broker: 'redis://127.0.0.1:1/0', results: 'redis://127.0.0.1:1/0' },
+      data: { broker: `redis://${closedAddress}/0`, results: `redis://${closedAddress}/0` },
       reason: 'BrokerUnreachable',
-      says: /127\.0\.0\.1:1 refuses connections/,
+      says: `${closedAddress} refuses connections`,
     },
     {
       why: 'names a host for results that is not allowed',
@@ -198,7 +205,7 @@ describe('a task queue', () => {
   });
 
   test('tells apart which of the two servers is away', async () => {
-    await putSecret({ broker: url, results: 'redis://127.0.0.1:1/0' });
+    await putSecret({ broker: url, results: `redis://${closedAddress}/0` });
     await createQueue('half');
     await untilCondition(cluster.api, { ...queue('half'), reason: 'ResultsUnreachable' });
   });
