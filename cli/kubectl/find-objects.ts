@@ -1,5 +1,5 @@
-// Looks up and lists Arpeggio's objects for the commands of `kubectl arpeggio`. A run may be a Workflow or a CanvasRun,
-// and can be named by `@latest` or by its Celery task id.
+// Looks up and lists Arpeggio's objects for the commands of `kubectl arpeggio`. A run may be a Workflow or a CanvasRun
+// (a run without a Workflow object), and can be named by `@latest` or by its Celery task id.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { canvasRunListSelectors } from '#core/queue-contents/select-canvas-runs.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';

@@ -1,5 +1,5 @@
-// The format of the batches in which workers write attempt events to the attempt record (a Redis list), and the
-// defensive parser with which the operator reads them.
+// The format of the batches in which workers write attempt events (workers' reports of task starts and ends) to the
+// attempt record (a Redis list), and the defensive parser with which the operator reads them.
 import { truncateText } from '../base/truncate.ts';
 import { defined } from '../base/defined.ts';
 import { fieldsOf, jsonIn } from '../base/json-fields.ts';

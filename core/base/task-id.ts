@@ -1,5 +1,6 @@
-// Encodes and decodes the ids of the tasks that the engine publishes. An id is a UUID that contains the run, round,
-// step, member and attempt, so the operator can match a result to its step without a lookup table.
+// Encodes and decodes the ids of the tasks that the engine publishes. An id is a UUID that contains the run, its round
+// (one try of the run), and the step, member and attempt, so the operator can match a result to its step without a
+// lookup table.
 
 declare const brand: unique symbol;
 

@@ -1,6 +1,6 @@
 /**
  * Writes non-negative integers as varints (LEB128): seven bits per byte, least significant first, with the top bit set
- * if more bytes follow. This keeps the checkpoint of a run small.
+ * if more bytes follow. This keeps the checkpoint of a run (the copy of its state in a Workflow's status) small.
  */
 export class VarintWriter {
   readonly bytes: number[] = [];

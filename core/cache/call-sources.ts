@@ -1,4 +1,5 @@
-// Finds the steps of a plan that a task's arguments come from. The cache key of a call depends on their results.
+// Finds the steps of a plan (a canvas compiled into a list of steps) that a task's arguments come from. The cache key
+// of a call depends on their results.
 import { namedValuesOf, stepAt, type Plan, type TaskStep } from '#core/canvas/plan.ts';
 import { inputSteps, valueSourcesOf } from '#core/canvas/read-values.ts';
 

@@ -1,4 +1,4 @@
-// Finds the steps of a plan that use the result cache.
+// Finds the steps of a plan (a canvas compiled into a list of steps) that use the result cache.
 import type { CachePolicy } from '#core/canvas/element.ts';
 import type { MapStep, Plan, TaskStep } from '#core/canvas/plan.ts';
 

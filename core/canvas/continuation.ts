@@ -1,5 +1,5 @@
-// Derives from a plan what Celery would embed in the message of a task: the rest of its chain, its callbacks, and
-// whether it is in a chord.
+// Derives from a plan (a canvas compiled into a list of steps) what Celery would embed in the message of a task: the
+// rest of its chain, its callbacks, and whether it is in a chord.
 import { isHandler } from './members.ts';
 import { stepAt, type Plan, type PlanStep } from './plan.ts';
 

@@ -1,4 +1,5 @@
-// Applies `maxFailures` to a compiled plan, by marking the members whose failures count towards that limit.
+// Applies `maxFailures` to a plan (a canvas compiled into a list of steps), by marking the members whose failures count
+// towards that limit.
 import type { MaxFailures } from '#core/resources/workflow/max-failures.ts';
 import { parallelMembersOf } from './members.ts';
 import type { Plan, PlanStep } from './plan.ts';

@@ -1,5 +1,6 @@
-// Finds the joins of a plan: the points where the engine collects several results into one list for a later step, such
-// as the body of a chord. Used to check such lists against their size limit.
+// Finds the joins of a plan (a canvas compiled into a list of steps): the points where the engine collects several
+// results into one list for a later step, such as the body of a chord. Used to check such lists against their size
+// limit.
 import { limits } from '#core/base/limits.ts';
 import { inputSteps, valueSourcesOf } from './read-values.ts';
 import { isOverInput, namedValuesOf, stepAt, type Plan, type PlanStep } from './plan.ts';

@@ -1,4 +1,5 @@
-// Queries about the structure of a plan: the members of a step, and whether a step is a callback or errback.
+// Queries about the structure of a plan (a canvas compiled into a list of steps): the members of a step, and whether a
+// step is a callback or errback.
 import { stepAt, type Plan, type PlanStep, type TaskStep } from './plan.ts';
 
 /** The direct members of an element: a chord's header before its body; for a map, what runs for each item. */

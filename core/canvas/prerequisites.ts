@@ -1,4 +1,4 @@
-// Computes which steps of a plan must end before a given step can begin.
+// Computes which steps of a plan (a canvas compiled into a list of steps) must end before a given step can begin.
 import { isHandler } from './members.ts';
 import { stepAt, type Plan, type PlanStep } from './plan.ts';
 

@@ -1,6 +1,6 @@
-// Analyses the data flow of a plan to find the tasks whose results the operator itself must read, to evaluate a
-// condition or to split them into the items of a map. Other results can be passed on by reference. Also finds the tasks
-// that make up the final result.
+// Analyses the data flow of a plan (a canvas compiled into a list of steps) to find the tasks whose results the
+// operator itself must read, to evaluate a condition or to split them into the items of a map. Other results can be
+// passed on by reference. Also finds the tasks that make up the final result.
 import { membersOf } from './members.ts';
 import { listInputOf, stepAt, type MapStep, type Plan, type PlanStep, type StepInput } from './plan.ts';
 

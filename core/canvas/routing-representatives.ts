@@ -1,5 +1,5 @@
-// Groups the tasks of a plan that are routed identically, so that callers can check one task per group instead of
-// thousands.
+// Groups the tasks of a plan (a canvas compiled into a list of steps) that are routed identically, so that callers can
+// check one task per group instead of thousands.
 import type { Plan, TaskStep } from './plan.ts';
 
 const memo = new WeakMap<Plan, readonly number[]>();

@@ -1,6 +1,6 @@
 /**
- * The option and the log lines by which `kubectl arpeggio init` asks the launcher to describe a Celery app, and finds
- * the description in the pod's log.
+ * The option and the log lines by which `kubectl arpeggio init` asks the launcher (Arpeggio's Python program in a
+ * Celery pod) to describe a Celery app, and finds the description in the pod's log.
  */
 export const describeAppProtocol = {
   /** The first option of the launcher. The name of the app follows. */

@@ -1,5 +1,6 @@
-// Checks the sequence numbers of a worker's batches of attempt events for cost accounting: drops duplicates, and finds
-// gaps. After a gap it is uncertain which attempts are still running, until the worker's next snapshot lists them.
+// Checks the sequence numbers of a worker's batches of attempt events (workers' reports of task starts and ends) for
+// cost accounting: drops duplicates, and finds gaps. After a gap it is uncertain which attempts are still running,
+// until the worker's next snapshot lists them.
 import { snapshotMarginMs, type TrackedWorker } from '../attempts/aggregate/track-worker.ts';
 import type { AttemptEventBatch } from '../attempts/event-batch.ts';
 

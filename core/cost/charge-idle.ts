@@ -1,5 +1,5 @@
 // Cost accounting for the idle time of worker pods. Idle time is charged to the run that a pod waited for, or else
-// counted as unclaimed or unknown. The accounts of pods that have ended are closed here too.
+// counted as unclaimed (charged to no run) or unknown. The accounts of pods that have ended are closed here too.
 import type { Charges } from './charges.ts';
 import { costLimits } from './cost-limits.ts';
 import { PodAccountant, type PodHold, type PodAccount, type PodSize } from './pod-account.ts';

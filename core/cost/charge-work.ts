@@ -1,6 +1,6 @@
-// Cost accounting for the busy time of a worker pod: charges its slot and GPU time to the attempts that it ran,
-// according to the worker's attempt events. Corrects for a skewed worker clock, and counts time as unknown where events
-// are missing.
+// Cost accounting for the busy time of a worker pod: charges the time of its worker slots and GPUs to the attempts that
+// it ran, according to the starts and ends that the worker reported. Corrects for a skewed worker clock, and counts
+// time as unknown where events are missing.
 import { eventLimits } from '../attempts/attempt-event.ts';
 import type { TrackedWorker } from '../attempts/aggregate/track-worker.ts';
 import type { BegunAttempt, EndedAttempt } from '../attempts/aggregate/recorded-attempt.ts';

@@ -1,5 +1,6 @@
-// The units of cost accounting: milliseconds of slots and GPUs, summed per step of a run, per task name and per pool.
-// `Charges` collects what one pass of the aggregator has charged, before it is added to the totals in Redis.
+// The units of cost accounting: milliseconds of worker slots and GPUs, summed per step of a run, per task name and per
+// pool. `Charges` collects what the operator has charged while it processed one chunk of workers' reports, before it is
+// added to the totals in Redis.
 import { decodeTaskId } from '../base/task-id.ts';
 
 /** Milliseconds of slots and of GPUs, running and idle. */

@@ -1,5 +1,5 @@
-// The table columns in which `kubectl get -o wide` shows the cost of a run: seconds of slots and GPUs, running and
-// idle.
+// The table columns in which `kubectl get -o wide` shows the cost of a run: seconds of worker slots and GPUs, running
+// and idle.
 import type { Column } from '../queue-contents/table.ts';
 import type { UsageReport } from '../resources/workflow/cost.ts';
 

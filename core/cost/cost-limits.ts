@@ -1,5 +1,5 @@
-// The intervals and retention limits of cost accounting, which attributes the slot and GPU time of worker pods to runs
-// and pools.
+// The intervals and retention limits of cost accounting, which attributes the time of pods' worker slots and GPUs to
+// runs and pools.
 
 const minuteMs = 60_000;
 

@@ -1,6 +1,6 @@
 // The cost account of one worker pod, which is stored in Redis, and the logic that advances it through time. Every
-// millisecond of the pod's slots and GPUs is charged exactly once: to a task, to a run that the pod waited for, or as
-// unclaimed or unknown.
+// millisecond of the pod's worker slots and GPUs is charged exactly once: to a task, to a run that the pod waited for,
+// or as unclaimed or unknown.
 import { busyDevicesOf } from '../scaling/device-time.ts';
 import type { Charge, Charges, CostPart, PoolUsage } from './charges.ts';
 import { costLimits } from './cost-limits.ts';

@@ -1,5 +1,5 @@
-// The accumulated cost of one run, in slot and GPU time per step: how new charges are added, how it is encoded for
-// Redis, and how it is shown in `status.cost`.
+// The accumulated cost of one run, in time of worker slots and GPUs per step: how new charges are added, how it is
+// encoded for Redis, and how it is shown in `status.cost`.
 import { truncateText } from '../base/truncate.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { jsonIn } from '../base/json-fields.ts';

@@ -1,5 +1,5 @@
-// Converts the slot and GPU time that a pool has used into a PoolCost object of the data API, and defines its columns
-// in `kubectl get`.
+// Converts the time of worker slots and GPUs that a pool has used into a PoolCost object of the data API, and defines
+// its columns in `kubectl get`.
 import { safeObjectName, secondsOf, taskObject, timeOf } from '../attempts/show/task-object.ts';
 import type { ApiObject } from '../queue-contents/api-object.ts';
 import type { Column } from '../queue-contents/table.ts';

@@ -1,5 +1,5 @@
-// Matches the terminations of a pod's container, as Kubernetes reports them, to the worker incarnations that ran in it,
-// by start time. This attributes a cause of death, such as an OOM kill, to the right worker.
+// Matches the terminations of a pod's container, as Kubernetes reports them, to the worker processes (incarnations)
+// that ran in it, by start time. This attributes a cause of death, such as an OOM kill, to the right worker.
 import type { DeathCause } from './death-cause.ts';
 
 /**

@@ -1,5 +1,6 @@
-// Shares the outcome of a deduplicated (`unique`) call with its duplicates. The worker of the primary encodes the
-// outcome, and the workers of the duplicates decode it from `mergedHeader` instead of running the task.
+// Shares the outcome of a deduplicated (`unique`) call with its duplicates. The worker of the call that ran (the
+// primary) encodes the outcome, and the workers of the duplicates decode it from `mergedHeader` instead of running the
+// task.
 import { elements, entries } from '../base/json-span.ts';
 import { nullText, type JsonText } from '../base/json-text.ts';
 import { isPythonJson } from '../base/python-json.ts';

@@ -1,6 +1,6 @@
-// Decides what a worker does after a step of a worker-driven run. The worker first claims the end of the step
-// (`core/sent-canvases/step-claim.ts`), and the verdict says whether it may publish the next steps or must leave them
-// to the operator.
+// Decides what a worker does after a step of a worker-driven run (a small canvas whose workers send each next step).
+// The worker first requests the sole right to continue from that step (`core/sent-canvases/step-claim.ts`), and the
+// reply says whether it may publish the next steps or must leave them to the operator.
 import { decodeTaskId, run48Of } from '../base/task-id.ts';
 import { emptyEmbed } from '../celery/embed.ts';
 import type { ResultMeta } from '../celery/results/result-meta.ts';

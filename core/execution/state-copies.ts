@@ -1,6 +1,6 @@
 /*
  * Copies the state of a running deduplicated (`unique`) call, such as STARTED or a progress report, to the result keys
- * of its duplicates, so that their callers see it under their own ids.
+ * of its duplicates (the equal calls that wait for its result), so that their callers see it under their own ids.
  */
 import { isoOf } from '../base/iso-date.ts';
 import { nullText } from '../base/json-text.ts';

@@ -1,5 +1,5 @@
-// Builds the result that a Celery client reads under the id of a sent canvas, so that its `AsyncResult` works: PROGRESS
-// while the run is live, then SUCCESS, FAILURE or REVOKED.
+// Builds the result that a Celery client reads under the id of a canvas that it sent, so that its `AsyncResult` works:
+// PROGRESS while the run is live, then SUCCESS, FAILURE or REVOKED.
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { celeryException, encodeException } from '#core/celery/results/exception.ts';
 import { decodeResultMeta, encodeResultMeta, type ResultMeta } from '#core/celery/results/result-meta.ts';

@@ -1,5 +1,5 @@
 // Finds the errbacks that Celery calls when a chord's header fails and its body therefore cannot run. The translation
-// of a sent canvas copies them to the header.
+// of a canvas that a Celery client sent copies them to the header.
 import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Element, TaskElement } from '#core/canvas/element.ts';

@@ -1,5 +1,6 @@
-// Decides what the operator does with a message from a canvas queue: run the canvas that it carries, start a
-// WorkflowTemplate, or reject it with a result that the Celery client sees.
+// Decides what the operator does with a message from a canvas queue (a TaskQueue to which Celery clients send whole
+// canvases): run the canvas that it carries, start a WorkflowTemplate, or reject it with a result that the Celery
+// client sees.
 import { defined } from '#core/base/defined.ts';
 import { JsonPart, parseLosslessJson } from '#core/base/json-part.ts';
 import { arrayOf, objectOf } from '#core/base/json-span.ts';

@@ -1,5 +1,5 @@
-// Collapses a wide group of similar signatures in a sent canvas into a map. The plan then needs one step instead of one
-// for each member, and the Workflow's spec stays small.
+// Collapses a wide group of similar signatures in a canvas that a Celery client sent into a map. The plan then needs
+// one step instead of one for each member, and the Workflow's spec stays small.
 import { defined } from '#core/base/defined.ts';
 import { arrayOf } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';

@@ -1,5 +1,5 @@
-// Protects the operator from a small sent canvas that expands to a huge one. A group copies its arguments and options
-// to each member, so nested groups can multiply a message of a few kilobytes without limit.
+// Protects the operator from a Celery client's small canvas that expands to a huge one. A group copies its arguments
+// and options to each member, so nested groups can multiply a message of a few kilobytes without limit.
 import type { JsonPart } from '#core/base/json-part.ts';
 import { limits } from '#core/base/limits.ts';
 import { Untranslatable } from './untranslatable.ts';

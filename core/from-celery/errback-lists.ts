@@ -1,5 +1,5 @@
-// Compares, deduplicates and counts the errbacks of a sent canvas. Celery's client copies an errback to many tasks, and
-// the translation must recognize those copies.
+// Compares, deduplicates and counts the errbacks of a canvas that a client sent. Celery's client copies an errback to
+// many tasks, and the translation must recognize those copies.
 import type { Element } from '#core/canvas/element.ts';
 import { Untranslatable } from './untranslatable.ts';
 

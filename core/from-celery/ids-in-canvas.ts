@@ -1,5 +1,5 @@
-// Collects the client ids and queues of a sent canvas from its raw JSON. It works on canvases that were rejected, so it
-// assumes nothing about their shape or depth.
+// Collects the task ids and queues that a Celery client chose from the raw JSON of its canvas. It works on canvases
+// that were rejected, so it assumes nothing about their shape or depth.
 import { fieldsOf } from '../base/json-fields.ts';
 import { parsePythonJson } from '../base/python-json.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';

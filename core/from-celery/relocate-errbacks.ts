@@ -1,6 +1,6 @@
-// Moves the errbacks of a sent canvas from where a Celery client attaches them to where the engine must call them.
-// Celery keeps those of a chord on the tasks of its body, and also calls them when the header fails. The engine never
-// calls the errback of a skipped step, so the header gets copies.
+// Moves the errbacks of a canvas from where the Celery client that sent it attaches them to where the engine must call
+// them. Celery keeps those of a chord on the tasks of its body, and also calls them when the header fails. The engine
+// never calls the errback of a skipped step, so the header gets copies.
 import { defined } from '#core/base/defined.ts';
 import type { Element } from '#core/canvas/element.ts';
 import { elementsIn, withMembers } from '#core/canvas/traverse-elements.ts';

@@ -1,5 +1,5 @@
-// Translates the keyword argument `finally` of `arpeggio.run`: the tasks that run after a sent canvas has ended,
-// whatever its outcome.
+// Translates the keyword argument `finally` of `arpeggio.run`: the tasks that run after a Celery client's canvas has
+// ended, whatever its outcome.
 import type { JsonPart } from '#core/base/json-part.ts';
 import type { TaskElement } from '#core/canvas/element.ts';
 import { hasNameOrDependsOn, translateElement } from './translate-element.ts';

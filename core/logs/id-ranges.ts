@@ -1,5 +1,5 @@
 // Computes the ranges of task ids that cover all attempts of a step, or all tasks of a run, to look up their stored
-// logs. Encoded ids sort by run, round, step, member and attempt.
+// logs. The engine's task ids sort by run, round (one try of the run), step, member and attempt.
 import { decodeTaskId, encodeTaskId, maxAttempt } from '../base/task-id.ts';
 
 /** An inclusive range of ids, in lexicographic order. */

@@ -1,5 +1,6 @@
-// Validates a merge patch that a user sends to the data API for a CanvasRun, and translates it into a request to the
-// operator: promote the run to a Workflow, cancel it, or retry it. No other field of a CanvasRun can be changed.
+// Validates a merge patch that a user sends to the data API for a CanvasRun (a run without a Workflow object), and
+// translates it into a request to the operator: create the run's Workflow, or cancel or retry the run. No other field
+// of a CanvasRun can be changed.
 import { fieldsOf, type Fields } from '../base/json-fields.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { CanvasRun } from './show-canvas-run.ts';

@@ -1,5 +1,5 @@
-// Turns the selectors of a list request for CanvasRuns into a filter, and determines which of the lists in Redis can
-// contain matches, so that the data API reads only those.
+// Turns the selectors of a list request for CanvasRuns (runs without a Workflow object) into a filter, and determines
+// which of the lists in Redis can contain matches, so that the data API reads only those.
 import { fail, ok, type Result } from '../base/result.ts';
 import { isSelected, type Requirement } from './selector.ts';
 import type { CanvasRun } from './show-canvas-run.ts';

@@ -1,5 +1,5 @@
-// The demand for which a worker pool scales: the number of its tasks that are waiting, held back by backpressure, or in
-// flight.
+// The demand for which a worker pool scales: the number of its tasks that are waiting, held back in the operator by
+// backpressure, or in flight.
 
 /** Work that needs worker capacity, counted in messages. */
 export interface Demand {

@@ -1,5 +1,6 @@
 // Keeps a pool from scaling up for messages whose eta is still far away. Workers only move such messages from the queue
-// into the schedule, so their fraction, estimated from a sample, is subtracted from the demand.
+// into the schedule in Redis, where they wait without a worker, so their fraction, estimated from a sample, is
+// subtracted from the demand.
 import { msOf } from '../base/iso-date.ts';
 import type { QueueLoad } from './divide-demand.ts';
 import { isNextSoon } from './starting-soon.ts';

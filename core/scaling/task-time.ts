@@ -1,5 +1,5 @@
 // Estimates the mean duration of a pool's tasks from the counters that its workers report. From that the autoscaler
-// derives how many tasks per slot keep the waiting time within its target.
+// derives how many tasks per worker slot keep the waiting time within its target.
 
 /** The work that workers have done since some moment. */
 export interface WorkDone {

@@ -1,5 +1,6 @@
-// Decides what the operator's audit does with a live worker-driven run: conclude it, leave it to its workers, or take
-// it over into the engine. A takeover is always safe, and only costs more.
+// Decides what the operator's periodic check (audit) does with a live worker-driven run (a small canvas whose workers
+// send each next step): conclude it, leave it to its workers, or take it over, so that the operator's engine sends the
+// rest. A takeover is always safe, and only costs more.
 import type { AttemptEvent } from '#core/attempts/attempt-event.ts';
 import { endsStep, isAttemptActive } from '#core/workflow/decide/observe-attempt-event.ts';
 import { isRecordComplete, sentAtMsOf, type RecordedStep, type RunRecord } from './run-record.ts';

@@ -1,5 +1,5 @@
-// Decides whether the run of a sent canvas is stored as a Workflow object, or only in Redis as a CanvasRun.
-// `choose-driver.ts` separately decides whether the engine or the workers drive it.
+// Decides whether the run of a canvas that a Celery client sent is stored as a Workflow object, or only in Redis as a
+// CanvasRun. `choose-driver.ts` separately decides whether the engine or the workers send its steps.
 
 /**
  * - `Workflow`: an object in Kubernetes.

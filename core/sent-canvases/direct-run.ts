@@ -1,6 +1,6 @@
-// Prepares a worker-driven run in the TypeScript client: the record and the first messages, which the client then sends
-// without the operator. It reads the canvas with the operator's own translation, so the steps have the same indexes,
-// queues and options if the engine takes the run over.
+// Prepares a worker-driven run (a small canvas whose workers send each next step) in the TypeScript client: its record
+// for Redis and the first messages, which the client then sends without the operator. It reads the canvas with the
+// operator's own translation, so the steps have the same indexes, queues and options if the engine takes the run over.
 import { defined } from '#core/base/defined.ts';
 import { JsonPart } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';

@@ -1,6 +1,6 @@
-// Builds the first messages of a worker-driven run in Celery's native form, with the remaining steps embedded in
-// `chain` and `chord`. Each step has the ids and headers that the engine would give its first attempt, so the engine
-// can take the run over at any point.
+// Builds the first messages of a worker-driven run (a small canvas whose workers send each next step) in Celery's
+// native form, with the remaining steps embedded in `chain` and `chord`. Each step has the ids and headers that the
+// engine would give its first attempt, so the engine can take the run over at any point.
 import { defined } from '#core/base/defined.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import { arrayOf, objectOf, quote } from '#core/base/json-span.ts';

@@ -1,5 +1,6 @@
-// Reconstructs the engine's state for a worker-driven run from its record of claims and from the results that its
-// workers stored. Used to show the run's status and to take the run over.
+// Reconstructs the engine's state for a worker-driven run (a small canvas whose workers send each next step) from its
+// Redis record of finished steps and from the results that its workers stored. Used to show the run's status and to
+// move the run to the engine.
 import { defaultPayloadLimits, type PayloadLimits } from '#core/base/payload-limits.ts';
 import { run48Of } from '#core/base/task-id.ts';
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
@@ -44,7 +45,7 @@ export interface FailedChord {
 
 export interface RecordedState extends Pick<RunDetails, 'workers' | 'reports'> {
   readonly stored: StoredRun;
-  /** When each started step was sent, in ticks. Its slot holds the start time instead. */
+  /** When each started step was sent, in ticks. Its state slot holds the start time instead. */
   readonly sentTimes: readonly (readonly [step: number, atTicks: number])[];
 }
 
@@ -91,7 +92,7 @@ export function stateFromRecord(evidence: RecordEvidence): RecordedState {
   return { stored, sentTimes, ...detailsIn(seen) };
 }
 
-/** Sets each slot to the time at which its step started or ended, instead of the time of this decision. */
+/** Sets each state slot to the time at which its step started or ended, instead of the time of this decision. */
 function setTimes({ record, seen }: RecordEvidence, slots: Slots): void {
   const setTime = (step: number, atMs: number): void =>
     updateSlot(slots, step, { atTicks: ticksSince(record.sentAtMs, atMs) });
@@ -101,7 +102,7 @@ function setTimes({ record, seen }: RecordEvidence, slots: Slots): void {
     if (['Succeeded', 'Failed'].includes(slotStateAt(slots, step))) setTime(step, atMs);
 }
 
-/** A wait limit counts from the time in the slot, so a step with such a limit gets the time at which it is due. */
+/** A wait limit counts from the time in the state slot, so a step with such a limit gets its due time. */
 function publishedSlot({ record, plan }: RecordEvidence, step: RecordedStep): Slot {
   const planned = plan.steps[step.step];
   const dueAtMs = planned?.kind === 'Task' && countsFromDue(planned) ? dueAtMsOf(record, step, planned) : 0;

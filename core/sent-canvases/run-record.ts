@@ -1,5 +1,6 @@
-// The Redis record of a worker-driven run: the steps that its sender listed, and the claims of its workers. The format
-// is stored, and Python writes it too: add fields, but never change their meaning.
+// The Redis record of a worker-driven run (a small canvas whose workers send each next step): the steps that its sender
+// listed, and the claims, with which its workers report the end of each step. The format is stored, and Python writes
+// it too: add fields, but never change their meaning.
 import { encodeTaskId, run48Of, type TaskId } from '#core/base/task-id.ts';
 import type { DeclaredOptions } from '#core/from-celery/app/declared-options.ts';
 import type { StepOutcome } from './step-claim.ts';

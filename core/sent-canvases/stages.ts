@@ -1,5 +1,5 @@
-// Flattens a sent canvas into a sequence of stages, each one task or one flat group. Only a canvas of that shape fits
-// into Celery's own `chain` and `chord` fields, and so can be driven by workers.
+// Flattens a canvas that a Celery client sent into a sequence of stages, each one task or one flat group. Only a canvas
+// of that shape fits into Celery's own `chain` and `chord` fields, and so can run with workers sending each next step.
 import { limits } from '#core/base/limits.ts';
 import type { Canvas, Element, TaskElement } from '#core/canvas/element.ts';
 import { elementsIn } from '#core/canvas/traverse-elements.ts';

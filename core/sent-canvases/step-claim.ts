@@ -1,6 +1,6 @@
-// The claim protocol of worker-driven runs: after a step, a worker must win a claim in Redis before it may publish what
-// follows. The operator takes a run over by refusing all further claims, so each step is sent either by a worker or by
-// the engine, never by both.
+// The claim protocol of worker-driven runs (small canvases whose workers send each next step): after a step, a worker
+// must win a claim in Redis, the sole right to publish what follows. The operator takes a run over by refusing all
+// further claims, so each step is sent either by a worker or by the engine, never by both.
 import { elements } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';

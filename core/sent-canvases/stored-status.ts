@@ -1,5 +1,5 @@
-// Computes the Workflow status of a run that the engine does not drive, such as a worker-driven run. It is built on
-// demand: when somebody requests it, or when the engine takes the run over.
+// Computes the Workflow status of a run that the engine does not drive, such as a small canvas whose workers send each
+// next step. It is built on demand: when somebody requests it, or when the engine takes the run over.
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';

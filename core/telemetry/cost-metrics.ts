@@ -1,5 +1,6 @@
 /**
- * The Prometheus metrics of cost accounting: the slot and GPU time of worker pods. Part of the table in `metrics.ts`.
+ * The Prometheus metrics of cost accounting: the time of pods' worker slots and GPUs. Part of the table in
+ * `metrics.ts`.
  */
 export const costMetrics = {
   arpeggio_cost_slot_seconds_total: {

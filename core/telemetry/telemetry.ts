@@ -93,8 +93,7 @@ export const noTelemetry: Telemetry = {
 };
 
 /**
- * Returns how an attempt ended, from the state of its slot afterwards. A slot that is waiting again has lost its
- * worker.
+ * Returns how an attempt ended, from its state slot afterwards. A slot that is waiting again has lost its worker.
  */
 export function taskOutcomeOf(state: SlotState): TaskOutcome {
   switch (state) {

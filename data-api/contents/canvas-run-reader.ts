@@ -1,6 +1,7 @@
-// Reads the CanvasRuns of one connection for the data API, from two stores: the records of worker-driven runs, whose
-// status is derived on request, and the runs that the engine drives. A run only ever moves from the records to the
-// engine's store, so the records are always read first.
+// Reads the CanvasRuns (runs without a Workflow object) of one connection for the data API, from two stores: the
+// records of small canvases whose workers send each next step, whose status is derived on request, and the runs that
+// the engine drives. A run only ever moves from the records to the engine's store, so the records are always read
+// first.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { withSchedule } from '#core/sent-canvases/recorded-state.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';

@@ -1,5 +1,5 @@
 // Serves the CanvasRun resource of the data API (`kubectl get canvasruns`): the runs of sent canvases that have no
-// Workflow object and exist only in Redis. A patch asks the operator to cancel, retry or promote one.
+// Workflow object and exist only in Redis. A patch asks the operator to cancel or retry one, or to create its Workflow.
 import { errorText } from '#core/base/error-text.ts';
 import { uidOfPatch, actionOfPatch } from '#core/queue-contents/canvas-run-patch.ts';
 import {

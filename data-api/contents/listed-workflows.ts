@@ -1,5 +1,5 @@
-// Lists the names of a namespace's Workflows and live CanvasRuns, and whether each has ended, so that the data API
-// knows which runs to open for a list of tasks. The result is cached for two seconds.
+// Lists the names of a namespace's Workflows and live CanvasRuns (runs without a Workflow object), and whether each has
+// ended, so that the data API knows which runs to open for a list of tasks. The result is cached for two seconds.
 import type { KubeClient } from '#io/kube/client.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import type { CanvasRunGateway } from './canvas-run-gateway.ts';

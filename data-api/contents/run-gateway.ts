@@ -1,5 +1,6 @@
-// The data API's read-only access to the state of a run. It finds the Workflow, CanvasRun or past run with a given
-// name, compiles its plan, and reads the state of its tasks from its Redis. Snapshots are cached for paging.
+// The data API's read-only access to the state of a run. It finds the Workflow, CanvasRun (a run without a Workflow
+// object) or past run with a given name, compiles its plan, and reads the state of its tasks from its Redis. Snapshots
+// are cached for paging.
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { run48Of } from '#core/base/task-id.ts';
@@ -175,8 +176,8 @@ function snapshotOf(workflow: Workflow, plan: Plan, read: RunSlotsSnapshot | und
   const nowMs = Date.now();
   const { rev, round, roundsAt, begunAtMs } = read?.head ?? { rev: 0, round: 0, roundsAt: [], begunAtMs: nowMs };
   const state = read === undefined ? notBegun(workflow, nowMs) : stateOf(read);
-  // Conditions cannot be evaluated here, so they are assumed to hold. If one does not, the element's slot says so a
-  // moment later.
+  // Conditions cannot be evaluated here, so they are assumed to hold. If one does not, the element's state slot says so
+  // a moment later.
   const evaluation = evaluate(plan, state, { nowTicks: ticksSince(begunAtMs, nowMs), judge: () => 'Holds' });
   return {
     workflow: name,

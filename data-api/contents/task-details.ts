@@ -1,5 +1,5 @@
-// Completes the WorkflowTasks of the data API with what a run's state slots do not contain: each task's queue, worker,
-// error, failed items and result. It reads more for a single task than for a page.
+// Completes the WorkflowTasks of the data API with what a run's stored state does not contain: each task's queue,
+// worker, error, failed items and result. It reads more for a single task than for a page.
 import { decodeResultMeta, type StoredResult } from '#core/celery/results/result-meta.ts';
 import { showWorkflowTask, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
 import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';

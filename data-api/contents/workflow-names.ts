@@ -1,5 +1,5 @@
-// Resolves the UIDs and run ids in task messages to the names of their Workflows or CanvasRuns, so that the data API
-// can show to which run a task belongs. Names are cached for a few seconds per namespace.
+// Resolves the UIDs and run ids in task messages to the names of their Workflows or CanvasRuns (runs without a Workflow
+// object), so that the data API can show to which run a task belongs. Names are cached for a few seconds per namespace.
 import { run48Of } from '#core/base/task-id.ts';
 import { promotionOriginOf } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

@@ -1,5 +1,5 @@
-// Serves the PoolCost resource of the data API (`kubectl get poolcosts`): the slot and GPU time of each pool in a
-// period, divided by what it was used for. It sums the daily totals in Redis.
+// Serves the PoolCost resource of the data API (`kubectl get poolcosts`): the time of worker slots and GPUs of each
+// pool in a period, divided by what it was used for. It sums the daily totals in Redis.
 import { addPoolUsage, emptyPoolUsage, type PoolUsage } from '#core/cost/charges.ts';
 import { costLimits, dayMs, dayOf } from '#core/cost/cost-limits.ts';
 import { poolCostColumns, showPoolCost, type PoolCost } from '#core/cost/show-pool-cost.ts';

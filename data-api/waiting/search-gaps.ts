@@ -1,5 +1,5 @@
 // Builds the warnings that say which waiting tasks a list or search of the data API could not see, such as messages in
-// RabbitMQ, tasks held in the operator, or tasks that wait for their eta in workers.
+// RabbitMQ, tasks that the operator holds back for backpressure, or tasks that wait for their eta in workers.
 import { numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import type { WaitingFilter } from '#core/queue-contents/waiting/waiting-filter.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';

@@ -1,6 +1,6 @@
-// Aggregates the attempt events of one namespace into running attempts per worker, per-task profiles, failure groups,
-// counts over time and costs. It only reads Redis and returns the commands to run; `aggregation-pass.ts` commits them
-// atomically.
+// Aggregates the attempt events (workers' reports of task starts and ends) of one namespace into running attempts per
+// worker, per-task profiles, failure groups, counts over time and costs. It only reads Redis and returns the commands
+// to run; `aggregation-pass.ts` commits them atomically.
 import { isFailure, recentFailureGroups, withFailures } from '#core/attempts/aggregate/failure-groups.ts';
 import { trackWorker, type ClusterFacts, type TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
 import { attemptRetention, bucketStartOf, type RingName } from '#core/attempts/aggregate/retention-limits.ts';

@@ -1,5 +1,6 @@
-// Consumes the Redis list of attempt events in chunks for the operator's aggregator. A chunk is removed in the same
-// script that stores its aggregates, so each batch is counted exactly once, even after a crash or with two readers.
+// Consumes the Redis list of attempt events (workers' reports of task starts and ends) in chunks for the operator's
+// aggregator. A chunk is removed in the same script that stores its aggregates, so each batch is counted exactly once,
+// even after a crash or with two readers.
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { ringBytes, type RingName } from '#core/attempts/aggregate/retention-limits.ts';

@@ -1,5 +1,5 @@
--- Finishes a chunk of attempt events (`take-chunk.lua`) and runs the writes that store its aggregates, unless another
--- reader has finished it.
+-- Finishes a chunk of workers' reports of task starts and ends (`take-chunk.lua`) and runs the writes that store its
+-- aggregates, unless another reader has finished it.
 --
 -- KEYS: `taken`, the reader's hash.
 -- ARGV: the token, the progress, then the commands, each preceded by its length. `RING` is a pseudo-command that adds

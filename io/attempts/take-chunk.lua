@@ -1,6 +1,6 @@
--- Moves the oldest batches of attempt events to the list `taken`, where they form a chunk for the operator's
--- aggregator. If an unfinished chunk is still there, it returns that one instead. It leaves a sentinel as the oldest
--- element of the event list, whose absence shows that workers have dropped batches.
+-- Moves the oldest batches of attempt events (workers' reports of task starts and ends) to the list `taken`, where they
+-- form a chunk for the operator's aggregator. If an unfinished chunk is still there, it returns that one instead. It
+-- leaves a sentinel as the oldest element of the event list, whose absence shows that workers have dropped batches.
 --
 -- KEYS: the event list, its size in bytes, `taken`, the reader's hash.
 -- ARGV: a new token.

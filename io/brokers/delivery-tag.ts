@@ -1,5 +1,5 @@
-// Builds and parses the delivery tags of claimed messages: `arp:<podUID>.<n>:<queue>:<number>`. A tag names its worker
-// process, so that the messages of a dead worker can be found and requeued in order.
+// Builds and parses the delivery tags of the messages that workers have taken: `arp:<podUID>.<n>:<queue>:<number>`. A
+// tag names its worker process, so that the messages of a dead worker can be found and requeued in order.
 
 /**
  * The worker and queue of a claimed message, as its tag in the in-flight record names them

@@ -1,5 +1,6 @@
 // Decides how the in-flight messages of a dead or stopped worker are marked when they are requeued: as the cause of the
-// death, as suspects, or as unrelated. The Redis and in-memory brokers share these rules.
+// death, as suspects (possible causes, which then rerun in isolation), or as unrelated. The Redis and in-memory brokers
+// share these rules.
 import { msOf } from '#core/base/iso-date.ts';
 import { entries } from '#core/base/json-span.ts';
 import type { Loss } from '#core/celery/headers/redelivery.ts';

@@ -1,5 +1,5 @@
-// Encodes and decodes the entries of a run's outbox. When the broker is not the run's own Redis, the run records its
-// messages there first, and the operator publishes them afterwards.
+// Encodes and decodes the entries of a run's transactional outbox. When the broker is not the run's own Redis, the run
+// records its messages there first, and the operator publishes them afterwards.
 import type { Destination } from '#core/workflow/state/destination.ts';
 
 /** A message that stays in its run's outbox until the operator has published it. */

@@ -2,8 +2,9 @@
 -- (`core/traffic/traffic-rules.ts`). The scripts that claim messages include this file. `key` is the hash of the rules
 -- (`encodeTrafficRules`).
 --
--- The permits of a queue's in-flight tasks are in the sorted set `<key>:places:<queue>`. A permit is in use only while
--- its message is in an in-flight record, so a crash cannot leak one.
+-- Each in-flight task has a permit, which counts toward the concurrency limit. The permits are in the sorted set
+-- `<key>:places:<queue>`. A permit is in use only while its message is among a worker's unacknowledged messages, so a
+-- crash cannot leak one.
 
 -- How soon a worker polls a paused or full queue again. A worker that ends a task claims the next one without waiting.
 local PAUSED_MS, FULL_MS = 1000, 250

@@ -1,5 +1,5 @@
-// Parses the name of a Celery worker's unacked set, and decides whether this cluster's operator may requeue the
-// messages in it. Several clusters can share one broker.
+// Parses the name of a Celery worker's unacked set (the Redis keys of its unacknowledged messages), and decides whether
+// this cluster's operator may requeue the messages in it. Several clusters can share one broker.
 
 /**
  * The in-flight messages of one start of a Celery worker's container. The launcher (`python/`) gives each start its own

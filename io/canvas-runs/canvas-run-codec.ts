@@ -1,5 +1,5 @@
-// Serializes a CanvasRun for its store as two JSON texts: the head, which is rewritten on each change, and the spec
-// with the canvas, which is written once.
+// Serializes a CanvasRun (a run without a Workflow object) for its store as two JSON texts: the head, which is
+// rewritten on each change, and the spec with the canvas, which is written once.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { mutableSpecKeys } from '#core/resources/workflow/workflow.ts';

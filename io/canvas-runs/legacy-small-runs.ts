@@ -1,5 +1,6 @@
-// Upgrade support: reads the live small runs that operators of version 0.4.0 stored in a format of their own, outside
-// the engine. Nothing writes such records any more. Readers show them until the operator has moved them to the engine.
+// Upgrade support: reads the live small runs (canvases whose workers send each next step) that operators of version
+// 0.4.0 stored in a format of their own, outside the engine. Nothing writes such records any more. Readers show them
+// until the operator has moved them to the engine.
 import type { JsonText } from '#core/base/json-text.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { planVersion } from '#core/canvas/plan.ts';

@@ -1,5 +1,6 @@
-// Cost accounting within one pass of the attempt aggregator: charges the slot and GPU time of pods to runs and pools,
-// and returns the Redis commands that update the totals. The pass commits them together with its other writes.
+// Cost accounting for one chunk of workers' reports of task starts and ends: charges the time of pods' worker slots and
+// GPUs to runs and pools, and returns the Redis commands that update the totals. The caller commits them together with
+// its other writes.
 import { attemptRetention } from '#core/attempts/aggregate/retention-limits.ts';
 import { chargeIdleTime, withLastSeen, type IdleChargeContext } from '#core/cost/charge-idle.ts';
 import { chargeWork, type WorkChargeContext, type PodWork } from '#core/cost/charge-work.ts';

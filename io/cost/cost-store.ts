@@ -1,5 +1,5 @@
-// Reads the accumulated costs (slot and GPU time) of one namespace's pods, runs and pools from Redis, and names their
-// keys. Only `aggregateCost` writes them.
+// Reads the accumulated costs (time of worker slots and GPUs) of one namespace's pods, runs and pools from Redis, and
+// names their keys. Only `aggregateCost` writes them.
 import type { Redis } from 'ioredis';
 import { jsonIn } from '#core/base/json-fields.ts';
 import { addPoolUsage, emptyPoolUsage, type PoolUsage } from '#core/cost/charges.ts';

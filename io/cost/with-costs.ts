@@ -1,5 +1,5 @@
-// Adds costs to ended runs when they are read. A run's last attempt events arrive after it has ended, so its stored
-// summary or status lacks the final cost.
+// Adds costs to ended runs when they are read. Workers' last reports about a run's tasks arrive after it has ended, so
+// its stored summary or status lacks the final cost.
 import { isCostWorthShowing, mayShowCost, showRunCost } from '#core/cost/run-cost.ts';
 import { runIdOfSummary, type PastSummary } from '#core/history/past-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

@@ -1,5 +1,6 @@
-// The Redis keys of a run's state: its head (a hash of metadata), slots (8 bytes of state per task), retained results
-// and outbox, and the registries, backlog counts and fences of the shards.
+// The Redis keys of a run's state: its head (a hash of metadata), state slots (8 bytes per task), retained results and
+// outbox, and the registries, backlog counts and fencing tokens of the shards, the 256 groups into which runs are
+// divided.
 
 /** How long the keys of a run are kept after its end, unless its Workflow is deleted earlier: seven days. */
 export const endedRunTtlSeconds = 7 * 24 * 3600;

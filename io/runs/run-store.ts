@@ -1,6 +1,6 @@
 // The interface through which the engine stores the state of Workflow runs. Each change is atomic, and is checked
-// against the run's revision and the fence of its shard, so a former leader cannot write. It is implemented in Redis
-// and in memory.
+// against the run's revision and the fencing token of its shard (one of 256 groups of runs), so a former leader cannot
+// write. It is implemented in Redis and in memory.
 import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { RestoreResponse, RestoreRequest } from '#core/workflow/recovery/restore.ts';
@@ -60,8 +60,8 @@ export interface RunStore {
   /** Reads a consistent snapshot of the whole run. */
   read(run: RunKey): Promise<StoredRun | undefined>;
   /**
-   * The texts that the run retains for these slots, in the same order; undefined where there is none. `maps`: the run's
-   * expanded maps, which own some of the slots.
+   * The texts that the run retains for these state slots, in the same order; undefined where there is none. `maps`: the
+   * run's expanded maps, which own some of the slots.
    */
   texts(run: RunKey, maps: ExpandedMaps, slots: readonly number[]): Promise<readonly (JsonText | undefined)[]>;
   /**

@@ -1,6 +1,6 @@
 // The interfaces for the records of worker-driven runs: small canvases whose workers send each next step, as in Celery.
-// A record has the canvas and the claims of its finished steps. Workers add claims, the operator audits records and
-// takes runs over, and the data API reads them. Methods throw `BrokerUnavailable`.
+// A record has the canvas and a claim for each finished step, with which a worker gets the sole right to continue. The
+// operator checks records and moves runs to its engine, and the data API reads them. Methods throw `BrokerUnavailable`.
 import type { DirectRoutes, DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import type { RecordMeta, RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';

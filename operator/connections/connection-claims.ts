@@ -1,6 +1,6 @@
 // Keeps two namespaces from using the same Redis database and key prefix by accident. The first namespace to open a
-// connection stores a claim in Redis. Others are refused, unless `sharedConnections` allows them or the claim was
-// abandoned by a deleted namespace.
+// connection stores a claim, a key that names it as the owner, in Redis. Others are refused, unless `sharedConnections`
+// allows them or the claim was abandoned by a deleted namespace.
 import type { Redis } from 'ioredis';
 import { formatRedisServer, type RedisAddress } from '#core/connection/redis-address.ts';
 import {

@@ -9,7 +9,7 @@ import { createWorkflowTemplateController } from './workflow-template/workflow-t
 import { createRanAnnotationController } from './workflow/ran-annotation-controller.ts';
 import { createWorkflowController } from './workflow/workflow-setup.ts';
 
-/** The factories of all controllers of the operator. The leader creates and starts each of them for its term. */
+/** The factories of all controllers of the operator. The leader creates them, and runs them while it leads. */
 export const controllerSetups: readonly ((deps: ControllerDeps) => ControllerSetup)[] = [
   createTaskQueueController,
   createWorkerPoolController,

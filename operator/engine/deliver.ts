@@ -1,5 +1,5 @@
-// Routes a task result from Celery's result store to the run that it belongs to. The task id encodes the run, round,
-// step and attempt.
+// Routes a task result from Celery's result store to the run that it belongs to. The task id encodes the run, its round
+// (one try of the run), and the step and attempt.
 import { decodeResultMeta, isFinalResult } from '#core/celery/results/result-meta.ts';
 import { observeResult, observeUnreadable, type ObservedResult } from '#core/workflow/decide/observe-result.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';

@@ -1,5 +1,5 @@
-// Looks up what the task result cache has for the unfinished steps of a run, and for how long. The forecast uses this
-// to avoid starting pods for steps that will be cache hits.
+// Looks up what the task result cache has for the unfinished steps of a run, and for how long. Predictive scaling
+// (`startAhead`) uses this to avoid starting pods for steps that will be cache hits.
 import type { CacheEntryMetadata } from '#core/cache/cache-entry.ts';
 import { argumentSourcesOf } from '#core/cache/call-sources.ts';
 import { isProducedByImages } from '#core/cache/entry-images.ts';

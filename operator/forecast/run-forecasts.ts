@@ -1,5 +1,5 @@
-// Caches the forecast of each live run, for pools with `startAhead`. Computing a forecast scans all tasks of a run, so
-// it is repeated only when the run has changed or the forecast has expired.
+// Caches the forecast of each live run (which tasks become due when), for pools with `startAhead`. Computing a forecast
+// scans all tasks of a run, so it is repeated only when the run has changed or the forecast has expired.
 import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
 import { stepTimesIn, type PastTimes } from '#core/history/expected-end.ts';
 import type { CacheOutlook } from '#core/scaling/ahead/expected-cache-miss.ts';

@@ -1,6 +1,6 @@
-// The interface of the leader's background jobs. A job declares periodic work for the whole term, for each open
-// connection, or both. `operator/maintenance/jobs.ts` lists the jobs, and `operator/maintenance/run-jobs.ts` schedules
-// them.
+// The interface of the leader's background jobs. A job declares periodic work for as long as this operator leads (its
+// term), for each open connection, or both. `operator/maintenance/jobs.ts` lists the jobs, and
+// `operator/maintenance/run-jobs.ts` schedules them.
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { FindingSink } from '../connections/connection-findings.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';

@@ -1,5 +1,6 @@
 // The scheduler of the leader's background jobs. It starts an instance of each job when a connection opens, runs it on
-// its timer and on each reading of queue depths, and stops it when the connection closes or the term ends.
+// its timer and on each reading of queue depths, and stops it when the connection closes or this operator stops
+// leading.
 import { DueTimer } from '#io/brokers/due-timer.ts';
 import type { FindingSink } from '../connections/connection-findings.ts';
 import {

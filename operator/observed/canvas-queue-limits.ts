@@ -1,5 +1,6 @@
-// An observable map of which limit, if any, keeps canvases waiting in each canvas queue. Canvas intake writes it, and
-// the TaskQueue controller reads it for the `TakesCanvases` condition.
+// An observable map of which limit, if any, keeps canvases waiting in each canvas queue (a TaskQueue to which Celery
+// clients send whole canvases). Canvas intake writes it, and the TaskQueue controller reads it for the `TakesCanvases`
+// condition.
 import type { CanvasLimitReason } from '#core/resources/task-queue/takes-canvases-reasons.ts';
 
 /** The state of one canvas queue's limits. */

@@ -1,5 +1,5 @@
 // Identifies the Celery app that each WorkerPool runs, by a digest of its image, app name and environment. The operator
-// needs the task routes of each distinct app before it starts a sent canvas.
+// needs the task routes of each distinct app before it starts a canvas that a Celery client sent.
 import { createHash } from 'node:crypto';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { PoolApps } from '#io/brokers/declared-tasks.ts';

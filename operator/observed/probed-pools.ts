@@ -1,5 +1,6 @@
-// Tracks the WorkerPools that need one pod although they have no work, because a sent canvas waits until a worker
-// reports how the app routes its tasks. Canvas intake adds the requests, and the WorkerPool controller reads them.
+// Tracks the WorkerPools that need one pod although they have no work, because a canvas that a Celery client sent waits
+// until a worker reports how the app routes its tasks. Canvas intake adds the requests, and the WorkerPool controller
+// reads them.
 
 /** A request expires after this time, so that no pod keeps running for a canvas that was revoked. */
 const requestTtlMs = 15_000;

@@ -1,5 +1,6 @@
-// Starts and ends the leadership terms of one operator replica, so that it works in exactly the namespaces that are
-// assigned to it. A running term can gain namespaces, but must end before it gives up one that has work.
+// Starts and ends the leadership terms (unbroken periods of leading) of one operator replica, so that it works in
+// exactly the namespaces that are assigned to it. A running term can gain namespaces, but must end before it gives up
+// one that has work.
 import type { Log } from '#core/base/log.ts';
 import type { LocalPartition } from './local-partition.ts';
 

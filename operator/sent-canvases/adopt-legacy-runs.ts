@@ -1,5 +1,5 @@
-// Upgrade path from release 0.4.0, which stored small runs of sent canvases in another format. Moves the live ones to
-// the engine, as fast as the engine has capacity for them.
+// Upgrade path from release 0.4.0, which stored small runs (canvases whose workers send each next step) in another
+// format. Moves the live ones to the engine, as fast as the engine has capacity for them.
 import type { Canvas } from '#core/canvas/element.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';

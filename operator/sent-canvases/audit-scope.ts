@@ -1,5 +1,6 @@
-// The dependencies shared by the classes that start, audit and take over a connection's worker-driven runs (small
-// canvases whose workers send each next step themselves). A scope lasts as long as the connection's engine is open.
+// The dependencies shared by the classes that start, check (audit) and move to the engine a connection's worker-driven
+// runs (small canvases whose workers send each next step themselves). A scope lasts as long as the connection's engine
+// is open.
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { CanvasRunStore } from '#io/canvas-runs/canvas-run-store.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';

@@ -1,6 +1,6 @@
-// Starts the small canvases that the operator takes from a queue, as worker-driven runs where possible. It acts as
-// their sender: it adds the record in Redis, and then publishes the first messages. After a crash in between, the audit
-// finds the messages missing and the engine publishes them.
+// Starts the small canvases that the operator takes from a queue, where possible as worker-driven runs, whose workers
+// send each next step. It acts as their sender: it adds the record in Redis, and then publishes the first messages.
+// After a crash in between, the operator's periodic check finds the messages missing and the engine publishes them.
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { errorText } from '#core/base/error-text.ts';

@@ -1,6 +1,6 @@
-// Concludes worker-driven runs whose steps have all succeeded: counts them in metrics, records a sample in the history,
-// and deletes the results that Celery would not have kept. The run's record stays in Redis, and readers derive the
-// status from it.
+// Concludes worker-driven runs (small canvases whose workers send each next step) whose steps have all succeeded:
+// counts them in metrics, records a sample in the history, and deletes the results that Celery would not have kept. The
+// run's record stays in Redis, and readers derive the status from it.
 import { parseDurationMs } from '#core/base/duration.ts';
 import { runOutcomeTtlSeconds } from '#core/celery/results/result-expiry.ts';
 import { statusOf } from '#core/celery/results/result-meta.ts';

@@ -1,5 +1,6 @@
-// Converts the Redis record of a worker-driven run into the Workflow that it would have, with its plan and its state.
-// The operator uses this for takeovers and for the history, and the data API to show the run.
+// Converts the Redis record of a worker-driven run (a small canvas whose workers send each next step) into the Workflow
+// that it would have, with its plan and its state. The operator uses this to move the run to the engine and for the
+// history, and the data API to show the run.
 import { decodeAttemptEvent } from '#core/attempts/attempt-event.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';

@@ -1,4 +1,5 @@
-// Records metrics and trace spans for the steps of worker-driven runs, as the engine does for the runs that it drives.
+// Records metrics and trace spans for the steps of worker-driven runs (small canvases whose workers send each next
+// step), as the engine does for the runs that it drives.
 import { run48Of } from '#core/base/task-id.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { encodedIdOf, isSent, sentAtMsOf, type RunRecord } from '#core/sent-canvases/run-record.ts';

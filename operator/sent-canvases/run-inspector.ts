@@ -1,5 +1,6 @@
-// Inspects the steps in flight of worker-driven runs that have lasted for a while, on behalf of `RunAudit`. It finds
-// the runs that have stalled, adds up how long each has had a task running, and stores their progress for clients.
+// Inspects the steps in flight of worker-driven runs (small canvases whose workers send each next step) that have
+// lasted for a while, on behalf of `RunAudit`. It finds the runs that have stalled, adds up how long each has had a
+// task running, and stores their progress for clients.
 import { decodeAttemptEvent } from '#core/attempts/attempt-event.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { errorText } from '#core/base/error-text.ts';

@@ -1,6 +1,7 @@
-// Moves a worker-driven run to the engine, permanently. First the run's record is frozen so that workers can claim no
-// further steps, then the run store gets the run, and then one write replaces the record with an ordinary CanvasRun.
-// Each step may be repeated after a crash.
+// Moves a worker-driven run (a small canvas whose workers send each next step) to the engine, permanently. First the
+// run's record is frozen so that workers can send no further steps, then the run store gets the run, and then one write
+// replaces the record with an ordinary CanvasRun (a run without a Workflow object). Each step may be repeated after a
+// crash.
 import { stringifyJson, parseJson } from '#core/base/json-text.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { statusOf } from '#core/celery/results/result-meta.ts';

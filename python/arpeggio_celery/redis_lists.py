@@ -1,6 +1,7 @@
 """Encodes messages and names their Redis lists as kombu's Redis transport does, so that they can be pushed directly.
 
-The client and the launcher use it for the steps of worker-driven runs. Bypassing kombu saves a tenth of a step's cost.
+The client and the launcher use it for the steps of worker-driven runs (small canvases whose workers send each next
+step). Bypassing kombu saves a tenth of a step's cost.
 """
 
 from __future__ import annotations

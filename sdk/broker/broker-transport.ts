@@ -1,5 +1,5 @@
 // The client's broker transport. Like a Celery client, it publishes messages to Redis or RabbitMQ and reads results
-// from Redis. Canvases go to the operator's canvas queue, or directly to the workers if they are small.
+// from Redis. Canvases go to a queue that the operator reads, or directly to the workers if they are small.
 import { revokeRequest } from '#core/celery/control/control-message.ts';
 import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';

@@ -1,5 +1,6 @@
-// Builds the Celery message for what the client sends. A plain task that names its queue becomes an ordinary task
-// message. Everything else becomes an `arpeggio.run` message for the operator's canvas queue.
+// Builds the Celery message for what the client sends. A single task that names its queue, and has neither `cache` nor
+// options of a run, becomes an ordinary task message. Everything else becomes an `arpeggio.run` message on a queue that
+// the operator reads.
 import { randomUUID } from 'node:crypto';
 import { isoOf } from '#core/base/iso-date.ts';
 import { arrayOf, objectOf } from '#core/base/json-span.ts';

@@ -1,5 +1,6 @@
-// Starts a small canvas as a worker-driven run: it records the run in Redis, and publishes its first tasks directly to
-// their queues, without going through the operator. That requires a rule that the operator has stored in Redis.
+// Starts a small canvas as a worker-driven run, whose workers send each next step: it records the run in Redis, and
+// publishes its first tasks directly to their queues, without going through the operator. That requires a rule that the
+// operator has stored in Redis.
 import { randomUUID } from 'node:crypto';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';

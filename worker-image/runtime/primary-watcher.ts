@@ -1,7 +1,7 @@
 /*
- * Deduplication (`unique`): polls the broker once a second for each primary call that runs in this worker. A poll
- * copies the primary's state to its duplicates, renews the lease of a replacement, and terminates the tasks of a call
- * that was revoked for all callers. A task that ends within a second is never polled.
+ * Deduplication (`unique`): polls the broker once a second for each primary (the one that runs among equal calls) in
+ * this worker. A poll copies the primary's state to its duplicates, renews the lease of a replacement, and terminates
+ * the tasks of a call that was revoked for all callers. A task that ends within a second is never polled.
  */
 import { errorText } from '#core/base/error-text.ts';
 import {

@@ -1,5 +1,5 @@
-// Deduplication (`unique`): reports the outcome of a primary call to the broker, so that the duplicates that wait for
-// it get the same outcome.
+// Deduplication (`unique`): reports the outcome of a primary (the one that runs among equal calls) to the broker, so
+// that the duplicates that wait for it get the same outcome.
 import { errorText } from '#core/base/error-text.ts';
 import { uniqueHeader } from '#core/celery/headers/merged-call.ts';
 import { decodeResultMeta, type ResultMeta } from '#core/celery/results/result-meta.ts';

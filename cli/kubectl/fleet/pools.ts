@@ -9,7 +9,7 @@ import { showObjectList } from './list-objects.ts';
 
 /**
  * The `kubectl arpeggio pools` command: prints a table of WorkerPools with their ready and maximum pods, their busy
- * slots, and the reason for their state.
+ * worker slots, and the reason for their state.
  */
 export async function showPools(call: Invocation): Promise<number> {
   return showObjectList<WorkerPool & KubeObject>(call, 'pool', poolColumns);

@@ -1,4 +1,5 @@
-// Reads the per-key statistics of a keyed TaskQueue from the data API, for `kubectl arpeggio keys` and `doctor`.
+// Reads the per-key statistics of a TaskQueue with `perKey` or `unique` from the data API, for `kubectl arpeggio keys`
+// and `doctor`.
 import type { Backlog, KeyBacklog } from '#core/queue-contents/show-backlog.ts';
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';

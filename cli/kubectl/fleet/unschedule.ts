@@ -1,6 +1,6 @@
 // The `kubectl arpeggio unschedule` command, which is run before Arpeggio is uninstalled. It turns off `perKey`,
-// `unique` and the eta schedule of TaskQueues, and waits until the operator has returned the scheduled and parked
-// messages to their queues.
+// `unique` and the eta schedule of TaskQueues, and waits until the operator has returned the messages that wait in that
+// schedule or in per-key queues to their queues.
 import { defined } from '#core/base/defined.ts';
 import { plainJson } from '#core/base/plain-text.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';

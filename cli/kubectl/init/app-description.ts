@@ -1,5 +1,6 @@
-// The schema of the JSON in which the launcher describes a Celery app: its queues, task routes, locks and settings.
-// `kubectl arpeggio init` reads it from the log of a pod, and generates manifests from it.
+// The schema of the JSON in which the launcher (Arpeggio's Python program in a Celery pod) describes a Celery app: its
+// queues, task routes, locks and settings. `kubectl arpeggio init` reads it from the log of a pod, and generates
+// manifests from it.
 import { z } from 'zod';
 
 const optionalText = z.string().nullable().catch(null);

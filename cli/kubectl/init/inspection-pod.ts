@@ -1,5 +1,5 @@
-// Builds the temporary pod in which `kubectl arpeggio init` runs the user's image. The launcher imports the Celery app
-// there, and prints a description of it.
+// Builds the temporary pod in which `kubectl arpeggio init` runs the user's image. The launcher (Arpeggio's Python
+// program in a Celery pod) imports the Celery app there, and prints a description of it.
 import { defined } from '#core/base/defined.ts';
 import { describeAppProtocol } from '#core/celery/describe-app-protocol.ts';
 import type { KubeObject } from '#io/kube/object.ts';

@@ -1,5 +1,5 @@
-// Applies a spec change, such as cancel, retry or suspend, to a Workflow or a CanvasRun. A CanvasRun is first promoted
-// to a Workflow if the change needs one.
+// Applies a spec change, such as cancel, retry or suspend, to a Workflow or a CanvasRun. A CanvasRun is a run without a
+// Workflow object. It first gets one (promotion) if the change needs it.
 import { setTimeout as pause } from 'node:timers/promises';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

@@ -1,5 +1,5 @@
 // The `retry`, `cancel`, `suspend`, `resume` and `promote` commands of `kubectl arpeggio`. Each looks up and validates
-// all named objects first, and then patches their specs.
+// all named objects first, and then patches their specs. `promote` creates the Workflow object of a run that has none.
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { retryPatchOf } from '#core/why/runs/next-round.ts';

@@ -1,4 +1,5 @@
-// Polls a Workflow or CanvasRun until it ends, for the commands of `kubectl arpeggio` that wait for a run.
+// Polls a Workflow or CanvasRun (a run without a Workflow object) until it ends, for the commands of `kubectl arpeggio`
+// that wait for a run.
 import { setTimeout as pause } from 'node:timers/promises';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

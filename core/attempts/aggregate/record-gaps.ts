@@ -1,5 +1,5 @@
-// Tracks the gaps in the attempt record, the Redis list to which workers write attempt events. A gap is a period for
-// which events may be missing. The data API warns of the gaps that affect a response.
+// Tracks the gaps in the attempt record, the Redis list to which workers write an event when a task starts or ends. A
+// gap is a period for which events may be missing. The data API warns of the gaps that affect a response.
 import { attemptRetention } from './retention-limits.ts';
 
 export const gapCauses = {

@@ -1,6 +1,6 @@
-// Applies a worker's batches of attempt events to what the operator knows about that worker: which attempts it is
-// running, and which have ended. Batches that were written twice are skipped, and attempts that were running when the
-// worker restarted end as `Lost`.
+// Applies a worker's batches of attempt events (workers' reports of task starts and ends) to what the operator knows
+// about that worker: which attempts it is running, and which have ended. Batches that were written twice are skipped,
+// and attempts that were running when the worker restarted end as `Lost`.
 import { unknownCause, type DeathCause } from '../../deaths/death-cause.ts';
 import type { TaskAttemptState } from '../../resources/queue-contents/task-attempt.ts';
 import { eventLimits, type AttemptEvent, type AttemptState } from '../attempt-event.ts';

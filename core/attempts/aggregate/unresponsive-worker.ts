@@ -1,6 +1,6 @@
-// Decides what happens to a worker that has stopped writing attempt events: whether its running attempts count as lost,
-// and whether the operator forgets it. Also adds the cause of a worker's death to attempts that were lost before it was
-// known.
+// Decides what happens to a worker that has stopped writing attempt events (workers' reports of task starts and ends):
+// whether its running attempts count as lost, and whether the operator forgets it. Also adds the cause of a worker's
+// death to attempts that were lost before it was known.
 import type { DeathCause } from '../../deaths/death-cause.ts';
 import { eventTimes } from '../attempt-event.ts';
 import { endedAttempt, lostOutcomeOf, restartedText, type TrackedWorker } from './track-worker.ts';

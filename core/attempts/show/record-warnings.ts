@@ -1,5 +1,6 @@
 // Builds the warnings that the data API attaches to responses about task attempts when data may be missing or stale:
-// the attempt record has gaps, began late, or is not being read by any operator.
+// the attempt record (the Redis list to which workers report task starts and ends) has gaps, began late, or is not
+// being read by any operator.
 import { gapCauses, knownSinceMs, type RecordProgress } from '../aggregate/record-gaps.ts';
 import { timeOf } from './task-object.ts';
 

@@ -1,6 +1,7 @@
 /*
- * The protocol between workers and clients while the primary of a deduplicated (`unique`) call runs: how its
- * replacement is marked, how its state reaches its duplicates, and how it is revoked for all of them.
+ * The protocol between workers and clients for deduplication (`unique`), where one of several equal calls, the primary,
+ * runs for all: how its replacement (`self.replace`) is marked, how its state reaches its duplicates, and how it is
+ * revoked for all of them.
  */
 import { entries } from '../../base/json-span.ts';
 import { uniqueHeader } from './merged-call.ts';

@@ -1,5 +1,5 @@
 // Maps a message whose task id a Celery client chose (the client id) to the encoded id by which the engine knows that
-// step.
+// step. An encoded id contains the run, step and attempt.
 import { elements } from '../../base/json-span.ts';
 import { stringifyJson, type JsonText } from '../../base/json-text.ts';
 import { decodeString } from '../signature.ts';

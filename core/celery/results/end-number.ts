@@ -1,5 +1,5 @@
-// Tags the stored FAILURE or REVOKED result of a sent canvas with a number, so that a round started by `retryFailed`
-// replaces only the outcome of an earlier round.
+// Tags the stored FAILURE or REVOKED result of a canvas that a Celery client sent with a number, so that a retry of the
+// run (`retryFailed`) replaces only the outcome of an earlier try.
 
 /**
  * The last field of such a result: the Workflow's `retryFailed` plus one. It distinguishes the outcome that a retry may

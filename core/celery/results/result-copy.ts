@@ -1,5 +1,5 @@
-// Copies a task's stored result to the client id that a Celery client is waiting on, and marks the copy so that the
-// engine does not mistake it for a result that a worker stored.
+// Copies a task's stored result to the task id that a Celery client chose and is waiting on, and marks the copy so that
+// the engine does not mistake it for a result that a worker stored.
 import { topLevelSpan } from '../../base/json-span.ts';
 
 /** The field that marks a copy. It is always the last one. */

@@ -1,7 +1,7 @@
 // The message header of a task whose result becomes part of a list, such as a member of a chord's header. Nobody knows
 // in advance whether the list will fit into a message, and many members finish before the operator sees the first
-// result. So workers add up their result sizes in Redis, and switch to the value store once the list certainly does not
-// fit.
+// result. So workers add up their result sizes in Redis, and switch to the value store (S3 or a volume) once the list
+// certainly does not fit.
 import type { JsonText } from '../../base/json-text.ts';
 import { parsePythonJson } from '../../base/python-json.ts';
 

@@ -1,6 +1,6 @@
-// A Workflow for a sent canvas holds the canvas twice: as stored text, which runs, and as a spec, which people read.
-// This file decodes the text and verifies that the spec really describes it, so that a Workflow cannot run something
-// other than it shows.
+// A Workflow for a canvas that a Celery client sent holds the canvas twice: as stored text, which runs, and as a spec,
+// which people read. This file decodes the text and verifies that the spec really describes it, so that a Workflow
+// cannot run something other than it shows.
 import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { BodyCall } from '#core/canvas/sent-options.ts';

@@ -1,5 +1,6 @@
-// Renders a sent canvas as the spec of a Workflow, so that users can read it with kubectl. A stored canvas runs only if
-// its Workflow still has exactly this spec, so any change to the output needs a new format in `sent-canvas-codec.ts`.
+// Renders a canvas that a Celery client sent as the spec of a Workflow, so that users can read it with kubectl. A
+// stored canvas runs only if its Workflow still has exactly this spec, so any change to the output needs a new format
+// in `sent-canvas-codec.ts`.
 import { defined } from '#core/base/defined.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import { arrayOf, elements } from '#core/base/json-span.ts';

@@ -1,5 +1,5 @@
-// Selects the keys of a keyed queue that have the most waiting and running tasks, for the queue's Backlog in the data
-// API.
+// Selects the keys of a keyed queue (a TaskQueue with `perKey` or `unique`) that have the most waiting and running
+// tasks, for the queue's Backlog in the data API.
 import type { BacklogFields } from '../../resources/queue-contents/backlog.ts';
 import type { BusyKey } from '../../resources/queue-contents/parked.ts';
 import { shownKey } from './parked-facts.ts';

@@ -1,5 +1,5 @@
-// The data API's schemas for keyed queues (TaskQueues with `perKey` or `unique`). Their messages are parked in one
-// queue per key. These fields say why a parked task is waiting, and which keys are the busiest.
+// The data API's schemas for keyed queues (TaskQueues with `perKey` or `unique`). Their messages are parked: moved into
+// one queue per key. These fields say why a parked task is waiting, and which keys are the busiest.
 import { z } from 'zod';
 
 const count = () => z.int().min(0);

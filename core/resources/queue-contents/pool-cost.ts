@@ -1,5 +1,5 @@
-// The schema of a PoolCost in the data API: the slot and GPU seconds of a WorkerPool's pods, broken down by what used
-// them.
+// The schema of a PoolCost in the data API: the seconds of worker slots and GPUs of a WorkerPool's pods, broken down by
+// what used them.
 import { z } from 'zod';
 
 const seconds = (description: string) => z.number().min(0).describe(description);

@@ -1,5 +1,5 @@
-// The versions of the key rules, which say which options of `perKey` and `unique` a worker supports. Workers report
-// their version in their lease.
+// The versions of the key rules (a TaskQueue's `perKey` and `unique` as stored in Redis), which say which of those
+// options a worker supports. Workers report their version in their lease.
 import { needsCurrentWorkers, type KeyRules } from '../../traffic/key-rules.ts';
 
 export const keyRulesVersions = {

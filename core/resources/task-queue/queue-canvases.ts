@@ -1,5 +1,5 @@
 // The schema of a TaskQueue's `canvases` field. With it, the queue accepts canvases that Celery clients send. It limits
-// how many run at once, and says who drives them and when they get a Workflow.
+// how many run at once, and says whether the operator or the workers send their steps, and when they get a Workflow.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { limitedDuration } from '../scalar-schemas.ts';

@@ -1,5 +1,5 @@
-// Predicts whether a future step with `cache` will miss the cache and so need a worker. The forecast uses this to avoid
-// starting pods for tasks whose results will come from the cache.
+// Predicts whether a future step with `cache` will miss the cache and so need a worker. Predictive scaling
+// (`startAhead`) uses this to avoid starting pods for tasks whose results will come from the cache.
 import { sourceTasksOf } from '../../cache/call-sources.ts';
 import type { TaskStep } from '../../canvas/plan.ts';
 import { pastValues, timingKeysOf } from '../../history/step-times.ts';

@@ -1,5 +1,5 @@
-// Helpers with which the forecast of a run handles steps inside maps: how many of their members are active or wait for
-// a timer, and how many can start at once.
+// Helpers with which the forecast of a run (which tasks become due when, for `startAhead`) handles steps inside maps:
+// how many of their members are active or wait for a timer, and how many can start at once.
 import { prerequisitesOf } from '../../canvas/prerequisites.ts';
 import { stepAt, type MapStep, type Plan, type PlanStep } from '../../canvas/plan.ts';
 import { staticItemCountOf } from '../../history/run-shape.ts';

@@ -1,5 +1,6 @@
-// Converts the predictions of `startAhead` to and from `status.ahead.guesses` of a WorkerPool. The next leader restores
-// them from there, so that their time budgets survive a failover.
+// Converts the predictions of `startAhead` (expected work for which pods were started early) to and from
+// `status.ahead.guesses` of a WorkerPool. The next leader restores them from there, so that their time budgets survive
+// a failover.
 import { truncateText } from '../../base/truncate.ts';
 import { defined } from '../../base/defined.ts';
 import { parseDurationMs } from '../../base/duration.ts';

@@ -1,5 +1,5 @@
-// Part of `kubectl arpeggio why`: checks whether a WorkerPool has a free slot, and otherwise explains why it has no
-// more capacity. Its pods may be starting, it may be at its maximum size, or its autoscaler may be configured to let
+// Part of `kubectl arpeggio why`: checks whether a WorkerPool has a free worker slot, and otherwise explains why it has
+// no more capacity. Its pods may be starting, it may be at its maximum size, or its autoscaler may be configured to let
 // tasks wait.
 import { patchCommand, podsCommand, scaleCommand } from '../suggested-commands.ts';
 import { faultCause } from './pool-blockers.ts';

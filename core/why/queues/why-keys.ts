@@ -1,5 +1,6 @@
-// Part of `kubectl arpeggio why`: describes the busiest keys of a keyed queue, and warns when its rules do not work as
-// intended. That covers missing or unreadable keys, a reached `maxParked`, and possible deadlocks between tasks.
+// Part of `kubectl arpeggio why`: describes the busiest keys of a keyed queue (a TaskQueue with `perKey` or `unique`),
+// and warns when its rules do not work as intended. That covers missing or unreadable keys, per-key queues that have
+// reached `maxParked`, and possible deadlocks between tasks.
 import { keyCell, numberText } from '../../queue-contents/waiting/waiting-messages.ts';
 import type { BacklogFields } from '../../resources/queue-contents/backlog.ts';
 import type { BusyKey, KeyCycle } from '../../resources/queue-contents/parked.ts';

@@ -1,5 +1,5 @@
 // Tells clients that wait for a Workflow whether its outcome is final. A run has not ended for them if `retryFailed`
-// has requested another round.
+// has requested another try of the run.
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { isRetryRequested } from './why-workflow.ts';
 import { conditionOf } from '../why.ts';

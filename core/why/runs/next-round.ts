@@ -1,5 +1,5 @@
-// Builds the patch that retries an ended Workflow, so that its failed tasks run again in a new round. It raises
-// `spec.retryFailed`, and resets the fields that would end that round immediately.
+// Builds the patch that retries an ended Workflow, so that its failed tasks run again in a new round (one try of the
+// run). It raises `spec.retryFailed`, and resets the fields that would end that round immediately.
 import { parseDurationMs } from '#core/base/duration.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

@@ -1,6 +1,6 @@
-// Adds to the status of a worker-driven run why no worker takes its tasks, such as a paused queue or a missing pool.
-// The operator writes this for other runs, but a worker-driven run stores no status, so the data API derives it from
-// the TaskQueues.
+// Adds to the status of a worker-driven run (a small canvas whose workers send each next step) why no worker takes its
+// tasks, such as a paused queue or a missing pool. The operator writes this for other runs, but a worker-driven run
+// stores no status, so the data API derives it from the TaskQueues.
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { queueCauseOf } from '../queues/queue-cause.ts';
 import { causeFields, causeText, type QueueCause } from './cause-in-status.ts';

@@ -1,5 +1,5 @@
-// Implements `kubectl arpeggio why` for a Workflow or a CanvasRun: explains what it waits for or how it ended, and
-// suggests a command, with one explanation for each reason of its Succeeded condition.
+// Implements `kubectl arpeggio why` for a Workflow or a CanvasRun (a run without a Workflow object): explains what it
+// waits for or how it ended, and suggests a command, with one explanation for each reason of its Succeeded condition.
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import { canvasQueueAnnotation } from '#core/resources/sent-canvases/canvas-queue-annotation.ts';
 import type { StepFailure, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';

@@ -3,8 +3,8 @@ import { initialState } from '../state/initial-state.ts';
 import { expectedTasks } from '../status/expected-tasks.ts';
 
 /**
- * A small summary of a run's plan, which determines the connection on which the run starts and its estimated memory. A
- * Workflow that waits for admission retains this instead of its whole plan.
+ * A small summary of a run's plan (a canvas compiled into a list of steps), which determines the connection on which
+ * the run starts and its estimated memory. A Workflow that waits for admission retains this instead of its whole plan.
  */
 export interface RunOutline {
   readonly steps: number;

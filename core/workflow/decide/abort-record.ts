@@ -19,7 +19,7 @@ import { slotOf } from '../state/layout.ts';
 type View = Pick<RunView, 'plan' | 'state' | 'evaluation'>;
 
 /**
- * Returns the record for the slot of the aborting element. Its message quotes the error of the first member that
+ * Returns the record for the state slot of the aborting element. Its message quotes the error of the first member that
  * failed.
  */
 export function abortRecord(view: View, excess: FailureExcess, nowTicks: number): SlotRecord {

@@ -1,6 +1,6 @@
-// The arithmetic of backpressure: how many messages of Workflows may wait unclaimed in a queue, and how that capacity
-// is divided fairly among runs. The limit is small, so that most due tasks are held in the engine. There they can be
-// cancelled at no cost, ordered by priority, and sent round-robin.
+// The arithmetic of backpressure: how many messages of Workflows may wait in a queue for a worker, and how that
+// capacity is divided fairly among runs. The limit is small, so that most due tasks are held in the engine. There they
+// can be cancelled at no cost, ordered by priority, and sent round-robin.
 
 /** The current load of one queue. */
 export interface BackpressureFacts {

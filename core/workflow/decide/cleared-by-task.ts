@@ -34,7 +34,7 @@ export function clearedByTask(
   });
 }
 
-/** Whether any slot within an element has left its initial state. */
+/** Whether any state slot within an element has left its initial state. */
 export function hasBegun(plan: Plan, state: SlotsAndMaps, index: number, member: number): boolean {
   const step = stepAt(plan, index);
   const slot = readSlot(state.slots, slotOf(plan, state.maps, index, member));

@@ -1,6 +1,6 @@
-// The decision step of the workflow engine: applies new observations (task results and attempt events) to the state of
-// a run, and returns the slot changes to store and the tasks that are now due. It does no I/O. `operator/engine` calls it
-// once in each pass.
+// The decision step of the workflow engine: applies new observations (task results, and workers' reports of starts and
+// ends) to the state of a run, and returns the changes to its state slots (the stored state of each task) and the tasks
+// that are now due. It does no I/O. `operator/engine` calls it once in each cycle over the run.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { SlotRecord, Expansion } from '../state/advance.ts';
 import type { EvaluationCache } from '../evaluate/evaluation-cache.ts';
@@ -41,27 +41,28 @@ export interface DecisionContext extends Moment, ExpansionContext {
    * Default false.
    */
   readonly areFailuresMany?: boolean;
-  /** The evaluation cache for these slots. If absent, all slots are evaluated. */
+  /** The evaluation cache for these state slots. If absent, all slots are evaluated. */
   readonly blocks?: EvaluationCache;
 }
 
 export interface Decision {
   /** The state after these records and expansions. */
   readonly state: RunState;
-  /** Changed slots, to be stored together with what follows from them. Only the latest record of each slot. */
+  /** Changed state slots, to be stored together with what follows from them. Only the latest record of each slot. */
   readonly records: readonly SlotRecord[];
   readonly expansions: readonly Expansion[];
   /**
-   * The previous bytes of each changed slot, which remain the stored value until the store acknowledges the decision.
+   * The previous bytes of each changed state slot, which remain the stored value until the store acknowledges the
+   * decision.
    */
   readonly before: ReadonlyMap<number, Uint8Array>;
-  /** Changed slots that were in flight and no longer are. */
+  /** Changed state slots that were in flight and no longer are. */
   readonly landed: readonly number[];
-  /** Slots that the engine ended itself, without a result from a worker: their message was withdrawn or is lost. */
+  /** State slots that the engine ended itself, without a worker's result: their message was withdrawn or is lost. */
   readonly unanswered: ReadonlySet<number>;
   /** The evaluation of the new state. `evaluation.due` has the tasks to publish. */
   readonly evaluation: Evaluation;
-  /** Slots of tasks that must run again first, because later steps need their results and these are lost. */
+  /** State slots of tasks that must run again first, because later steps need their results and these are lost. */
   readonly runAgain: ReadonlySet<number>;
   /** Results that must be fetched from the store first, because later steps need them. */
   readonly fetch: readonly UnfetchedTexts[];
@@ -87,7 +88,7 @@ export function decide(
   return decideInPlace(plan, { ...current, slots: current.slots.slice() }, seen, context);
 }
 
-/** Like `decide`, but mutates the caller's array of slots, unless that has to grow because maps are expanded. */
+/** Like `decide`, but mutates the caller's array of state slots, unless that has to grow because maps are expanded. */
 export function decideInPlace(
   plan: Plan,
   current: RunState,
@@ -154,10 +155,10 @@ interface Draft {
   /** The inputs that are missing for maps that cannot be expanded yet. */
   lacking: readonly MissingInput[];
   readonly deferred: { readonly seen: Observation; readonly fetch: UnfetchedTexts }[];
-  /** Changed slots that were in flight before. */
+  /** Changed state slots that were in flight before. */
   readonly inFlight: number[];
   readonly unanswered: Set<number>;
-  /** Result lists that these observations may have made too long, by slot. */
+  /** Result lists that these observations may have made too long, by state slot. */
   readonly longLists: Map<number, LongList>;
   readonly blocks: EvaluationCache | undefined;
 }
@@ -226,7 +227,7 @@ function recordOfChange(state: RunState, change: Exclude<Change, { to: 'GivenUp'
   return { at: change.at, slot, keep: encodeFailure(engineFailure('ConditionFailed', change.error)) };
 }
 
-/** Expands the maps in these slots. Returns whether any of them was expanded or failed. */
+/** Expands the maps in these state slots. Returns whether any of them was expanded or failed. */
 function expand(draft: Draft, plan: Plan, slots: readonly number[], context: ExpansionContext): boolean {
   if (slots.length === 0) return false;
   const { maps, expansions, failed, lacks } = expandMaps(plan, draft.state, slots, context);

@@ -1,5 +1,6 @@
-// Expands the maps of a run once their input is ready: counts their items, and allocates state slots for their members.
-// A map fails instead if its input is not a list, or if it would exceed the limits of the run.
+// Expands the maps of a run once their input is ready: counts their items, and allocates a state slot (the stored state
+// of one task) for each task of their members. A map fails instead if its input is not a list, or if it would exceed
+// the limits of the run.
 import { limits } from '#core/base/limits.ts';
 import { maxMember } from '#core/base/task-id.ts';
 import type { MapStep, Plan } from '#core/canvas/plan.ts';
@@ -31,8 +32,8 @@ export interface ExpansionResult {
 }
 
 /**
- * Returns how the items of the map in a slot are grouped into members, or undefined while cache lookups for them are
- * pending.
+ * Returns how the items of the map in a state slot are grouped into members, or undefined while cache lookups for them
+ * are pending.
  */
 export type GroupsOf = (slot: number, step: number) => Pick<ExpandedMap, 'groups'> | undefined;
 
@@ -44,7 +45,7 @@ export interface ExpansionContext {
 
 type Members = Pick<ExpandedMap, 'count' | 'groups'>;
 
-/** Determines the members of the maps in these slots. A map for which that is impossible fails. */
+/** Determines the members of the maps in these state slots. A map for which that is impossible fails. */
 export function expandMaps(
   plan: Plan,
   state: RunState,
@@ -111,7 +112,7 @@ class SlotAllocator {
     this.#members = memberCounts.get(before) ?? this.#countMembers();
   }
 
-  /** Allocates the slots of one map. Returns a failure instead if it has too many members. */
+  /** Allocates the state slots of one map. Returns a failure instead if it has too many members. */
   allocate(map: MapStep, { at, member }: { at: number; member: number }, ownMembers: Members): Failure | undefined {
     const { count } = ownMembers;
     const expanded = { base: this.#slots, width: map.width, ...ownMembers };

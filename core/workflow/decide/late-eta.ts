@@ -1,5 +1,5 @@
-// Rejects a plan with an `eta` that is too far in the future. A run's clock ends after 497 days, so a task with a later
-// `eta` would become due at that point, which is too early.
+// Rejects a plan (a canvas compiled into a list of steps) with an `eta` that is too far in the future. A run's clock
+// ends after 497 days, so a task with a later `eta` would become due at that point, which is too early.
 import { isoOf } from '#core/base/iso-date.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { maxTicks, tickMs } from '../state/slots.ts';

@@ -1,5 +1,6 @@
 // Aborts a group or map early once its collected results are too large for the step that will receive them. The run
-// would fail at that step anyway, so the remaining members need not run. This applies only without a value store.
+// would fail at that step anyway, so the remaining members need not run. This applies only without a store for large
+// values (S3 or a volume).
 import { raiseLimitHint, valueStoreHint } from '#core/base/payload-limits.ts';
 import { certainJoinsOf } from '#core/canvas/certain-joins.ts';
 import { maxJoinBytes, type PlannedJoin } from '#core/canvas/joins.ts';
@@ -17,7 +18,7 @@ import { slotCount, slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
 
-/** A result list that may have become too long. `at` is its slot. */
+/** A result list that may have become too long. `at` is its state slot. */
 export interface LongList {
   readonly join: PlannedJoin;
   readonly member: number;
@@ -25,8 +26,8 @@ export interface LongList {
 }
 
 /**
- * The running length of each list, by slot. Retained as long as the run's `items`. A decision that is repeated counts
- * twice, so these estimates only say when to compute the exact length.
+ * The running length of each list, by state slot. Retained as long as the run's `items`. A decision that is repeated
+ * counts twice, so these estimates only say when to compute the exact length.
  */
 const tallies = new WeakMap<RunState['items'], Map<number, number>>();
 
@@ -38,7 +39,7 @@ export function trackListLength(
 ): LongList | undefined {
   if (state.hasValueStore === true || slot.state !== 'Succeeded' || keep === undefined) return undefined;
   const length = keep.length + ', '.length;
-  // Fast path: in most runs, the list would fit even if every slot had a result of this length.
+  // Fast path: in most runs, the list would fit even if every state slot had a result of this length.
   if (!tallies.has(state.items) && length * slotCount(plan, state.maps) <= listLimitOf(state)) return undefined;
   const { step, member } = stepMemberOfSlot(state.maps, taskSlot);
   const join = certainJoinsOf(plan).get(step);

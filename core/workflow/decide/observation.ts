@@ -1,5 +1,5 @@
-// The input of the workflow engine: what the operator has learned about a task from its stored result or from an
-// attempt event. `decide.ts` applies observations to the state of a run.
+// The input of the workflow engine: what the operator has learned about a task from its stored result or from a
+// worker's report of its start or end (an attempt event). `decide.ts` applies observations to the state of a run.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Clearable } from '#core/celery/headers/continuation-placeholders.ts';
 import type { Failure } from '../state/failure.ts';
@@ -52,8 +52,8 @@ export interface AttemptReport extends Report {
   readonly attempt: number;
 }
 
-/** The last reports of running tasks, by slot. A report of an earlier attempt says nothing about a later one. */
+/** The last reports of running tasks, by state slot. A report of an earlier attempt says nothing about a later one. */
 export type Reports = ReadonlyMap<number, AttemptReport>;
 
-/** For tasks that are being retried, by slot: the number of the attempt that failed last, and its error. */
+/** For tasks that are being retried, by state slot: the number of the attempt that failed last, and its error. */
 export type LastErrors = ReadonlyMap<number, { readonly attempt: number; readonly failure: Failure }>;

@@ -1,5 +1,6 @@
-// Translates a worker's attempt event into an observation for the engine. These events reveal what the result backend
-// does not: that a task has started, or that it ended without storing a result.
+// Translates a worker's attempt event (its report of a task's start or end) into an observation, the input of the
+// engine. These events reveal what the result backend does not: that a task has started, or that it ended without
+// storing a result.
 import type { AttemptEvent, AttemptState } from '#core/attempts/attempt-event.ts';
 import { stringifyJson, nullText } from '#core/base/json-text.ts';
 import { engineFailure, type Failure } from '../state/failure.ts';

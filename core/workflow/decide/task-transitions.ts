@@ -1,5 +1,6 @@
 // The state machine of one task in a run: turns an observation (started, succeeded, failed, revoked, lost) into the new
-// value of the task's state slot. It applies the retry policy, and ignores observations that are duplicated or stale.
+// value of the task's state slot, its 8 bytes of stored state. It applies the retry policy, and ignores observations
+// that are duplicated or stale.
 import { backoffMs } from '#core/base/backoff.ts';
 import { hashFraction } from '#core/base/hash-fraction.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -32,8 +33,8 @@ export interface RecordContext extends Moment {
 }
 
 /**
- * Returns the slot change that an observation causes, or undefined if there is none. The first recorded outcome is
- * final. A success counts from any attempt, whatever state the step is in. A failure counts only from the newest
+ * Returns the state slot change that an observation causes, or undefined if there is none. The first recorded outcome
+ * is final. A success counts from any attempt, whatever state the step is in. A failure counts only from the newest
  * attempt.
  */
 export function recordOf(
@@ -162,8 +163,8 @@ function ended(step: TaskStep, state: 'Failed' | 'Cancelled' | 'Lost' | 'Revoked
 
 /**
  * After it has called an errback in a carrier, Celery stores a ChordError under its id (celery/app/builtins.py, 5.7.0).
- * That means that the errback succeeded. If an errback has a result although its slot says that it was not sent, Redis
- * lost the record of its message, and with it the flag `carried`.
+ * That means that the errback succeeded. If an errback has a result although its state slot says that it was not sent,
+ * Redis lost the record of its message, and with it the flag `carried`.
  */
 function failedOrCarried(attempt: Attempt, failure: Failure, context: RecordContext): Outcome {
   if (wasStoppedInChord(attempt, failure)) return revoked(attempt, failure);

@@ -6,9 +6,9 @@ const maxListedDue = 1_000;
 
 /** The due tasks that one evaluation, or one block of it, has found. */
 export class DueTasks {
-  /** The slots of the listed tasks, in the order in which they were found. */
+  /** The state slots of the listed tasks, in the order in which they were found. */
   readonly slots: number[] = [];
-  /** The routing class of each slot in `slots`. */
+  /** The routing class of each state slot in `slots`. */
   readonly #routingClasses: number[] = [];
   readonly #counts = new Map<number, number>();
   /**

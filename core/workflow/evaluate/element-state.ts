@@ -32,7 +32,7 @@ export function failedAs({ onFailure }: Pick<PlanStep, 'onFailure'>): 'Failed' |
   return onFailure === 'Continue' ? 'Continued' : 'Failed';
 }
 
-/** The state of a task whose slot has ended. */
+/** The state of a task whose state slot has ended. */
 export function endedState(state: SlotState): ElementState {
   switch (state) {
     case 'Succeeded':
@@ -45,14 +45,14 @@ export function endedState(state: SlotState): ElementState {
   }
 }
 
-/** Element states by the numeric code of a slot's state. Undefined where the slot alone does not determine it. */
+/** Element states by the numeric code in a state slot. Undefined where the slot alone does not determine it. */
 const settledStates: readonly (ElementState | undefined)[] = Array.from({ length: 256 }, (_, code) => {
   const slotState = (Object.keys(slotStates) as SlotState[]).find((name) => slotStates[name] === code);
   if (slotState === undefined || slotState === 'Waiting' || slotState === 'Scheduled') return undefined;
   return isInFlight(slotState) ? 'Active' : endedState(slotState);
 });
 
-/** The state of a task if its slot alone decides it. Undefined if it also depends on earlier steps or on the time. */
+/** The state of a task if its state slot alone decides it. Undefined if it also depends on earlier steps or time. */
 export function settledState(slots: Slots, at: number): ElementState | undefined {
   return settledStates[slots[at * slotBytes] ?? 0];
 }

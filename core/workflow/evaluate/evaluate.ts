@@ -1,5 +1,5 @@
-// Evaluates a run: walks its plan, and derives from the stored state slots the state of every element and the tasks
-// that are due. It changes no slot, but returns the changes for `decide.ts` to record.
+// Evaluates a run: walks its plan, and derives from its state slots (the stored state of each task) the state of every
+// element and the tasks that are due. It changes no slot, but returns the changes for `decide.ts` to record.
 import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
 import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type ChainStep, type ChordStep, type GroupStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
@@ -90,7 +90,7 @@ function visitHandlers(walk: EvaluationWalk, step: PlanStep, spot: MemberPositio
 
 /**
  * Visits an element, taking its condition into account. An element that ended before it started has that state in its
- * own slot. For any other, the condition is evaluated when the element may start.
+ * own state slot. For any other, the condition is evaluated when the element may start.
  */
 function visitAdmitted(walk: EvaluationWalk, step: PlanStep, spot: MemberPosition, admission: Readiness): ElementState {
   const at = step.index + spot.offset;
@@ -111,8 +111,8 @@ function applyOnFailure(step: PlanStep, state: ElementState): ElementState {
 }
 
 /**
- * Evaluates an element's condition. If it is not true, the element's slot has to change. Until that is recorded nothing
- * that follows begins, because it may read this slot. A condition that was true is not evaluated again.
+ * Evaluates an element's condition. If it is not true, the element's state slot has to change. Until that is recorded
+ * nothing that follows begins, because it may read this slot. A condition that was true is not evaluated again.
  */
 function isAdmitted(walk: EvaluationWalk, step: PlanStep, spot: MemberPosition): boolean {
   const at = step.index + spot.offset;

@@ -1,5 +1,5 @@
 // Makes the evaluation of wide runs incremental. The parallel members of a group or map are evaluated in blocks, and
-// the result of a block is reused until one of its state slots changes.
+// the result of a block is reused until one of its state slots (the stored state of each task) changes.
 import { hasInnerMaps, enclosingMapOf, type ExpandedMaps } from '../state/expanded-map.ts';
 import type { Readiness } from './readiness.ts';
 import type { DueTasks } from './due-tasks.ts';
@@ -23,7 +23,7 @@ export interface EvaluatedBlock {
   readonly nextDueTicks: number | undefined;
 }
 
-/** When the tasks in a range of slots exceed their limits on waiting or running time. */
+/** When the tasks in a range of state slots exceed their limits on waiting or running time. */
 export interface BlockDeadlines {
   readonly isCancelled: boolean;
   /** Valid from this tick on, and before `againTicks`. */
@@ -36,8 +36,8 @@ export interface BlockDeadlines {
 const defaultBlockSize = 256;
 
 /**
- * Caches what was computed from ranges of a run's slots. The cost of a pass then depends on what changed and what is
- * due, not on the size of the run. An instance belongs to one array of slots, and every write to that array must be
+ * Caches what was computed from ranges of a run's state slots. The cost of a pass then depends on what changed and what
+ * is due, not on the size of the run. An instance belongs to one array of slots, and every write to that array must be
  * reported with `touch`.
  */
 export class EvaluationCache {
@@ -45,7 +45,7 @@ export class EvaluationCache {
   readonly members: number;
   readonly evaluated = new SlotRangeCache<EvaluatedBlock>(this);
   readonly deadlines = new SlotRangeCache<BlockDeadlines>(this);
-  /** The number of the last change in each page. A page has as many slots as a block has members. */
+  /** The number of the last change in each page. A page has as many state slots as a block has members. */
   readonly #touched: number[] = [];
   #changes = 0;
   #states: ElementState[] = [];
@@ -59,8 +59,8 @@ export class EvaluationCache {
   }
 
   /**
-   * Reports that a slot was written, or that its map was expanded. In an inner map, that also invalidates the enclosing
-   * members.
+   * Reports that a state slot was written, or that its map was expanded. In an inner map, that also invalidates the
+   * enclosing members.
    */
   touch(at: number, maps: ExpandedMaps): void {
     this.#changes += 1;
@@ -69,7 +69,7 @@ export class EvaluationCache {
     if (enclosingMap !== undefined) this.touch(enclosingMap, maps);
   }
 
-  /** Whether no slot from `from` up to, not including, `to` was written after change number `since`. */
+  /** Whether no state slot from `from` up to, not including, `to` was written after change number `since`. */
   isUntouched(from: number, to: number, since: number): boolean {
     const last = this.#pageOf(to - 1);
     for (let page = this.#pageOf(from); page <= last; page += 1) if ((this.#touched[page] ?? 0) > since) return false;
@@ -77,9 +77,9 @@ export class EvaluationCache {
   }
 
   /**
-   * Returns the element states of the last evaluation, by slot. The caller writes into this array. It grows when maps
-   * are expanded, and the caches stay valid. If there are fewer slots than before, the array is replaced and the caches
-   * are cleared.
+   * Returns the element states of the last evaluation, by state slot. The caller writes into this array. It grows when
+   * maps are expanded, and the caches stay valid. If there are fewer slots than before, the array is replaced and the
+   * caches are cleared.
    */
   statesOf(slots: number): ElementState[] {
     if (this.#states.length < slots) this.#states.length = slots;

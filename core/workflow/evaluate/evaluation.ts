@@ -13,7 +13,7 @@ import type { Moment } from '../state/slots.ts';
  * means that a value that it needs is not available yet.
  */
 export type ConditionResult = 'Holds' | 'Fails' | { readonly error: string } | MissingInput;
-/** Evaluates the condition of a step. `states` has the states of the elements before it, by slot. */
+/** Evaluates the condition of a step. `states` has the states of the elements before it, by state slot. */
 export type ConditionEvaluator = (step: PlanStep, member: number, states: readonly ElementState[]) => ConditionResult;
 
 /** More members of a composite have failed than its `maxFailures` allows. */
@@ -24,28 +24,28 @@ export interface FailureExcess extends StepMember {
   readonly items?: { readonly failed: number; readonly all: number };
 }
 
-/** A slot that has to change because of the present state. The caller records the change. */
+/** A state slot that has to change because of the present state. The caller records the change. */
 export type Change =
   | { readonly at: number; readonly to: 'PassedOver' }
   | { readonly at: number; readonly to: 'Failed' | 'Continued'; readonly error: string }
   | { readonly at: number; readonly to: 'GivenUp'; readonly excess: FailureExcess }
   | { readonly at: number; readonly to: 'Scheduled'; readonly dueTicks: number };
 
-/** Everything that can be derived from the slots of a run. Computed each time, never stored. */
+/** Everything that can be derived from the state slots of a run. Computed each time, never stored. */
 export interface Evaluation {
-  /** The state of each element by slot, composites and handlers included. */
+  /** The state of each element by state slot, composites and handlers included. */
   readonly states: readonly ElementState[];
   /**
-   * Slots of tasks that may be published now, in pre-order. Of each routing class (see `routingClassOf`), only the
-   * first `maxListedDue` are listed.
+   * State slots of tasks that may be published now, in pre-order. Of each routing class (see `routingClassOf`), only
+   * the first `maxListedDue` are listed.
    */
   readonly due: readonly number[];
   /** The number of all due tasks, by routing class. */
   readonly dueCounts: ReadonlyMap<number, number>;
   readonly changes: readonly Change[];
-  /** Slots of maps that are ready to be expanded into their members. */
+  /** State slots of maps that are ready to be expanded into their members. */
   readonly toExpand: readonly number[];
-  /** Slots of tasks that have to run again, because conditions need their results and these are lost. */
+  /** State slots of tasks that have to run again, because conditions need their results and these are lost. */
   readonly runAgain: readonly number[];
   /**
    * Results that conditions need and that must be fetched from the store, for the first `maxFetchesPerEvaluation`
@@ -62,6 +62,6 @@ export interface Evaluation {
 
 export interface EvaluationContext extends Moment {
   readonly judge: ConditionEvaluator;
-  /** The cache for these slots. With it, `states` is the same array each time. Without it, everything is evaluated. */
+  /** The cache for these state slots. With it, `states` is always the same array. Without it, all is evaluated. */
   readonly blocks?: EvaluationCache;
 }

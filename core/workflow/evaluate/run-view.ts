@@ -14,7 +14,7 @@ export interface RunView {
   readonly state: RunState;
   readonly evaluation: Evaluation;
   readonly payloadLimits: PayloadLimits;
-  /** The cache for the slots of `state`. Without it, searches scan all slots. */
+  /** The cache for the state slots of `state`. Without it, searches scan all slots. */
   readonly blocks?: EvaluationCache;
 }
 

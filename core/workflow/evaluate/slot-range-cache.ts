@@ -1,11 +1,12 @@
-// A cache of values that were computed from ranges of a run's state slots. An entry is valid until a slot in its range
-// is written. `evaluation-cache.ts` uses it to re-evaluate only the changed parts of a wide run.
+// A cache of values that were computed from ranges of a run's state slots (the stored state of each task). An entry is
+// valid until a slot in its range is written. `evaluation-cache.ts` uses it to re-evaluate only the changed parts of a
+// wide run.
 
-/** Tracks which slots have changed. */
+/** Tracks which state slots have changed. */
 export interface SlotChanges {
   /** The number of changes so far. */
   readonly changes: number;
-  /** Whether no slot from `from` up to, not including, `to` was written after change number `since`. */
+  /** Whether no state slot from `from` up to, not including, `to` was written after change number `since`. */
   isUntouched(from: number, to: number, since: number): boolean;
 }
 

@@ -1,5 +1,5 @@
 // Evaluates the parallel members of a wide group or map in blocks, as part of the tree walk in `evaluate.ts`. Blocks
-// whose slots have not changed are taken from the cache.
+// whose state slots (the stored state of each task) have not changed are taken from the cache.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { Readiness } from './readiness.ts';
 import type { EvaluatedBlock, EvaluationCache } from './evaluation-cache.ts';
@@ -7,10 +7,10 @@ import { DueTasks } from './due-tasks.ts';
 import { mergeSummary, newMemberSummary, type MemberSummary } from './element-state.ts';
 import { maxChangesPerEvaluation, maxFetchesPerEvaluation, type EvaluationWalk } from './walk.ts';
 
-/** The members of one element that run in parallel. Their slots are in the same order as they are. */
+/** The members of one element that run in parallel. Their state slots are in the same order as they are. */
 export interface ParallelMembers {
   readonly count: number;
-  /** The first slot of a member. */
+  /** The first state slot of a member. */
   readonly slotOf: (member: number) => number;
   /** How many members may be in progress at once. Default: all. */
   readonly permits?: number | undefined;
@@ -27,7 +27,7 @@ export function visitParallelMembers(walk: EvaluationWalk, row: ParallelMembers,
   if (blocks === undefined) return row.evaluateRange(walk, 0, row.count, permits);
   const summary = newMemberSummary();
   let first = 0;
-  // A block ends at the first slot of the next member, which a group does not know for its last members.
+  // A block ends at the first state slot of the next member, which a group does not know for its last members.
   for (
     const end = row.isInner === true ? row.count : row.count - blocks.members;
     first < end;
@@ -125,8 +125,8 @@ function earlier(one: number | undefined, other: number | undefined): number | u
 const containsMapCache = new WeakMap<readonly number[], boolean>();
 
 /**
- * Whether there is a map within these members of an element. The slots of the map's own members lie elsewhere, so a
- * block would not notice their changes.
+ * Whether there is a map within these members of an element. The state slots of the map's own members lie elsewhere, so
+ * a block would not notice their changes.
  */
 export function containsMap(plan: Plan, members: readonly number[]): boolean {
   const known = containsMapCache.get(members);

@@ -1,5 +1,5 @@
-// Evaluates a single task of a run, as part of the tree walk in `evaluate.ts`: derives its state from its slot, and
-// collects it if it is due.
+// Evaluates a single task of a run, as part of the tree walk in `evaluate.ts`: derives its state from its state slot
+// (its 8 bytes of stored state), and collects it if it is due.
 import type { PlanStep, TaskStep } from '#core/canvas/plan.ts';
 import type { Readiness } from './readiness.ts';
 import { countsFromDue } from './counts-from-due.ts';
@@ -68,13 +68,14 @@ function visitScheduled(walk: EvaluationWalk, step: TaskStep, at: number): Eleme
   return 'Active';
 }
 
-/** Members of a map that have one slot each, from slot `base` on. */
+/** Members of a map that have one state slot each, from slot `base` on. */
 interface PlainMembers extends Pick<ExpandedMap, 'base' | 'count'> {
   readonly admission: Readiness;
 }
 
 /**
- * The fast path for members of a map that are plain tasks. Their slots are adjacent, so 100,000 take one short loop.
+ * The fast path for members of a map that are plain tasks. Their state slots are adjacent, so 100,000 take one short
+ * loop.
  */
 export function visitPlainMembers(
   walk: EvaluationWalk,

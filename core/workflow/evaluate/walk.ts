@@ -7,7 +7,7 @@ import type { Change, EvaluationContext } from './evaluation.ts';
 import type { UnfetchedTexts } from '../state/unfetched-texts.ts';
 import type { RunState } from '../state/run-state.ts';
 
-/** Maximum number of slot changes in one evaluation, and of maps to expand. The rest follows in the next one. */
+/** Maximum number of state slot changes in one evaluation, and of maps to expand. The rest follows in the next one. */
 export const maxChangesPerEvaluation = 2_000;
 /**
  * Maximum number of conditions in one evaluation that may wait for results from the store. Others are evaluated later.
@@ -35,7 +35,7 @@ export interface EvaluationWalk extends EvaluationContext {
   stopping: number;
 }
 
-/** The map member that is being visited. `offset` is added to a step's index to find its slot. It is 0 outside maps. */
+/** The map member being visited. A step's index plus `offset` is its state slot. `offset` is 0 outside maps. */
 export interface MemberPosition {
   readonly offset: number;
   readonly member: number;

@@ -1,6 +1,6 @@
-// Computes the `children` of a task's result in a sent canvas. Celery's worker records there the results of the tasks
-// that it sends next. Here the engine sends those tasks, so it derives the same structure from the plan and the client
-// ids.
+// Computes the `children` of a task's result in a canvas that a Celery client sent. Celery's worker records there the
+// results of the tasks that it sends next. Here the engine sends those tasks, so it derives the same structure from the
+// plan and the task ids that the client chose.
 import { sentMessageOf, stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { clientIdOf } from './client-id.ts';
 

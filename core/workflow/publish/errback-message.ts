@@ -1,5 +1,6 @@
-// Builds the call of an errback (`linkError`) in one of two forms: as a plain task that receives `(request, exc,
-// traceback)`, or inside a carrier, which makes an unmodified Celery worker call it as Celery would.
+// Builds the call of an errback (`linkError`) in one of two forms: as an ordinary task that receives
+// `(request, exc, traceback)`, or inside a carrier, a message that makes an unmodified Celery worker call it as Celery
+// would.
 import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { sentMessageOf, type Plan, type TaskStep } from '#core/canvas/plan.ts';

@@ -1,6 +1,6 @@
 // Builds the message header that tells a Celery worker what follows its task: the rest of the chain, callbacks, or a
-// chord. The engine sends those steps itself, so the launcher uses the header to put placeholders into `self.request`,
-// and to fill in the `children` of the result.
+// chord. The engine sends those steps itself, so the launcher (Arpeggio's Python program in a Celery pod) uses the
+// header to put placeholders into `self.request`, and to fill in the `children` of the result.
 import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';

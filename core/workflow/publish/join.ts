@@ -1,6 +1,6 @@
 // Builds the join header of a task whose result becomes part of a list, such as that of a chord or a map. It gives the
-// worker the size budget of the list, so that results go to the value store once the list would be too large for a
-// message.
+// worker the size budget of the list, so that results go to the value store (S3 or a volume) once the list would be too
+// large for a message.
 import { limits } from '#core/base/limits.ts';
 import { defaultCacheLimits } from '#core/cache/cache-entry.ts';
 import { joinsOf, maxJoinBytes } from '#core/canvas/joins.ts';

@@ -1,5 +1,5 @@
-// Computes Celery's `parent_id` and `root_id` for the tasks of a sent canvas. In Celery each worker sends the next
-// task, whereas here the engine does, so it derives which task would have been the sender.
+// Computes Celery's `parent_id` and `root_id` for the tasks of a canvas that a Celery client sent. In Celery each
+// worker sends the next task, whereas here the engine does, so it derives which task would have been the sender.
 import { isHandler, membersOf } from '#core/canvas/members.ts';
 import { sentMessageOf, stepAt, type MapStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import type { RunView } from '../evaluate/run-view.ts';

@@ -1,6 +1,6 @@
 // Builds the Celery task message that the engine publishes for a due step, and derives the task ids of a run's
-// attempts. An encoded id contains the run, round, step, member and attempt, so that a result can be traced back to its
-// state slot.
+// attempts. An encoded id contains the run, its round (one try of the run), and the step, member and attempt, so that a
+// result can be traced back to the stored state of its task.
 import { isoOf } from '#core/base/iso-date.ts';
 import { encodeTaskId, type TaskId } from '#core/base/task-id.ts';
 import { isLoneErrback } from '#core/canvas/members.ts';
@@ -77,13 +77,13 @@ export function taskIdOf(run: Pick<RunIdentity, 'run48' | 'round'>, { step, memb
   return encodeTaskId({ run48: run.run48, round: run.round, step, member, attempt, kind: 'Message' });
 }
 
-/** The id of the attempt that a slot records. An attempt that ended in an earlier round has the id of that round. */
+/** The id of the attempt that a state slot records. One that ended in an earlier round has the id of that round. */
 export function endedTaskId(run: RunIdentity, at: StepMember, slot: Slot): TaskId {
   const round = hasEnded(slot.state) ? roundAt(run, slot.atTicks) : run.round;
   return taskIdOf({ run48: run.run48, round }, { ...at, attempt: slot.attempt });
 }
 
-/** Whether the message of the attempt that a slot records has the client id. */
+/** Whether the message of the attempt that a state slot records has the client id. */
 export function hasClientId(run: RunIdentity, { given, attempt, state, atTicks }: Slot): boolean {
   return given === true && attempt === 0 && (hasEnded(state) ? roundAt(run, atTicks) : run.round) === 0;
 }

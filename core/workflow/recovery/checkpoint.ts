@@ -32,8 +32,8 @@ export interface Checkpoint {
   readonly begunAtMs: number;
   readonly maps: ExpandedMaps;
   /**
-   * Slots that had ended keep their state, their attempt and whether they were cache hits. Their time is the start of
-   * the round in which they ended. All other slots are zero.
+   * State slots that had ended keep their state, their attempt and whether they were cache hits. Their time is the
+   * start of the round in which they ended. All other slots are zero.
    */
   readonly slots: Slots;
 }
@@ -54,11 +54,11 @@ const maxRounds = 4096;
 const cancelReasons: readonly Cancelled[] = ['', 'Cancelled', 'DeadlineExceeded'];
 
 /**
- * The lowest number of an ended state. The end code of a slot is its state's number minus 15, so that it fits in three
- * bits, or 0 if it has not ended.
+ * The lowest number of an ended state. The end code of a state slot is its state's number minus 15, so that it fits in
+ * three bits, or 0 if it has not ended.
  */
 const firstEndedState = 16;
-/** The number of end codes for each round. A slot is written as `round * codesPerRound + endCode`. */
+/** The number of end codes for each round. A state slot is written as `round * codesPerRound + endCode`. */
 const codesPerRound = 8;
 /** The end code of a cache hit. Releases that reject it also reject a spec with `cache`. */
 const cacheHitCode = 7;
@@ -102,7 +102,7 @@ function versionFor(maps: ExpandedMaps): number {
   return hasInnerMaps(maps) ? nestedVersion : baseVersion;
 }
 
-/** Writes how and in which round each slot ended, then at which attempt. */
+/** Writes how and in which round each state slot ended, then at which attempt. */
 function addSlots(numbers: VarintWriter, run: CheckpointSource, keepsHits: boolean): void {
   const ends = new Uint16Array(Math.floor(run.slots.length / slotBytes));
   const attempts = new Uint16Array(ends.length);
@@ -176,7 +176,7 @@ function attemptAt(slots: Slots, at: number): number {
   return (slots[at * slotBytes + 2] ?? 0) * 256 + (slots[at * slotBytes + 3] ?? 0);
 }
 
-/** The round in which a slot ended, found by its time. */
+/** The round in which a state slot ended, found by its time. */
 function roundAt({ slots, roundsAt }: CheckpointSource, at: number): number {
   const ticks = ticksAt(slots, at);
   let round = roundsAt.length;

@@ -22,14 +22,14 @@ import { isInFlight, readSlot, slotStateAt } from '../state/slots.ts';
 
 /** What must be redone to restore the lost values. */
 export interface MissingValues {
-  /** Slots of finished tasks that must run again. */
+  /** State slots of finished tasks that must run again. */
   readonly again: ReadonlySet<number>;
   /**
-   * Slots of maps whose list must be recomputed. Their members are deleted, because the new list may have another
+   * State slots of maps whose list must be recomputed. Their members are deleted, because the new list may have another
    * length.
    */
   readonly mapsToReset: ReadonlySet<number>;
-  /** Slots of tasks that were scheduled or sent, and whose arguments are lost. */
+  /** State slots of tasks that were scheduled or sent, and whose arguments are lost. */
   readonly callLost: ReadonlySet<number>;
 }
 
@@ -47,11 +47,11 @@ interface Search {
   readonly plan: Plan;
   readonly state: RunState;
   readonly isSameRound: boolean;
-  /** The states of elements, by slot. */
+  /** The states of elements, by state slot. */
   readonly states: Evaluation['states'];
   readonly again: Set<number>;
   readonly mapsToReset: Set<number>;
-  /** Memoizes whether an element's value is available, by slot. */
+  /** Memoizes whether an element's value is available, by state slot. */
   readonly answers: Map<number, boolean>;
 }
 

@@ -1,5 +1,5 @@
-// Computes the state slots with which an ended run starts its next round after `retryFailed`: whatever did not succeed
-// is reset, and whatever succeeded is kept.
+// Computes the state slots (the stored state of each task) with which an ended run starts its next round, the try that
+// `retryFailed` requests: whatever did not succeed is reset, and whatever succeeded is kept.
 import { parallelMembersOf } from '#core/canvas/members.ts';
 import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
 import { hasBegun } from '../decide/cleared-by-task.ts';
@@ -34,7 +34,7 @@ export function newRoundSlots(view: RunView): Slots {
 interface Renewal {
   readonly view: RunView;
   readonly slots: Slots;
-  /** Memoizes whether a cancel ended something within an element, by slot. */
+  /** Memoizes whether a cancel ended something within an element, by state slot. */
   readonly held: Map<number, boolean>;
 }
 

@@ -1,11 +1,11 @@
-// Serializes the layout of a run's expanded maps (where their members have their state slots) for the checkpoint in a
-// Workflow's status.
+// Serializes the layout of a run's expanded maps (where their members have their state slots, which store each task's
+// state) for the checkpoint, the copy of the run's state in a Workflow's status.
 import { decodeBase64Url, encodeBase64Url } from '#core/base/base64url.ts';
 import { UnpackError, type VarintWriter, type VarintReader } from '#core/base/varint.ts';
 import { endOf, mapsInOrder, type ExpandedMap, type ExpandedMaps } from '../state/expanded-map.ts';
 import { decodeGroups } from '../state/item-groups.ts';
 
-/** More slots than any run has. A checkpoint that claims more is corrupt. */
+/** More state slots than any run has. A checkpoint that claims more is corrupt. */
 export const maxCheckpointSlots = 2 ** 21;
 
 /** Writes each map as four numbers. */
@@ -32,8 +32,8 @@ const emptyMap: ExpandedMap = { base: 0, count: 0, width: 0 };
 
 /**
  * A more compact form for runs with inner maps, of which there may be thousands. Most take two bytes: the distance from
- * the slot of the previous map, and the count. Only an irregular map also has base and width, because its members do
- * not follow those of the previous one, or have another width.
+ * the state slot of the previous map, and the count. Only an irregular map also has base and width, because its members
+ * do not follow those of the previous one, or have another width.
  */
 export function packManyMaps(numbers: VarintWriter, maps: ExpandedMaps): void {
   numbers.add(maps.size);

@@ -1,5 +1,6 @@
-// Recovers a run of which Redis has lost only results, while its state slots are intact. Results that the operator
-// still has in memory are written back, and tasks whose results are gone but still needed run again.
+// Recovers a run of which Redis has lost only results, while its state slots (the stored state of each task) are
+// intact. Results that the operator still has in memory are written back, and tasks whose results are gone but still
+// needed run again.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { StoredRun } from '../state/advance.ts';
 import { forEachTaskSlot } from '../state/layout.ts';
@@ -12,7 +13,7 @@ export interface ValueLoss {
   readonly nowTicks: number;
   /** The operator's in-memory copy of the run. Results that it still has are written back. */
   readonly remembered?: StoredRun | undefined;
-  /** Slots of tasks whose results are known to be lost. By default, every needed result is checked. */
+  /** State slots of tasks whose results are known to be lost. By default, every needed result is checked. */
   readonly lost?: ReadonlySet<number>;
 }
 
@@ -46,7 +47,7 @@ function lacksResults(plan: Plan, { slots, kept, maps }: StoredRun): boolean {
   return lacks;
 }
 
-/** Writes back the in-memory results of tasks whose slots have not changed since. Returns how many. */
+/** Writes back the in-memory results of tasks whose state slots have not changed since. Returns how many. */
 function restoreResults(draft: RepairDraft, remembered: StoredRun): number {
   let count = 0;
   for (const [at, text] of remembered.kept) {

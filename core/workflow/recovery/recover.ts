@@ -1,6 +1,6 @@
 // Decides how a run continues after Redis has lost its state. It rebuilds the run from the operator's memory, or from
-// the checkpoint in the Workflow's status and what is left in Redis, and starts a new round in which unfinished tasks
-// are sent again.
+// the checkpoint in the Workflow's status and what is left in Redis, and starts a new round (one try of the run) in
+// which unfinished tasks are sent again.
 import { maxRound } from '#core/base/task-id.ts';
 import { planVersion, type MapStep, type Plan } from '#core/canvas/plan.ts';
 import type { RunHead, StoredRun } from '../state/advance.ts';
@@ -34,8 +34,8 @@ export interface RecoveredRun {
 
 /**
  * Continues a run in a new round, from the last acknowledged state that an operator has in memory. What has ended stays
- * ended, except in the slots `lost`, whose tasks run again. What was in flight is sent again. Returns undefined if no
- * further round is possible.
+ * ended, except in the state slots `lost`, whose tasks run again. What was in flight is sent again. Returns undefined
+ * if no further round is possible.
  */
 export function recoveredRun(
   plan: Plan,
@@ -120,7 +120,7 @@ function isOfPlan(plan: Plan, checkpoint: Checkpoint, digest: string): boolean {
   return roundsAt.length === round && isValidLayout(plan, maps) && slots.length <= slotCount(plan, maps) * slotBytes;
 }
 
-/** Whether these maps match the plan, and none of their slots overlap. */
+/** Whether these maps match the plan, and none of their state slots overlap. */
 function isValidLayout(plan: Plan, maps: ExpandedMaps): boolean {
   let free = plan.steps.length;
   for (const slot of mapsInOrder(maps)) {
@@ -144,10 +144,11 @@ function enclosingMapStep(maps: ExpandedMaps, slot: number): number {
   return enclosingMap === undefined ? -1 : stepMemberOfSlot(maps, enclosingMap).step;
 }
 
-/** Marks slots of the stored run as ended if they had ended according to status. Only stored results are used. */
+/** Marks state slots of the stored run as ended if they had ended according to status. Only stored results are used. */
 function merged(plan: Plan, stored: StoredRun, remembered: StoredRun): StoredRun {
   const all = new Map([...remembered.maps, ...stored.maps]);
-  // The slot of an inner map refers to another member if an enclosing map is laid out differently in the stored run.
+  // The state slot of an inner map refers to another member if an enclosing map is laid out differently in the stored
+  // run.
   const both = new Map([...all].filter(([slot]) => stored.maps.has(slot) || isSameMember(slot, all, remembered.maps)));
   const maps = isValidLayout(plan, both) ? both : stored.maps;
   const slots = paddedSlots(plan, { ...stored, maps });

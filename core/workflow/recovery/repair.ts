@@ -20,7 +20,7 @@ export function repairDraftOf(plan: Plan, run: StoredRun): RepairDraft {
   return { slots: paddedSlots(plan, run), kept: new Map(run.kept), maps: new Map(run.maps) };
 }
 
-/** Returns the slots of a run, padded with zeros to their full length. */
+/** Returns the state slots of a run, padded with zeros to their full length. */
 export function paddedSlots(plan: Plan, { slots, maps }: Pick<StoredRun, 'slots' | 'maps'>): Slots {
   const padded = new Uint8Array(slotCount(plan, maps) * slotBytes);
   padded.set(slots.subarray(0, padded.length));
@@ -31,7 +31,7 @@ export interface RerunOptions extends Pick<RunHead, 'cancelled' | 'begunAtMs'> {
   /** Whether the run stays in its round. Then a task that runs again needs a new attempt to get a new id. */
   readonly isSameRound: boolean;
   readonly nowTicks: number;
-  /** Slots of finished tasks that must run again in any case. */
+  /** State slots of finished tasks that must run again in any case. */
   readonly lost: Iterable<number>;
 }
 
@@ -69,7 +69,7 @@ function resetTasks(draft: RepairDraft, finished: Iterable<number>, isSameRound:
   let count = 0;
   for (const at of finished) {
     const { state, attempt, lost } = readSlot(draft.slots, at);
-    // The slot may belong to a map whose members were just deleted. It is zero then.
+    // The state slot may belong to a map whose members were just deleted. It is zero then.
     if (!hasEnded(state)) continue;
     const next = isSameRound ? { attempt: attempt + 1, lost: Math.min(lost + 1, 15) } : { attempt: 0, lost: 0 };
     draft.slots.set(encodeSlot({ state: 'Waiting', carried: false, atTicks: 0, ...next }), at * slotBytes);

@@ -1,5 +1,5 @@
-// The rules of `restore`, the run store's operation that writes a whole run back to a Redis that has lost it. It is
-// fenced, and never overwrites a run of the same or a newer revision.
+// The rules of `restore`, the run store's operation that writes a whole run back to a Redis that has lost it. It checks
+// a fencing token against stale leaders, and never overwrites a run of the same or a newer revision.
 import type { StoredRun } from '../state/advance.ts';
 import type { RetainedText } from '../state/unfetched-texts.ts';
 

@@ -1,5 +1,5 @@
-// Starts a new round of an ended run with `retryItems`: the failed items of maps run again, even if their failure was
-// tolerated, and so does every step after them.
+// Starts a new round (another try) of an ended run with `retryItems`: the failed items of maps run again, even if their
+// failure was tolerated, and so does every step after them.
 import { maxRound } from '#core/base/task-id.ts';
 import { membersOf, parallelMembersOf } from '#core/canvas/members.ts';
 import { stepAt, type ChordStep, type GroupStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
@@ -20,9 +20,9 @@ export interface RoundRequest {
 }
 
 /**
- * Returns the run in its new round, or undefined if no further round is possible. It resets those slots in addition to
- * the ones that `newRoundSlots` resets. A later map is expanded again, because its list may differ. `advance` cannot
- * undo an expansion, so the whole run is written.
+ * Returns the run in its new round, or undefined if no further round is possible. It resets those state slots in
+ * addition to the ones that `newRoundSlots` resets. A later map is expanded again, because its list may differ.
+ * `advance` cannot undo an expansion, so the whole run is written.
  */
 export function retryItemsRound(
   view: RunView,
@@ -46,7 +46,7 @@ interface Search {
   readonly plan: Plan;
   readonly state: Pick<RunState, 'slots' | 'maps'>;
   readonly cleared: number[];
-  /** Slots of maps whose members are deleted. */
+  /** State slots of maps whose members are deleted. */
   readonly mapsToReset: Set<number>;
 }
 

@@ -1,6 +1,6 @@
 // Lists the task ids under which an ended run has results in the result backend, so that the garbage collector can
-// delete those that are duplicates. The ids are derived from the state slots alone, so they can be found after the
-// run's spec is gone.
+// delete those that are duplicates. The ids are derived from the state slots (the stored state of each task) alone, so
+// they can be found after the run's spec is gone.
 import { endedTaskId, hasClientId, rootIdOf, taskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { StoredRun } from '../state/advance.ts';
 import { stepMemberOfSlot } from '../state/expanded-map.ts';
@@ -27,7 +27,7 @@ export interface ResultsAtDeletion {
   readonly duplicates: readonly string[];
 }
 
-/** Whether no slot records a failure. If such a run has succeeded, no further round can follow. */
+/** Whether no state slot records a failure. If such a run has succeeded, no further round can follow. */
 export function hasNoFailure({ slots }: EndedRun): boolean {
   for (let at = 0; at < slots.length / slotBytes; at += 1)
     if (!['Waiting', 'Succeeded', 'PassedOver'].includes(slotStateAt(slots, at))) return false;
@@ -62,7 +62,7 @@ export function resultsAtDeletion(run: EndedRun, hasClientOutcome: boolean): Res
   const [tasks, rootId] = [startedTasks(run), rootIdOf(identityOf(run))];
   const ids = [rootId, ...tasks.map(({ id }) => id)];
   if (!tasks.some(({ slot }) => slot.given)) return { ids, readable: ids, duplicates: [] };
-  // A further round resets the slots of failed tasks, but their first attempts have left results.
+  // A further round resets the state slots of failed tasks, but their first attempts have left results.
   const aliased = tasks.filter(({ slot }) => slot.given === true || head.round > 0);
   const firstIds = aliased.map(({ at }) =>
     taskIdOf({ run48, round: 0 }, { ...stepMemberOfSlot(run.maps, at), attempt: 0 }),

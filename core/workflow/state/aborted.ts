@@ -8,15 +8,15 @@ import type { RunState } from './run-state.ts';
 import { hasEnded, readSlot, slotStateAt, type Slot, type Slots } from './slots.ts';
 
 /*
- * Returns the slot of an aborted composite, which ends with attempt 1. That distinguishes it from a composite that
- * ended before it began, even in a checkpoint, which stores no flags.
+ * Returns the state slot of an aborted composite, which ends with attempt 1. That distinguishes it from a composite
+ * that ended before it began, even in a checkpoint, which stores no flags.
  */
 
 export function abortedSlot(state: 'Failed' | 'Continued', atTicks: number): Slot {
   return { state, lost: 0, carried: false, attempt: 1, atTicks };
 }
 
-/** Whether the composite in slot `at` has aborted. */
+/** Whether the composite in state slot `at` has aborted. */
 export function hasAborted(slots: Slots, at: number): boolean {
   return hasEnded(slotStateAt(slots, at)) && readSlot(slots, at).attempt === 1;
 }

@@ -1,6 +1,6 @@
 // The stored form of a run, and the rules of `advance`, the atomic operation by which the engine changes it. One call
 // records outcomes and publishes the messages that follow from them. It is rejected unless the run's revision and the
-// shard's fence are current, so a stale operator cannot write.
+// fencing token of its shard (one of 256 groups of runs) are current, so a stale operator cannot write.
 import type { Destination } from './destination.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
@@ -40,8 +40,8 @@ export interface StoredRun {
   readonly head: RunHead;
   readonly slots: Slots;
   /**
-   * The retained results and failures, by slot index. For long texts, or if there are many, a store returns only their
-   * lengths. Failures are always complete.
+   * The retained results and failures, by state slot index. For long texts, or if there are many, a store returns only
+   * their lengths. Failures are always complete.
    */
   readonly kept: ReadonlyMap<number, RetainedText>;
   readonly maps: ExpandedMaps;
@@ -54,9 +54,9 @@ export interface StoredRun {
   readonly outbox: readonly string[];
 }
 
-/** A change of one slot, and the result or failure that is retained with it. */
+/** A change of one state slot, and the result or failure that is retained with it. */
 export interface SlotRecord {
-  /** Slot index. */
+  /** State slot index. */
   readonly at: number;
   readonly slot: Slot;
   readonly keep?: JsonText;
@@ -80,7 +80,7 @@ export type Dispatch =
   | { readonly by: 'Outbox'; readonly entry: string };
 
 export interface Publish {
-  /** Slot index. */
+  /** State slot index. */
   readonly at: number;
   readonly slot: Slot;
   readonly dispatch: Dispatch;
@@ -89,18 +89,18 @@ export interface Publish {
 }
 
 /**
- * A map whose members are now known. The slots grow to hold them, all of them waiting, so `base` lies after every
+ * A map whose members are now known. The state slots grow to hold them, all of them waiting, so `base` lies after every
  * existing slot. When a map is expanded again, the texts retained for its earlier members are deleted.
  */
 export interface Expansion extends ExpandedMap {
-  /** The slot of the map. For an outermost map that is its step. */
+  /** The state slot of the map. For an outermost map that is its step. */
   readonly step: number;
   /** The map is in the `each` of another map. Such a map is never expanded again. */
   readonly isInner?: true;
 }
 
 export interface NewRound {
-  /** All slots of the run. They replace the stored ones. */
+  /** All state slots of the run. They replace the stored ones. */
   readonly slots: Slots;
   /** When it begins, in ticks since the run began. */
   readonly atTicks: number;
@@ -128,7 +128,7 @@ export interface AdvanceRequest {
 
 export type AdvanceResponse =
   | { readonly ok: true; readonly rev: number }
-  /** The run's Redis lost data: the head is gone, or the slots are, and the head is useless without them. */
+  /** The run's Redis lost data: the head is gone, or the state slots are, and the head is useless without them. */
   | { readonly ok: false; readonly refusal: 'HeadMissing' }
   /** Another operator has taken over this shard. */
   | { readonly ok: false; readonly refusal: 'StaleFence'; readonly fence: number }
@@ -158,8 +158,8 @@ const copying: WriteStrategy = {
 };
 
 /**
- * Applies a request to one run atomically, in this order: a new round's slots, expansions, records, publishes. `stored`
- * is not modified unless `writing` does so.
+ * Applies a request to one run atomically, in this order: a new round's state slots, expansions, records, publishes.
+ * `stored` is not modified unless `writing` does so.
  *
  * The Lua script in `io/runs/redis` follows the same rules, which `test/conformance/run-store/run-store.test.ts` checks. What
  * concerns more than one run is left to the store, which does it when `next` is given: it pushes messages, and
@@ -207,7 +207,7 @@ function withExpansions(maps: ExpandedMaps, expansions: readonly Expansion[]): E
   return new Map([...maps, ...expansions.map((each) => [each.step, expandedOf(each)] as const)]);
 }
 
-/** Grows the slots with zeros, as `SETRANGE` grows a string in Redis. A slot of zeros is a waiting one. */
+/** Grows the state slots with zeros, as `SETRANGE` grows a string in Redis. A slot of zeros is a waiting one. */
 function expandedSlots(slots: Slots, expansions: readonly Expansion[]): Slots {
   const size = expansions.reduce((max, { base, count, width }) => Math.max(max, (base + count * width) * slotBytes), 0);
   if (size <= slots.length) return slots;
@@ -248,7 +248,7 @@ function nextOutbox(outbox: StoredRun['outbox'], entries: readonly string[]): St
   return entries.length === 0 ? outbox : [...outbox, ...entries];
 }
 
-/** The first outcome that is recorded for a slot is final, even when the same request has a second one. */
+/** The first outcome that is recorded for a state slot is final, even when the same request has a second one. */
 function acceptedRecords(slots: Slots, records: readonly SlotRecord[]): readonly SlotRecord[] {
   const ended = new Set<number>();
   return records.filter(({ at, slot }) => {

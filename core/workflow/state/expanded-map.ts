@@ -1,12 +1,12 @@
-// The layout of map members in a run's array of state slots. A map's size may be known only at run time, so its members
-// get their slots when it is expanded, after all existing ones. This file converts between a slot index and a step and
-// member.
+// The layout of map members in a run's array of state slots (the stored state of each task). A map's size may be known
+// only at run time, so its members get their slots when it is expanded, after all existing ones. This file converts
+// between a slot index and a step and member.
 
 /**
- * Where the members of an expanded map have their slots: from slot `base` on, `width` slots for each member. The steps
- * of the map's `each` are numbered right after the map. Its `nth` member has step `s` in slot `base + nth × width + s −
- * (map + 1)`. The steps inside an inner map do not use these slots: that map gets its own when it is expanded, once for
- * each member of the outer one.
+ * Where the members of an expanded map have their state slots: from slot `base` on, `width` slots for each member. The
+ * steps of the map's `each` are numbered right after the map. Its `nth` member has step `s` in slot `base + nth × width
+ * + s − (map + 1)`. The steps inside an inner map do not use these slots: that map gets its own when it is expanded,
+ * once for each member of the outer one.
  */
 export interface ExpandedMap {
   readonly base: number;
@@ -19,15 +19,15 @@ export interface ExpandedMap {
 }
 
 /**
- * Keyed by the slot of the map, which is its step unless it is an inner map. An index is cached for each instance, so
- * copy it to add a map.
+ * Keyed by the state slot of the map, which is its step unless it is an inner map. An index is cached for each
+ * instance, so copy it to add a map.
  */
 export type ExpandedMaps = ReadonlyMap<number, ExpandedMap>;
 
 /**
- * The step and member that a slot belongs to. `member` is 0 for a step outside maps. In an inner map it is `outer +
- * outerCount × inner`, and so on for deeper ones. So it does not depend on the order in which maps are expanded, and it
- * also determines the member of each enclosing map.
+ * The step and member that a state slot belongs to. `member` is 0 for a step outside maps. In an inner map it is
+ * `outer + outerCount × inner`, and so on for deeper ones. So it does not depend on the order in which maps are
+ * expanded, and it also determines the member of each enclosing map.
  */
 export interface StepMember {
   readonly step: number;
@@ -42,11 +42,11 @@ export interface OwningMap {
 
 interface MapIndex {
   readonly size: number;
-  /** The slots of the maps in the order of their bases, and these bases. */
+  /** The state slots of the maps in the order of their bases, and these bases. */
   readonly slots: readonly number[];
   readonly bases: readonly number[];
   readonly outermost: readonly OwningMap[];
-  /** The slot after those of all members. */
+  /** The state slot after those of all members. */
   readonly end: number;
 }
 
@@ -72,17 +72,17 @@ function indexOf(maps: ExpandedMaps): MapIndex {
   return index;
 }
 
-/** The slot after those of a map's members. */
+/** The state slot after those of a map's members. */
 export function endOf(expanded: ExpandedMap | undefined): number {
   return expanded === undefined ? 0 : expanded.base + expanded.count * expanded.width;
 }
 
-/** The slot after those of all members. 0 if no map is expanded. */
+/** The state slot after those of all members. 0 if no map is expanded. */
 export function endOfMaps(maps: ExpandedMaps): number {
   return maps.size === 0 ? 0 : indexOf(maps).end;
 }
 
-/** The slots of all maps. Each comes after the map that contains it. */
+/** The state slots of all maps. Each comes after the map that contains it. */
 export function mapsInOrder(maps: ExpandedMaps): readonly number[] {
   return indexOf(maps).slots;
 }
@@ -91,7 +91,7 @@ export function hasInnerMaps(maps: ExpandedMaps): boolean {
   return maps.size > 1 && indexOf(maps).outermost.length < maps.size;
 }
 
-/** The slot of the map to whose members a slot belongs. Undefined for a slot outside of every expanded map. */
+/** The state slot of the map to whose members a slot belongs. Undefined for a slot outside of every expanded map. */
 export function enclosingMapOf(maps: ExpandedMaps, at: number): number | undefined {
   if (maps.size === 0) return undefined;
   const { slots, bases } = indexOf(maps);
@@ -106,12 +106,12 @@ export function enclosingMapOf(maps: ExpandedMaps, at: number): number | undefin
   return enclosing !== undefined && enclosing < at && at < endOf(maps.get(enclosing)) ? enclosing : undefined;
 }
 
-/** Whether the map in this slot is in the `each` of another one. */
+/** Whether the map in this state slot is in the `each` of another one. */
 export function isInnerMap(maps: ExpandedMaps, slot: number): boolean {
   return hasInnerMaps(maps) && enclosingMapOf(maps, slot) !== undefined;
 }
 
-/** The slots of these maps and of all expanded maps within them. */
+/** The state slots of these maps and of all expanded maps within them. */
 export function mapsWithin(maps: ExpandedMaps, outer: Iterable<number>): ReadonlySet<number> {
   const found = new Set(outer);
   if (!hasInnerMaps(maps)) return found;
@@ -123,17 +123,17 @@ export function owningMap(maps: ExpandedMaps, step: number): OwningMap | undefin
   return indexOf(maps).outermost.find(({ map, expanded }) => step > map && step <= map + expanded.width);
 }
 
-/** The number to add to the index of a step within a map's `each` to get its slot for the `nth` member. */
+/** The number to add to the index of a step within a map's `each` to get its state slot for the `nth` member. */
 export function memberOffset(map: number, { base, width }: ExpandedMap, nth: number): number {
   return base + nth * width - (map + 1);
 }
 
-/** For a step outside of maps, the slot has the same number as the step. Not for steps of inner maps: see `slotOf`. */
+/** Outside of maps, a step's state slot has the number of the step. Not for steps of inner maps: see `slotOf`. */
 export function slotIndexWithin(owner: OwningMap | undefined, { step, member }: StepMember): number {
   return owner === undefined ? step : step + memberOffset(owner.map, owner.expanded, member);
 }
 
-/** Inverse of `slotOf`. A slot outside of every expanded map belongs to the step of the same number. */
+/** Inverse of `slotOf`. A state slot outside of every expanded map belongs to the step of the same number. */
 export function stepMemberOfSlot(maps: ExpandedMaps, at: number): StepMember {
   const { step, member } = locate(maps, at);
   return { step, member };
@@ -155,7 +155,7 @@ function locate(maps: ExpandedMaps, at: number): StepMember & { readonly stride:
 }
 
 /**
- * Whether a slot belongs to the same member in both layouts. After data loss, a map may have been expanded twice,
+ * Whether a state slot belongs to the same member in both layouts. After data loss, a map may have been expanded twice,
  * differently.
  */
 export function isSameMember(at: number, here: ExpandedMaps, there: ExpandedMaps): boolean {

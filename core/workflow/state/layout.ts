@@ -1,12 +1,12 @@
-// Finds the state slot of a step in a run, and iterates over slots. A run has one slot for each step of its plan,
-// followed by the slots of the members of its expanded maps.
+// Finds the state slot (8 bytes of stored state) of a step in a run, and iterates over slots. A run has one slot for
+// each step of its plan, followed by the slots of the members of its expanded maps.
 import { stepAt, type Plan, type PlanStep, type TaskStep } from '#core/canvas/plan.ts';
 import { mapInstanceAt, mapInstancesOf, nthOf } from './map-instance.ts';
 import { endOfMaps, memberOffset, type StepMember, type ExpandedMaps } from './expanded-map.ts';
 
 /**
- * Returns the slot of one member of a step. `member` may also be that of a step in an inner map, so a step that runs
- * once ignores it. Throws RangeError within a map that has not been expanded.
+ * Returns the state slot of one member of a step. `member` may also be that of a step in an inner map, so a step that
+ * runs once ignores it. Throws RangeError within a map that has not been expanded.
  */
 export function slotOf(plan: Plan, maps: ExpandedMaps, step: number, member: number): number {
   const { map } = stepAt(plan, step);
@@ -29,19 +29,19 @@ export function memberSlotOf(plan: Plan, maps: ExpandedMaps, { step, member }: S
 }
 
 /**
- * Returns the slot of a task's member, or undefined if there is none. The step and member may come from an untrusted
- * task id.
+ * Returns the state slot of a task's member, or undefined if there is none. The step and member may come from an
+ * untrusted task id.
  */
 export function taskSlotOf(plan: Plan, maps: ExpandedMaps, at: StepMember): number | undefined {
   return plan.steps[at.step]?.kind === 'Task' ? memberSlotOf(plan, maps, at) : undefined;
 }
 
-/** The number of slots of a run: one for each step, and those of its maps' members. */
+/** The number of state slots of a run: one for each step, and those of its maps' members. */
 export function slotCount(plan: Plan, maps: ExpandedMaps): number {
   return Math.max(plan.steps.length, endOfMaps(maps));
 }
 
-/** Calls `visit` for every slot of a task, in and outside of expanded maps, step by step and in the order of the items. */
+/** Calls `visit` for every state slot of a task, in and outside of expanded maps, step by step and in item order. */
 export function forEachTaskSlot(
   plan: Plan,
   maps: ExpandedMaps,
@@ -50,7 +50,7 @@ export function forEachTaskSlot(
   for (const step of plan.steps) if (step.kind === 'Task') forEachSlotOf(plan, maps, step, visit);
 }
 
-/** Like `forEachTaskSlot`, but also for the slots of composites. */
+/** Like `forEachTaskSlot`, but also for the state slots of composites. */
 export function forEachSlot(
   plan: Plan,
   maps: ExpandedMaps,
@@ -59,7 +59,7 @@ export function forEachSlot(
   for (const step of plan.steps) forEachSlotOf(plan, maps, step, visit);
 }
 
-/** Calls `visit` for every slot of one step. */
+/** Calls `visit` for every state slot of one step. */
 export function forEachSlotOf<S extends PlanStep>(
   plan: Plan,
   maps: ExpandedMaps,

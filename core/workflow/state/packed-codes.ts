@@ -1,5 +1,6 @@
 // Compresses an array of small integers with few distinct values, using run lengths and bit-packed palettes.
-// Checkpoints use it for the states of a run's slots, and maps for the groups of their items.
+// Checkpoints (copies of a run's state in its status) use it for the states of the tasks, and maps for the groups of
+// their items.
 import { VarintWriter, UnpackError, type VarintReader } from '#core/base/varint.ts';
 
 /** Codes are packed in groups of this size. Equal ones are written once, mixed ones with a few bits each. */

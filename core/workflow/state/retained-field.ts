@@ -1,5 +1,5 @@
-// Maps a state slot to the field of the run's Redis hash in which its result or failure is retained, and back. A field
-// has the form `step:member`.
+// Maps a state slot (the stored state of one task) to the field of the run's Redis hash in which its result or failure
+// is retained, and back. A field has the form `step:member`.
 import {
   enclosingMapOf,
   isInnerMap,
@@ -10,7 +10,7 @@ import {
   type StepMember,
 } from './expanded-map.ts';
 
-/** Returns the two numbers of a slot's field. Within an inner map they are the slot index and 0, as outside maps. */
+/** Returns the two numbers of a state slot's field. In an inner map they are its index and 0, as outside maps. */
 export function retainedFieldParts(maps: ExpandedMaps, slot: number): StepMember {
   return isInnerMap(maps, enclosingMapOf(maps, slot) ?? -1) ? { step: slot, member: 0 } : stepMemberOfSlot(maps, slot);
 }

@@ -6,8 +6,8 @@ import { slotStateAt } from '../state/slots.ts';
 
 /**
  * Describes, for a Workflow's status, which tasks ended their chain early or cleared their callbacks, as Celery allows
- * through `self.request`. Returns undefined if none did. It is derived from the slots: an element without `when` can be
- * PassedOver only by such a task.
+ * through `self.request`. Returns undefined if none did. It is derived from the state slots (the stored state of each
+ * task): an element without `when` can be PassedOver only by such a task.
  */
 export function describeEndedChains({ plan, state, evaluation }: RunView): string | undefined {
   if (!evaluation.states.includes('PassedOver')) return undefined;

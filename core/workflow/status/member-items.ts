@@ -34,8 +34,8 @@ export function itemsWithValues(view: View, { step, member }: InMap, maxCharacte
 }
 
 /**
- * Returns the item indexes of a member as far as the slots determine them. The length of the last chunk is known only
- * from the list, so only its first item is returned.
+ * Returns the item indexes of a member as far as the state slots determine them. The length of the last chunk is known
+ * only from the list, so only its first item is returned.
  */
 export function itemsWithoutValues(view: View, { step, member }: InMap): readonly MapItemView[] {
   const { plan, state } = view;

@@ -103,8 +103,8 @@ function scanSlice({ row, first, end }: RowSlice, view: RunView, nowTicks: numbe
 }
 
 function deadlineOf({ plan, state }: RunView, step: TaskStep, member: number, slot: Slot): Deadline | undefined {
-  // A scheduled task of a cancelled run or an aborted element is never sent. Its slot stays as it is, and no limit ends
-  // it.
+  // A scheduled task of a cancelled run or an aborted element is never sent. Its state slot stays as it is, and no
+  // limit ends it.
   if (slot.state === 'Scheduled' && isCancelledOrAborted(plan, state, { step: step.index, member })) return undefined;
   const deadlines =
     slot.state === 'Running' ? runningDeadlines(step, slot) : waitingDeadlines(step, slot, state.begunAtMs);

@@ -43,7 +43,7 @@ export interface RunReport {
   readonly lost?: LostStatus | undefined;
   readonly stopped?: VerdictInput['stopped'];
   readonly blocked?: VerdictInput['blocked'];
-  /** Returns why no worker takes a slot's task from its queue, if that needs a user's intervention. */
+  /** Returns why no worker takes a state slot's task from its queue, if that needs a user's intervention. */
   readonly causeOf?: ((slot: number) => QueueCause | undefined) | undefined;
   readonly error?: VerdictInput['error'];
   readonly silentWorker?: WorkflowStatus['silentWorker'];

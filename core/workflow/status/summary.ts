@@ -1,5 +1,5 @@
-// Aggregates the state slots of a run into the task counts and the lists of failures, handlers and steps that a
-// Workflow's status shows.
+// Aggregates the state slots (the stored state of each task) of a run into the task counts and the lists of failures,
+// handlers and steps that a Workflow's status shows.
 import { defined } from '#core/base/defined.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import { strictJson } from '#core/base/python-json.ts';
@@ -50,7 +50,7 @@ export interface Summary {
   readonly stopped?: StepFailure;
 }
 
-/** What one scan of all slots finds. */
+/** What one scan of all state slots finds. */
 interface Tally {
   done: number;
   total: number;

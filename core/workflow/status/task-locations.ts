@@ -17,13 +17,13 @@ import type { StepMember } from '../state/expanded-map.ts';
 /** The location of a task, as far as it is known. */
 type TaskLocation = Pick<StepStatus, 'member' | 'queue' | 'pool' | 'worker'>;
 
-/** The nodename of the worker that runs or ran a task, and for which attempt, by slot. */
+/** The nodename of the worker that runs or ran a task, and for which attempt, by state slot. */
 export type WorkersBySlot = ReadonlyMap<number, { readonly attempt: number; readonly worker: string }>;
 
 export interface LocationSource {
   readonly view: RunView;
   readonly workers?: WorkersBySlot | undefined;
-  /** Returns the TaskQueue of a slot's task, or undefined while there is none. */
+  /** Returns the TaskQueue of a state slot's task, or undefined while there is none. */
   readonly queueOf?: ((slot: number) => string | undefined) | undefined;
 }
 
@@ -76,8 +76,8 @@ function locationOfMap(source: LocationSource, map: number): TaskLocation {
 }
 
 /**
- * Returns the first slot of the members. With inner maps that slot may have no queue, so the first due task within is
- * used.
+ * Returns the first state slot of the members. With inner maps that slot may have no queue, so the first due task
+ * within is used.
  */
 function firstDueOf({ plan, state, evaluation }: RunView, map: number): number | undefined {
   const step = stepAt(plan, map);

@@ -1,5 +1,5 @@
-// Reconstructs when the steps of a run became due and when they ended. A state slot stores only the time of its last
-// change, so a step's due time is derived from the end times of its dependencies.
+// Reconstructs when the steps of a run became due and when they ended. A state slot (the stored state of one task) has
+// only the time of its last change, so a step's due time is derived from the end times of its dependencies.
 import { isHandler } from '#core/canvas/members.ts';
 import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { membersAt } from '../state/map-instance.ts';
@@ -16,7 +16,7 @@ export class TaskTimes {
   readonly #roundsAt: readonly number[];
   /** For each step, the one before it in its chain; -1 if there is none. */
   readonly #before: Int32Array;
-  /** When each composite ended, by slot. */
+  /** When each composite ended, by state slot. */
   readonly #ends = new Map<number, number>();
   #endBeforeFinally: number | undefined;
 

@@ -4,7 +4,7 @@ import type { Plan, TaskStep } from '#core/canvas/plan.ts';
 import { mapInstancesOf, memberAt } from '../state/map-instance.ts';
 import { memberOffset, type ExpandedMaps } from '../state/expanded-map.ts';
 
-/** A sequence of tasks with a time limit, in the order of their slots. */
+/** A sequence of tasks with a time limit, in the order of their state slots. */
 export interface TimeLimitedRow {
   readonly count: number;
   readonly taskAt: (ordinal: number) => { readonly step: TaskStep; readonly member: number; readonly at: number };

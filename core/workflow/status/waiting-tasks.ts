@@ -26,14 +26,14 @@ function waits({ state }: { readonly state: string }): boolean {
   return state === 'Queued' || state === 'Held';
 }
 
-/** Returns the slot of a map's first task that was sent and has not started, if there is one. */
+/** Returns the state slot of a map's first task that was sent and has not started, if there is one. */
 export function queuedMember({ maps, slots }: RunState, map: number): readonly number[] {
   for (const [base, end] of slotsOfMap(maps, map))
     for (let at = base; at < end; at += 1) if (slotStateAt(slots, at) === 'Published') return [at];
   return [];
 }
 
-/** Returns the ranges of slots that belong to the members of an outermost map, including those of inner maps. */
+/** Returns the ranges of state slots that belong to the members of an outermost map, including those of inner maps. */
 export function slotsOfMap(maps: RunState['maps'], map: number): readonly (readonly [base: number, end: number])[] {
   if (!maps.has(map)) return [];
   return [...mapsWithin(maps, [map])].map((each) => [maps.get(each)?.base ?? 0, endOf(maps.get(each))]);

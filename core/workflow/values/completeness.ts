@@ -1,5 +1,6 @@
-// Determines from the state slots whether an ended element completed, and so has a value of its own. A chain, group,
-// chord or map with `onFailure: Continue` in which something failed has the value null instead.
+// Determines from the state slots (the stored state of each task) whether an ended element completed, and so has a
+// value of its own. A chain, group, chord or map with `onFailure: Continue` in which something failed has the value
+// null instead.
 import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type MapStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { mapInstanceAt, memberAt } from '../state/map-instance.ts';

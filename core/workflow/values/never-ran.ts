@@ -1,5 +1,5 @@
-// Decides which result to store for a task of a sent canvas that never ran, for example because an earlier step failed.
-// The Celery client may be waiting on that task's id, and expects what Celery itself would have stored.
+// Decides which result to store for a task that never ran in a canvas that a Celery client sent, for example because an
+// earlier step failed. The client may be waiting on that task's id, and expects what Celery itself would have stored.
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import { isHandler } from '#core/canvas/members.ts';
 import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
@@ -40,7 +40,7 @@ function revokedAs(reason: string): UnsuccessfulResult {
 export class NeverRanEnds {
   readonly #view: RunView;
   readonly #idOf: (at: StepMember) => string;
-  /** Memoized by the slot of a composite. A wide body would otherwise search a wide header for each of its tasks. */
+  /** Memoized by a composite's state slot. A wide body would otherwise search a wide header for each of its tasks. */
   readonly #failures = new Map<number, NeverRanResult>();
 
   /** `idOf` returns the id by which the client knows a task. */

@@ -25,7 +25,7 @@ export class ReferenceList {
     this.#isFlat = isFlattened;
   }
 
-  /** Adds the result of this length that the run retains for a slot, or `only` some of its items. */
+  /** Adds the result of this length that the run retains for a state slot, or `only` some of its items. */
   addRetained(slot: number, length: number, only?: ItemSpan): void {
     const { step, member } = retainedFieldParts(this.#maps, slot);
     this.#length += length;

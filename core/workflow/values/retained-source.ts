@@ -7,7 +7,7 @@ import type { RunState } from '../state/run-state.ts';
 import { slotStateAt } from '../state/slots.ts';
 import { hasToleratedFailure } from './completeness.ts';
 
-/** A result that a run retains: its slot and its approximate length. */
+/** A result that a run retains: its state slot and its approximate length. */
 export interface RetainedSource {
   readonly slot: number;
   readonly length: number;

@@ -1,5 +1,6 @@
-// Decides which actions a Workflow or CanvasRun offers in its current state: suspend, resume, cancel, retry, resubmit
-// and promote. Resubmit creates a copy, and the others patch the spec.
+// Decides which actions a Workflow or CanvasRun (a run without a Workflow object) offers in its current state: suspend,
+// resume, cancel, retry, resubmit and promote (give it a Workflow). Resubmit creates a copy, and the others patch the
+// spec.
 import { apiVersion } from '#core/resources/api-group.ts';
 import { copyOfRun } from '#core/resources/workflow/copy-of-run.ts';
 import { patchCommand, pluginCommand, pluralOfRun } from '#core/why/suggested-commands.ts';

@@ -1,5 +1,5 @@
-// The charts on the page of a queue (depth, rates, oldest wait) or of a pool (pods, slots). They poll the data API for
-// the per-minute values of up to 24 hours.
+// The charts on the page of a queue (depth, rates, oldest wait) or of a pool (pods, worker slots). They poll the data
+// API for the per-minute values of up to 24 hours.
 import { useMemo } from 'react';
 import type { PoolPoint, QueuePoint } from '#core/resources/queue-contents/trend.ts';
 import { minuteMs } from '#core/trends/trend-codec.ts';

@@ -1,4 +1,4 @@
-// The table in which the dashboard shows costs, which are durations such as slot time and GPU time.
+// The table in which the dashboard shows costs, which are durations such as the time of worker slots and GPUs.
 import type { ReactNode } from 'react';
 import { formatTimeSpan } from '../text/format-time.ts';
 

@@ -1,5 +1,5 @@
-// Shows how much slot time and GPU time a run and each of its steps used. This is the Cost tab of a Workflow, and the
-// cost section of a past run.
+// Shows how much time of worker slots and GPUs a run and each of its steps used. This is the Cost tab of a Workflow,
+// and the cost section of a past run.
 import { useMemo } from 'react';
 import { numberedElements, type GraphElement } from '#core/canvas/graph-element.ts';
 import { costNumbersOf } from '#core/cost/run-cost.ts';

@@ -1,5 +1,5 @@
-// The dashboard's Costs page: the GPU time and slot time of each namespace and pool over a period, split into runs,
-// plain tasks and idle time.
+// The dashboard's Costs page: the time of GPUs and worker slots of each namespace and pool over a period, split into
+// runs, tasks outside any run, and idle time.
 import { Fragment } from 'react';
 import { costParts } from '#core/cost/charges.ts';
 import type { Route } from '../address/routes.ts';

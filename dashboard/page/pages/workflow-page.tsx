@@ -1,5 +1,5 @@
-// The dashboard page for one Workflow or CanvasRun: what it is waiting for or why it failed, its failures, and tabs
-// such as the graph and the timeline.
+// The dashboard page for one Workflow or CanvasRun (a run without a Workflow object): what it is waiting for or why it
+// failed, its failures, and tabs such as the graph and the timeline.
 import type { WorkflowRow } from '../../messages.ts';
 import { pageHref, type RouteOf } from '../address/routes.ts';
 import { useObservable } from '../connection/observable.ts';

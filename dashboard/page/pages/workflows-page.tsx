@@ -1,5 +1,5 @@
-// The dashboard's Workflows page: a live list of all Workflows and CanvasRuns that the user may see, newest first, with
-// a search field, state tabs and bulk actions.
+// The dashboard's Workflows page: a live list of all Workflows and CanvasRuns (runs without a Workflow object) that the
+// user may see, newest first, with a search field, state tabs and bulk actions.
 import { useDeferredValue, useMemo } from 'react';
 import type { WorkflowRow } from '../../messages.ts';
 import { useRowSelection } from '../actions/row-selection.tsx';

@@ -1,5 +1,5 @@
-// The section of a keyed queue's page that lists the keys with the most tasks, with their waiting, running and merged
-// counts.
+// The section of a keyed queue's page that lists the keys (`perKey` or `unique`) with the most tasks, with their
+// waiting, running and deduplicated counts.
 import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { BusyKey } from '#core/resources/queue-contents/parked.ts';

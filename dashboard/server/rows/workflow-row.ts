@@ -1,5 +1,5 @@
 // Converts a Workflow to the compact row of the dashboard's list. The server streams these rows to browsers, and the
-// page builds them for CanvasRuns.
+// page builds them for CanvasRuns (runs without a Workflow object).
 import { defined } from '#core/base/defined.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

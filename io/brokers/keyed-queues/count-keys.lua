@@ -1,5 +1,5 @@
--- Counts the waiting and running messages of a keyed queue by key. Each call scans one batch of keys, and changes
--- nothing.
+-- Counts the waiting and running messages of a keyed queue (a TaskQueue with `perKey` or `unique`) by key. Each call
+-- scans one batch of keys, and changes nothing.
 --
 -- ARGV: the key prefix, the queue, and from the second call on the cursors that the previous call returned.
 -- Returns three lists. A key or a call may appear twice.

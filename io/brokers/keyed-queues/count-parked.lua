@@ -1,4 +1,5 @@
--- Counts the parked messages of a keyed queue, which wait in its per-key queues in Redis.
+-- Counts the parked messages of a keyed queue (a TaskQueue with `perKey` or `unique`), which wait in its per-key queues
+-- in Redis.
 --
 -- ARGV: the key prefix, the queue.
 -- Returns nil if the queue has neither per-key queues nor key rules. Otherwise returns the number of parked messages,

@@ -1,5 +1,6 @@
--- Part of `open-key-queues.lua`: picks the next parked message for a worker that claims from a keyed queue, round-robin
--- over the keys. It also estimates how many tasks could start, which the operator needs for scaling.
+-- Part of `open-key-queues.lua`: picks a worker's next message from the per-key queues of a TaskQueue with `perKey` or
+-- `unique`, round-robin over the keys. It also estimates how many tasks could start, which the operator needs for
+-- scaling.
 
 -- Uses `store` (`store.lua`), `messages` (`read-message.lua`), `roundRobin` (`round-robin.lua`) and `dedup`
 -- (`unique.lua`). Adds the methods for scripts to `keyQueues`.

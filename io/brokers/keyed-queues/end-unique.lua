@@ -1,6 +1,6 @@
--- Records that the primary of a deduplicated (`unique`) call has ended permanently, so that its duplicates get its
--- outcome. A worker calls this script before it stores the result: a client that has seen that result and calls the
--- task again must not be merged into the finished call.
+-- Records that a primary, the one that runs among equal (`unique`) calls, has ended permanently, so that its duplicates
+-- get its outcome. A worker calls this script before it stores the result: a client that has seen that result and calls
+-- the task again must not be merged into the finished call.
 --
 -- ARGV: the key prefix, the message's header `UNIQUE_HEADER`, its id, and one of these:
 -- - `Ended`: it has an outcome. The worker serializes that only if duplicates wait for it.

@@ -1,7 +1,7 @@
--- Part of `open-key-queues.lua`: makes related deduplication groups (`unique.lua`) run one at a time. An exclusion
--- group (`family` in Redis keys and fields) consists of equal calls whose application headers differ, or with
--- `strictOrder` of all calls of one key. Only its owner, one of its deduplication groups, may be in a per-key queue or
--- run.
+-- Part of `open-key-queues.lua`: makes related deduplication groups (sets of merged calls, `unique.lua`) run one at a
+-- time. An exclusion group (`family` in Redis keys and fields) consists of equal calls whose application headers
+-- differ, or with `strictOrder` of all calls of one key. Only its owner, one of its deduplication groups, may be in a
+-- per-key queue or run.
 --
 -- - family$<name>: a sorted set of the names of its deduplication groups. The owner has the score -1, a group that is
 --   due has the score of its waiting message, and any other has +inf. An exclusion group of equal calls is named after

@@ -1,6 +1,6 @@
--- Detects possible deadlocks in a keyed queue: running tasks that block one of their own descendants. A parked message
--- names the task as its parent or root, and cannot start before that task has ended. If the task waits for that
--- message, both wait forever. The script changes nothing.
+-- Detects possible deadlocks in a keyed queue (a TaskQueue with `perKey` or `unique`): running tasks that block one of
+-- their own descendants. A message in a per-key queue names the task as its parent or root, and cannot start before
+-- that task has ended. If the task waits for that message, both wait forever. The script changes nothing.
 --
 -- ARGV: the key prefix, the queue.
 -- Returns a few `[rule, id of the running task, id of the waiting one]`. The search is bounded, and may miss some.

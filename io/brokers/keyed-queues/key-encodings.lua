@@ -2,7 +2,7 @@
 -- UUID, date, time or Decimal as a tagged object, while a URL or a webhook gives a plain string.
 --
 -- Keys and call names are stored as they were sent, because workers of 0.4.0 compute them that way and must find the
--- same permits. Each lookup therefore also tries the other encodings.
+-- same running tasks of a key. Each lookup therefore also tries the other encodings.
 
 -- Uses `store` (`store.lua`) and `messages` (`read-message.lua`). Adds the methods for scripts to `keyQueues`.
 local function openKeyEncodings(keyQueues, store, messages)

@@ -1,6 +1,6 @@
-// Types for keyed queues, in which messages are parked by key (`perKey`) and equal calls are deduplicated (`unique`).
-// Of several equal calls the primary runs, and its duplicates get its result. The Lua scripts in this folder implement
-// them.
+// Types for keyed queues, in which messages are parked (moved into one queue per key) for `perKey`, and equal calls are
+// deduplicated for `unique`. Of several equal calls the primary runs, and its duplicates get its result. The Lua
+// scripts in this folder implement them.
 
 /** The state of a keyed queue's per-key queues after a maintenance pass. */
 export interface KeyQueuesReading {

@@ -1,6 +1,6 @@
--- The operator's maintenance pass over a keyed queue, so that its per-key queues stay current without a worker. It
--- parks one batch of messages, or returns one to the lists if the key rules were removed, and wakes a worker if a task
--- can start.
+-- The operator's periodic maintenance of a keyed queue (a TaskQueue with `perKey` or `unique`), so that its per-key
+-- queues stay current without a worker. It moves one batch of messages into them, or returns one to the lists if the
+-- key rules were removed, and wakes a worker if a task can start.
 --
 -- ARGV: a JSON object.
 -- - request.prefix, request.queue: the key prefix and the queue.

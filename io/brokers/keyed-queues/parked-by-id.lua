@@ -1,4 +1,5 @@
--- Finds, removes or sets aside the parked messages of a keyed queue by task id.
+-- Finds, removes or sets aside the parked messages of a keyed queue by task id. Parked messages are those that wait in
+-- the per-key queues of a TaskQueue with `perKey` or `unique`.
 --
 -- ARGV: the key prefix, the queue, an action, and the ids. The actions:
 -- - `Find` returns the ids that have a parked message.

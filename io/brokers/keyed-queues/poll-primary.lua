@@ -1,5 +1,6 @@
--- Returns the state of a long-running deduplicated (`unique`) call to the worker that runs its primary: whether it was
--- revoked, and which duplicates should show its progress. Workers call this script once a second.
+-- Returns the state of a long-running deduplicated (`unique`) call to the worker that runs its primary (the one of the
+-- equal calls that runs): whether it was revoked, and which duplicates should show its progress. Workers call this
+-- script once a second.
 --
 -- ARGV: the key prefix, the primary's header `UNIQUE_HEADER`, its id, and `Active` if the worker has run the primary or
 -- a task of its replacement since its last poll. That renews the lease of a replacement.

@@ -1,4 +1,5 @@
--- Purges a keyed queue: each call removes one batch of its parked messages. Running tasks keep their permits.
+-- Purges a keyed queue: each call removes one batch of the messages in its per-key queues (`perKey` or `unique`).
+-- Running tasks still count toward the limits of their keys.
 --
 -- ARGV: the key prefix, the queue, and from the second call on the number that the previous call returned. Messages
 -- that arrived after the first call stay.

@@ -1,5 +1,6 @@
--- Read-only helpers for the scripts that show users the parked messages of a keyed queue. They page through the
--- messages, and explain what each one waits for: its key's limits, an equal call, a debounce or an eta.
+-- Read-only helpers for the scripts that show users the messages that wait (are parked) in the per-key queues of a
+-- TaskQueue. They page through the messages, and explain what each one waits for: its key's limits, an equal call, a
+-- debounce or an eta.
 
 --include open-key-queues.lua
 

@@ -1,5 +1,6 @@
 // The TypeScript client of the keyed-queue Lua scripts (`perKey` and `unique`). The operator uses it to maintain the
-// per-key queues and to find or withdraw parked messages. Workers use it to poll and end primary calls.
+// per-key queues and to find or withdraw the messages in them. Workers use it to poll and end a primary: the one that
+// runs among equal calls.
 import type { Redis } from 'ioredis';
 import { queueKeySuffixes } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../redis/redis-script.ts';

@@ -1,4 +1,5 @@
--- Revokes a deduplicated (`unique`) call for all its callers, in whichever queue it is.
+-- Revokes a deduplicated (`unique`) call for all its callers, in whichever queue it is. Of its equal calls one runs,
+-- the primary, and the others are its duplicates.
 --
 -- ARGV: the key prefix, and the id of the primary or of any duplicate.
 -- Returns the ids that the caller must revoke with `terminate`: that id, and the id of the running primary.

@@ -1,5 +1,5 @@
 -- Part of `open-key-queues.lua`: serves the keys of a keyed queue round-robin, and enforces the concurrency and rate
--- limit of each key.
+-- limit of each key. A running task holds a permit, which counts toward its key's concurrency limit.
 --
 -- A key with waiting messages has a round-robin entry in one of four sorted sets. An entry may be stale, so whoever
 -- takes one checks the key again.

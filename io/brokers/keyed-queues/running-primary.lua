@@ -1,5 +1,5 @@
--- Part of `open-key-queues.lua`: handles the running primary of a deduplicated call. It follows `self.replace`, lists
--- the duplicates that should show the primary's state, and revokes all calls of a group.
+-- Part of `open-key-queues.lua`: handles a running primary, the one that runs among equal (`unique`) calls. It follows
+-- `self.replace`, lists the duplicates that should show the primary's state, and revokes all calls of a group.
 --
 -- It adds these fields to `running` of a deduplication group (`unique.lua`):
 -- - isReplaced, replacedAt: the primary has called `self.replace`. Its `awayUntil` is then a lease, which its

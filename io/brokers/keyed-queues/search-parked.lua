@@ -1,5 +1,6 @@
--- Searches one page of a keyed queue's parked messages, and optionally deletes the matches. It takes the same request
--- as `search-queue.lua`, and reads by priority, then oldest first. Each match is returned with what it waits for.
+-- Searches one page of the messages that wait (are parked) in a TaskQueue's per-key queues, and optionally deletes the
+-- matches. It takes the same request as `search-queue.lua`, and reads by priority, then oldest first. Each match is
+-- returned with what it waits for.
 --
 -- One pass reads the messages that were parked when it started, and the next pass those that have arrived since. The
 -- cursor is the score of the last message read, and the range of arrival numbers that this pass reads.

@@ -1,6 +1,6 @@
--- Part of `open-key-queues.lua`: takes the parked messages of suspended Workflows out of their per-key queues, and
--- restores them later. A Workflow may have parked thousands of steps, so merely sending no new ones would not suspend
--- it.
+-- Part of `open-key-queues.lua`: takes the waiting (parked) messages of suspended Workflows out of their per-key
+-- queues, and restores them later. A Workflow may have parked thousands of steps, so merely sending no new ones would
+-- not suspend it.
 --
 -- - aside: a sorted set of the entry ids that were set aside, scored by the millisecond at which they return to their
 --   old position. The operator keeps extending that time, so nothing stays here for a run that it no longer drives.

@@ -1,5 +1,5 @@
--- Part of `open-key-queues.lua`, which describes the Redis keys: stores the parked messages of one keyed queue and its
--- hash `state`, and parses its limits. All other parts build on it.
+-- Part of `open-key-queues.lua`, which describes the Redis keys: stores the messages in the per-key queues of one
+-- TaskQueue (parked messages) and its hash `state`, and parses its limits. All other parts build on it.
 
 -- `rule` is the queue's text from `encodeTrafficRules`, or false. `time` is the reply of TIME. The methods for scripts
 -- are added to `keyQueues`.

@@ -1,6 +1,6 @@
--- Part of `open-key-queues.lua`: deduplicates equal calls (`unique`). They form a deduplication group, whose primary
--- runs. The duplicates (`merged`) stay parked until the primary's worker reports the outcome
--- (`end-unique.lua`). They are then dispatched to workers with that outcome in a header.
+-- Part of `open-key-queues.lua`: deduplicates equal calls (`unique`). They form a deduplication group, of which one
+-- call, the primary, runs. The duplicates (`merged`) stay stored (parked) until the primary's worker reports the
+-- outcome (`end-unique.lua`). They are then dispatched to workers with that outcome in a header.
 --
 -- - calls: a hash, the name that equal calls share → their group as a JSON object:
 --   - key, keepsLast, includesScheduled

@@ -1,5 +1,5 @@
-// Selects the messages that a worker claims from the in-memory broker, by priority and within the traffic rules. It
-// mirrors the Redis script `redis/in-flight/claim.lua`.
+// Selects the messages that a worker claims from the in-memory broker, by priority and within the queues' pauses and
+// limits. It mirrors the Redis script `redis/in-flight/claim.lua`.
 import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
 import type { Delivery } from '../broker.ts';
 import { workerTagPrefix } from '../delivery-tag.ts';

@@ -1,6 +1,6 @@
 // The `Consumer` of a TypeScript worker on RabbitMQ. It fetches a message for each free slot and records it in Redis
-// before the task starts, which drops redelivered copies. Requeued and parked messages are in Redis, and are claimed
-// first.
+// before the task starts, which drops redelivered copies. Requeued messages and those in per-key queues (`perKey` or
+// `unique`) are in Redis, and are taken first.
 import { processTimers } from '../../process-timers.ts';
 import type { Consumer, ControlHandler, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';

@@ -1,5 +1,6 @@
 // Counts, lists and purges the messages of a RabbitMQ queue for users. Those in RabbitMQ can only be counted and
-// purged. Parked, requeued and scheduled messages and dead letters are in Redis, and can also be read.
+// purged. Messages in per-key queues (parked), requeued and scheduled messages, and dead letters are in Redis, and can
+// also be read.
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../broker-keys.ts';
 import type { OperatorBroker } from '../operator-broker.ts';

@@ -1,5 +1,5 @@
-// Republishes to RabbitMQ the messages that wait for it in a Redis list, such as those that only a dead Celery worker's
-// unacked set had. The operator runs it. A message leaves the list only after RabbitMQ has confirmed it.
+// Republishes to RabbitMQ the messages that wait for it in a Redis list, such as those that a dead Celery worker held
+// and that only Redis still had. The operator runs it. A message leaves the list only after RabbitMQ has confirmed it.
 import type { Redis } from 'ioredis';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { processTimers } from '../../process-timers.ts';

@@ -1,5 +1,5 @@
 // Maps a message's destination (queue and priority) to Redis keys: the list that gets the message, and the wake-up list
-// of its queue.
+// of its queue, on which idle workers block.
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { BrokerKeys } from '../broker-keys.ts';

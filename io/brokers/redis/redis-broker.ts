@@ -1,5 +1,5 @@
 // The `Broker` for Redis, compatible with kombu's Redis transport. It publishes, finds, withdraws and revokes messages,
-// cordons pods, and requeues the messages of dead workers.
+// cordons pods (so that they take no more tasks), and requeues the messages of dead workers.
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';

@@ -1,6 +1,6 @@
-// The `Consumer` of a TypeScript worker on Redis: it claims, settles and requeues messages, and waits for new ones.
-// With RabbitMQ it serves the requeued and parked messages. After a lost reply or a reconnect, it requeues any message
-// that Redis records for this worker but the worker does not have.
+// The `Consumer` of a TypeScript worker on Redis: it takes, acknowledges and requeues messages, and waits for new ones.
+// With RabbitMQ it serves the requeued messages and the per-key queues. After a lost reply or a reconnect, it requeues
+// any message that Redis records for this worker but the worker does not have.
 import type { Redis } from 'ioredis';
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';

@@ -1,5 +1,5 @@
 // Assembles the `OperatorBroker` for Redis from the parts in this folder. With RabbitMQ as broker the operator also
-// uses it, for the in-flight records and the schedule.
+// uses it, to track which worker holds which message, and for messages that wait for their eta.
 import type { Redis } from 'ioredis';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { SOON_MS } from '#core/scaling/starting-soon.ts';

@@ -1,6 +1,6 @@
-// Performs a worker's settlements on Redis: after a task it publishes follow-up messages, stores results and dead
-// letters, and acknowledges the message. If one server has both messages and results, that is a single atomic script
-// call.
+// Performs on Redis what a worker must do after a task (its settlement): publishes follow-up messages, stores results
+// and dead letters, and acknowledges the message. If one server has both messages and results, that is a single atomic
+// script call.
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
 import { settleLua } from '../lua-scripts.ts';

@@ -1,5 +1,5 @@
 -- Records a worker's report of a task that it has not registered, and reads the operator's reply. It records nothing
--- unless an operator has claimed the database, because nobody would reply.
+-- unless an operator has registered itself in the database (its claim), because nobody would reply.
 --
 -- KEYS: the reports, the replies, the claim of the database.
 -- ARGV: the report, the field of its reply, the TTL of reports in milliseconds, and their maximum number.

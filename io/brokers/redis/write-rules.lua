@@ -1,4 +1,5 @@
--- Stores the traffic rules of queues, and wakes one worker of each queue, since it may be able to claim messages now.
+-- Stores the traffic rules (pause, concurrency and rate limits) of queues, and wakes one worker of each queue, since it
+-- may be able to claim messages now.
 --
 -- KEYS: the hash of rules, and the hash of queues that retain failures.
 -- ARGV: for each queue its name, its wake-up list, and its value for each of the two hashes or an empty string.

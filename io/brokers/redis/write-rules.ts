@@ -1,5 +1,5 @@
-// Stores the traffic rules of queues in Redis, where the workers' claim scripts enforce them. The operator calls it
-// when a TaskQueue changes.
+// Stores the traffic rules (pause, concurrency and rate limits) of queues in Redis, where the scripts with which
+// workers take messages enforce them. The operator calls it when a TaskQueue changes.
 import type { Redis } from 'ioredis';
 import { storedRulesText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { redisScript } from '../../redis/redis-script.ts';

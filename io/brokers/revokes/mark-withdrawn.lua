@@ -1,4 +1,5 @@
--- Marks task ids as withdrawn, so that workers discard their messages, and removes the marks that have expired.
+-- Marks task ids as withdrawn, so that workers discard their messages, and removes the marks that have expired. A mark
+-- is an id in the sorted set of withdrawn ids.
 --
 -- KEYS: the set of marks.
 -- ARGV: their TTL in seconds, then the ids.

@@ -1,5 +1,5 @@
--- Part of the schedule's script (`redis/schedule.lua`): applies a revoke to the messages that are parked in keyed
--- queues. That script defines `markRevoked` first.
+-- Part of the schedule's script (`redis/schedule.lua`): applies a revoke to the messages that wait (are parked) in the
+-- per-key queues of TaskQueues with `perKey` or `unique`. That script defines `markRevoked` first.
 
 --include ../keyed-queues/open-key-queues.lua
 

@@ -1,7 +1,7 @@
--- Included by every script of the CanvasRun store: names the Redis keys of one connection's runs, in the order of
--- `keyNames`, and defines the helpers that write and delete runs while tracking their total size.
--- A live legacy small run of 0.4.0 is listed in `small` instead of `live`. Its head begins with `legacyHeadPrefix`, and
--- it has a field in `states`.
+-- Included by every script of the store of CanvasRuns (runs without a Workflow object): names the Redis keys of one
+-- connection's runs, in the order of `keyNames`, and defines the helpers that write and delete runs while tracking
+-- their total size. A live legacy small run of 0.4.0 is listed in `small` instead of `live`. Its head begins with
+-- `legacyHeadPrefix`, and it has a field in `states`.
 local revision, heads, specs, uids, live, succeeded, failed, expiry, taken, requests, offloaded, bytes,
   small, states, _, _, promised = unpack(KEYS)
 local growth = 0

@@ -1,4 +1,5 @@
-// Cursor pagination over a Redis sorted set of run names that are scored by time. Used for the lists of CanvasRuns.
+// Cursor pagination over a Redis sorted set of run names that are scored by time. Used for the lists of CanvasRuns
+// (runs without a Workflow object).
 import type { Redis } from 'ioredis';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { oldestFirst, type RunListCursor, type RunListQuery } from '../run-queries.ts';

@@ -1,4 +1,5 @@
--- Reads CanvasRuns by name, as many as fit a size limit but at least one. ARGV: the maximum bytes, then the names.
+-- Reads CanvasRuns (runs without a Workflow object) by name, as many as fit a size limit but at least one. ARGV: the
+-- maximum bytes, then the names.
 -- Returns five texts for each run: head and spec, and for a legacy small run of 0.4.0 also its state, UID and offloaded
 -- canvas. A missing text is empty.
 --include keys.lua

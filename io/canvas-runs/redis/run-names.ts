@@ -1,5 +1,5 @@
-// Finds the names of CanvasRuns in Redis without loading the runs: those that are live, or those with a given `run48`,
-// the start of a run's UID that its task ids contain.
+// Finds the names of CanvasRuns (runs without a Workflow object) in Redis without loading the runs: those that are
+// live, or those with a given `run48`, the start of a run's UID that its task ids contain.
 import { run48Of } from '#core/base/task-id.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { canvasRunKey, RedisCanvasRunStore, type CanvasRunStoreLocation } from './redis-canvas-run-store.ts';

@@ -1,5 +1,6 @@
--- Queues a user's request about a CanvasRun (promote it to a Workflow, cancel or retry it) for the operator, which
--- handles requests in order. ARGV: the run's name, the request. Returns 0 if the run does not exist.
+-- Queues a user's request about a CanvasRun, a run without a Workflow object (create that object, cancel or retry the
+-- run), for the operator, which handles requests in order. ARGV: the run's name, the request. Returns 0 if the run does
+-- not exist.
 --include keys.lua
 --include ../../redis/bounded-writes.lua
 if redis.call('HEXISTS', heads, ARGV[1]) == 0 then return 0 end

@@ -1,6 +1,6 @@
--- Applies the operator's writes to the CanvasRun store (add, change, end or remove runs) if the store still has the
--- expected revision. A full Redis refuses a script only at its first write, so the first write is one that needs
--- memory.
+-- Applies the operator's writes to the store of CanvasRuns, runs without a Workflow object (add, change, end or remove
+-- runs), if the store still has the expected revision. A full Redis refuses a script only at its first write, so the
+-- first write is one that needs memory.
 --
 -- ARGV: the revision before and after, the time (ms), how many recent names to remember, the oldest time to remember,
 -- the connection's `resultKeyPrefix`, then six values for each write: its kind, the name, and the kind's arguments.

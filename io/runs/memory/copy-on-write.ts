@@ -1,13 +1,13 @@
 // Copy-on-write for the state of runs in `MemoryRunStore`, so that each step of a large run does not copy all of its
-// slots and results.
+// state slots (the stored state of each task) and results.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { StoredRun, WriteStrategy } from '#core/workflow/state/advance.ts';
 import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
 import { encodeSlot, slotBytes, withSlots, type Slot, type Slots } from '#core/workflow/state/slots.ts';
 
 /**
- * Mutates slots and retained texts in place if this class created them and nobody else has them. Otherwise it changes a
- * copy.
+ * Mutates state slots and retained texts in place if this class created them and nobody else has them. Otherwise it
+ * changes a copy.
  */
 export class CopyOnWrite implements WriteStrategy {
   #exclusive = new WeakSet<object>();
@@ -27,7 +27,7 @@ export class CopyOnWrite implements WriteStrategy {
     return kept;
   }
 
-  /** Records that a run was handed out, so that its slots and texts are no longer mutated in place. */
+  /** Records that a run was handed out, so that its state slots and texts are no longer mutated in place. */
   markShared({ slots, kept }: StoredRun): void {
     this.#exclusive.delete(slots);
     this.#exclusive.delete(kept);

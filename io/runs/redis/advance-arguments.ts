@@ -16,8 +16,8 @@ export interface AdvanceContext {
 }
 
 /**
- * Adjacent slots with the same value become one entry, and messages are grouped by list. A fan-out therefore costs the
- * script one command, not one for each message.
+ * Adjacent state slots with the same value become one entry, and messages are grouped by list. A fan-out therefore
+ * costs the script one command, not one for each message.
  */
 export function advanceArguments(
   request: AdvanceRequest,
@@ -57,17 +57,18 @@ function pushRecords(args: ScriptArgument[], { first, members, words }: SlotRang
   for (const { keep } of members) if (keep !== undefined) args.push(keep);
 }
 
-/** Changes of adjacent slots to the same value. */
+/** Changes of adjacent state slots to the same value. */
 interface SlotRange<T> {
   readonly first: number;
   /**
-   * The slot as two numbers. With buffers among the arguments, the client would assemble a large call piece by piece.
+   * The state slot as two numbers. With buffers among the arguments, the client would assemble a large call piece by
+   * piece.
    */
   readonly words: SlotWords;
   readonly members: T[];
 }
 
-/** Groups changes into ranges of slots. Changes of the same slot stay in their order. */
+/** Groups changes into ranges of state slots. Changes of the same slot stay in their order. */
 function slotRangesOf<T extends { readonly at: number; readonly slot: Slot }>(
   changes: readonly T[],
   isAlike: (one: T, other: T) => boolean,

@@ -1,16 +1,16 @@
 -- Applies one state change of a run: records task outcomes and pushes the next messages atomically, unless the caller's
--- fence or revision is stale. Every change of a run goes through this script, which implements the rules of
--- `core/workflow/state/advance.ts`. Redis does not roll back a script that fails midway, so all refusals and the type
--- check of each list come before the first write.
+-- fencing token (fence) or the run's revision that it names is stale. Every change of a run goes through this script,
+-- which implements the rules of `core/workflow/state/advance.ts`. Redis does not roll back a script that fails midway,
+-- so all refusals and the type check of each list come before the first write.
 --
--- KEYS: head, slots, retained texts, outbox, fence.
+-- KEYS: head, state slots, retained texts, outbox, fence.
 -- ARGV, as `advance-arguments.ts` writes it: fence, revision, the reason for a cancel or '', the home's db, `1` if
--- anything but cleanup is published, a new round's ticks or '', its slots, the `retryFailed` that it handles, the key
--- prefix of backlog counts. Then the sizes of five sections, the sections, and last the messages, queue by queue:
+-- anything but cleanup is published, a new round's ticks or '', its state slots, the `retryFailed` that it handles, the
+-- key prefix of backlog counts. Then the sizes of five sections, the sections, and last the messages, queue by queue:
 -- - queues: db, list, wake-up list, number of messages (negative if they go first). The outbox has the list ''.
 -- - backlog counts: queue, number of held tasks.
 -- - expansions: field of the head, base, count, width, groups or ''.
--- - slot ranges: first, count, their two 32-bit words.
+-- - state slot ranges: first, count, their two 32-bit words.
 -- - records: first, count, their two words, `1` if a text of each is retained, then those texts.
 -- Returns `Advanced` and the new revision. A refusal is `HeadMissing`, `StaleFence` and the current fence, or
 -- `StaleRev` or `Cancelled` and the stored run (`stored-run.lua`).
@@ -105,7 +105,7 @@ for _ = 1, expansions do
   p = p + 5
 end
 
--- Record the outcomes. A slot whose first byte is 16 or more already has one, which stays.
+-- Record the outcomes. A state slot whose first byte is 16 or more already has one, which stays.
 local firstSlotRange = p
 p = p + slotRanges * 4
 local texts = {}

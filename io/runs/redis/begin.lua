@@ -1,8 +1,9 @@
 -- Creates the stored state of a run and claims a 48-bit run id for it, or returns the run if it exists. From then on
--- the key `slots` exists. If it is missing, the run was lost, whatever else remains of it.
+-- the key `slots`, with the state of each task, exists. If it is missing, the run was lost, whatever else remains of
+-- it.
 --
--- KEYS: head, slots, retained texts, outbox, registry, fence, the namespace's index, references, and each candidate
--- id's reservation by an ended run.
+-- KEYS: head, state slots, retained texts, outbox, registry, fence, the namespace's index, references, and each
+-- candidate id's reservation by an ended run.
 -- ARGV: fence, uid, plan version, digest, `1` to only find an existing run, the candidate run ids.
 -- Returns `Begun`, `1` if the run is new or else `0`, and the stored run (`stored-run.lua`). A refusal is `StaleFence`
 -- and the current fence, `HeadMissing`, `Crowded` if all candidate ids are in use, or `Compacted` if the caller has to

@@ -1,4 +1,5 @@
--- Deletes a run's backlog count for every queue that its head names.
+-- Deletes a run's backlog count (its due tasks that the operator holds back) for every queue that its head (its hash of
+-- metadata) names.
 
 local function clearBacklogCounts(head, backlogPrefix, uid)
   for _, field in ipairs(redis.call('HKEYS', head)) do

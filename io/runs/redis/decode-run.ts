@@ -13,7 +13,7 @@ import {
   type ExpandedMaps,
 } from '#core/workflow/state/expanded-map.ts';
 
-/** Decodes head, slots, kept and outbox from a script's reply. Undefined if the head or the slots are missing. */
+/** Decodes head, state slots, kept and outbox from a script's reply. Undefined if the head or the slots are missing. */
 export function decodeStoredRun(reply: readonly unknown[]): StoredRun | undefined {
   const [head, slots, kept, outbox] = reply;
   const fields = pairs(head);
@@ -63,13 +63,14 @@ function backlogCountsOf(fields: ReadonlyMap<string, string>): ReadonlyMap<strin
 }
 
 /**
- * The head's field for the map in this slot. There may be thousands of inner maps, so the scripts never parse theirs.
+ * The head's field for the map in this state slot. There may be thousands of inner maps, so the scripts never parse
+ * theirs.
  */
 export function mapField(slot: number, isInner: boolean): string {
   return `${isInner ? 'n' : 'm'}:${slot}`;
 }
 
-/** The head's field for the item groups of the map in this slot. */
+/** The head's field for the item groups of the map in this state slot. */
 export function groupsField(slot: number): string {
   return `g:${slot}`;
 }
@@ -81,8 +82,8 @@ export function groupsField(slot: number): string {
 export const groupedPlanSuffix = '.1';
 
 /**
- * The slots of failures whose texts the reply left out. These are short, and the operator that resumes the run needs
- * them for its status.
+ * The state slots of failures whose texts the reply left out. These are short, and the operator that resumes the run
+ * needs them for its status.
  */
 export function unfetchedFailureSlots({ kept, slots }: StoredRun): readonly number[] {
   return [...kept].flatMap(([at, text]) =>
@@ -91,8 +92,8 @@ export function unfetchedFailureSlots({ kept, slots }: StoredRun): readonly numb
 }
 
 /**
- * Maps the fields `step:member` to slot indexes. There may be 100,000 fields, but of few steps, so each step is looked
- * up once.
+ * Maps the fields `step:member` to state slot indexes. There may be 100,000 fields, but of few steps, so each step is
+ * looked up once.
  */
 function retainedTextsOf(maps: ExpandedMaps, reply: unknown): ReadonlyMap<number, RetainedText> {
   const owners = new Map<number, OwningMap | undefined>();

@@ -1,8 +1,8 @@
--- Marks a run as ended: it leaves the registry of live runs, its backlog counts are cleared, its keys get a TTL, and
--- its 48-bit run id is reserved for that time. A late repeat does not renew the reservation, or take the id from
--- another run that has it by then.
+-- Marks a run as ended: it leaves the registry of live runs, its backlog counts (of tasks held back in the operator)
+-- are cleared, its keys get a TTL, and its 48-bit run id is reserved for that time. A late repeat does not renew the
+-- reservation, or take the id from another run that has it by then.
 --
--- KEYS: head, slots, retained texts, outbox, registry, the reservation of the run id.
+-- KEYS: head, state slots, retained texts, outbox, registry, the reservation of the run id.
 -- ARGV: uid, run id, TTL in seconds, the key prefix of backlog counts.
 -- Returns `Ended`.
 

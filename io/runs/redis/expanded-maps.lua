@@ -1,6 +1,7 @@
 -- Part of `advance.lua`: `core/workflow/state/expanded-map.ts` in Lua. `fieldOf(at)` returns the field under which the
--- text of a slot is retained, and `slotOf(step, member)` returns the slot. The head is read only once, at the first
--- call, so a map that expands later is missed. In a run without maps it is not read at all.
+-- result or failure of a state slot (a task's stored state) is retained, and `slotOf(step, member)` returns the slot.
+-- The head is read only once, at the first call, so a map that expands later is missed. In a run without maps it is not
+-- read at all.
 --
 -- It needs the locals `head` and `expanded`, the head's field `maps`. That is `1` once an outermost map has been
 -- expanded. Inner maps make the head long, so in a run with these the field then caches a list of the outermost maps,

@@ -1,5 +1,5 @@
-// Read-only access to a run's state in Redis, for showing its tasks: the head, the state slots (8 bytes per task), and
-// selected results or errors.
+// Read-only access to a run's state in Redis, for showing its tasks: the head (metadata), the state slots (8 bytes per
+// task), and selected results or errors.
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -30,7 +30,7 @@ const textBatchSize = 100;
 /** A script, because a full Redis refuses even a MULTI that only reads. */
 const readHeadAndSlots = redisScript(`return {redis.call('HGETALL', KEYS[1]), redis.call('GET', KEYS[2])}`);
 
-/** Reads head and slots atomically. Undefined if the run is missing. Throws `BrokerUnavailable`. */
+/** Reads head and state slots atomically. Undefined if the run is missing. Throws `BrokerUnavailable`. */
 export async function readSlots({ client, prefix, uid }: RunLocation): Promise<RunSlotsSnapshot | undefined> {
   const keys = new RunKeys(prefix);
   const reading = readHeadAndSlots.runForBytes(client, [keys.head(uid), keys.slots(uid)], []);
@@ -45,7 +45,7 @@ export async function readRevision({ client, prefix, uid }: RunLocation): Promis
   return rev === null ? undefined : Number(rev);
 }
 
-/** The texts that the run retains for these slots, by slot. Throws `BrokerUnavailable`. */
+/** The texts that the run retains for these state slots, by slot. Throws `BrokerUnavailable`. */
 export async function readTexts(
   { client, prefix, uid }: RunLocation,
   maps: ExpandedMaps,

@@ -1,6 +1,6 @@
 -- Reads the stored state of a run atomically.
 --
--- KEYS: head, slots, retained texts, outbox.
+-- KEYS: head, state slots, retained texts, outbox.
 -- Returns the stored run (`stored-run.lua`).
 
 local head, slots, retained, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]

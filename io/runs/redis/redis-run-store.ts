@@ -204,7 +204,7 @@ export class RedisRunStore implements RunStore {
     return watchServer(this.#client, { checkIntervalMs: this.#checkIntervalMs, onChanged });
   }
 
-  /** Replies come as bytes, because slots are binary. */
+  /** Replies come as bytes, because state slots are binary. */
   #run(script: RedisScript, keys: readonly string[], args: readonly ScriptArgument[]): Promise<unknown[]> {
     return wrapRunStoreErrors(() => script.runForBytes(this.#client, keys, args)) as Promise<unknown[]>;
   }

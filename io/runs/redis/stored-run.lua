@@ -1,6 +1,6 @@
 -- Included by the scripts of the run store. `stored()` returns a whole run in the form that `decode-run.ts` decodes:
--- its head, slots, retained texts and outbox. A script must define the keys `head`, `slots`, `retained` and `outbox`
--- before it includes this file.
+-- its head (metadata), state slots (the stored state of each task), retained results and outbox. A script must define
+-- the keys `head`, `slots`, `retained` and `outbox` before it includes this file.
 
 -- Returns alternating fields and texts. For a text that is too long, alone or together with the others, it returns only
 -- the length.

@@ -1,5 +1,6 @@
--- Starts a worker-driven run in one round trip: adds the canvas's record, and pushes its first task messages if that
--- succeeds. For a Python client whose broker is also the results Redis.
+-- Starts a worker-driven run (a small canvas whose workers send each next step) in one round trip: adds the canvas's
+-- record, and pushes its first task messages if that succeeds. For a Python client whose broker is also the results
+-- Redis.
 --
 -- KEYS: the queue list of each message. ARGV: the messages, and then the arguments of `add.lua`. Returns what that
 -- returns.

@@ -1,7 +1,7 @@
--- Records the outcome of finished steps of worker-driven runs, and decides for each whether its worker may continue the
--- canvas (`core/sent-canvases/step-claim.ts`). It may not after a duplicate delivery, or once the operator has taken
--- the run over. Python and TypeScript workers call it before they send anything and before they store the result. It is
--- idempotent.
+-- Records the outcome of finished steps of worker-driven runs (small canvases whose workers send each next step), and
+-- decides for each whether its worker may continue the canvas (`core/sent-canvases/step-claim.ts`). It may not after a
+-- duplicate delivery, or once the operator has taken the run over. Python and TypeScript workers call it before they
+-- send anything and before they store the result. It is idempotent.
 --
 -- ARGV[1] is the connection's `resultKeyPrefix`. Then five values for each claim: the UID of the run, the index of the
 -- step, its outcome, the key of the result under its encoded id, and '1' for a member of a chord or else ''.

@@ -1,5 +1,5 @@
--- Puts a live worker-driven run into the backlog of runs that wait for capacity in the engine, unless it is there
--- already.
+-- Puts a live worker-driven run (a small canvas whose workers send each next step) into the backlog of runs that wait
+-- for capacity in the engine, unless it is there already.
 -- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, the run's name, and its member in the
 -- backlog.
 --include records.lua

@@ -1,5 +1,6 @@
--- Marks worker-driven runs as finished once the audit has seen all their steps succeed, deletes their surplus results,
--- and trims the oldest finished records. It implements `finish` in `record-store.ts`.
+-- Marks worker-driven runs (small canvases whose workers send each next step) as finished once the operator has seen
+-- all their steps succeed, deletes their surplus results, and trims the oldest finished records. It implements `finish`
+-- in `record-store.ts`.
 --
 -- ARGV: the connection's `resultKeyPrefix`; the key prefix of the indexes; the key prefix of results; how many finished
 -- runs to keep; how many recent names to remember; and the `FinishedRun`s as JSON. Returns the names of those that were

@@ -1,5 +1,5 @@
--- Begins the takeover of a worker-driven run: makes the operator its owner, so that all further step claims are
--- refused. It implements `freeze` in `record-store.ts`.
+-- Begins moving a worker-driven run (a small canvas whose workers send each next step) to the engine: makes the
+-- operator its owner, so that no worker may send a further step. It implements `freeze` in `record-store.ts`.
 -- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, the run's name, and the spec to pin. Returns
 -- the record and the pinned spec, or nothing.
 --include records.lua

@@ -1,5 +1,6 @@
--- One poll of the operator's audit of worker-driven runs (`Poll` in `record-store.ts`): reads the records that workers
--- have flagged, the hinted ones and a page of a scan, whose expiry it renews.
+-- One poll of the operator's check (audit) of worker-driven runs, small canvases whose workers send each next step
+-- (`Poll` in `record-store.ts`): reads the records that workers have flagged, the hinted ones and a page of a scan,
+-- whose expiry it renews.
 --
 -- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, and the `PollRequest` as JSON with both
 -- batch sizes.

@@ -1,5 +1,6 @@
--- A helper that other scripts include: reads the record of one worker-driven run, by its name or run id, and formats it
--- as the lines that `record-codec.ts` parses. Returns nil if there is none.
+-- A helper that other scripts include: reads the record of one worker-driven run (a small canvas whose workers send
+-- each next step), by its name or run id, and formats it as the lines that `record-codec.ts` parses. Returns nil if
+-- there is none.
 local function readRecord(prefix, index, run, withMessage)
   local run48 = #run == 12 and run or redis.call('HGET', index .. 'records', run)
   if not run48 then return nil end

@@ -1,5 +1,5 @@
-// Parses the records of worker-driven runs as the Lua scripts return them, and encodes and parses the members of the
-// backlog, a Redis sorted set of the runs that wait for the engine.
+// Parses the records of worker-driven runs (small canvases whose workers send each next step) as the Lua scripts return
+// them, and encodes and parses the members of the backlog, a Redis sorted set of the runs that wait for the engine.
 import type { RecordedClaim, RecordMeta, RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { StepOutcome } from '#core/sent-canvases/step-claim.ts';
 import type { BacklogEntry } from '../record-store.ts';

@@ -1,5 +1,5 @@
-// Lets a TypeScript worker claim the end of a step in a worker-driven run, by calling `claim.lua`. Only a worker whose
-// claim is granted sends the next steps of the canvas.
+// Lets a TypeScript worker claim the end of a step in a worker-driven run (a small canvas whose workers send each next
+// step), by calling `claim.lua`. Only a worker whose claim is granted sends the next steps of the canvas.
 import type { Redis } from 'ioredis';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';

@@ -1,5 +1,5 @@
--- Helpers that other scripts include to remove worker-driven runs from their indexes and counts, and to delete their
--- records. `records.lua` describes the keys.
+-- Helpers that other scripts include to remove worker-driven runs (small canvases whose workers send each next step)
+-- from their indexes and counts, and to delete their records. `records.lua` describes the keys.
 --
 -- Calls a command with a key and all values, unless there are none.
 local function callWithAll(command, key, values)

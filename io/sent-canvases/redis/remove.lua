@@ -1,5 +1,5 @@
--- Deletes the records of worker-driven runs. A sender calls it when the first message could not be sent, so that the
--- operator's audit does not start the canvas.
+-- Deletes the records of worker-driven runs (small canvases whose workers send each next step). A sender calls it when
+-- the first message could not be sent, so that the operator does not start the canvas.
 -- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, then the names.
 --include records.lua
 --include remove-from-indexes.lua

@@ -1,6 +1,6 @@
--- Queues a user's request about a worker-driven run (promote, cancel or retry it) for the operator, as
--- `io/canvas-runs/redis/submit-request.lua` does for CanvasRuns. A cancel stops workers from continuing the canvas
--- immediately, even while no operator runs.
+-- Queues a user's request about a worker-driven run, a small canvas whose workers send each next step (create its
+-- Workflow, cancel or retry it), for the operator, as `io/canvas-runs/redis/submit-request.lua` does for other runs
+-- without a Workflow. A cancel stops workers from continuing the canvas immediately, even while no operator runs.
 -- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, the run's name, and the request. Returns 0
 -- if there is no such record.
 --include records.lua

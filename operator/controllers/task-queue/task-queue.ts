@@ -1,5 +1,5 @@
-// The TaskQueue controller. It declares the queue in the broker, stores its traffic rules for workers, and writes its
-// conditions and message counts to status.
+// The TaskQueue controller. It declares the queue in the broker, stores its pause and limits for workers, and writes
+// its conditions and message counts to status.
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
 import { findRouteConflict } from '#core/routing/route-conflicts.ts';

@@ -1,5 +1,6 @@
 // Keeps a WorkerPool from scaling up for messages that only wait for a later eta. It samples the etas in queues whose
-// messages no worker has moved to the schedule yet, and estimates the fraction that is due.
+// messages no worker has moved to the schedule in Redis (where they wait without a worker) yet, and estimates the
+// fraction that is due.
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { dueFractionOf } from '#core/scaling/early-messages.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';

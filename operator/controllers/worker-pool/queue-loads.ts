@@ -1,5 +1,5 @@
-// Computes the load of each queue for autoscaling: its waiting, held and in-flight tasks, reduced to what the queue's
-// rate and concurrency limits would let start soon.
+// Computes the load of each queue for autoscaling: its waiting tasks, those that the operator holds back for
+// backpressure, and those in flight, reduced to what the queue's rate and concurrency limits would let start soon.
 import { defined } from '#core/base/defined.ts';
 import { startableKeyedLoad } from '#core/scaling/keyed-demand.ts';
 import type { QueueLoad } from '#core/scaling/divide-demand.ts';

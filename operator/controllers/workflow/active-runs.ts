@@ -1,5 +1,5 @@
-// Tracks the runs that the Workflow controller has started or resumed in its current term as leader, and stops them
-// when their Workflow ends, is deleted or is replaced by another of the same name.
+// Tracks the runs that the Workflow controller has started or resumed since this operator became the leader, and stops
+// them when their Workflow ends, is deleted or is replaced by another of the same name.
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { LostStatus } from '#core/resources/workflow/workflow-status.ts';

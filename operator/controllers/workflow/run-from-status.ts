@@ -1,5 +1,5 @@
-// Reads a run's revision and checkpoint from the status of its Workflow. The operator compares them with Redis to
-// detect a data loss and to recover from it.
+// Reads a run's revision and checkpoint (a compact copy of its state) from the status of its Workflow. The operator
+// compares them with Redis to detect a data loss and to recover from it.
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { decodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';

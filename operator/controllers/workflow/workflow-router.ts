@@ -1,5 +1,5 @@
 // Routes the tasks of a Workflow. It finds each task's TaskQueue in the namespace, and checks that the run's home
-// connection can publish to that queue and read its results.
+// connection (the one whose Redis stores the run) can publish to that queue and read its results.
 import { defined } from '#core/base/defined.ts';
 import type { RetryPolicy } from '#core/canvas/element.ts';
 import { retryOf } from '#core/canvas/normalise.ts';

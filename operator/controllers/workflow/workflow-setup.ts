@@ -1,5 +1,5 @@
-// Creates the Workflow controller, and subscribes it to every change that affects Workflows and CanvasRuns: their
-// specs, routes, connections, templates, schedules and stalled queues.
+// Creates the Workflow controller, and subscribes it to every change that affects Workflows and CanvasRuns (runs
+// without a Workflow object): their specs, routes, connections, templates, schedules and stalled queues.
 import { isSameJson } from '#core/base/same-json.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';

@@ -1,5 +1,5 @@
-// Writes the status of Workflows to the API server, and that of CanvasRuns to Redis. It throttles the writes, and never
-// overwrites a newer status than the one that a write was computed from.
+// Writes the status of Workflows to the API server, and that of CanvasRuns (runs without a Workflow object) to Redis.
+// It throttles the writes, and never overwrites a newer status than the one that a write was computed from.
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

@@ -1,5 +1,5 @@
-// Helpers that enqueue all live Workflows and CanvasRuns of a namespace or a connection for reconciliation, after a
-// change that may affect them all.
+// Helpers that enqueue all live Workflows and CanvasRuns (runs without a Workflow object) of a namespace or a
+// connection for reconciliation, after a change that may affect them all.
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';

@@ -1,6 +1,6 @@
-// The Workflow controller, which also reconciles CanvasRuns. It plans a Workflow, starts or resumes its run in the
-// engine of its home connection, passes on spec changes such as `cancel`, writes status, and cleans up when the run has
-// ended. The engine sends the tasks.
+// The Workflow controller, which also reconciles CanvasRuns (runs without a Workflow object). It plans a Workflow,
+// starts or resumes its run in the engine of the connection whose Redis stores the run (its home), passes on spec
+// changes such as `cancel`, writes status, and cleans up when the run has ended. The engine sends the tasks.
 import { defined } from '#core/base/defined.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';

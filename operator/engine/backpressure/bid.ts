@@ -1,5 +1,5 @@
 // Data types of backpressure: what each team and run holds in a queue, and how many more messages a run wants to
-// publish there. Permits to publish are distributed fairly from these.
+// publish there. Permits, each the right to publish one message, are distributed fairly from these.
 import type { SlidingWindowCounter } from './sliding-window-counter.ts';
 
 /** The runs that share one fair part of a queue. */

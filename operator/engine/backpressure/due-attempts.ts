@@ -37,8 +37,8 @@ export interface DueAttempts {
   readonly attempts: readonly DueAttempt[];
   readonly blocked?: Blocked;
   /**
-   * Slots of handlers that have just become due and have no route. The time is recorded, because a handler waits only
-   * for a limited time.
+   * State slots of handlers that have just become due and have no route. The time is recorded, because a handler waits
+   * only for a limited time.
    */
   readonly stranded: readonly number[];
 }

@@ -1,5 +1,6 @@
 // Backpressure for one queue. It tracks how many messages wait there, and divides the free capacity among the runs as
-// permits to publish: by priority, then fairly by team and run. Narrow runs may be expedited past wide ones.
+// permits to publish: by priority, then fairly by team and run. Narrow runs, such as chains, may go ahead of wide ones
+// in the queue.
 import {
   maxExpeditedMessages,
   allowedUnclaimed,

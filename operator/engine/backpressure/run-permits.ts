@@ -1,5 +1,5 @@
-// One run's side of backpressure. It tells the engine's limiter what the run has in flight, and obtains permits for the
-// due attempts that the run may publish in a pass.
+// One run's side of backpressure. It tells the engine's limiter what the run has in flight, and obtains permits, each
+// the right to publish one message, for the run's due attempts.
 import type { Plan } from '#core/canvas/plan.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
@@ -24,7 +24,7 @@ export class RunPermits {
   readonly #backpressure: Backpressure;
   /** Granted permits whose messages wait for texts from the store, by priority and queue. */
   #kept = new Map<string, number>();
-  /** The queue of each expedited attempt in flight, by its slot. */
+  /** The queue of each expedited attempt in flight, by its state slot. */
   readonly #expedited = new Map<number, string>();
 
   constructor(uid: string, backpressure: Backpressure) {

@@ -1,6 +1,6 @@
-// Estimates how long the tasks of each run take in one queue, so that backpressure can expedite runs with short tasks.
-// Workers do not report when a short task begins, so this simulates the queue: they take messages from its front
-// whenever they have a free slot.
+// Estimates how long the tasks of each run take in one queue, so that backpressure can let runs with short tasks go
+// ahead. Workers do not report when a short task begins, so this simulates the queue: they take messages from its front
+// whenever they have a free worker slot.
 import type { RunUsage } from './bid.ts';
 
 /** The weight of the latest task in the moving average of its run's durations. */

@@ -1,5 +1,6 @@
 // Computes the cache keys of a run's due tasks from their name, arguments and cache version. A chunk or batch also gets
-// one key for each item. The work per pass is limited, so that a large map cannot block the operator.
+// one key for each item. The work per pass (one decide-and-write cycle of the engine) is limited, so that a large map
+// cannot block the operator.
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { itemsExceedCache, type CacheLimits } from '#core/cache/cache-entry.ts';
@@ -56,7 +57,7 @@ export function entryKeysOf({ key, items }: Keys): readonly string[] {
   return items ?? (key === undefined ? [] : [key]);
 }
 
-/** Undefined if the task of this slot has no `cache`. */
+/** Undefined if the task of this state slot has no `cache`. */
 export function cachedTaskAt({ plan, state }: RunView, at: number): CachedTask | undefined {
   const { step: index, member } = stepMemberOfSlot(state.maps, at);
   const step = stepAt(plan, index);

@@ -19,7 +19,7 @@ interface DueCachedCall {
 export class DueCalls {
   readonly #caller: Caller;
   readonly #shared: SharedCalls;
-  /** By slot. */
+  /** By state slot. */
   readonly #calls = new Map<number, DueCachedCall>();
   readonly #byKey = new Map<string, readonly DueCachedCall[]>();
 

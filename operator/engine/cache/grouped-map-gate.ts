@@ -1,5 +1,5 @@
-// Holds back the members of a cached map until the Workflow's status has recorded a revision at which the map had
-// begun.
+// Holds back the members of a cached map until the Workflow's status has recorded a revision (version of the run's
+// stored state) at which the map had begun, so that a loss of that state would be noticed.
 import { enclosingMapOf } from '#core/workflow/state/expanded-map.ts';
 import type { CachingRun } from './cache-ports.ts';
 
@@ -12,14 +12,14 @@ export class GroupedMapGate {
   /** The revision that the members held back in this pass wait for. */
   awaitedRev: number | undefined;
   readonly #run: CachingRun;
-  /** By the slot of a map: a revision at which it had begun. */
+  /** By the state slot of a map: a revision at which it had begun. */
   readonly #revs = new Map<number, number>();
 
   constructor(run: CachingRun) {
     this.#run = run;
   }
 
-  /** Whether the member in this slot may be published. */
+  /** Whether the member in this state slot may be published. */
   allows(at: number): boolean {
     const { view, rev, isAhead, statusRev } = this.#run;
     const map = enclosingMapOf(view.state.maps, at) ?? -1;

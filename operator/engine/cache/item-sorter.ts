@@ -44,7 +44,7 @@ interface LookupBatch {
 export class ItemSorter {
   readonly #run: CachingRun;
   readonly #ports: CachePorts;
-  /** By the slot of the map. */
+  /** By the state slot of the map. */
   #maps = new Map<number, Sorting>();
   /** The maps that wait for stored results to be fetched. */
   readonly #lacking = new Set<number>();
@@ -54,7 +54,7 @@ export class ItemSorter {
     this.#ports = ports;
   }
 
-  /** The step is passed too, because the slot of an inner map may be new in the calling decision. */
+  /** The step is passed too, because the state slot of an inner map may be new in the calling decision. */
   groupsOf(slot: number, step: number): ReturnType<GroupsOf> {
     if (this.#itemsOf(step) === undefined) return {};
     const { groups, sorted = 0 } = this.#maps.get(slot) ?? {};

@@ -14,7 +14,7 @@ import type { CachingRun } from './cache-ports.ts';
 export interface MissingCachedValues {
   /** Cache folders in which a worker did not find a value. */
   readonly folders: readonly string[];
-  /** The slots of the hits that had these values. Their tasks must run after all. */
+  /** The state slots of the hits that had these values. Their tasks must run after all. */
   readonly runAgain: ReadonlySet<number>;
   /** The observations, with each task that failed because of such a hit changed to lost, so that it runs again. */
   readonly seen: readonly Observation[];
@@ -42,7 +42,7 @@ function missingFolderOf(seen: Observation): string | undefined {
   return isCacheFolder(folder) ? folder : undefined;
 }
 
-/** For each hit that has its value in one of these folders and may run again: that folder, by slot. */
+/** For each hit that has its value in one of these folders and may run again: that folder, by state slot. */
 function hitsIn({ plan, state }: RunView, folders: readonly string[]): ReadonlyMap<number, string> {
   const hits = new Map<number, string>();
   if (state.cancelled !== '') return hits;

@@ -41,7 +41,7 @@ export class RunCache implements CacheObservations {
   readonly #due: DueCalls;
   readonly #sorter: ItemSorter;
   readonly #groupedMapGate: GroupedMapGate;
-  /** By slot. */
+  /** By state slot. */
   readonly #sent = new Map<number, SentCall>();
   #hits: readonly Hit[] = [];
   #runAgain: ReadonlySet<number> = new Set();
@@ -211,8 +211,8 @@ export class RunCache implements CacheObservations {
   }
 
   /**
-   * Returns and resets the findings of the pass. `runAgain`: the slots of hits that have lost their value. `hasMore`:
-   * another pass has work to do, even without new observations.
+   * Returns and resets the findings of the pass. `runAgain`: the state slots of hits that have lost their value.
+   * `hasMore`: another pass has work to do, even without new observations.
    */
   takeFindings(): { readonly runAgain: ReadonlySet<number>; readonly hasMore: boolean } {
     const findings = { runAgain: this.#runAgain, hasMore: this.#hasMore };

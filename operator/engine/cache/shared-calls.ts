@@ -26,8 +26,8 @@ const warmUpTimeoutMs = 30_000;
 const pollIntervalMs = 100;
 
 /**
- * The cached calls in flight, and the runs that wait for them. None of this is stored: it is derived from the slots of
- * live runs. So no lock can outlive its holder, and a new engine rebuilds it.
+ * The cached calls in flight, and the runs that wait for them. None of this is stored: it is derived from the state
+ * slots of live runs. So no lock can outlive its holder, and a new engine rebuilds it.
  */
 export class SharedCalls {
   readonly #options: SharedCallsOptions;

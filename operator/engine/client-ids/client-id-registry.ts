@@ -1,5 +1,6 @@
-// Maps the task ids that Celery clients chose (client ids) to the engine's encoded ids and back, for all runs of an
-// engine. Only one task at a time may use a client id, because two results under one id could not be told apart.
+// Maps the task ids that Celery clients chose (client ids) to the engine's own ids, which encode run, step and attempt,
+// and back, for all runs of an engine. Only one task at a time may use a client id, because two results under one id
+// could not be told apart.
 import { isOver } from '#core/workflow/evaluate/element-state.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { forEachClientId } from '#core/workflow/publish/client-id.ts';
@@ -28,7 +29,7 @@ export function firstIdOf({ identity: { run48 } }: HoldingRun, { step, member }:
   return taskIdOf({ run48, round: 0 }, { step, member, attempt: 0 });
 }
 
-/** Which task holds each client id. The slots record this (`Slot.given`), so another operator can rebuild it. */
+/** Which task holds each client id. The state slots record this (`Slot.given`), so another operator can rebuild it. */
 export class ClientIdRegistry {
   /** Called when an id is taken while the registry is empty. */
   onFirst: () => void = () => undefined;
@@ -48,7 +49,7 @@ export class ClientIdRegistry {
     return this.#byEncoded.get(encodedId)?.clientId;
   }
 
-  /** Whether a task other than the one in this slot still needs the id. */
+  /** Whether a task other than the one in this state slot still needs the id. */
   isHeldByOther(clientId: string, run: HoldingRun, slot: number | undefined): boolean {
     const holder = this.#byClientId.get(clientId);
     if (holder === undefined || (holder.run === run && holder.slot === slot)) return false;
@@ -72,7 +73,7 @@ export class ClientIdRegistry {
     return true;
   }
 
-  /** Registers the ids that the slots of a run record. Call it when the run was loaded from its store. */
+  /** Registers the ids that the state slots of a run record. Call it when the run was loaded from its store. */
   takeRecorded(run: HoldingRun): void {
     const { plan, state } = run.view;
     forEachClientId(plan, (id, { index: step }, member) => {

@@ -1,5 +1,6 @@
-// Wraps the engine's result store and broker so that the rest of the engine deals only in encoded task ids. Where a
-// message carries an id that a Celery client chose, the wrappers translate in both directions.
+// Wraps the engine's result store and broker so that the rest of the engine deals only in its own task ids, which
+// encode run, step and attempt. Where a message carries an id that a Celery client chose, the wrappers translate in
+// both directions.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { isResultCopy } from '#core/celery/results/result-copy.ts';
 import { mayHaveEnded } from '#core/celery/results/result-meta.ts';

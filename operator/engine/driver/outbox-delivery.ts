@@ -1,5 +1,5 @@
-// Decides what `OutboxSender` does with each message in a run's outbox. The decision follows from the state slot of the
-// message's task, so a new leader decides the same.
+// Decides what `OutboxSender` does with each message in a run's outbox (messages that are stored but not yet
+// published). The decision follows from the stored state of the message's task, so a new leader decides the same.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { messageIdOf } from '#core/workflow/publish/message.ts';
 import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
@@ -30,15 +30,15 @@ export function deliveryOf(message: OutboxMessage, run: LiveRun): OutboxDelivery
 }
 
 /**
- * Decides for a message whose slot has ended or belongs to another attempt. The message is kept until the store has
- * acknowledged that change.
+ * Decides for a message whose state slot has ended or belongs to another attempt. The message is kept until the store
+ * has acknowledged that change.
  */
 function obsoleteDelivery({ progress }: OutboxMessage, { isAhead }: LiveRun): OutboxDelivery {
   if (isAhead) return 'Keep';
   return progress === 'Waiting' ? 'Drop' : 'TakeBack';
 }
 
-/** The state and position of the slot that waits for exactly this message. Undefined if there is none. */
+/** The state and position of the state slot that waits for exactly this message. Undefined if there is none. */
 function slotOf({ id }: OutboxMessage, { identity, view: { plan, state } }: LiveRun) {
   const fields = decodeTaskId(id);
   const step = plan.steps[fields?.step ?? -1];

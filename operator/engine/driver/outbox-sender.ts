@@ -18,11 +18,11 @@ type Ports = Pick<RunPorts, 'broker' | 'store' | 'clock' | 'log'>;
 
 /**
  * Runs concurrently with the run's passes, so a broker that accepts nothing delays only its own messages. Messages are
- * sent in the order in which they were decided, one call at a time. Each is retried until its broker has it or its slot
- * has ended. That is read from the slots alone, so an operator that takes over does the same.
+ * sent in the order in which they were decided, one call at a time. Each is retried until its broker has it or its
+ * state slot has ended. That is read from the slots alone, so an operator that takes over does the same.
  *
- * RabbitMQ confirms a message only when it is on disk, and a short task ends before that. So once no slot waits for any
- * message of a call, later messages may overtake that call.
+ * RabbitMQ confirms a message only when it is on disk, and a short task ends before that. So once no state slot waits
+ * for any message of a call, later messages may overtake that call.
  */
 export class OutboxSender {
   readonly #driver: DrivenRun;

@@ -1,5 +1,5 @@
-// Paces the passes of a run, so that wide runs (maps with thousands of tasks) batch their results and do not delay
-// narrow runs such as chains.
+// Paces the passes of a run (the engine's decide-and-write cycles), so that wide runs (maps with thousands of tasks)
+// batch their results and do not delay narrow runs such as chains.
 import type { Clock } from '../ports/run-ports.ts';
 import { fullPass, shortPass, type PassSize } from '../run/pass.ts';
 
@@ -21,9 +21,9 @@ export class NarrowRunActivity {
 }
 
 /**
- * Decides when a run's next pass starts, and how much it may do. A pass scans all slots of a wide run, which costs as
- * much for one result as for a thousand. So a wide run pauses between passes while more results arrive: one millisecond
- * for every 5,000 slots, up to 20.
+ * Decides when a run's next pass starts, and how much it may do. A pass scans all state slots of a wide run, which
+ * costs as much for one result as for a thousand. So a wide run pauses between passes while more results arrive: one
+ * millisecond for every 5,000 slots, up to 20.
  *
  * A full pass occupies the operator, and then Redis, long enough to delay each step of a chain. So while narrow runs
  * are active, a wide run makes short passes.

@@ -1,6 +1,6 @@
 // The event loop of one Workflow run. Whenever something happens (a result, a timer, a changed setting) it runs a pass
-// of its `LiveRun`, then sends the outbox, and stores the outcome when the run ends. Passes never overlap, and failures
-// are retried with backoff.
+// (one decide-and-write cycle) of its `LiveRun`, then publishes the messages in its outbox, and stores the outcome when
+// the run ends. Passes never overlap, and failures are retried with backoff.
 import { shardOf } from '#core/base/task-id.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { RecoveredRun } from '#core/workflow/recovery/recover.ts';

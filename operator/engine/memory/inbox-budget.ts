@@ -1,5 +1,5 @@
 // Limits the memory of task results that the operator has received but not processed yet. While the budget is full,
-// further results stay in the result store, and a later sweep finds them.
+// further results stay in the result store, and a later poll finds them.
 import { limits } from '#core/base/limits.ts';
 
 /** The budget of all engines together. Each engine whose inboxes are not empty gets an equal part. */

@@ -1,5 +1,5 @@
-// An evictable in-memory cache of the results and failures that one run has stored in Redis, by slot. `RetainedBudget` makes
-// it evict texts when the operator's memory limits are exceeded.
+// An evictable in-memory cache of the results and failures that one run has stored in Redis, by task (the index of its
+// state slot). `RetainedBudget` makes it evict texts when the operator's memory limits are exceeded.
 import type { RetainedTextLookup } from '#core/workflow/state/run-state.ts';
 import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
 import type { RetainedBudget, ResultHolder } from './retained-budget.ts';
@@ -7,7 +7,7 @@ import type { RetainedBudget, ResultHolder } from './retained-budget.ts';
 export interface RetainedTextsOptions {
   readonly budget: RetainedBudget;
   readonly namespace: string;
-  /** Whether the text of a slot may be evicted, because the store has it and can return it when it is needed. */
+  /** Whether the text of a state slot may be evicted, because the store has it and can return it when it is needed. */
   readonly mayEvict: (at: number) => boolean;
 }
 
@@ -23,7 +23,7 @@ export class RetainedTexts implements ResultHolder, RetainedTextLookup {
   #isCounted = false;
   #hasEvicted = false;
   #isInUse = false;
-  /** The slots whose texts were fetched for use, and whether the current pass has read each. */
+  /** The state slots whose texts were fetched for use, and whether the current pass has read each. */
   readonly #fetched = new Map<number, boolean>();
 
   constructor(options: RetainedTextsOptions) {
@@ -66,7 +66,7 @@ export class RetainedTexts implements ResultHolder, RetainedTextLookup {
     this.#grow(length - this.#length);
   }
 
-  /** Sets the text of a slot; undefined removes it. */
+  /** Sets the text of a state slot; undefined removes it. */
   set(at: number, text: RetainedText | undefined): void {
     const before = this.#texts.get(at);
     if (before === text) return;
@@ -128,7 +128,7 @@ export class RetainedTexts implements ResultHolder, RetainedTextLookup {
     if (this.#length !== before) this.#options.budget.change(this, this.#length - before);
   }
 
-  /** Evicts the texts of these slots, as far as the store has them. Returns the freed length. */
+  /** Evicts the texts of these state slots, as far as the store has them. Returns the freed length. */
   evictSlots(slots: readonly number[]): number {
     const before = this.#length;
     for (const at of slots) this.#evictSlot(at);

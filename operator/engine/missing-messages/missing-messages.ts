@@ -1,5 +1,6 @@
 // Finds task messages that are neither in a queue nor with a worker: their worker died before it stored a result, or
-// ended them without one, or somebody removed them. `Sweep` calls this so that a run does not wait forever.
+// ended them without one, or somebody removed them. The periodic poll for results (`Sweep`) calls this so that a run
+// does not wait forever.
 import { noResultMarkerIdOf } from '#core/base/task-id.ts';
 import { CeleryMissingMessages } from './celery-missing-messages.ts';
 import { BrokerQueries } from './broker-queries.ts';

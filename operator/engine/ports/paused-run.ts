@@ -1,4 +1,5 @@
-// Decides whether a run must hold back all its messages, for example because its Workflow is suspended.
+// Decides whether a run must hold back all its messages: its Workflow is suspended, or a new round (another try of the
+// run, after `retryFailed` or a data loss) is not yet in the status, from which other operators would learn of it.
 import type { RunIdentity } from '#core/workflow/publish/message.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import type { RunSettings } from './run-settings.ts';

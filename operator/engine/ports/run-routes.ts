@@ -1,4 +1,4 @@
-// Resolves the route (queue and broker) of the task in any slot of one run.
+// Resolves the route (queue and broker) of any task of one run, given the index of its state slot (its stored state).
 import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
@@ -19,12 +19,12 @@ export class RunRoutes {
     return new RouteCache(this.#router);
   }
 
-  /** The route of a slot's task; undefined while there is none. */
+  /** The route of a state slot's task; undefined while there is none. */
   find({ plan, state }: Pick<RunView, 'plan' | 'state'>, slot: number, routes = this.newCache()): Route | undefined {
     return routeOf(stepAt(plan, stepMemberOfSlot(state.maps, slot).step), readSlot(state.slots, slot), routes);
   }
 
-  /** Why a slot's task has no route; undefined if it has one. */
+  /** Why a state slot's task has no route; undefined if it has one. */
   whyNone({ plan, state }: Pick<RunView, 'plan' | 'state'>, slot: number): string | undefined {
     const step = stepAt(plan, stepMemberOfSlot(state.maps, slot).step);
     const found = step.kind === 'Task' ? this.newCache().find(step, readSlot(state.slots, slot)) : undefined;
@@ -32,8 +32,8 @@ export class RunRoutes {
   }
 
   /**
-   * The route of an attempt that a decision ended. It is found from the slot's previous bytes, because the slot may
-   * already hold the next attempt, which may go to another queue.
+   * The route of an attempt that a decision ended. It is found from the state slot's previous bytes, because the slot
+   * may already hold the next attempt, which may go to another queue.
    */
   findForEndedAttempt(plan: Plan, { state, before }: Decision, slot: number, routes: RouteCache): Route | undefined {
     const bytes = before.get(slot);

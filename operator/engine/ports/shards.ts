@@ -1,6 +1,6 @@
-// Holds this operator's fencing tokens, one for each of the 256 shards into which the runs of a Redis are divided. The
-// store refuses a write with an outdated token, so two operators that both lead do no harm, however wrong their clocks
-// are.
+// Holds this operator's fencing tokens, one for each of the 256 groups (shards) into which the runs of a Redis are
+// divided. The store refuses a write with an outdated token, so two operators that both lead do no harm, however wrong
+// their clocks are.
 import type { RunStore } from '#io/runs/run-store.ts';
 
 /** Number of shards among which the runs of a home are divided. It never changes. */

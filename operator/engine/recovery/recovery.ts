@@ -1,5 +1,6 @@
 // Decides whether Redis has lost state of a run, and how to rebuild it. It compares what is stored with two other
-// sources: the checkpoint in the Workflow's status, and what an earlier engine had in memory. It does no IO.
+// sources: the checkpoint (a compact copy of the state) in the Workflow's status, and what an earlier engine had in
+// memory. It does no IO.
 import { planVersion, type Plan } from '#core/canvas/plan.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { Checkpoint } from '#core/workflow/recovery/checkpoint.ts';

@@ -3,8 +3,8 @@ import { recoveredWithout } from './data-loss.ts';
 import { isPassAccepted, type PassOutcome } from './pass.ts';
 
 /**
- * Adjusts the outcome of a run's pass by what the result cache found: the run is rewritten if a cache hit has lost its
- * value, and gets another pass if lookups remain.
+ * Adjusts the outcome of a pass (one decide-and-write cycle of the engine) by what the result cache found: the run is
+ * rewritten if a cache hit has lost its value, and gets another pass if lookups remain.
  */
 export function withCacheFindings(
   run: Parameters<typeof recoveredWithout>[0],

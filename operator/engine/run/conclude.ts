@@ -23,9 +23,9 @@ import type { RunPorts } from '../ports/run-ports.ts';
 type Ports = Pick<RunPorts, 'results' | 'clock'>;
 
 /**
- * Stores the outcome of a run. Idempotent. Returns `runAgain`, a slot, if a task must run again because its result is
- * needed and lost. Returns `Waits` while the memory budget does not allow loading the outcome; the run is woken when it
- * does.
+ * Stores the outcome of a run. Idempotent. Returns `runAgain`, a state slot, if a task must run again because its
+ * result is needed and lost. Returns `Waits` while the memory budget does not allow loading the outcome; the run is
+ * woken when it does.
  */
 export async function concludeRun(
   run: LiveRun,

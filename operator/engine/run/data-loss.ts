@@ -19,7 +19,8 @@ export function dataLossOf(
 }
 
 /**
- * The run to write back after the results of these slots were found to be lost. Undefined if it cannot be recovered.
+ * The run to write back after the results of these state slots were found to be lost. Undefined if it cannot be
+ * recovered.
  */
 export function recoveredWithout(
   { plan, remembered, nowTicks }: Pick<RunStateCache, 'plan' | 'remembered' | 'nowTicks'>,

@@ -2,8 +2,8 @@ import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { LiveRun } from './live-run.ts';
 
 /**
- * The part of `RunDriver` that result delivery, sweeps and timers need: they read the run, report what happened to its
- * tasks, and wake it.
+ * The part of `RunDriver` that result delivery, polls for results, and timers need: they read the run, report what
+ * happened to its tasks, and wake it.
  */
 export interface DrivenRun {
   readonly run: LiveRun;

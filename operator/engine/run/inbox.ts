@@ -1,5 +1,5 @@
-// Buffers a run's observations (task results, starts and failures) until its next pass processes them. Their size
-// counts against the engine's inbox budget.
+// Buffers a run's observations (task results, starts and failures) until its next pass (one decide-and-write cycle of
+// the engine) processes them. Their size counts against the engine's inbox budget.
 import { limits } from '#core/base/limits.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { InboxBudget } from '../memory/inbox-budget.ts';

@@ -1,17 +1,17 @@
-// A size-limited map from a run's slots to the latest report about each task. It has every step of the plan, but only
-// the most recent members of maps, so that a wide run does not fill the memory.
+// A size-limited map from each task of a run (the index of its state slot) to the latest report about it. It has every
+// step of the plan, but only the most recent members of maps, so that a wide run does not fill the memory.
 
 /** Maximum number of map members that are remembered. A map may have 100,000. */
 const maxMembers = 100;
 
-/** The latest value by slot. */
+/** The latest value by state slot. */
 export class LatestBySlot<T> {
   readonly #planned: number;
   readonly #values = new Map<number, T>();
-  /** Slots of members, in the order of their latest reports. */
+  /** State slots of members, in the order of their latest reports. */
   readonly #members = new Set<number>();
 
-  /** `planned` is the number of steps in the plan. Their slots come first. */
+  /** `planned` is the number of steps in the plan. Their state slots come first. */
   constructor(planned: number) {
     this.#planned = planned;
   }

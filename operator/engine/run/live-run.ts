@@ -137,7 +137,7 @@ export class LiveRun {
     return mayTryAgain(this.settings, this.view, this.#memory.head);
   }
 
-  /** The current route of a slot's task. Undefined while there is none. */
+  /** The current route of a state slot's task. Undefined while there is none. */
   routeOf(slot: number): Route | undefined {
     return this.#routes.find(this.#memory, slot);
   }

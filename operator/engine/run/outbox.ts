@@ -22,7 +22,7 @@ export interface OutboxMessage {
   /** The id by which the engine knows the message. */
   readonly id: string;
   progress: Progress;
-  /** It must not be sent, because its slot ends without it. */
+  /** It must not be sent, because its state slot ends without it. */
   isWithheld: boolean;
   /** It was to be withheld while it was being sent. The run waits to learn whether its broker got it. */
   isAwaited: boolean;

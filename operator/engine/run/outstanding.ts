@@ -1,5 +1,5 @@
-// Lists the task attempts of a run that are in flight, with their result and message ids. Sweeps, cancels and revokes
-// start from this list.
+// Lists the task attempts of a run that are in flight, with their result and message ids. Polls for results, cancels
+// and revokes start from this list.
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
 import { isInFlight, readSlot, slotStateAt, ticksAt } from '#core/workflow/state/slots.ts';

@@ -1,5 +1,5 @@
-// Combines the decision of a run's pass and the messages that backpressure allows into the one change that is written
-// to Redis atomically.
+// Combines the decision of one pass (decide-and-write cycle) over a run and the messages that backpressure allows into
+// the one change that is written to Redis atomically.
 import type { AdvanceRequest } from '#core/workflow/state/advance.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
 import type { StoredFailure } from '#core/workflow/publish/message.ts';
@@ -25,7 +25,7 @@ export interface PlannedPass {
   readonly notSent: readonly DueAttempt[];
   /** Texts to fetch from the store for the next pass. */
   readonly needs: readonly UnfetchedTexts[];
-  /** The slots of tasks that must run again, because their results are needed and lost. */
+  /** The state slots of tasks that must run again, because their results are needed and lost. */
   readonly runAgain: ReadonlySet<number>;
 }
 

@@ -1,5 +1,5 @@
-// Builds the Celery messages for the task attempts that a pass may publish. An attempt whose message cannot be built is
-// failed, or deferred until the results that it needs have been fetched.
+// Builds the Celery messages for the task attempts that a pass (one decide-and-write cycle of the engine) may publish.
+// An attempt whose message cannot be built is failed, or deferred until the results that it needs have been fetched.
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import { isLoneErrback } from '#core/canvas/members.ts';
@@ -38,7 +38,7 @@ export interface Publications {
   readonly clientIds: readonly string[];
   /** The attempts that are not published: they failed, must wait, or do not fit into this call. */
   readonly unpublished: ReadonlySet<DueAttempt>;
-  /** The slots of tasks that must run again, because unpublished attempts need their results and those are lost. */
+  /** The state slots of tasks that must run again, because unpublished attempts need their lost results. */
   readonly runAgain: ReadonlySet<number>;
   /** Unpublished attempts that need texts from the store, each with those texts. */
   readonly fetch: ReadonlyMap<DueAttempt, UnfetchedTexts>;
@@ -57,7 +57,7 @@ export interface PublishingRun {
 }
 
 export interface PublicationPorts {
-  /** Slots of handlers that have just become due and have no route. */
+  /** State slots of handlers that have just become due and have no route. */
   readonly stranded: readonly number[];
   readonly newTag: () => string;
   /** The clock of the run's Redis. */

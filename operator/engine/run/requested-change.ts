@@ -1,5 +1,5 @@
 // Compares a Workflow's settings with its stored run, and derives the write that is still missing: a cancel (by the
-// user or by the deadline), or a new round for `retryFailed`.
+// user or by the deadline), or a new round (another try of the run) for `retryFailed`.
 import type { AdvanceRequest, Cancelled } from '#core/workflow/state/advance.ts';
 import { newRoundSlots, nextRoundAt } from '#core/workflow/recovery/new-round.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';

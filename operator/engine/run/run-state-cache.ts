@@ -1,5 +1,6 @@
-// The operator's in-memory copy of one run's state in Redis (head, slots, results, outbox), with the evaluation that
-// follows from it. A decision is applied optimistically, and then committed or rolled back when the store replies.
+// The operator's in-memory copy of one run's state in Redis (metadata, the state slot of each task, results, unsent
+// messages), with the evaluation that follows from it. A decision is applied optimistically, and then committed or
+// rolled back when the store replies.
 import { limits } from '#core/base/limits.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
@@ -41,7 +42,7 @@ export interface RunStateCacheContext {
  */
 interface Before extends Pick<StoredRun, 'maps'> {
   readonly size: number;
-  /** By slot. */
+  /** By state slot. */
   readonly slots: ReadonlyMap<number, Uint8Array>;
   readonly kept: ReadonlyMap<number, RetainedText | undefined>;
 }
@@ -57,7 +58,7 @@ export class RunStateCache {
   readonly texts: RetainedTexts;
   readonly #context: RunStateCacheContext;
   #head: RunHead;
-  /** The slots are mutated in place. Code that keeps them must copy them. */
+  /** The state slots are mutated in place. Code that keeps them must copy them. */
   #state: RunState;
   #blocks = new EvaluationCache();
   #evaluation: Evaluation;
@@ -208,8 +209,8 @@ export class RunStateCache {
   }
 
   /**
-   * Updates the evaluation without rescanning all slots of a wide run. A due step that was published is still active,
-   * and only no longer due.
+   * Updates the evaluation without rescanning all state slots of a wide run. A due step that was published is still
+   * active, and only no longer due.
    */
   #evaluationAfter(publishes: AdvanceRequest['publishes'], records: AdvanceRequest['records']): Evaluation {
     const { due, dueCounts } = this.#evaluation;
@@ -269,7 +270,7 @@ export class RunStateCache {
     const found = { items: new Map(), admitted: new Set<number>() };
     const { listBytes, byReference } = this.#context.payloadLimits;
     const lists = { listCharacters: listBytes, hasValueStore: byReference !== undefined };
-    // The slots are copied, because the caller's array may be shared and this one is mutated in place.
+    // The state slots are copied, because the caller's array may be shared and this one is mutated in place.
     return { slots: slots.slice(), kept: this.texts, maps, cancelled, begunAtMs, ...found, ...lists };
   }
 }

@@ -1,5 +1,5 @@
-// Builds the OpenTelemetry trace of one Workflow run: a span for each round, and below it a span for each task attempt
-// and each wait. It also provides the `traceparent` header for task messages.
+// Builds the OpenTelemetry trace of one Workflow run: a span for each round (one try of the run), and below it a span
+// for each task attempt and each wait. It also provides the `traceparent` header for task messages.
 import { defined } from '#core/base/defined.ts';
 import type { TaskId } from '#core/base/task-id.ts';
 import type { TaskOutcome } from '#core/telemetry/telemetry.ts';

@@ -9,7 +9,7 @@ import { readSlot } from '#core/workflow/state/slots.ts';
 import type { WorkersBySlot } from '#core/workflow/status/task-locations.ts';
 import { LatestBySlot } from './latest-by-slot.ts';
 
-/** The latest reports, workers and errors of one run's tasks, by slot. */
+/** The latest reports, workers and errors of one run's tasks, by state slot. */
 export class TaskReports {
   readonly #plan: Plan;
   readonly #reports: LatestBySlot<AttemptReport>;

@@ -1,5 +1,5 @@
 // Records the metrics and trace spans of a run's tasks (published, ended, time in the queue, running time), after the
-// store has acknowledged each pass.
+// store has acknowledged each write of the run's state.
 import { noTelemetry, taskOutcomeOf, type NamespacedName, type Telemetry } from '#core/telemetry/telemetry.ts';
 import { errorTypeOfRun, errorTypeOfTask } from '#core/telemetry/error-types.ts';
 import { stepAt } from '#core/canvas/plan.ts';
@@ -24,7 +24,7 @@ interface TelemetryRun {
 
 /** What one pass wrote. */
 interface WrittenPass {
-  /** The previous bytes of each recorded slot. */
+  /** The previous bytes of each recorded state slot. */
   readonly before: Decision['before'];
   /** When the decision was made. A short wait may be over before the store has replied. */
   readonly decidedAtTicks: number;
@@ -32,16 +32,16 @@ interface WrittenPass {
   readonly published: readonly DueAttempt[];
 }
 
-/** When tasks were published whose slots no longer record it, in ticks. */
+/** When tasks were published whose state slots no longer record it, in ticks. */
 export type SentTimes = readonly (readonly [slot: number, atTicks: number])[];
 
 interface EndedAttempt extends SlotRecord {
-  /** The slot while the attempt was in flight. */
+  /** The state slot while the attempt was in flight. */
   readonly former: Slot;
   readonly sentAtTicks: number | undefined;
 }
 
-/** Once a task is seen to run, its slot no longer records when it was published, so this class remembers that. */
+/** Once a task is seen to run, its state slot no longer records when it was published, so this class remembers that. */
 export class TaskTelemetry {
   /** Undefined when tracing is off. */
   readonly trace: RunTrace | undefined;

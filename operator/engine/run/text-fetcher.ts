@@ -1,5 +1,6 @@
-// Loads on demand the results that a run has evicted from memory. A pass registers the texts that it lacks; they are
-// then fetched from Redis within the memory budget, and the next pass uses them.
+// Loads on demand the results that a run has evicted from memory. A pass (one decide-and-write cycle of the engine)
+// registers the texts that it lacks; they are then fetched from Redis within the memory budget, and the next pass uses
+// them.
 import { limits } from '#core/base/limits.ts';
 import type { UnfetchedTexts } from '#core/workflow/state/unfetched-texts.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';

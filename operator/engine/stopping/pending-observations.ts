@@ -1,5 +1,6 @@
-// Keeps the checks for cancels and time limits from reporting the same thing twice. A wide run needs many passes to
-// process their observations, and until then its slots are unchanged, so another check would repeat them.
+// Keeps the checks for cancels and time limits from reporting the same thing twice. A wide run needs many passes
+// (decide-and-write cycles) to process what they report, and until then the stored state of its tasks is unchanged, so
+// another check would repeat them.
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { LiveRun } from '../run/live-run.ts';

@@ -1,5 +1,6 @@
-// Keeps a suspended run's tasks from starting in keyed queues, by setting their parked messages aside until the run is
-// resumed. Other queues need nothing like this, because backpressure leaves only a few of a run's messages there.
+// Keeps a suspended run's tasks from starting in TaskQueues with `perKey` or `unique`, by taking their messages out of
+// the per-key queues until the run is resumed. Other queues need nothing like this, because backpressure leaves only a
+// few of a run's messages there.
 import { errorText } from '#core/base/error-text.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { DrivenRun } from '../run/driven-run.ts';

@@ -1,5 +1,6 @@
-// A snapshot of one connection's queues and workers (waiting, held, in-flight and dead messages, and worker leases),
-// and functions that diff two snapshots, so that only the affected TaskQueues and WorkerPools are reconciled.
+// A snapshot of one connection's queues and workers (waiting, in-flight and dead messages, tasks that the operator
+// holds back, and worker leases), and functions that diff two snapshots, so that only the affected TaskQueues and
+// WorkerPools are reconciled.
 import { isNextSoon } from '#core/scaling/starting-soon.ts';
 import type {
   UnknownTaskReport,

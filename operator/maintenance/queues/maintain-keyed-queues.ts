@@ -1,6 +1,6 @@
 // Background job that maintains keyed queues (`perKey` or `unique`). It sorts new messages into per-key queues, so that
-// this needs no worker and a pool can be at zero. When the rules or the TaskQueue are removed, it moves the parked
-// messages back to the plain queue.
+// this needs no worker and a pool can be at zero. When the rules or the TaskQueue are removed, it moves the messages
+// from there back to the broker's queue.
 import { failureOf } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import { keyedQueues } from '../depths/keyed-queues.ts';

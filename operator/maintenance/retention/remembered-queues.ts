@@ -1,6 +1,6 @@
-// Tracks which queues may still have scheduled or parked messages in Redis, and persists their names in a ConfigMap.
-// The operator may not list Secrets, so without this it could not find a connection whose last TaskQueue was deleted
-// while no operator ran.
+// Tracks which queues may still have messages in Redis that wait for their eta or in per-key queues, and persists their
+// names in a ConfigMap. The operator may not list Secrets, so without this it could not find a connection whose last
+// TaskQueue was deleted while no operator ran.
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject, ObjectName } from '#io/kube/object.ts';

@@ -1,4 +1,4 @@
-// Background job that replies to workers that claimed a task which they have not registered: may another worker of the
+// Background job that replies to workers that received a task which they have not registered: may another worker of the
 // queue know it? This happens during a rollout, when new tasks arrive while old workers still run, and when pools with
 // different images share a queue.
 import { taskAvailabilityOf } from '#core/routing/task-availability.ts';

@@ -1,5 +1,5 @@
 /**
- * An unresponsive worker: it holds claimed messages and no longer renews its lease, although Kubernetes has not
+ * An unresponsive worker: it holds unacknowledged messages and no longer renews its lease, although Kubernetes has not
  * declared its pod dead.
  */
 export interface UnresponsiveWorker {

@@ -1,5 +1,5 @@
 // Determines from their leases what the workers of a pool support: which version of the key rules (`perKey`, `unique`),
-// and worker-driven runs. Workers may be older than the operator.
+// and worker-driven runs (small canvases whose workers send each next step). Workers may be older than the operator.
 import { keyRulesVersions } from '#core/resources/task-queue/key-rules-version.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { conditionOf } from '#core/why/why.ts';

@@ -1,5 +1,5 @@
 // Combines a pool's pods with what Redis says about their workers: how many tasks each holds, and whether it is
-// cordoned. Scale-in uses this to remove only idle pods.
+// cordoned (takes no more tasks). Scale-in uses this to remove only idle pods.
 import type { ScaleInPod } from '#core/scaling/scale-in.ts';
 import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
 import type { Pod } from '../observed-objects.ts';

@@ -1,6 +1,6 @@
-// Gives the aggregator of attempt events the cluster facts that events lack: the pool and image of a pod, why its
-// worker died, whether its lease says that it is busy, and how long a task waited in its queue. Reads only the
-// operator's caches.
+// Gives the aggregator of attempt events (workers' reports of task starts and ends) the cluster facts that events lack:
+// the pool and image of a pod, why its worker died, whether its lease says that it is busy, and how long a task waited
+// in its queue. Reads only the operator's caches.
 import type { ClusterFacts } from '#core/attempts/aggregate/track-worker.ts';
 import { QueueWaitEstimator } from '#core/attempts/aggregate/queue-wait-estimator.ts';
 import { containerEndAt } from '#core/deaths/container-end.ts';

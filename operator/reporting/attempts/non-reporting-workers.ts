@@ -1,6 +1,6 @@
-// Detects workers that run tasks but write no attempt events, as those of versions 0.1.0 and 0.2.0 do, by comparing
-// their leases over time. The aggregator records such periods as gaps, so that users learn that statistics are
-// incomplete.
+// Detects workers that run tasks but write no attempt events (reports of task starts and ends), as those of versions
+// 0.1.0 and 0.2.0 do, by comparing their leases over time. The aggregator records such periods as gaps, so that users
+// learn that statistics are incomplete.
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 
 /** A worker that reports its attempts has written an event within this time. */

@@ -1,5 +1,6 @@
-// Adds cost accounting to the aggregation of attempt events. It supplies each pass with the pods and runs that the
-// operator knows, schedules the charging of idle pods, and passes the confirmed costs on to status and metrics.
+// Adds cost accounting to the aggregation of attempt events (workers' reports of task starts and ends). It supplies
+// each cycle of that with the pods and runs that the operator knows, schedules the charging of idle pods, and passes
+// the confirmed costs on to status and metrics.
 import type { ObservedPod } from '#core/cost/charge-idle.ts';
 import { costLimits } from '#core/cost/cost-limits.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';

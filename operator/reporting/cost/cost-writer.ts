@@ -1,5 +1,5 @@
 // Writes `status.cost` of Workflows whose cost has changed since their last regular status write, for example because
-// the last attempt events arrived after the run ended. Writes are throttled to spare the API server.
+// workers' last reports about its tasks arrived after the run ended. Writes are throttled to spare the API server.
 import type { Log } from '#core/base/log.ts';
 import { isSameJson } from '#core/base/same-json.ts';
 import { isCostWorthShowing, mayShowCost, showRunCost, type RunCost } from '#core/cost/run-cost.ts';

@@ -1,5 +1,5 @@
 // Tracks when each worker pod was scheduled on a node and when it ended, from the operator's watch of pods. Cost
-// accounting charges the slots and GPUs of a pod for that period.
+// accounting charges the worker slots and GPUs of a pod for that period.
 import { costLimits } from '#core/cost/cost-limits.ts';
 import type { PodSize } from '#core/cost/pod-account.ts';
 import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';

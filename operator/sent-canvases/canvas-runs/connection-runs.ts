@@ -1,6 +1,6 @@
 // Manages the CanvasRuns of one connection: runs of sent canvases that are stored in Redis and have no Workflow object.
-// A polling loop loads them, handles users' requests, promotes runs to Workflows, audits worker-driven runs and trims
-// ended runs.
+// A polling loop loads them, handles users' requests, gives runs their Workflow objects, checks the runs whose workers
+// send each next step, and trims ended runs.
 import { errorText } from '#core/base/error-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';

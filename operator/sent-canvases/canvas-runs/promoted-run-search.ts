@@ -1,6 +1,6 @@
 // Guards against running a canvas twice after a change of leader. A Workflow that another leader created for a
-// CanvasRun looks new until its status names the run, so it must wait until the live runs have been reloaded from
-// Redis.
+// CanvasRun (a run that began without one) looks new until its status names the run, so it must wait until the live
+// runs have been reloaded from Redis.
 import type { Timers } from '#core/base/timers.ts';
 import type { LiveCanvasRuns } from './live-canvas-runs.ts';
 

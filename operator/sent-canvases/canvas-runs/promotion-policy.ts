@@ -1,5 +1,5 @@
-// Decides which CanvasRuns get a Workflow object although no user requested one: runs that were promised one, and long
-// runs. It respects each TaskQueue's limit on Workflows, and a rate limit.
+// Decides which CanvasRuns (runs that exist only in Redis) get a Workflow object although no user requested one: runs
+// that were promised one, and long runs. It respects each TaskQueue's limit on Workflows, and a rate limit.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { Slots } from '#core/workflow/state/slots.ts';
 import { promisedBatchSize, type CanvasRunStore } from '#io/canvas-runs/canvas-run-store.ts';

@@ -1,5 +1,5 @@
-// The two API server writes that promote a CanvasRun to a Workflow: create the object, then copy the run's status to
-// it. Both are idempotent. `Promotions` decides when they run.
+// The two API server writes that promote a CanvasRun (a run that exists only in Redis) to a Workflow: create the
+// object, then copy the run's status to it. Both are idempotent. `Promotions` decides when they run.
 import { plainLine } from '#core/base/plain-text.ts';
 import {
   promotedRunAnnotation,

@@ -1,5 +1,5 @@
-// Measures how long each CanvasRun has had a task running, by sampling its state slots. A run that reaches its queue's
-// `workflowAfter` is promoted to a Workflow.
+// Measures how long each CanvasRun (a run without a Workflow object) has had a task running, by sampling the stored
+// state of its tasks. A run that reaches its queue's `workflowAfter` gets a Workflow.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { slotBytes, slotStates, type Slots } from '#core/workflow/state/slots.ts';
 

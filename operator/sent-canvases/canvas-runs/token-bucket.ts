@@ -1,6 +1,6 @@
 /**
  * A token bucket rate limiter. The defaults limit the Workflows that the operator creates unrequested for failed
- * CanvasRuns, so that a burst of failures does not flood the API server.
+ * CanvasRuns (runs without a Workflow object), so that a burst of failures does not flood the API server.
  */
 export class TokenBucket {
   readonly #burst: number;

@@ -1,5 +1,5 @@
-// Applies the limits in a TaskQueue's `spec.canvases`: how many sent canvases may have a live Workflow object, and how
-// many finished CanvasRuns are retained.
+// Applies the limits in a TaskQueue's `spec.canvases`: how many canvases from Celery clients may have a live Workflow
+// object, and how many finished CanvasRuns (runs without such an object) are retained.
 import { limits } from '#core/base/limits.ts';
 import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';

@@ -1,6 +1,7 @@
-// Takes batches of canvases that Celery clients have sent out of a canvas queue, as far as the queue's limits allow,
-// and records which limit keeps the rest waiting. A full queue still admits child canvases, which tasks of its own runs
-// have sent and may be waiting for. The controller in `canvas-queue-controller.ts` calls it.
+// Takes batches of canvases that Celery clients have sent out of a canvas queue (a TaskQueue with `canvases`), as far
+// as the queue's limits allow, and records which limit keeps the rest waiting. A full queue still admits child
+// canvases, which tasks of its own runs have sent and may be waiting for. The controller in
+// `canvas-queue-controller.ts` calls it.
 import type { CanvasLimitReason } from '#core/resources/task-queue/takes-canvases-reasons.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { CANVAS_BATCH_SIZE, type WaitingMessage } from '#io/brokers/canvas-broker.ts';

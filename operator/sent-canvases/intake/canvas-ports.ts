@@ -1,5 +1,5 @@
-// Opens and caches, for each connection, the broker client, result store and helpers that the controllers of sent
-// canvases use.
+// Opens and caches, for each connection, the broker client, result store and helpers that the controllers of canvases
+// from Celery clients use.
 import type { CanvasBroker } from '#io/brokers/canvas-broker.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { ConnectionRegistry } from '../../connections/connection-registry.ts';

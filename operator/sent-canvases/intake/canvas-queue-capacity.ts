@@ -1,5 +1,6 @@
-// Computes how many more canvases a canvas queue may start, and how many of them may get a Workflow object immediately,
-// from its run counts, its `maxRunning` and the engine's limits.
+// Computes how many more canvases a canvas queue (a TaskQueue to which Celery clients send whole canvases) may start,
+// and how many of them may get a Workflow object immediately, from its run counts, its `maxRunning` and the engine's
+// limits.
 import { limits } from '#core/base/limits.ts';
 import type { CanvasLimitReason } from '#core/resources/task-queue/takes-canvases-reasons.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';

@@ -1,5 +1,6 @@
-// Parses the messages of canvas queues. A long message can take seconds, so it is parsed in a worker thread with a
-// memory limit (`canvas-thread.ts`) and does not block the operator's event loop.
+// Parses the messages of canvas queues (TaskQueues to which Celery clients send whole canvases). A long message can
+// take seconds, so it is parsed in a worker thread with a memory limit (`canvas-thread.ts`) and does not block the
+// operator's event loop.
 import { createHash } from 'node:crypto';
 import { Worker } from 'node:worker_threads';
 import { messageId } from '#io/brokers/message-text.ts';

@@ -1,5 +1,6 @@
-// Counts the live runs of each canvas queue, both Workflows and CanvasRuns, so that intake can apply the queue's
-// limits. The cost of counting one run does not grow with the number of others.
+// Counts the live runs of each canvas queue (a TaskQueue to which Celery clients send whole canvases), with or without
+// a Workflow object, so that intake can apply the queue's limits. The cost of counting one run does not grow with the
+// number of others.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

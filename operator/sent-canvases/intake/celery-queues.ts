@@ -1,4 +1,5 @@
-// Maps the Celery queue names in a sent canvas, and the routing that the app declares for its tasks, to TaskQueues.
+// Maps the Celery queue names in a canvas that a client sent, and the routing that the app declares for its tasks, to
+// TaskQueues.
 import { defaultTaskQueue, taskQueueName, celeryDefaultQueue } from '#core/from-celery/app/task-queue-name.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { matchesGlob } from '#core/routing/glob.ts';

@@ -1,6 +1,6 @@
-// Searches a full canvas queue for child canvases: those that tasks of the queue's own runs have sent. They must start
-// despite the limit, because a parent that waits for its child would otherwise deadlock the queue. The search is
-// throttled in time and memory.
+// Searches a full canvas queue (a TaskQueue to which Celery clients send whole canvases) for child canvases: those that
+// tasks of the queue's own runs have sent. They must start despite the limit, because a parent that waits for its child
+// would otherwise deadlock the queue. The search is throttled in time and memory.
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import {
   CANVAS_BATCH_SIZE,

@@ -1,5 +1,5 @@
 // Lists the Workflows of a namespace, including those that were just created and that the watch has not reported yet.
-// Those must count toward the limits of a canvas queue too.
+// Those must count toward the limits of a canvas queue (a TaskQueue to which Celery clients send whole canvases) too.
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { Reflector } from '#io/kube/reflector.ts';
 

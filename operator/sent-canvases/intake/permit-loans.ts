@@ -1,7 +1,8 @@
 /**
- * Tracks which runs of a full canvas queue have lent their permit to a child canvas that one of their tasks sent. A run
- * lends to one child at a time, and the child may lend the permit on. So nested canvases finish, and a task that sends
- * a thousand canvases still respects the queue's limit.
+ * Tracks which runs of a TaskQueue at its limit on running canvases have lent their permit (their right to run under
+ * that limit) to a child canvas that one of their tasks sent. A run lends to one child at a time, and the child may
+ * lend the permit on. So nested canvases finish, and a task that sends a thousand canvases still respects the queue's
+ * limit.
  */
 export class PermitLoans {
   /** The name of the borrowing run, by the name of the lending run. */

@@ -1,4 +1,5 @@
-// Enforces `canvases.maxFinished` of a TaskQueue by deleting the oldest finished Workflows of its sent canvases.
+// Enforces `canvases.maxFinished` of a TaskQueue by deleting the oldest finished Workflows of the canvases that Celery
+// clients sent to it.
 import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

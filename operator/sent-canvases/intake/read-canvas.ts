@@ -1,5 +1,6 @@
-// Parses a message from a canvas queue and decides what becomes of it: a run, a failure that its Celery client sees, or
-// a dead letter. It does no IO, so it can run in a worker thread.
+// Parses a message from a canvas queue (a TaskQueue to which Celery clients send whole canvases) and decides what
+// becomes of it: a run, a failure that its Celery client sees, or a dead letter. It does no IO, so it can run in a
+// worker thread.
 import { isParseable } from '#core/base/count-json-values.ts';
 import { entries, topLevelSpan } from '#core/base/json-span.ts';
 import { stringifyJson } from '#core/base/json-text.ts';

@@ -1,5 +1,6 @@
-// Parses a sent canvas together with the queues and priorities that its Celery app declares for its tasks. Workers
-// report those options. If none has, the canvas waits while a pod is started, and eventually goes ahead with a warning.
+// Parses a canvas that a client sent, together with the queues and priorities that its Celery app declares for its
+// tasks. Workers report those options. If none has, the canvas waits while a pod is started, and eventually goes ahead
+// with a warning.
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';

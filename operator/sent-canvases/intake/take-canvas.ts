@@ -1,6 +1,7 @@
-// Turns a batch of messages from a canvas queue into runs. Each canvas is stored as a Workflow object or as a CanvasRun
-// in Redis, or is rejected with a result for its client. A message is removed only after its run is stored, and the
-// run's name derives from the message id, so a crash neither loses nor duplicates a canvas.
+// Turns a batch of messages from a canvas queue (a TaskQueue to which Celery clients send whole canvases) into runs.
+// Each canvas is stored as a Workflow object or only in Redis (a CanvasRun), or is rejected with a result for its
+// client. A message is removed only after its run is stored, and the run's name derives from the message id, so a crash
+// neither loses nor duplicates a canvas.
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { truncateText } from '#core/base/truncate.ts';
 import { limits } from '#core/base/limits.ts';

@@ -1,7 +1,7 @@
 """Stores a second copy of the result of a Workflow step whose task id was chosen by a Celery client.
 
-The copy is under the operator's encoded id of the step, so it survives if the client calls `forget()`. These methods
-wrap Celery's Redis backend (`celery_replacements.py`).
+The copy is under the operator's own id of the step, which encodes run, step and attempt, so it survives if the client
+calls `forget()`. These methods wrap Celery's Redis backend (`celery_replacements.py`).
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
-"""Keeps the `perKey` concurrency permit and the `unique` claim of a task that is acknowledged before it has run.
+"""Keeps a task that is acknowledged before it has run counted as running, for `perKey` limits and for `unique`.
 
-A permit is held while the in-flight record has the tag of its message (`io/brokers/keyed-queues/round-robin.lua`). An
-early acknowledgement removes that tag, so the tag moves into a separate Redis set, which expires with the worker's
-lease.
+A task holds a permit under its key's limit while the worker's record of unacknowledged messages in Redis has the tag of
+its message (`io/brokers/keyed-queues/round-robin.lua`). An early acknowledgement removes that tag, so the tag moves
+into a separate Redis set, which expires with the worker's lease.
 """
 
 from __future__ import annotations

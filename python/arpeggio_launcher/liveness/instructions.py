@@ -1,5 +1,5 @@
-"""The operator's instructions to this worker: whether it is cordoned, the rules of its queues, and
-pending cancellations.
+"""The operator's instructions to this worker: whether it must take no more tasks (is cordoned), the rules of its
+queues, and pending cancellations.
 
 `lease.py` refreshes them from Redis with each lease renewal, and the intake reads them.
 """

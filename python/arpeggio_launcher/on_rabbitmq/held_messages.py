@@ -1,8 +1,8 @@
 """Claims, acknowledges and requeues RabbitMQ messages, and keeps the in-flight record in Redis consistent with that.
 
-A message stays unacknowledged until its task has ended, so RabbitMQ itself requeues what a dead worker held. The record
-says which worker runs it. A redelivered message waits while the record names another worker: either that worker is
-alive and only lost its connection, or the operator will close its record and count the death.
+A message stays unacknowledged until its task has ended, so RabbitMQ itself requeues what a dead worker held. The
+in-flight record says which worker runs it. A redelivered message waits while the record names another worker: either
+that worker is alive and only lost its connection, or the operator will close its record and count the death.
 
 If a connection breaks before a message is recorded, its redelivered copy may start first. The original then looks like
 a new call, or one that was passed on, except that its channel is dead. So once a copy has started, an equal message

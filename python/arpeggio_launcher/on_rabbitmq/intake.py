@@ -1,8 +1,8 @@
 """Controls consumption from RabbitMQ so that a worker holds only as many messages as it has free slots.
 
 The prefetch count cannot do that: it applies to each queue, and ignores tasks that continue after a lost connection. So
-a worker that stays full cancels its subscriptions, and requeues its surplus messages. Each message is claimed
-(`held_messages.py`) before Celery's pool gets it.
+a worker that stays full cancels its subscriptions, and requeues its surplus messages. Each message is recorded in Redis
+as this worker's (`held_messages.py`) before Celery's pool gets it.
 """
 
 from __future__ import annotations

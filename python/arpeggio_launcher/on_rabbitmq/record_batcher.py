@@ -1,11 +1,12 @@
-"""Lets plain RabbitMQ tasks begin without a call to Redis, and writes their in-flight record in batches from a thread.
+"""Lets a busy RabbitMQ worker start tasks without a call to Redis, and records them as in flight later, in batches.
 
-A worker may skip `claim.lua` only while it has a permit from `record-batch.lua`, which says which first deliveries the
-script would let run. Each batch renews the permit. A worker requests one only when messages arrive in quick succession:
-a batch of one saves nothing, and so an idle worker neither polls Redis nor has an unrecorded task.
+Normally `claim.lua` checks and records each task first. A first delivery of an ordinary task may skip that while the
+worker has a permit: a short-lived reply of `record-batch.lua` that says which of them `claim.lua` would let run. Each
+batch renews the permit. A worker requests one only when messages arrive in quick succession: a batch of one saves
+nothing, and so an idle worker neither polls Redis nor has an unrecorded task.
 
-`claim.lua` also stops a first delivery whose connection has broken and whose copy has begun elsewhere. So whenever a
-copy may have begun, the permit is valid only after RabbitMQ has replied on the channel of the message.
+`claim.lua` also stops a first delivery whose connection has broken and whose redelivery has begun elsewhere. So
+whenever that is possible, the permit is valid only once a probe has shown that the message's channel is still open.
 """
 
 from __future__ import annotations

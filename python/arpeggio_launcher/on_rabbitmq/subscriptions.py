@@ -1,7 +1,7 @@
 """Starts and cancels the worker's RabbitMQ consumers, one for each queue, on one connection.
 
-The intake cancels them while the worker is full or cordoned, and for a queue that has reached a limit. A keyed queue is
-consumed only to park its messages (`parking.py`).
+The intake cancels them while the worker is full or must take no more tasks, and for a queue that has reached a limit. A
+queue with `perKey` or `unique` is consumed only to move its messages into per-key queues in Redis (`parking.py`).
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """Moves messages atomically between the Redis lists of queues and this worker's in-flight record.
 
-The fetchers build their requests and parse the replies here. After a lost reply or a failover, `compare_record`
-requeues what the worker never received. TypeScript workers call the same scripts, and
-`io/brokers/redis/in-flight/claim.lua` documents the inputs and the reply.
+That record is the Redis hash of its unacknowledged messages. The fetchers build their requests and parse the replies
+here. After a lost reply or a failover, `compare_record` requeues what the worker never received. TypeScript workers
+call the same scripts, and `io/brokers/redis/in-flight/claim.lua` documents the inputs and the reply.
 """
 
 from __future__ import annotations

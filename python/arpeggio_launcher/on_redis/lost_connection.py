@@ -1,7 +1,7 @@
 """Keeps a running task from running twice when the connection to Redis breaks or the worker shuts down.
 
-Celery would requeue its message although the task continues. With these wrappers of kombu, the message stays in the
-in-flight record until the task has ended.
+Celery would requeue its message although the task continues. With these wrappers of kombu, the message stays recorded
+as in flight in Redis until the task has ended.
 """
 
 from __future__ import annotations

@@ -1,6 +1,7 @@
 """Claims the end of a step of a worker-driven run in Redis. Only a worker whose claim succeeds sends the next steps.
 
-`step_endings.py` calls it. The claim fails for a duplicate execution, and after the operator has taken the run over
+A worker-driven run is a small canvas whose workers send each next step, as in Celery. `step_endings.py` calls this. The
+claim fails for a duplicate execution, and after the operator has taken the run over
 (`core/sent-canvases/step-claim.ts`).
 """
 

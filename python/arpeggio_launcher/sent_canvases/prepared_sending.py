@@ -1,9 +1,9 @@
 """Sends the next steps of a worker-driven run, whose routing the client has already resolved
 (`arpeggio_celery/prepared.py`).
 
-These methods wrap `Signature.apply_async`. A prepared signature goes to its queue unchanged. If the app has hooks, the
-signature also carries the original call, which is sent through Celery so that the hooks run when the step is due. Its
-message then gets the step's recorded queue and headers.
+In such a run, workers send each next step, as in Celery. These methods wrap `Signature.apply_async`. A prepared
+signature goes to its queue unchanged. If the app has hooks, the signature also carries the original call, which is sent
+through Celery so that the hooks run when the step is due. Its message then gets the step's recorded queue and headers.
 """
 
 from __future__ import annotations

@@ -1,9 +1,10 @@
 """Claims the end of each step of a worker-driven run (`claims.py`), before Celery sends the next
 steps or stores the result.
 
-If the claim is granted, Celery continues the canvas as it does natively. Otherwise the successors are removed from the
-request, and the operator's engine continues it. If a task does something that the run's record cannot express, the
-engine takes over at that moment. These methods wrap Celery (`celery_replacements.py`).
+In such a run, workers send each next step, and a claim is the sole right to do so. If it is granted, Celery continues
+the canvas as it does natively. Otherwise the successors are removed from the request, and the operator's engine
+continues it. If a task does something that the run's record cannot express, the engine takes over at that moment. These
+methods wrap Celery (`celery_replacements.py`).
 """
 
 from __future__ import annotations

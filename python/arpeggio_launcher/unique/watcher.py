@@ -1,8 +1,9 @@
 """Polls Redis once a second for each deduplicated (`unique`) call that this worker runs, from a
 thread of the main process.
 
-A poll copies the primary call's state to its duplicates, renews the lease of a replacement, and terminates the tasks of
-a call that was revoked for all callers. A task that ends within a second is never polled.
+A poll copies the state of the call that runs (the primary) to the equal calls that wait for it, renews the lease of a
+replacement, and terminates the tasks of a call that was revoked for all callers. A task that ends within a second is
+never polled.
 """
 
 from __future__ import annotations

@@ -1,5 +1,6 @@
-// Holds claimed messages in the worker's memory while they wait for their eta or for a rate limit. They occupy no slot.
-// Number and size are limited; when not all fit, those that are due last are returned to the caller.
+// Holds messages that were taken from the broker in the worker's memory while they wait for their eta or for a rate
+// limit. They occupy no worker slot. Number and size are limited; when not all fit, those that are due last are
+// returned to the caller.
 import type { Delivery } from '#io/brokers/broker.ts';
 import { RoundRobinQueue } from '../round-robin-queue.ts';
 import type { WorkerClock } from '../worker-clock.ts';

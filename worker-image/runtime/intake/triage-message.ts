@@ -1,6 +1,6 @@
-// Decides what the worker does with a claimed message: run it, wait for its eta or rate limit, end it without running
-// (revoked, expired, a duplicate, or one that killed workers), pass it on to workers that know the task, or dead-letter
-// it.
+// Decides what the worker does with a message that it has taken from the broker: run it, wait for its eta or rate
+// limit, end it without running (revoked, expired, a duplicate, or one that killed workers), pass it on to workers that
+// know the task, or dead-letter it.
 import { msOf } from '#core/base/iso-date.ts';
 import { carrierTask } from '#core/celery/carrier.ts';
 import type { DecodeError } from '#core/celery/decode-error.ts';

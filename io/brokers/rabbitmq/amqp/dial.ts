@@ -1,5 +1,5 @@
-// Opens one amqplib connection to RabbitMQ, with TLS, heartbeats and a timeout. For a guarded host it first checks that
-// the address is allowed.
+// Opens one amqplib connection to RabbitMQ, with TLS, heartbeats and a timeout. With a `guard` it first checks that the
+// host's address is allowed, against server-side request forgery.
 import { isIP, type LookupFunction } from 'node:net';
 import { connect, type ChannelModel, type Options } from 'amqplib';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';

@@ -1,6 +1,6 @@
 -- Claims messages that RabbitMQ has delivered to a worker: decides for each whether its task may start, and if so adds
--- it to the worker's in-flight record in Redis. The script is idempotent. `calls.lua` describes the keys and
--- `worker`. The texts are the entries for the record.
+-- it to the worker's in-flight record, the Redis hash of the messages that it holds. The script is idempotent.
+-- `calls.lua` describes the keys and `worker`. The texts are the entries for the record.
 --
 -- - request.nowMs: optional. The time by the worker's clock, by which messages expire.
 -- - message.queue, message.id

@@ -1,5 +1,5 @@
 // Records in Redis which RabbitMQ messages a TypeScript worker holds, since RabbitMQ cannot report that. Each delivery
-// gets a verdict before its task starts, so that a redelivered copy does not run twice. It wraps the Lua scripts of
+// is checked there before its task starts, so that a redelivered copy does not run twice. It wraps the Lua scripts of
 // this folder.
 import type { Redis } from 'ioredis';
 import { entries, objectOf } from '#core/base/json-span.ts';

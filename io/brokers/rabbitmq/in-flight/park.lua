@@ -1,4 +1,4 @@
--- Parks messages that RabbitMQ has delivered, in the per-key queues of their queue
+-- Parks messages that RabbitMQ has delivered: stores them in Redis, in the per-key queues of their queue
 -- (`keyed-queues/open-key-queues.lua`). The operator calls this script, and workers do while the operator does not.
 -- `calls.lua` describes `worker`, but no in-flight record is needed. The texts are the messages as they would be on
 -- Redis.

@@ -1,6 +1,7 @@
--- The fast path of Celery workers on RabbitMQ: on queues without limits they start tasks without calling `claim.lua`,
--- and record them afterwards in batches. This script records one batch, and renews the worker's permission to work that
--- way. `calls.lua` describes the keys and `worker`. The texts are the entries of the tasks that still run.
+-- The fast path of Celery workers on RabbitMQ: on queues without limits they start tasks without first asking Redis
+-- whether each may run (`claim.lua`), and record them as in flight afterwards in batches. This script records one
+-- batch, and renews the worker's permission to work that way. `calls.lua` describes the keys and `worker`. The texts
+-- are the entries of the tasks that still run.
 --
 -- - request.taken: by queue, how many tasks have started since the last batch, including those that have ended.
 -- - request.queues: the queues for which the worker requests the permission.

@@ -1,5 +1,6 @@
--- Restores the messages of running tasks to a worker's in-flight record, after Redis has lost data. Only for
--- RabbitMQ. `calls.lua` describes the keys and `worker`. The texts are the entries for the record.
+-- Restores the messages of running tasks to a worker's in-flight record (a Redis hash of unacknowledged messages),
+-- after Redis has lost data. Only for RabbitMQ. `calls.lua` describes the keys and `worker`. The texts are the entries
+-- for the record.
 --
 -- - request.canStop: the worker stops a task that another worker has started. Otherwise both are recorded.
 -- - message.queue

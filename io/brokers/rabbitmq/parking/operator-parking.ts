@@ -1,5 +1,6 @@
-// The operator's side of keyed queues on RabbitMQ. For each such queue it runs a parker, which moves messages from
-// RabbitMQ into per-key queues in Redis. When the key rules are removed, it sends the parked messages back.
+// The operator's side of keyed queues (`perKey` or `unique`) on RabbitMQ. For each such queue it runs a parker, which
+// moves messages from RabbitMQ into per-key queues in Redis. When those options are removed, it sends the messages
+// back.
 import { processTimers } from '../../../process-timers.ts';
 import type { BrokerDepths, KeyQueuesDepth } from '../../broker-depths.ts';
 import { BrokerKeys } from '../../broker-keys.ts';

@@ -1,5 +1,6 @@
-// Buffers the messages that a parker has received from a keyed queue on RabbitMQ, and writes them in order to the
-// per-key queues in Redis (`park.lua`). A message is acknowledged only once Redis has it or knows it to be a copy.
+// Buffers the messages that a consumer (`queue-parker.ts`) has received from a RabbitMQ queue with `perKey` or
+// `unique`, and writes them in order to the per-key queues in Redis (`park.lua`). A message is acknowledged only once
+// Redis has it or knows it to be a copy.
 import type { Redis } from 'ioredis';
 import { processTimers } from '../../../process-timers.ts';
 import { redisScript } from '../../../redis/redis-script.ts';

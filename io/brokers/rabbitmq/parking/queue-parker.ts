@@ -1,5 +1,6 @@
-// A parker moves the messages of one keyed queue from RabbitMQ into its per-key queues in Redis. Only one parker
-// consumes at a time, which preserves their order. The operator runs it, or a worker while the operator does not.
+// A parker moves the messages of one queue with `perKey` or `unique` from RabbitMQ into its per-key queues in Redis.
+// Only one parker consumes at a time, which preserves their order. The operator runs it, or a worker while the operator
+// does not.
 import { processTimers, abortableSleep } from '../../../process-timers.ts';
 import { isForbidden } from '../amqp/amqp-failure.ts';
 import type { AmqpDelivery, AmqpTransport } from '../amqp/amqp-transport.ts';

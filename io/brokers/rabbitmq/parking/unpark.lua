@@ -1,6 +1,6 @@
--- Unparks messages after a RabbitMQ queue has lost its key rules. By then they have moved from the per-key queues to
--- the queue's Redis lists, and this script gives the operator a batch to publish to RabbitMQ. Until RabbitMQ has
--- confirmed them they stay in a separate list, from which no worker claims.
+-- Returns messages from Redis to a RabbitMQ queue after its key rules (`perKey` and `unique`) were removed. By then
+-- they have moved from the per-key queues to the queue's Redis lists, and this script gives the operator a batch to
+-- publish to RabbitMQ. Until RabbitMQ has confirmed them they stay in a separate list, from which no worker claims.
 --
 -- ARGV: a JSON object.
 -- - request.prefix

@@ -1,5 +1,5 @@
-// Publishes parked messages from Redis back to RabbitMQ after their queue has lost its key rules (`unpark.lua`). The
-// operator calls it. A message leaves Redis only after RabbitMQ has confirmed it.
+// Publishes messages from the per-key queues in Redis back to RabbitMQ after their TaskQueue's `perKey` and `unique`
+// were removed (`unpark.lua`). The operator calls it. A message leaves Redis only after RabbitMQ has confirmed it.
 import type { Redis } from 'ioredis';
 import { entries, objectOf } from '#core/base/json-span.ts';
 import { markAsRepublished } from '#core/celery/amqp-message.ts';

@@ -1,6 +1,6 @@
-// A worker's side of keyed queues on RabbitMQ. The worker must not run their messages straight from RabbitMQ, so this
-// takes those queues out of its feed. While nobody else does, it also parks their messages in the per-key queues in
-// Redis.
+// A worker's side of keyed queues (`perKey` or `unique`) on RabbitMQ. The worker must not run their messages straight
+// from RabbitMQ, so this takes those queues out of its feed. While nobody else does, it also moves their messages into
+// the per-key queues in Redis.
 import type { KeyedQueueParking } from '../../redis/in-flight/redis-claims.ts';
 import type { AmqpFeed } from '../amqp/amqp-transport.ts';
 import { QueueParker, type QueueParkerOptions } from './queue-parker.ts';

@@ -1,4 +1,5 @@
--- Part of `read-depths.lua`: reads the lease and the cordon of each worker pod. It adds these fields to the reply:
+-- Part of `read-depths.lua`: reads the lease of each worker pod, and its cordon (the order to take no more tasks). It
+-- adds these fields to the reply:
 --
 -- - leases: (pod UID, lease of its latest worker process).
 -- - resting: (pod UID, milliseconds until its cordon expires), for cordoned pods.

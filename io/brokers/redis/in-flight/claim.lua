@@ -1,5 +1,6 @@
--- Claims messages for a worker: moves them from their lists into its in-flight record atomically, so that no crash can
--- lose one. The workers of both runtimes call it: `redis-claims.ts`, and `on_redis/fetcher.py` of the launcher.
+-- Claims messages for a worker: moves them from their lists into its in-flight record (its unacknowledged messages)
+-- atomically, so that no crash can lose one. The workers of both runtimes call it: `redis-claims.ts`, and
+-- `on_redis/fetcher.py` of the launcher.
 --
 -- KEYS: the in-flight record, a hash of `[message, "", queue]` by tag as kombu writes it; and its index, the tags by
 -- time.

@@ -1,4 +1,5 @@
--- Clears suspects whose tasks ended without killing the worker. A death with no remaining suspects is deleted.
+-- Clears suspects whose tasks ended without killing the worker. A death with no remaining suspects is deleted. A
+-- suspect is a task that was running when a worker died, and that reruns in isolation to find the cause.
 --
 -- KEYS: the hash of deaths.
 -- ARGV: for each cleared suspect its death.

@@ -1,5 +1,5 @@
--- Returns the delivery tags that an in-flight record has for one pod, so that its worker can compare them with the
--- messages that it really holds.
+-- Returns the delivery tags that an in-flight record (a Redis hash of unacknowledged messages) has for one pod, so that
+-- its worker can compare them with the messages that it really holds.
 --
 -- KEYS: the in-flight record.
 -- ARGV: a JSON object.

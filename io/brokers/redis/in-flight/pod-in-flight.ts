@@ -1,5 +1,5 @@
-// Looks up the tasks that the workers of one pod have in flight, in the shared in-flight record and in the unacked sets
-// of its Celery workers.
+// Looks up the tasks that the workers of one pod have in flight, in the Redis hashes of unacknowledged messages: the
+// shared one, and that of each of its Celery workers.
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../../broker-keys.ts';
 import { parseUnackedSet } from '../../unacked-set.ts';

@@ -1,6 +1,6 @@
-// Decides where the entries of a dead Celery worker's unacked set go when RabbitMQ is the broker. RabbitMQ requeues
-// unacknowledged messages itself, so for those Redis stores only what happened to the task, for the worker that gets it
-// next.
+// Decides where the entries of a dead Celery worker's unacked set (the Redis keys of its unacknowledged messages) go
+// when RabbitMQ is the broker. RabbitMQ requeues unacknowledged messages itself, so for those Redis stores only what
+// happened to the task, for the worker that gets it next.
 import { entries, objectOf } from '#core/base/json-span.ts';
 import { markLost } from '#core/celery/headers/redelivery.ts';
 import { parseTag } from '../../delivery-tag.ts';

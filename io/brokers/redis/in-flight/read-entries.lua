@@ -1,4 +1,4 @@
--- Reads entries of an in-flight record by tag.
+-- Reads entries of an in-flight record (a Redis hash of unacknowledged messages) by tag.
 --
 -- KEYS: the in-flight record.
 -- ARGV: the maximum number of bytes, then the tags.

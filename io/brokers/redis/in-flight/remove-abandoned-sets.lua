@@ -1,5 +1,5 @@
--- Deletes the empty unacked sets of Celery workers that have no lease. A worker that is about to start registers its
--- set again.
+-- Deletes the empty unacked sets (the Redis keys of a worker's unacknowledged messages) of Celery workers that have no
+-- lease. A worker that is about to start registers its set again.
 --
 -- ARGV: the key prefix.
 -- Returns 1.

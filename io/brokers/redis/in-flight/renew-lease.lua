@@ -1,5 +1,6 @@
--- Renews a TypeScript worker's lease and the scores of its in-flight messages. It also restores an incarnation counter
--- that was lost with the server's data, so that the next process does not get this one's number.
+-- Renews a TypeScript worker's lease and the scores of its in-flight messages. It also restores the pod's count of
+-- worker starts (incarnations) if that was lost with the server's data, so that the next process does not get this
+-- one's number.
 --
 -- KEYS: the lease, the in-flight record, its index, the pod's incarnation counter.
 -- ARGV: the lease's text, its TTL in milliseconds, the number of the worker process, then the tags.

@@ -1,6 +1,6 @@
 // Requeues the in-flight messages of a dead or stopped worker at the front of their queues, in their original order. If
-// the worker died, its started tasks are marked as the cause or as suspects. It serves both TypeScript and Celery
-// workers, and can be repeated after an interruption.
+// the worker died, its started tasks are marked as the cause or as suspects (possible causes, which then rerun in
+// isolation). It serves both TypeScript and Celery workers, and can be repeated after an interruption.
 import type { Redis } from 'ioredis';
 import type { Loss } from '#core/celery/headers/redelivery.ts';
 import { suspicionIn } from '#core/celery/headers/suspicion.ts';

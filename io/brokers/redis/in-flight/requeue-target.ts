@@ -1,4 +1,5 @@
-// Decides where a dead worker's in-flight message goes, and how it is marked. `requeue-in-flight.ts` then moves it.
+// Decides where a dead worker's in-flight message goes, and whether it is marked as a possible cause of the death.
+// `requeue-in-flight.ts` then moves it.
 import { elements } from '#core/base/json-span.ts';
 import { markLost, type Loss } from '#core/celery/headers/redelivery.ts';
 import { decodeString } from '#core/celery/signature.ts';

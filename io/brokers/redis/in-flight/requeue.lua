@@ -1,5 +1,5 @@
--- Requeues messages: moves them from an in-flight record to the front of their lists, wakes idle workers, and
--- returns the number moved. The last message ends up first.
+-- Requeues messages: moves them from an in-flight record (a Redis hash of unacknowledged messages) to the front of
+-- their lists, wakes idle workers, and returns the number moved. The last message ends up first.
 --
 -- KEYS: the in-flight record and its index.
 -- ARGV: for each message its tag, its list, its queue's wake-up list (empty if no worker waits for this list) and

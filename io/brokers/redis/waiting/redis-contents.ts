@@ -1,5 +1,6 @@
-// Implements `QueueContents` for Redis: counts, searches and purges a queue's waiting, parked and scheduled messages,
-// and manages its dead letters. The data API uses it to show users what a queue contains.
+// Implements `QueueContents` for Redis: counts, searches and purges a queue's waiting messages, also those in per-key
+// queues (parked) and those that wait for their eta (scheduled), and manages its dead letters. The data API uses it to
+// show users what a queue contains.
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../../broker-keys.ts';
 import { ParkedContents } from '../../keyed-queues/parked-contents.ts';

@@ -1,6 +1,6 @@
--- Shared code of the scripts that search a queue's waiting, parked and scheduled messages for `redis-search.ts`. It
--- summarizes each message that they read as one line (fingerprint, task name, id), and returns the wanted
--- messages. For a drop, which deletes them, it also stores them until their results are written.
+-- Shared code of the scripts that search a queue's waiting, parked (in per-key queues) and scheduled messages for
+-- `redis-search.ts`. It summarizes each message that they read as one line (fingerprint, task name, id), and returns
+-- the wanted messages. For a drop, which deletes them, it also stores them until their results are written.
 --
 -- ARGV: the key prefix, the queue, the two parts of the cursor, 1 to include fingerprints in the summaries, the name of
 -- a drop or an empty string, the maximum number of messages to return, and the summaries of the wanted messages.

@@ -1,6 +1,6 @@
 -- The garbage collector's last step in compacting an ended run: marks it as compacted in the namespace's index, and
 -- deletes its retained results if it cannot be retried.
--- ARGV, after those of `ended-run.lua`: the revision that its status shows; '1' if no further round can follow; and the
+-- ARGV, after those of `ended-run.lua`: the revision that its status shows; '1' if the run cannot be retried; and the
 -- key of its tombstone if no worker will try to claim a step any more, or else ''.
 --include ended-run.lua
 if ARGV[5] == '1' then
