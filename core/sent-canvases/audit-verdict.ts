@@ -1,6 +1,7 @@
-// Decides what the operator's periodic check (audit) does with a live worker-driven run (a small canvas whose workers
-// send each next step): conclude it, leave it to its workers, or take it over, so that the operator's engine sends the
-// rest. A takeover is always safe, and only costs more.
+// In a worker-driven run, a small canvas's workers send each next step. The operator checks such runs periodically (the
+// audit), and this file decides what it does with a live one. It can conclude the run, leave it to its workers, or take
+// it over so that the operator's engine sends the remaining steps. A takeover is always safe, but the run then costs
+// the operator more.
 import type { AttemptEvent } from '#core/attempts/attempt-event.ts';
 import { endsStep, isAttemptActive } from '#core/workflow/decide/observe-attempt-event.ts';
 import { isRecordComplete, sentAtMsOf, type RecordedStep, type RunRecord } from './run-record.ts';

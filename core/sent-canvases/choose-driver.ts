@@ -1,6 +1,6 @@
-// Decides whether a sent canvas is driven by its workers, which send each next step as in Celery, or by the operator's
-// engine. Only small, simple canvases qualify for the former. The operator and the TypeScript client call this, and
-// `arpeggio_celery` has the same rules.
+// Decides who sends the steps of a canvas that a client sent: its workers, as in Celery, or the operator's engine.
+// Workers drive only small, simple canvases. The operator and the TypeScript client call this, and the Python client
+// (`arpeggio_celery`) has the same rules.
 import { limits } from '#core/base/limits.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { utf8Length } from '#core/base/utf8-length.ts';

@@ -1,6 +1,6 @@
 // Samples which successful worker-driven runs (small canvases whose workers send each next step) are recorded in the
-// history in Redis. The history keeps only the latest runs, so a flood of successes would evict every failure within
-// seconds, and an entry costs more CPU time than the rest of a run.
+// history in Redis. Recording all of them has two problems. The history keeps only the latest runs, so a flood of
+// successes would evict every failure within seconds. And writing an entry costs more CPU time than the rest of a run.
 
 /** Up to this rate every success is recorded. */
 const COMPLETE_PER_SECOND = 100;

@@ -9,7 +9,7 @@ import type { StepOutcome } from './step-claim.ts';
 export interface RecordedStep {
   /** Its index in the plan of the run. */
   readonly step: number;
-  /** The client id. Without one, the message has the encoded id. */
+  /** The task id that the client chose. Without one, the message has the engine's id, which encodes run and step. */
   readonly id?: string;
   /** The name of its queue in the broker. */
   readonly queue: string;

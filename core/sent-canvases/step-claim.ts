@@ -25,7 +25,10 @@ export interface CanvasHeader {
   readonly resultId?: string;
   /** Present on the step whose result is that of the canvas: the ids of all its tasks. */
   readonly children?: readonly string[];
-  /** The engine calls errbacks after a failure of this step, and stores the failure under `resultId` when they have ended. */
+  /**
+   * If this step fails, its worker does not store the failure under `resultId`. The engine does, after it has called
+   * the errbacks and they have ended.
+   */
   readonly defersFailure?: true;
 }
 

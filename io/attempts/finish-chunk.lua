@@ -1,9 +1,11 @@
--- Finishes a chunk of workers' reports of task starts and ends (`take-chunk.lua`) and runs the writes that store its
--- aggregates, unless another reader has finished it.
+-- Workers report each start and end of a task, and the operator aggregates these events one chunk at a time
+-- (`take-chunk.lua`). This script stores the aggregates of a chunk and deletes the chunk atomically, so that no event
+-- is counted twice. It does nothing if another reader has already finished the chunk.
 --
--- KEYS: `taken`, the reader's hash.
--- ARGV: the token, the progress, then the commands, each preceded by its length. `RING` is a pseudo-command that adds
--- to a ring buffer: see `ringWrite` in `attempt-event-reader.ts`.
+-- KEYS: `taken`, the list with the chunk; and the hash with the state of the reader.
+-- ARGV: the chunk's token from `take-chunk.lua`, the reader's new `RecordProgress` as JSON, then the Redis commands
+-- that store the aggregates, each preceded by its length. `RING` is a pseudo-command that adds to a ring buffer: see
+-- `ringWrite` in `attempt-event-reader.ts`.
 -- Returns 1, or 0 if another reader was first.
 
 -- The memory that Redis needs for a sorted set entry in addition to its text.

@@ -1,11 +1,14 @@
--- Moves the oldest batches of attempt events (workers' reports of task starts and ends) to the list `taken`, where they
--- form a chunk for the operator's aggregator. If an unfinished chunk is still there, it returns that one instead. It
--- leaves a sentinel as the oldest element of the event list, whose absence shows that workers have dropped batches.
+-- Workers report each start and end of a task by appending batches of events to a Redis list. This script moves the
+-- oldest batches to the list `taken`, where they form a chunk for the operator to aggregate. If an unfinished chunk is
+-- still there, the script returns that one instead.
 --
--- KEYS: the event list, its size in bytes, `taken`, the reader's hash.
--- ARGV: a new token.
--- Returns the reader's fields `token`, `sealed` (1 if the sentinel was found), `left` (the number of remaining batches)
--- and `progress`, and the batches of the chunk.
+-- Workers drop the oldest batches when the event list is full. To detect that, the script leaves a sentinel as the
+-- oldest element. If the next call does not find the sentinel, batches were dropped.
+--
+-- KEYS: the event list, its size in bytes, `taken`, the hash with the state of the reader.
+-- ARGV: a new token, which identifies the chunk to `finish-chunk.lua`.
+-- Returns four fields of the reader's hash, and the batches of the chunk. The fields are `token`, `sealed` (1 if the
+-- sentinel was found), `left` (the number of remaining batches) and `progress` (as `finish-chunk.lua` stored it).
 
 -- Aggregating a chunk of this size keeps the operator busy for a few milliseconds.
 local CHUNK_BYTES = 256 * 1024

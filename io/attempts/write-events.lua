@@ -1,6 +1,7 @@
--- Writes a worker's attempt events (a task has started or ended): appends a batch to the size-limited event list, and
--- stores the latest event of each Workflow task under its own key. Those keys are named and published like results, so
--- the operator receives them on its existing subscription. The workers of both runtimes call this script.
+-- Writes a worker's attempt events, each of which says that a task has started or ended. The script appends a batch of
+-- events to a size-limited list, which the operator aggregates. For each Workflow task, it also stores the latest event
+-- under a key of its own. Those keys are named and published like task results, so the operator's subscription to
+-- results receives them. TypeScript and Celery workers call this script.
 --
 -- KEYS: the event list, its size in bytes, then the key of each latest event.
 -- ARGV: the batch or '', then for each of those keys an event, the start time of its attempt, and its TTL in

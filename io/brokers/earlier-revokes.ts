@@ -7,8 +7,9 @@ import type { WorkerInspector } from './worker-inspector.ts';
 const maxQueries = 15;
 
 /**
- * Calls `revoked` with the ids, each id once. A busy worker may be the only one that knows of a revoke, so the query is
- * repeated until all workers reply or `signal` aborts, for half a minute at most. Throws `BrokerUnavailable`.
+ * Calls `revoked` with the revoked task ids that workers report, each id once. A busy worker may be the only one that
+ * knows of a revoke. So the query is repeated until all workers reply or `signal` aborts, for half a minute at most.
+ * Throws `BrokerUnavailable`.
  */
 export async function queryEarlierRevokes(
   inspector: WorkerInspector,

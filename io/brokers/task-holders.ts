@@ -8,8 +8,9 @@ export interface TaskHolders {
   /** The nodename of the worker that runs a task or has reserved it, by task id. */
   readonly holders: ReadonlyMap<string, string>;
   /**
-   * The uptime of each worker in milliseconds, by nodename. Empty if every task has a holder, since uptimes are then
-   * not queried. If nothing can be concluded about tasks without a holder, a sentence for the user that says why.
+   * On success, the uptime of each worker in milliseconds, by nodename. The map is empty if every task has a holder,
+   * since uptimes are then not queried. On failure, a sentence for the user that says why the tasks without a holder
+   * cannot be taken for lost.
    */
   readonly workers: Result<ReadonlyMap<string, number>, string>;
 }

@@ -18,8 +18,8 @@ export interface RunListQuery {
   /** The last run of the previous page. */
   readonly after?: RunListCursor | undefined;
   readonly limit: number;
-  /** Omits legacy small runs, each of which has to be planned to be listed. Default false. */
+  /** Omits small runs in the format of 0.4.0. Listing one is costly, as its canvas must be compiled. Default false. */
   readonly skipsSmall?: boolean;
-  /** Omits the legacy small runs whose head lacks this lower-case text. Default: none is omitted. */
+  /** Omits the small runs of 0.4.0 whose stored metadata lacks this lower-case text. Default: none is omitted. */
   readonly smallWith?: string | undefined;
 }

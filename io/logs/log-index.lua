@@ -1,12 +1,14 @@
 -- Included by each script that changes the logs of a namespace: names their keys, and defines the functions that delete
 -- logs while tracking their size.
 --
--- KEYS: the texts (a hash), the index (a lexically sorted set), the bytes of each group, the entries by age.
+-- KEYS: the texts of the logs (a hash), their index (a lexically sorted set), the bytes of each group, the logs by age.
+-- A group is the logs of one task name in one state.
 
 local texts, index, sizes, ages = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local nowMs = redis.call('TIME')[1] * 1000
 
--- An entry is `group \n start \n id`. The index has it twice: after `g` as it is, and after `i` with the id first.
+-- A log is identified by its entry, `group \n start time \n task id`. The index has each entry twice: with the prefix
+-- `g` for finding it by group, and with the prefix `i` and the id first for finding it by id.
 local function parts(entry)
   local group, start, id = string.match(entry, '^(.-)\n(.-)\n(.*)$')
   return group, 'i' .. id .. '\n' .. start .. '\n' .. group

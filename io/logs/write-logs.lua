@@ -1,9 +1,9 @@
 -- Stores the logs of attempts, and keeps those of one namespace within their limits of size and age.
 --
 -- KEYS: see `log-index.lua`.
--- ARGV: `maxmemory` and `used_memory` of INFO, which Redis Cloud does not offer to scripts, each empty if unknown. Then
--- five values for each log: id, task, start, state, and its JSON. Without JSON, the log that was saved while the
--- attempt ran is deleted.
+-- ARGV: the server's `maxmemory` and `used_memory`, each empty if unknown. The caller passes them because scripts on
+-- Redis Cloud cannot call INFO. Then five values for each log: task id, task name, start time, state, and the log as
+-- JSON. If the JSON is empty, the script only deletes the partial log that was saved while the attempt ran.
 -- Returns 0 if Redis is too full for logs, and otherwise 1.
 
 --include log-index.lua

@@ -18,7 +18,10 @@ import { allowsWorkerDriver, drivenQueuesOf } from './driven-queues.ts';
  * again.
  */
 const RULE_REFRESH_MS = 30_000;
-/** A queue is reconciled for each batch of canvases, and its rule is compared at most this often. */
+/**
+ * Minimum interval between checks of whether a queue's rule has changed. Without it, each batch of canvases would
+ * trigger a check.
+ */
 const MIN_INTERVAL_MS = 250;
 
 interface RuleState {

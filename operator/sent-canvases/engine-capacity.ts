@@ -1,6 +1,6 @@
-// Admission control for the small canvases of a connection that need the operator's engine to send their steps. A run
-// takes about 30 KB of the operator's memory there, so runs beyond its capacity wait in Redis. Each queue may always
-// have some runs in the engine, so that runs which wait for one queue never block those of another.
+// Admission control for the small canvases of a connection that need the operator's engine to send their steps. In the
+// engine, a run takes about 30 KB of the operator's memory. Runs for which there is no memory wait in Redis. Each queue
+// may always have some runs in the engine, so that runs which wait for one queue never block those of another.
 import type { BacklogEntry } from '#io/sent-canvases/record-store.ts';
 import type { LiveCanvasRuns } from './canvas-runs/live-canvas-runs.ts';
 

@@ -1,8 +1,9 @@
-// Audits the worker-driven runs of one connection (small canvases whose workers send each next step themselves): it
-// concludes those that have succeeded, and moves those that failed or stalled to the engine. Workers flag the runs that
-// have ended or need the engine, and a scan visits all others at a fixed rate, so the cost does not grow with the
-// number of waiting runs. Every decision follows from the run's record alone, so any flag may be lost and any step
-// repeated.
+// In a worker-driven run, a small canvas's workers send each next step themselves. This file audits such runs for one
+// connection: it concludes those that have succeeded, and moves those that failed or stalled to the operator's engine.
+//
+// Workers flag a run in Redis when it has ended or needs the engine. A scan also visits all live runs at a fixed rate,
+// so the cost does not grow with their number. Every decision follows from the run's record in Redis alone. So a lost
+// flag or a repeated action does no harm.
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';

@@ -9,7 +9,7 @@ const bytes = { copy: 1_800, object: 24, field: 8, text: 16, run: 12_500, step: 
 /** What the smallest possible step adds to the cached Workflow. */
 const minStepBytes = bytes.object + 2 * bytes.field + bytes.text;
 
-/** Caps the size of a canvas, which comes from an annotation in which a user may write any number. */
+/** The largest canvas size that the estimate believes. The size comes from an annotation, which users can edit. */
 const maxCanvasBytes = 64 * 2 ** 20;
 
 /**
@@ -22,7 +22,7 @@ export const typicalCachedWorkflowBytes = 4_000;
 export interface WorkflowMemoryEstimate {
   /** The cached object, for as long as the Workflow exists. */
   readonly copyBytes: number;
-  /** In addition, while the engine drives its run. */
+  /** The additional memory while the engine drives the Workflow's run. */
   readonly runBytes: number;
 }
 

@@ -1,6 +1,6 @@
 // The arithmetic of backpressure: how many messages of Workflows may wait in a queue for a worker, and how that
-// capacity is divided fairly among runs. The limit is small, so that most due tasks are held in the engine. There they
-// can be cancelled at no cost, ordered by priority, and sent round-robin.
+// capacity is divided fairly among runs. The limit is small, so most due tasks are held in the operator's engine.
+// Unlike a message in the broker, a held task can be cancelled at no cost, ordered by priority, and sent round-robin.
 
 /** The current load of one queue. */
 export interface BackpressureFacts {
@@ -8,7 +8,10 @@ export interface BackpressureFacts {
   readonly slots: number | undefined;
   /** Messages that the engine has published and whose end is not known yet. */
   readonly inFlight: number;
-  /** The engine's tasks that ended within the last 100 ms. Workers that are this fast need as many waiting messages. */
+  /**
+   * How many of the engine's tasks ended within the last 100 ms. At least this many messages may wait, so that fast
+   * workers do not run out.
+   */
   readonly recentlyEnded: number;
   /**
    * An upper bound on the engine's messages that are still waiting, according to the broker. Undefined if it was not

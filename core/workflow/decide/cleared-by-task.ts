@@ -12,8 +12,8 @@ import type { Observation } from './observation.ts';
 type SlotsAndMaps = Pick<RunState, 'slots' | 'maps'>;
 
 /**
- * Returns the records that mark the cleared steps. They are stored together with the task's success, so no checkpoint
- * has one without the other.
+ * Returns the state changes that mark the cleared steps. They are written together with the task's success, so no copy
+ * of the run's state has the success without the marks.
  */
 export function clearedByTask(
   plan: Plan,

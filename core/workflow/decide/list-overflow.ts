@@ -26,8 +26,9 @@ export interface LongList {
 }
 
 /**
- * The running length of each list, by state slot. Retained as long as the run's `items`. A decision that is repeated
- * counts twice, so these estimates only say when to compute the exact length.
+ * An estimate of each list's length so far, by state slot. The key is the run's `items`, so an entry lives as long as
+ * that cache. If the engine repeats a decision, a result is counted twice. So an estimate only says when to compute the
+ * exact length.
  */
 const tallies = new WeakMap<RunState['items'], Map<number, number>>();
 

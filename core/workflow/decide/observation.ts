@@ -20,8 +20,8 @@ export type Observation = {
    */
   | { readonly seen: 'Reported'; readonly report: Report }
   /**
-   * `cleared`: the parts of its request that the task cleared. `added`: the list of the values that it added to its
-   * chord.
+   * `cleared`: which of `self.request.chain` and `self.request.callbacks` the task cleared, so that those steps do not
+   * run. `added`: the list of the values that the task added to its chord.
    */
   | {
       readonly seen: 'Succeeded';

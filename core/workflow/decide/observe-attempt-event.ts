@@ -23,7 +23,10 @@ export function isAttemptActive(event: AttemptEvent | undefined): boolean {
   return event?.attempt === 'Begun' || event?.attempt === 'Replaced';
 }
 
-/** Whether the attempt is over although it may have no result. If it has one, that takes precedence over the event. */
+/**
+ * Whether the event says that the attempt has ended, possibly without a result. If a result is stored after all, the
+ * result takes precedence over the event.
+ */
 export function endsStep(event: AttemptEvent | undefined): boolean {
   return event !== undefined && (event.attempt === 'Stopped' || event.attempt in noResultMessages);
 }

@@ -23,8 +23,9 @@ export interface ObservedResult {
 export const workerLostExceptions: ReadonlySet<string> = new Set(['WorkerLostError', 'Terminated']);
 
 /**
- * Returns undefined for ids that the engine did not encode, for carriers, and for states that change nothing. Of a
- * result that exceeds `resultBytes`, only the length is taken. Failures are truncated to the size that a run retains.
+ * Returns undefined for a task id that the engine did not create, for a message that only carries an errback to a
+ * Celery worker, and for a state that changes nothing. If a result exceeds `resultBytes`, the observation has only its
+ * length. A failure is truncated to the size that a run retains.
  */
 export function observeResult(
   id: string,

@@ -11,9 +11,9 @@ export interface MemberRange {
 }
 
 /**
- * Evaluates a range of members with `evaluateRange`, and lets at most `permits` of them be in progress. The others stay
- * `Closed`, so they are not due and do not count as demand. Members start in order, so one that has started is never
- * among those.
+ * Evaluates a range of members with `evaluateRange`, and lets at most `permits` of them be in progress. The later
+ * members are evaluated as `Closed`: they are not due, and pools do not scale for them. Members start in order, so a
+ * member that has started is never closed.
  */
 export function admitInOrder(
   items: MemberRange,

@@ -15,9 +15,9 @@ export function readinessOfErrbacks(walk: EvaluationWalk, element: StepMember, s
 }
 
 /**
- * Celery calls no errback of a task that raised `Ignore`, was revoked or expired. The last two do fail a chord, and
- * then the errbacks of its body are called (celery/backends/base.py, 5.7.0). Celery has no deadline, so an exceeded one
- * counts as a failure.
+ * Celery calls no errback of a task that raised `Ignore`, was revoked or expired. But a revoked or expired member does
+ * fail its chord, and Celery then calls the errbacks of the chord's body (celery/backends/base.py, 5.7.0). Celery has
+ * no deadline for a run, so an exceeded deadline counts as an ordinary failure.
  */
 function celeryCallsErrbacks(
   { plan, state, states }: EvaluationWalk,

@@ -10,9 +10,12 @@ import { TextsLeft, type UnfetchedTexts } from '../state/unfetched-texts.ts';
 import { ResultLost } from '../state/value-errors.ts';
 
 /**
- * Returns the state slot of the task that must run again because its result is needed and lost. Returns undefined for
- * any other error, and if the task may not run again: in a cancelled run, after `limits.lostAttempts` lost attempts, if
- * it must run only once, or if its result is part of the list of a map whose members must run only once.
+ * If `error` says that a needed result is lost, returns the state slot of the task that must run again to produce it.
+ * Returns undefined for other errors, and in these cases, in which the task may not run again:
+ * - The run is cancelled.
+ * - The task has already lost `limits.lostAttempts` attempts.
+ * - The task must run only once.
+ * - The result is part of the input of a map whose members must run only once.
  */
 function slotToRunAgain(
   plan: Plan,

@@ -6,9 +6,9 @@ import type { StepMember } from '../state/expanded-map.ts';
 import type { Slot } from '../state/slots.ts';
 
 /**
- * Returns the client id of a task, if it has a usable one. The id of the canvas's own message does not count, because
- * the state of the whole canvas is stored under it. Neither does an encoded id of the engine, which belongs to another
- * run.
+ * Returns the client id of a task, if it has a usable one. Two kinds of id are not usable. One is the id of the message
+ * that carried the whole canvas, because the state of the canvas is stored under it. The other is an id in the engine's
+ * own format, because that belongs to another run.
  */
 export function clientIdOf(plan: Plan, at: StepMember): string | undefined {
   const id = plan.sent === undefined ? undefined : sentMessageOf(plan, at)?.id;

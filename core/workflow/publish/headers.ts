@@ -20,8 +20,8 @@ interface Attempt {
 }
 
 /**
- * Parts of `retry` travel in the headers, because the code that requeues a dead worker's messages knows only the
- * message.
+ * Some settings of the task's `retry` policy go into the headers. The code that requeues a dead worker's messages needs
+ * them, and it sees only the message.
  */
 export function headersOf(
   { uid, plan }: { readonly uid: string; readonly plan: Plan },

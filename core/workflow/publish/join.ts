@@ -15,8 +15,8 @@ import { slotCount, slotOf } from '../state/layout.ts';
 const shortBytes = 256;
 
 /**
- * The cache has little capacity in Redis. A list of cached results that took all of it would evict its own first
- * entries.
+ * Limits the list of a task with `cache` to half of the result cache in Redis. If the results of one list filled the
+ * cache, its last results would evict its first ones.
  */
 function maxListCapacityOf({ cache }: TaskStep): number {
   return cache === undefined ? Infinity : defaultCacheLimits.maxBytes / 2;

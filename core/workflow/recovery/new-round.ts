@@ -1,5 +1,5 @@
-// Computes the state slots (the stored state of each task) with which an ended run starts its next round, the try that
-// `retryFailed` requests: whatever did not succeed is reset, and whatever succeeded is kept.
+// `retryFailed` makes an ended run try again, in a new round. This file computes the state of each task (its state
+// slot) at the start of that round: whatever did not succeed is reset, and whatever succeeded is kept.
 import { parallelMembersOf } from '#core/canvas/members.ts';
 import { stepAt, type PlanStep } from '#core/canvas/plan.ts';
 import { hasBegun } from '../decide/cleared-by-task.ts';

@@ -1,6 +1,6 @@
-// Decides how a run continues after Redis has lost its state. It rebuilds the run from the operator's memory, or from
-// the checkpoint in the Workflow's status and what is left in Redis, and starts a new round (one try of the run) in
-// which unfinished tasks are sent again.
+// Decides how a run continues after Redis has lost its state. The run is rebuilt from the operator's memory if it is
+// there. Otherwise it is rebuilt from the checkpoint in the Workflow's status and from what is left in Redis. It then
+// starts a new round (another try of the run), in which the unfinished tasks are sent again.
 import { maxRound } from '#core/base/task-id.ts';
 import { planVersion, type MapStep, type Plan } from '#core/canvas/plan.ts';
 import type { RunHead, StoredRun } from '../state/advance.ts';

@@ -20,9 +20,9 @@ export interface RoundRequest {
 }
 
 /**
- * Returns the run in its new round, or undefined if no further round is possible. It resets those state slots in
- * addition to the ones that `newRoundSlots` resets. A later map is expanded again, because its list may differ.
- * `advance` cannot undo an expansion, so the whole run is written.
+ * Returns the run in its new round, or undefined if the run has no rounds left. Besides what `newRoundSlots` resets, it
+ * resets the failed items and the steps after them. A later map is expanded again, because its input list may differ.
+ * The store's `advance` cannot undo an expansion, so the caller must write the whole run.
  */
 export function retryItemsRound(
   view: RunView,

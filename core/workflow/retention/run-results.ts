@@ -1,6 +1,9 @@
-// Lists the task ids under which an ended run has results in the result backend, so that the garbage collector can
-// delete those that are duplicates. The ids are derived from the state slots (the stored state of each task) alone, so
-// they can be found after the run's spec is gone.
+// A run stores some results twice. The engine gives each attempt a task id of its own, and the result backend has the
+// result under that id. If a Celery client chose an id for the task (a client id), the result is under the client id
+// too. Once the run has ended, the copy under the engine's id is a duplicate that only takes memory.
+//
+// This file lists the engine's ids of an ended run, and says which of their results the garbage collector may delete.
+// It reads only the run's stored state, so it still works after the run's spec is gone.
 import { endedTaskId, hasClientId, rootIdOf, taskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { StoredRun } from '../state/advance.ts';
 import { stepMemberOfSlot } from '../state/expanded-map.ts';
@@ -11,23 +14,23 @@ export interface EndedRun extends Pick<StoredRun, 'head' | 'slots' | 'maps'> {
   readonly run48: string;
 }
 
-/** A result of which the run may retain a copy. */
+/** A task's result in the result backend. The run's own Redis hash may have a copy of it. */
 export interface RetainedResult {
-  /** The hash field in which the run retains it (`retainedField`). */
+  /** The field of that copy in the run's hash (`retainedField`). */
   readonly field: string;
   readonly id: string;
 }
 
 export interface ResultsAtDeletion {
-  /** The ids of the last attempts, and that of the outcome. */
+  /** The engine's ids of each task's last attempt, and the id of the result of the whole run. */
   readonly ids: readonly string[];
   /** The ids whose time to live determines how long a client can read results of the run. */
   readonly readable: readonly string[];
-  /** Results that duplicate what a Celery client reads under its client ids. */
+  /** The engine's ids whose results can be deleted, because the client reads the copies under its client ids. */
   readonly duplicates: readonly string[];
 }
 
-/** Whether no state slot records a failure. If such a run has succeeded, no further round can follow. */
+/** Whether no task has failed or was cancelled. If such a run has succeeded, `retryFailed` cannot restart it. */
 export function hasNoFailure({ slots }: EndedRun): boolean {
   for (let at = 0; at < slots.length / slotBytes; at += 1)
     if (!['Waiting', 'Succeeded', 'PassedOver'].includes(slotStateAt(slots, at))) return false;
@@ -39,7 +42,10 @@ export function hasOnlyFirstAttempts(run: EndedRun): boolean {
   return run.head.round === 0 && startedTasks(run).every(({ slot }) => slot.attempt === 0);
 }
 
-/** The results that can stand for the run's copies. Those of a Celery client cannot, because it may `forget()` them. */
+/**
+ * The results to which the run can refer instead of keeping copies. Results of tasks with a client id are left out,
+ * because the client may `forget()` them.
+ */
 export function succeededResults(run: EndedRun): readonly RetainedResult[] {
   const identity = identityOf(run);
   return startedTasks(run)
@@ -47,7 +53,10 @@ export function succeededResults(run: EndedRun): readonly RetainedResult[] {
     .map(({ at, id }) => ({ field: retainedField(run.maps, at), id }));
 }
 
-/** The results that nobody reads once a run has ended: its status names them by the client's ids, and a retry has the run's copies. */
+/**
+ * The engine's ids of the succeeded tasks that also have a client id. Nobody reads these results once the run has
+ * ended: its status shows the client ids, and a retry uses the run's own copies.
+ */
 export function duplicatesAtEnd(run: EndedRun): readonly string[] {
   const identity = identityOf(run);
   const rootId = rootIdOf(identity);

@@ -7,9 +7,9 @@ import { slotOf } from './layout.ts';
 import type { RunState } from './run-state.ts';
 import { hasEnded, readSlot, slotStateAt, type Slot, type Slots } from './slots.ts';
 
-/*
- * Returns the state slot of an aborted composite, which ends with attempt 1. That distinguishes it from a composite
- * that ended before it began, even in a checkpoint, which stores no flags.
+/**
+ * Returns the stored state of a group, chord or map that has aborted. Its attempt number is 1, whereas an element that
+ * ended before it began has 0. A flag could not mark the abort, because the checkpoint in the status stores no flags.
  */
 
 export function abortedSlot(state: 'Failed' | 'Continued', atTicks: number): Slot {
@@ -21,7 +21,7 @@ export function hasAborted(slots: Slots, at: number): boolean {
   return hasEnded(slotStateAt(slots, at)) && readSlot(slots, at).attempt === 1;
 }
 
-/** Whether a step lies within an element that aborted. Its handlers do not, and neither do those of its members. */
+/** Whether a step lies within an element that aborted. Handlers of the element and of its members do not count. */
 export function isWithinAborted(
   plan: Plan,
   { slots, maps }: Pick<RunState, 'slots' | 'maps'>,

@@ -10,7 +10,10 @@ import {
   type StepMember,
 } from './expanded-map.ts';
 
-/** Returns the two numbers of a state slot's field. In an inner map they are its index and 0, as outside maps. */
+/**
+ * Returns the `step` and `member` in the name of a slot's field. A slot in a nested map uses its own index as `step`
+ * and 0 as `member`, like a slot outside maps.
+ */
 export function retainedFieldParts(maps: ExpandedMaps, slot: number): StepMember {
   return isInnerMap(maps, enclosingMapOf(maps, slot) ?? -1) ? { step: slot, member: 0 } : stepMemberOfSlot(maps, slot);
 }

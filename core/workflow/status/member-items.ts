@@ -19,7 +19,7 @@ export interface InMap {
   readonly member: number;
 }
 
-/** Returns the items of a member with their values, each truncated to `maxLength`. Throws as `itemsOfMap` does. */
+/** Returns the items of a member with their values, each truncated to `maxCharacters`. Throws as `itemsOfMap` does. */
 export function itemsWithValues(view: View, { step, member }: InMap, maxCharacters: number): readonly MapItemView[] {
   const { plan, state } = view;
   const map = mapAt(plan, step.map);

@@ -5,8 +5,9 @@ import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { Verdict } from './verdict.ts';
 
 /**
- * The reasons that are caused by resources that users wrote. An unreachable connection is not among them, because its
- * Redis may already hold the run. Once it is reachable again, the run ends like any other, with its handlers.
+ * The reasons for waiting that come from a user's configuration, and so prove that no run exists. An unreachable
+ * connection is not among them, because its Redis may already hold the run. Once the connection is back, such a run
+ * ends normally, with its handlers.
  */
 const configurationReasons: ReadonlySet<WorkflowReason> = new Set(['NoQueue', 'RouteConflict', 'TemplateNotFound']);
 

@@ -6,7 +6,8 @@ import type { Plan, PlanStep } from '#core/canvas/plan.ts';
 import { continuationOf } from '#core/canvas/continuation.ts';
 
 /**
- * Allowed only in a sent canvas. In a spec, a map may iterate over the list, and it takes one item from each member.
+ * Only a canvas that a Celery client sent may use `add_to_chord`. In a Workflow's spec, a map may iterate over the
+ * chord's list, and a map expects exactly one item from each member.
  */
 export function mayAddToChord(plan: Plan, step: PlanStep): boolean {
   return plan.sent !== undefined && continuationOf(plan, step).isInChord;

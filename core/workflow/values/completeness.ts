@@ -1,6 +1,6 @@
-// Determines from the state slots (the stored state of each task) whether an ended element completed, and so has a
-// value of its own. A chain, group, chord or map with `onFailure: Continue` in which something failed has the value
-// null instead.
+// A chain, group, chord or map with `onFailure: Continue` lets the run go on after something in it has failed. Its
+// value is then null. This file tells that case from an element that completed and has a value of its own. It reads
+// only the state slots, the stored state of each task.
 import { membersOf } from '#core/canvas/members.ts';
 import { stepAt, type MapStep, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import { mapInstanceAt, memberAt } from '../state/map-instance.ts';

@@ -7,8 +7,8 @@ import { TextsLeft, type TextOrUnfetched } from '../state/unfetched-texts.ts';
 import type { RunState } from '../state/run-state.ts';
 
 /**
- * The lengths of the lists that were counted so far, by the state slot of their map. Retained as long as the run's
- * `items`.
+ * The lengths of the lists that were counted so far, by the state slot of their map. The key is the run's `items`, so
+ * an entry lives as long as that cache.
  */
 const counted = new WeakMap<RunState['items'], Map<number, number[]>>();
 

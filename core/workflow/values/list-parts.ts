@@ -1,11 +1,12 @@
-// Reassembles the results of a map with `chunk` or `batch` in the original order of its items. Cache grouping may have
-// given one member items from all over the list, so its result list is cut into parts.
+// Reassembles the results of a map with `chunk` or `batch` in the original order of its items. Each member of such a
+// map returns a list of results. With `cache`, items are regrouped into cached and new ones, so one member may have
+// items from all over the input. Its list is then cut into parts.
 import type { JsonText } from '#core/base/json-text.ts';
 import { joinListItems, listItems, type ItemSpan } from '#core/celery/values/list-parts.ts';
 import type { TextOrUnfetched } from '../state/unfetched-texts.ts';
 import type { CollectedList } from './collected-list.ts';
 
-/** The next part of a list: the value of its `nth` member, or `only` some items of that. */
+/** One part of the reassembled list: the results of the `nth` member, or `only` a span of them. */
 export interface ListPart {
   readonly nth: number;
   readonly only?: ItemSpan;

@@ -1,5 +1,5 @@
-// Finds the retained task result that is the value of an element, so that a list can be passed by reference to such
-// results without reading them.
+// A long list of results is passed to a worker as references to the results that the run stores in Redis. This file
+// finds the stored task result that is the value of an element in such a list, without reading the result.
 import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import { slotOf } from '../state/layout.ts';

@@ -2,10 +2,11 @@
 -- scans one batch of keys, and changes nothing.
 --
 -- ARGV: the key prefix, the queue, and from the second call on the cursors that the previous call returned.
--- Returns three lists. A key or a call may appear twice.
--- - The cursors. `-` means that a scan has ended.
--- - `[key, messages in its per-key queue, running]` for some keys.
--- - `[name, key, primaries outside the per-key queue, duplicates]` for some deduplicated calls.
+-- Returns three lists. The same entry may appear twice.
+-- - The cursors of the scans. `-` means that a scan has ended.
+-- - For each key in the batch: `[key, messages in its per-key queue, running tasks]`.
+-- - For each group of equal (`unique`) calls in the batch: `[name of the group, key, outside, duplicates]`. `outside`
+--   is 1 if the call that will run for the group is not in the per-key queue yet. The duplicates wait for its result.
 
 --include read-parked.lua
 

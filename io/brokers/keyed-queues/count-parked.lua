@@ -2,8 +2,9 @@
 -- in Redis.
 --
 -- ARGV: the key prefix, the queue.
--- Returns nil if the queue has neither per-key queues nor key rules. Otherwise returns the number of parked messages,
--- the number of duplicates merged so far, and 1 if the size limit allows no more messages from RabbitMQ.
+-- Returns nil if the queue has neither those options nor per-key queues. Otherwise returns three numbers: the parked
+-- messages, the calls that `unique` has merged into an equal call so far, and 1 if the size limit allows no more
+-- messages from RabbitMQ.
 
 --include read-parked.lua
 

@@ -9,8 +9,9 @@ local function openDispatch(keyQueues, store, messages, roundRobin, dedup)
   local queue, state, now, nowUs = store.queue, store.state, store.now, store.nowUs
   local digits, maxInFlight, intervalUs, NO_KEY = store.digits, store.maxInFlight, store.intervalUs, store.NO_KEY
 
-  -- Duplicates whose outcome is known go first, since they take no time. A flood of them goes first only every other
-  -- second.
+  -- A duplicate is a call that `unique` has merged into an equal one. Once that call has ended, a worker only has to
+  -- store its outcome for the duplicate. That is quick, so duplicates are dispatched first. To keep a flood of them
+  -- from starving real tasks, they go first only every other second.
   local DUPLICATES_FIRST_MS = 1000
   -- How soon a worker polls again, while messages wait and while none do. A task of another worker may end and free a
   -- permit, which wakes nobody.

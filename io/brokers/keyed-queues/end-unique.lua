@@ -1,16 +1,19 @@
--- Records that a primary, the one that runs among equal (`unique`) calls, has ended permanently, so that its duplicates
--- get its outcome. A worker calls this script before it stores the result: a client that has seen that result and calls
--- the task again must not be merged into the finished call.
+-- With `unique`, only one of several equal calls runs: the primary. The others, its duplicates, wait for its outcome.
+-- This script records that a primary has ended permanently, so that its duplicates get the outcome. A worker calls it
+-- before it stores the result. Otherwise a client could see the result, call the task again, and have the new call
+-- merged into the finished one.
 --
--- ARGV: the key prefix, the message's header `UNIQUE_HEADER`, its id, and one of these:
--- - `Ended`: it has an outcome. The worker serializes that only if duplicates wait for it.
--- - `Outcome`, text: that outcome (`core/celery/headers/merged-call.ts`).
--- - `Unshared`, text: it has done its work or passed it on, but its outcome cannot be shared. With `First` a duplicate
---   runs instead. With `Last` that would undo newer work, so the duplicates end with the text, which is a failure.
--- - `Gone`: it has not done its work, because it was revoked or has expired. A duplicate runs instead.
--- - `Replaced`: it has not ended, but is about to send its replacement, whose tasks report the end.
--- - `Cancelled`: a member of a chord in its replacement was revoked. Its later end counts as `Gone`.
--- Returns `Wanted` if the worker must call again with a text, and otherwise `Done`. The script is idempotent.
+-- ARGV: the key prefix, the primary's header `UNIQUE_HEADER`, its task id, and one of these words:
+-- - `Ended`: the primary has an outcome. The worker serializes the outcome only if this script asks for it.
+-- - `Outcome`, and a text: the serialized outcome (`core/celery/headers/merged-call.ts`).
+-- - `Unshared`, and a text: the primary has done its work or passed it on, but its outcome cannot be shared. If
+--   `unique` keeps the first of equal calls, a duplicate runs instead. If it keeps the last, running an older duplicate
+--   would undo newer work. The duplicates then fail, with the text as their outcome.
+-- - `Gone`: the primary has not done its work, because it was revoked or has expired. A duplicate runs instead.
+-- - `Replaced`: the primary has not ended, but has called `self.replace`. The tasks that replace it report the end.
+-- - `Cancelled`: a member of a chord in the primary's replacement was revoked. The later end counts as `Gone`.
+-- Returns `Wanted` if duplicates wait, so that the worker must call again with a text. Otherwise returns `Done`. The
+-- script is idempotent.
 
 --include open-key-queues.lua
 

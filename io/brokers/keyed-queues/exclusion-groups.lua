@@ -1,11 +1,12 @@
--- Part of `open-key-queues.lua`: makes related deduplication groups (sets of merged calls, `unique.lua`) run one at a
--- time. An exclusion group (`family` in Redis keys and fields) consists of equal calls whose application headers
--- differ, or with `strictOrder` of all calls of one key. Only its owner, one of its deduplication groups, may be in a
--- per-key queue or run.
+-- Part of `open-key-queues.lua`: keeps calls that cannot be merged from running at the same time. `unique` merges equal
+-- calls into a deduplication group, of which one call runs (`unique.lua`). Several such groups must run one at a time
+-- in two cases: their calls are equal except for the application's headers, or they have the same key under
+-- `strictOrder`. Together they form an exclusion group (`family` in Redis keys and fields). One of its deduplication
+-- groups is the owner. Only the owner may be in a per-key queue or run.
 --
--- - family$<name>: a sorted set of the names of its deduplication groups. The owner has the score -1, a group that is
---   due has the score of its waiting message, and any other has +inf. An exclusion group of equal calls is named after
---   its first member.
+-- - family$<name>: a sorted set of the names of the deduplication groups in one exclusion group. The owner has the
+--   score -1. A group that is ready to run has the score of its waiting message. A group that is not ready has +inf. An
+--   exclusion group of equal calls is named after its first member.
 -- - families: a sorted set of the names of all exclusion groups, scored by the millisecond of their latest check.
 
 -- Uses `store` (`store.lua`) and `roundRobin` (`round-robin.lua`).

@@ -1,6 +1,7 @@
--- Detects possible deadlocks in a keyed queue (a TaskQueue with `perKey` or `unique`): running tasks that block one of
--- their own descendants. A message in a per-key queue names the task as its parent or root, and cannot start before
--- that task has ended. If the task waits for that message, both wait forever. The script changes nothing.
+-- Detects possible deadlocks in a keyed queue (a TaskQueue with `perKey` or `unique`). A running task may send a child
+-- task that these options keep from starting until the parent has ended. If the parent waits for the child's result,
+-- both wait forever. The script looks for such children: waiting messages that name the blocking task as their parent
+-- or root. It changes nothing.
 --
 -- ARGV: the key prefix, the queue.
 -- Returns a few `[rule, id of the running task, id of the waiting one]`. The search is bounded, and may miss some.

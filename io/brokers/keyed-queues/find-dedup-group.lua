@@ -1,8 +1,9 @@
--- Part of `open-key-queues.lua`: decides to which deduplication group (`unique.lua`) an incoming message belongs. Equal
--- calls share a group only if their application headers are equal too.
+-- Part of `open-key-queues.lua`: finds the calls that an incoming message is merged with under `unique`. Calls that are
+-- merged form a deduplication group (`unique.lua`). Equal calls share a group only if the headers that the application
+-- has set are equal too.
 --
---   separated: a hash, task → `<calls> <header>`. It says how many equal calls were not merged since the task's last
---   merge, and which header differed.
+-- - separated: a hash, task name → `<count> <header>`. It shows why deduplication has no effect: how many equal calls
+--   of the task were not merged since its last merge, and which header differed.
 
 -- Uses `store` (`store.lua`), `encodings` (`key-encodings.lua`), `appHeaders` (`application-headers.lua`), `exclusions`
 -- (`exclusion-groups.lua`) and `dedup` (`unique.lua`). Adds the methods for scripts to `keyQueues`.
@@ -20,8 +21,8 @@ local function openGroupFinder(keyQueues, store, encodings, appHeaders, exclusio
     call('EXPIRE', separated, SEPARATED_SECONDS)
   end
 
-  -- Whether a message continues the running primary, as its retry or a part of its replacement. Its headers may have
-  -- changed on the way.
+  -- Whether a message continues the group's running call (its primary), as a retry or as a task of its `self.replace`.
+  -- The headers of such a message may differ from those of the group.
   local function continues(group, message)
     local primary = group and group.running
     if not primary then return false end

@@ -1,8 +1,9 @@
 -- Part of `open-key-queues.lua`: makes equal values count as one key, however a client has encoded them. kombu sends a
 -- UUID, date, time or Decimal as a tagged object, while a URL or a webhook gives a plain string.
 --
--- Keys and call names are stored as they were sent, because workers of 0.4.0 compute them that way and must find the
--- same running tasks of a key. Each lookup therefore also tries the other encodings.
+-- The stored `perKey` keys, and the names that identify equal `unique` calls, use the encoding that the client sent.
+-- Workers of 0.4.0 compute them that way, and must find the same entries. So each lookup also tries the other
+-- encodings.
 
 -- Uses `store` (`store.lua`) and `messages` (`read-message.lua`). Adds the methods for scripts to `keyQueues`.
 local function openKeyEncodings(keyQueues, store, messages)

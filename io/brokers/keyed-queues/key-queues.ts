@@ -12,11 +12,14 @@ export interface KeyQueuesReading {
   readonly startable: number;
   /** How many duplicates were merged since the queue got its rules. */
   readonly merged: number;
-  /** How many messages a rule with a `key` has read since the rules last changed. Absent if none. */
+  /** How many messages were expected to have a key, since the queue's rules last changed. Absent if none. */
   readonly keyed?: number;
   /** How many of those lacked that key. Absent if none. */
   readonly missingKey?: number;
-  /** By task: how many equal calls were not merged since its last merge, because this header differed. */
+  /**
+   * By task name: how many equal calls were not merged because a header differed, and which header. The count restarts
+   * whenever a call of the task is merged.
+   */
   readonly separatedByHeader?: Readonly<Record<string, { readonly header: string; readonly calls: number }>>;
   /** Whether another pass could immediately park more messages, or return more to the lists. */
   readonly hasWorkLeft: boolean;

@@ -1,11 +1,12 @@
--- The operator's periodic maintenance of a keyed queue (a TaskQueue with `perKey` or `unique`), so that its per-key
--- queues stay current without a worker. It moves one batch of messages into them, or returns one to the lists if the
--- key rules were removed, and wakes a worker if a task can start.
+-- The operator's periodic maintenance of a keyed queue (a TaskQueue with `perKey` or `unique`). New messages arrive in
+-- the queue's Redis lists, and must be sorted into one queue per key, even while no worker runs. This script sorts one
+-- batch. If those options were removed, it moves one batch back to the lists instead. It also wakes a worker if a task
+-- can start.
 --
 -- ARGV: a JSON object.
 -- - request.prefix, request.queue: the key prefix and the queue.
 -- - request.endings: the suffixes of the queue's Redis lists.
--- - request.withinMs: the horizon for `startable`.
+-- - request.withinMs: the reply's `startable` counts the tasks that the per-key limits let start within this time.
 -- Returns a `KeyQueuesReading` as JSON.
 
 --include open-key-queues.lua

@@ -1,12 +1,14 @@
--- The core of keyed queues (`perKey` or `unique`). Messages are moved out of the queue's Redis lists and parked in one
--- queue per key (`line` in Redis keys and fields), so that the next message of any key can be reached. The workers'
--- claim scripts and the operator's scripts include this file. `core/traffic/key-rules.ts` defines the rules.
+-- The core of keyed queues (`perKey` or `unique`). A Redis list offers only its oldest message, so a key at its limit
+-- would block all keys behind it. Messages are therefore parked: moved from the queue's lists into one queue per key
+-- (`line` in Redis keys and fields). The workers' claim scripts and the operator's scripts include this file.
+-- `core/traffic/key-rules.ts` defines the two options, which the code calls key rules.
 --
 -- The Redis keys, after the prefix `BrokerKeys.keyQueues`:
 -- - state: a hash of counters and settings, described in `store.lua`.
--- - texts: a hash, entry id → the JSON `[key, list ending, attempt, call]`, a newline, and the message. The entry id
---   (`mark` in stored fields) is the task id, unless another parked message has that task id too.
--- - namesakes: a lexically sorted set of those other entry ids, which are `<id>`, a newline and `<number>`.
+-- - texts: a hash, entry id → the JSON `[key, suffix of its list, <id>.<retries>, name of its unique call]`, a newline,
+--   and the message. The entry id (`mark` in stored fields) is normally the task id.
+-- - namesakes: a lexically sorted set of the entry ids of messages whose task id another parked message already had.
+--   Such an entry id is the task id, a newline and a number.
 -- - order: a sorted set of all entry ids, scored by `rank * RANK + arrival number`. The rank is the priority.
 -- - line$<key>: a per-key queue. A sorted set of the entry ids that wait only for their key to be served.
 -- - parker: the process that moves messages here from RabbitMQ. Has a TTL.

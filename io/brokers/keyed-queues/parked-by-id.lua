@@ -4,7 +4,7 @@
 -- ARGV: the key prefix, the queue, an action, and the ids. The actions:
 -- - `Find` returns the ids that have a parked message.
 -- - `Discard` removes up to `MESSAGE_BATCH_SIZE` messages, and returns an id for each.
--- - A number sets the messages aside for that many milliseconds, and 0 restores them (`set-aside.lua`).
+-- - A number suspends the messages: no worker gets them for that many milliseconds. 0 resumes them (`set-aside.lua`).
 
 --include open-key-queues.lua
 

@@ -13,8 +13,8 @@ const [countParked, countKeys] = [redisScript(countParkedLua), redisScript(count
 const [findCycles, purgeParked] = [redisScript(findCyclesLua), redisScript(purgeParkedLua)];
 
 /**
- * Limits a count by key. One script call reads about a hundred keys of each kind, and pages that show the counts
- * request them repeatedly.
+ * The maximum number of script calls for counting a queue's messages by key. One call scans about a hundred keys of
+ * each Redis set. The limit matters because pages that show the counts request them repeatedly.
  */
 const MAX_SCRIPT_CALLS = 500;
 

@@ -1,9 +1,10 @@
--- Returns the state of a long-running deduplicated (`unique`) call to the worker that runs its primary (the one of the
--- equal calls that runs): whether it was revoked, and which duplicates should show its progress. Workers call this
--- script once a second.
+-- With `unique`, only one of several equal calls runs: the primary. The others, its duplicates, wait for its outcome.
+-- The worker of a long-running primary calls this script once a second. It learns whether the call was revoked, and to
+-- which duplicates it should copy the primary's progress.
 --
--- ARGV: the key prefix, the primary's header `UNIQUE_HEADER`, its id, and `Active` if the worker has run the primary or
--- a task of its replacement since its last poll. That renews the lease of a replacement.
+-- ARGV: the key prefix, the primary's header `UNIQUE_HEADER`, its task id, and optionally `Active`. `Active` means that
+-- since its last poll the worker has run the primary, or a task that replaces it (`self.replace`). A replacement counts
+-- as lost unless it is reported as active from time to time.
 -- Returns a `PrimaryPoll` as JSON (`key-queues.ts`).
 
 --include open-key-queues.lua
@@ -15,8 +16,10 @@ local base = name and prefix .. 'KEY_QUEUES_KEY' .. queue .. '$'
 local group = cjson.decode(name and redis.call('HGET', base .. 'calls', name) or '{}')
 local primary = group.running
 if not primary or primary.id ~= id then
-  -- A discarded task of a revoked replacement ends the group, but the call still needs its result and other tasks may
-  -- be running. An idle worker gets this reply only briefly, because it polls until the call has ended.
+  -- The primary may have been revoked after `self.replace`. The group of equal calls ends when a worker discards one
+  -- task of the replacement. But the call still needs its result, and other tasks of the replacement may be running, so
+  -- the reply is `Revoked`. A worker that is not `Active` gets that reply only briefly, because it polls until it gets
+  -- `Ended`.
   local revokedMs = tonumber(redis.call('ZSCORE', prefix .. 'REVOKED_KEY', replacedCallMember(id)))
   local isRevoked = revokedMs and redis.call('TIME')[1] * 1000 - revokedMs < (activity == 'Active' and REVOKED_MS or CANCELLED_LEASE_MS)
   return cjson.encode(isRevoked and {status = 'Revoked', replacedAt = revokedMs} or {status = 'Ended'})

@@ -1,11 +1,12 @@
--- Revokes a deduplicated (`unique`) call for all its callers, in whichever queue it is. Of its equal calls one runs,
--- the primary, and the others are its duplicates.
+-- With `unique`, only one of several equal calls runs: the primary. The others, its duplicates, wait for its outcome.
+-- This script revokes the primary and all its duplicates, given the id of any of them. It searches all keyed queues.
 --
 -- ARGV: the key prefix, and the id of the primary or of any duplicate.
--- Returns the ids that the caller must revoke with `terminate`: that id, and the id of the running primary.
+-- Returns the ids that the caller must revoke with `terminate`: the given id, and the id of the running primary.
 --
--- The operator and every worker that receives the revoke call this script. The first reply is cached briefly under
--- `revoked$<id>`, so that a slow worker terminates the same primary, and revokes no call that was sent later.
+-- The operator and every worker that receives the revoke call this script, at different times. So the first reply is
+-- cached briefly under `revoked$<id>`. A slow worker then terminates the same primary, and not an equal call that was
+-- sent later.
 
 --include open-key-queues.lua
 --include ../revokes/discards.lua

@@ -3,24 +3,24 @@
 --
 -- A key with waiting messages has a round-robin entry in one of four sorted sets. An entry may be stale, so whoever
 -- takes one checks the key again.
--- - newcomers: its per-key queue was empty before. Scored by the priority rank of its first message, then by sequence
---   number.
--- - turns (`rotation` in the code): scored the same way, for a key that has been served or had to wait.
--- - full: it has `maxInFlight` tasks in flight.
--- - later: scored by the millisecond at which its rate limit lets the next task start.
+-- - newcomers: keys that had no waiting message before. Scored by the priority rank of the key's first message, then by
+--   a sequence number.
+-- - turns (`rotation` in the code): keys that have been served or had to wait. Scored like `newcomers`.
+-- - full: keys that have `maxInFlight` tasks in flight.
+-- - later: keys that wait for their rate limit. Scored by the millisecond at which the next task may start.
 -- Each round serves every key once, newcomers first. A round covers the entries up to the sequence number `roundEnd` of
 -- its rank. So a quiet key does not wait for a busy one that was just served, and a stream of new keys cannot starve an
 -- old one.
 --
 -- The state of the limits:
--- - started: a sorted set with the microsecond of each key's latest start, for as long as that delays the next.
+-- - started: a sorted set of the keys that their rate limit still delays, scored by the microsecond of the last start.
 -- - running: a hash with the number of permits in use, by key.
 -- - places$<worker>: a worker's permits. A hash, delivery tag → the JSON `[key, attempt, call]`. A worker is named by
---   the key of its in-flight record, a newline, and the prefix of its tags.
+--   the key of its in-flight record (its hash of unacknowledged messages), a newline, and the prefix of its tags.
 -- - workers: a sorted set of the workers that hold permits, scored by the time of their last check.
--- - taken: a hash, `<id>.<retries>` → score, start, worker and tag, separated by newlines. A requeued message keeps its
---   score.
--- A permit is in use only while the in-flight record has its tag, so a crash cannot leak one.
+-- - taken: a hash of the claimed messages, `<id>.<retries>` → score in the per-key queue, start time, worker and tag,
+--   separated by newlines. With the score, a requeued message returns to its old position.
+-- A permit is in use only while the worker's in-flight record has its tag, so a crash cannot leak one.
 
 -- Uses `store` (`store.lua`) and `encodings` (`key-encodings.lua`). Adds the methods for scripts to `keyQueues`.
 local function openRoundRobin(keyQueues, store, encodings)

@@ -1,12 +1,13 @@
--- Part of `open-key-queues.lua`: handles a running primary, the one that runs among equal (`unique`) calls. It follows
--- `self.replace`, lists the duplicates that should show the primary's state, and revokes all calls of a group.
+-- Part of `open-key-queues.lua`. With `unique`, only one of several equal calls runs: the primary. The others, its
+-- duplicates, wait for its outcome. This file handles three things while the primary runs: it tracks a primary that
+-- calls `self.replace`, lists the duplicates that should show the primary's progress, and revokes all of the calls.
 --
--- It adds these fields to `running` of a deduplication group (`unique.lua`):
--- - isReplaced, replacedAt: the primary has called `self.replace`. Its `awayUntil` is then a lease, which its
---   replacement renews.
+-- It adds these fields to the stored state of a running primary (`running` in `unique.lua`):
+-- - isReplaced, replacedAt: the primary has called `self.replace`, and when. Its field `awayUntil` is then a lease,
+--   which the workers of the replacing tasks renew.
 -- - isCancelled: the primary, or a member of a chord in its replacement, was revoked. Its outcome is not shared.
--- - isRevoked: it was revoked for all callers, but may still be running.
--- - polledAt, pollOffset: when its duplicates were last listed, and where the next page starts.
+-- - isRevoked: the primary was revoked for all callers, but may still be running.
+-- - polledAt, pollOffset: when the duplicates were last listed, and where their next page starts.
 
 -- Uses `store` (`store.lua`), `messages` (`read-message.lua`), `roundRobin` (`round-robin.lua`) and `dedup`
 -- (`unique.lua`). Adds the methods for scripts to `keyQueues`.

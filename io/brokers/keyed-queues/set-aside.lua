@@ -13,8 +13,8 @@ local function openSetAside(keyQueues, store, roundRobin, dedup)
 
   local aside = base .. 'aside'
 
-  -- For a message that belongs in its per-key queue, returns its score there, and its deduplication group if it is a
-  -- primary.
+  -- Returns the score that a message has, or had, in its per-key queue. For a `unique` call, it also returns the group
+  -- of equal calls. Returns nil for a message that waits elsewhere, such as a duplicate of another call.
   local function positionOf(entry)
     if not entry.call then return tonumber(call('ZSCORE', store.orderKey, entry.id)) end
     local group = dedup.groupOf(entry.call) or {}

@@ -17,17 +17,19 @@ local function openStore(keyQueues, prefix, queue, rule, time)
   keyQueues.isPaused = paused == '1' and string.byte(rule, -1) ~= 48
 
   -- The fields of the hash `state`:
-  -- - sorting: the digest of the rules under which the messages were parked. Empty while they return to the lists.
-  -- - limits: the limits under which keys were put into `full` or `later`.
+  -- - sorting: the digest of the `perKey` and `unique` rules under which the messages were parked. Empty while the
+  --   messages are moved back to the queue's Redis lists.
+  -- - limits: the per-key limits under which keys were last held back (`full` and `later` in `round-robin.lua`).
   -- - number: the latest sequence number of a message or a round-robin entry.
-  -- - roundEnd: see `round-robin.lua`. For a rank above 0, the rank is appended to the name.
+  -- - roundEnd: where the current round of the round-robin ends. For a priority rank above 0, the rank is appended to
+  --   the name.
   -- - bytes: the total size of the parked messages.
-  -- - lined: how many entries are in per-key queues.
-  -- - merged: how many duplicates were merged. It never decreases.
-  -- - mergedSince: since when duplicates have been dispatched first (`dispatch.lua`).
-  -- - maxPriority: the maximum priority of the queue on RabbitMQ, as a parker found it (`park.lua`).
-  -- - keyed: how many messages a rule with a key has read since the rules changed. `missingKey`: how many lacked it.
-  -- - checkedAt: the millisecond at which exclusion groups were last checked.
+  -- - lined: how many parked messages are in per-key queues. Duplicates of `unique` calls, for example, are not.
+  -- - merged: how many calls were merged into an equal call, as its duplicates. It never decreases.
+  -- - mergedSince: since when duplicates have been dispatched before other messages (`dispatch.lua`).
+  -- - maxPriority: the maximum priority of the queue on RabbitMQ, as the caller of `park.lua` reported it.
+  -- - keyed: how many messages were expected to have a key since the rules changed. `missingKey`: how many lacked it.
+  -- - checkedAt: the millisecond at which the groups of `exclusion-groups.lua` were last checked.
   local fields = {
     'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority', 'keyed', 'missingKey',
     'checkedAt',

@@ -1,23 +1,27 @@
--- Part of `open-key-queues.lua`: deduplicates equal calls (`unique`). They form a deduplication group, of which one
--- call, the primary, runs. The duplicates (`merged`) stay stored (parked) until the primary's worker reports the
--- outcome (`end-unique.lua`). They are then dispatched to workers with that outcome in a header.
+-- Part of `open-key-queues.lua`: deduplicates equal calls (`unique`). Equal calls form a deduplication group. One of
+-- them, the primary, runs. The others, its duplicates, stay stored until the primary's worker reports the outcome
+-- (`end-unique.lua`). Each duplicate then goes to a worker with that outcome in a header, and does not run.
 --
 -- - calls: a hash, the name that equal calls share → their group as a JSON object:
---   - key, keepsLast, includesScheduled
---   - headers: the application headers that all its calls have (`application-headers.lua`).
---   - family: its exclusion group, unless that has the group's own name. `isOrdered` is set under `strictOrder`
---     (`exclusion-groups.lua`).
---   - sharedName: under `strictOrder`, the name that its calls would have without their headers.
---   - waiting: the primary that has not started. It has its entry id (`mark`), its `score` in the per-key queue,
---     `since`, `dueAt`, `isLined` once it is in that queue, and `merged`, the number of its set of duplicates. It has
---     `eta` if it waits for one. For `isAside` see `set-aside.lua`.
---   - running: the primary that has started. It has `id`, `retries`, `merged`, and its location: its in-flight record
---     (`book`) and `tag` while in flight, `mark` if it is parked again, or `awayUntil` while its location is unknown.
---     `wasScheduled` is set if it was last seen in the schedule.
+--   - key: the `perKey` key of the calls.
+--   - keepsLast: the newest of the waiting calls runs, not the oldest.
+--   - includesScheduled: calls with a future eta are merged too.
+--   - headers: the application's headers, which all the calls share (`application-headers.lua`).
+--   - family: the name of its exclusion group, a set of groups that run one at a time (`exclusion-groups.lua`). Absent
+--     if that is the group's own name. `isOrdered` is set under `strictOrder`.
+--   - sharedName: under `strictOrder`, the name that the calls would have without their headers.
+--   - waiting: the primary that has not started. It has its entry id (`mark`), its `score` in the per-key queue, the
+--     arrival of the first call (`since`), and when it may start (`dueAt`). `isLined` is set once it is in the per-key
+--     queue, `eta` if it waits for one, and `isAside` while its Workflow is suspended. `merged` numbers its set of
+--     duplicates.
+--   - running: the primary that has started. It has `id`, `retries`, `merged`, and one of three locations. While a
+--     worker has it, `book` is that worker's in-flight record and `tag` its tag. If it waits again, it has `mark`. If
+--     its location is unknown, `awayUntil` is the time to look for it again, and `wasScheduled` says that it was last
+--     seen waiting for an eta.
 -- - timers: a sorted set of group names, scored by the millisecond of `dueAt` or `awayUntil`.
--- - merged$<number>: a sorted set of the entry ids of duplicates, scored by arrival number.
--- - ended: a list of the numbers of the sets whose primary has ended, the oldest first.
--- - outcomes: a hash with the outcome for each of those sets. Empty if the messages already carry theirs.
+-- - merged$<number>: one set of duplicates. A sorted set of their entry ids, scored by arrival number.
+-- - ended: a list of the numbers of the sets of duplicates whose primary has ended, the oldest first.
+-- - outcomes: a hash, the number of such a set → the primary's outcome. Empty if the messages already carry theirs.
 
 -- Uses `store` (`store.lua`), `messages` (`read-message.lua`), `roundRobin` (`round-robin.lua`) and `exclusions`
 -- (`exclusion-groups.lua`). Adds the methods for scripts to `keyQueues`.

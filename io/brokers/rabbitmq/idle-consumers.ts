@@ -1,12 +1,13 @@
-// The RabbitMQ consumers that wake an idle worker, one for each queue. Usually they are cancelled at the first message,
-// so that the worker gets no more messages than it has free slots. If it has slots for their whole prefetch they
-// linger, which saves a cancel, a get and a consume for each step of a chain of quick tasks.
+// An idle worker waits for its next message with one RabbitMQ consumer for each queue. Usually the consumers are
+// cancelled at the first message, so that the worker gets no more messages than it has free slots. If the worker has
+// enough free slots for all that the consumers may prefetch, they linger: they stay subscribed for a moment. In a chain
+// of quick tasks, that saves three AMQP calls for each step (cancel, get and consume).
 import { processTimers } from '../../process-timers.ts';
 import type { QueueReader } from './amqp/queue-reader.ts';
 
 /**
- * The prefetch of a lingering consumer. While it holds fewer messages, its queue is empty, or it would have received
- * more.
+ * The prefetch count of a lingering consumer. If the consumer holds fewer messages than this, its queue must be empty,
+ * since RabbitMQ would have delivered more.
  */
 const LINGER_PREFETCH = 2;
 /** How long consumers linger after the worker has stopped waiting for messages. */

@@ -8,7 +8,10 @@ const PAGE_SIZE = 16;
 const LARGE_MESSAGE_BYTES = 256 * 1024;
 /** RabbitMQ closes a channel that holds a message for longer than `consumer_timeout`, by default half an hour. */
 const MAX_HOLD_MS = 25 * 60_000;
-/** A quorum queue drops a message that is redelivered too often. A TaskQueue warns of a delivery limit below 10. */
+/**
+ * A message that was redelivered this often counts as near its delivery limit, at which a quorum queue drops it. A
+ * TaskQueue warns of a delivery limit below 10.
+ */
 const MAX_REDELIVERIES = 3;
 
 export interface PrefetchedPage {

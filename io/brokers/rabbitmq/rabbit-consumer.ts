@@ -26,9 +26,9 @@ import { DeclaredQueues } from './declarations/declared-queues.ts';
 const ACKNOWLEDGE_AFTER_MS = 10 * 60_000;
 const ACK_CHECK_INTERVAL_MS = 30_000;
 /**
- * For this long after an empty claim from Redis, a message that wakes the worker is recorded without another such
- * claim, which saves each step of a chain a round trip. The script that records it checks the rules and the cordon
- * itself.
+ * The worker normally checks Redis for requeued messages before it takes one from RabbitMQ. For this long after a check
+ * has found none, it skips the check for a message that wakes it. That saves each step of a chain a round trip. The
+ * script that records the message still enforces the queue's limits and the pod's cordon.
  */
 const SKIP_REDIS_CLAIM_MS = 50;
 /**

@@ -1,5 +1,6 @@
-// Republishes to RabbitMQ the messages that wait for it in a Redis list, such as those that a dead Celery worker held
-// and that only Redis still had. The operator runs it. A message leaves the list only after RabbitMQ has confirmed it.
+// Publishes to RabbitMQ the messages that workers or the operator have left in a Redis list for that purpose. An
+// example is a message that a Celery worker had already acknowledged when it died, so that only Redis still had it. The
+// operator runs this. A message leaves the list only after RabbitMQ has confirmed it.
 import type { Redis } from 'ioredis';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { processTimers } from '../../process-timers.ts';

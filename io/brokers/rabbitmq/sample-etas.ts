@@ -24,9 +24,9 @@ export interface SamplePorts {
 }
 
 /**
- * Implements `OperatorSchedule.sampleEtas`. Fetches the queue's first messages for as long as they are early, and
- * requeues them all. A message that is not early ends the sampling and becomes the whole sample, because the rest may
- * be like it.
+ * Implements `OperatorSchedule.sampleEtas`. Fetches messages from the front of the queue while they are early, and then
+ * requeues them all. If it meets a message that is already due, it returns only that one as the sample, because all the
+ * messages behind it may be due too.
  */
 export async function sampleEtasOnRabbit(ports: SamplePorts, queue: string): Promise<readonly string[]> {
   // Skip keyed queues: parking moves their early messages into the schedule, and a sampled message would lose its

@@ -1,6 +1,6 @@
-// Publishes to RabbitMQ the messages that a worker's tasks produce, such as retries and the next steps of a chain. If a
-// queue is full and this worker serves it, the message goes to Redis instead, from where such workers claim first.
-// Otherwise all of them could wait for capacity that only they can free.
+// Publishes to RabbitMQ the messages that a worker's tasks produce, such as retries and the next steps of a chain. A
+// full queue refuses them. If the worker itself serves that queue, waiting could deadlock: all its workers would wait
+// for capacity that only they can free. So the message goes to Redis instead, where the queue's workers look first.
 import type { Publication } from '../broker.ts';
 import type { WorkerPublisher } from '../redis/redis-settlements.ts';
 import type { ClaimedMessages } from './in-flight/claimed-messages.ts';

@@ -1,9 +1,9 @@
 -- Broadcasts Celery's remote control commands to every worker, and prepares a reply list with a TTL.
 --
--- KEYS: the binding of the reply exchange, kombu's deadlines of bindings, the reply list, any key that the account may
--- use.
--- ARGV: the binding's member, the exchange, the binding's deadline in milliseconds, the TTL of replies in seconds, the
--- channel, then the commands.
+-- KEYS: kombu's set of bindings of the reply exchange, kombu's deadlines of bindings, the reply list, and any key that
+-- the Redis account may use (`bounded-writes.lua`).
+-- ARGV: the binding that routes replies to the reply list, the reply exchange, its deadline in milliseconds, the TTL of
+-- replies in seconds, the pub/sub channel, then the commands.
 -- Returns how many workers received the last command.
 
 --include ../../redis/bounded-writes.lua

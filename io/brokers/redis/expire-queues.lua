@@ -1,16 +1,19 @@
--- Expires the keys that a queue leaves behind once no operator has seen its TaskQueue for `ORPHANED_SECONDS`. Several
--- connections may share these keys, so a queue that the caller does not list may still have a TaskQueue.
+-- A deleted TaskQueue leaves data in Redis, such as its dead letters. This script expires that data once no operator
+-- has seen the TaskQueue for `ORPHANED_SECONDS`. It cannot delete the data at once: several connections may share the
+-- Redis, so a queue that the caller does not list may have a TaskQueue elsewhere.
 --
--- KEYS: the queues by when they were last seen, those without a schedule, the counts of claimed messages, the queue
--- declarations.
--- ARGV: the key prefix of dead letters, that of wake-up lists, 1 if the server evicts keys, then the queues that have a
--- TaskQueue.
--- Returns for each other queue with dead letters its name, their number, and the seconds since it was seen.
+-- KEYS: a sorted set of queues by when their TaskQueue was last seen, the set of queues whose eta schedule is disabled,
+-- the hash of counts of claimed messages, the hash of queue declarations.
+-- ARGV: the key prefix of dead letters, the key prefix of wake-up lists, 1 if the server evicts keys, then the queues
+-- for which the caller has a TaskQueue.
+-- Returns an entry for each unlisted queue that has dead letters: its name, their number, and the seconds since its
+-- TaskQueue was seen.
 
 --include ../../redis/bounded-writes.lua
 local seen, off, taken, declarations = unpack(KEYS)
 local now, isPresent, orphans = tonumber(redis.call('TIME')[1]), {}, {}
--- An expiry would let a server with a volatile-* policy evict the key. There, this script deletes it when it is due.
+-- A server with a volatile-* policy may evict any key that has a TTL. On such a server the key gets no TTL, and this
+-- script deletes it when its time is up.
 local function expire(key, seconds)
   if ARGV[3] == '1' and seconds > 0 then redis.call('PERSIST', key) else redis.call('EXPIRE', key, seconds) end
 end

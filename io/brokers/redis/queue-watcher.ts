@@ -1,6 +1,8 @@
-// Wakes an idle worker when its Redis queues may have messages. It watches in three ways: the wake-up list to which
-// Arpeggio's publishers push; `BLMOVE list list RIGHT RIGHT`, which waits for a first element and leaves the list
-// unchanged; and a poll every second. None of them is repeated while the worker is busy.
+// Wakes an idle worker when its Redis queues may have messages. It watches in three ways, and only while the worker
+// waits for work:
+// - It blocks on each queue's wake-up list, to which Arpeggio's publishers push.
+// - It blocks with `BLMOVE list list RIGHT RIGHT`, which waits for a first message and leaves the list unchanged.
+// - It polls every second.
 import type { Redis } from 'ioredis';
 import { processTimers, abortableSleep } from '../../process-timers.ts';
 import type { BrokerKeys } from '../broker-keys.ts';

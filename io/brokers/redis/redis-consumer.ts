@@ -1,6 +1,8 @@
 // The `Consumer` of a TypeScript worker on Redis: it takes, acknowledges and requeues messages, and waits for new ones.
-// With RabbitMQ it serves the requeued messages and the per-key queues. After a lost reply or a reconnect, it requeues
-// any message that Redis records for this worker but the worker does not have.
+// A worker on RabbitMQ uses it too, for the messages that wait in Redis: requeued ones, and those in per-key queues.
+//
+// If a reply from Redis is lost, Redis may list messages for this worker that never reached it. So after a lost reply
+// or a reconnect, the consumer requeues every listed message that the worker does not have.
 import type { Redis } from 'ioredis';
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';

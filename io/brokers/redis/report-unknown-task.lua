@@ -1,7 +1,8 @@
--- Records a worker's report of a task that it has not registered, and reads the operator's reply. It records nothing
--- unless an operator has registered itself in the database (its claim), because nobody would reply.
+-- A worker that receives a task that it has not registered asks the operator whether another worker has it. This script
+-- records the worker's report, and reads the operator's reply if there is one yet. It records nothing unless an
+-- operator has registered itself in this Redis database, because nobody would reply.
 --
--- KEYS: the reports, the replies, the claim of the database.
+-- KEYS: the sorted set of reports, the hash of replies, the key with which an operator registers itself.
 -- ARGV: the report, the field of its reply, the TTL of reports in milliseconds, and their maximum number.
 -- Returns the time, 1 if there is an operator and otherwise 0, and the reply if there is one.
 

@@ -2,16 +2,18 @@
 -- script must define `prefix` before it includes this file.
 --
 -- The keys, after the prefix `BrokerKeys.schedule`:
--- - `entries:<queue>`: a hash, entry id → the JSON `[name, list, cutoff]`, a newline, and the message. The
---   optional cutoff is the millisecond up to which revokes of headers had expired when the message was stored
+-- - `entries:<queue>`: a hash, entry id → the JSON `[name, list, cutoff]`, a newline, and the message. `name` is the
+--   message's name in the index `names`, and `list` is the Redis list that gets it when it is due. The optional
+--   `cutoff` is a millisecond: revokes of stamps from before it had already expired when the message was stored
 --   (`revokes/discards.lua`).
 -- - `due:<queue>`: a sorted set of entry ids, scored by the millisecond at which each is due.
--- - `lent:<queue>`: a sorted set of the entry ids that are leased for publishing to RabbitMQ, scored by the time at
---   which they are due again.
--- - `names`: a lexically sorted index of id, copy, entry id and queue, separated by newlines. The first two are JSON.
--- - `queues`: a sorted set of the queues that have messages, scored by the time of their first.
+-- - `lent:<queue>`: a sorted set of the entry ids that a caller is publishing to RabbitMQ. The score is the time at
+--   which an entry is due again unless the caller confirms it.
+-- - `names`: a lexically sorted index for finding messages by task id. A member has the task id, `copy` (which tells
+--   apart messages with one id), the entry id and the queue, separated by newlines. The first two are JSON.
+-- - `queues`: a sorted set of the queues that have messages, scored by when their first message is due.
 -- - `off`: the set of queues whose schedule is disabled.
--- - `revoked`: a sorted set, see `revokes/discards.lua`.
+-- - `revoked`: a sorted set of the task ids and stamps that clients have revoked (`revokes/discards.lua`).
 
 local base, marked, rules = prefix .. 'SCHEDULE_KEY', prefix .. 'MARKED_KEY', prefix .. 'RULES_KEY'
 local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'

@@ -1,8 +1,9 @@
 -- The schedule, where messages wait in Redis for their countdown or eta. Its operations store, release, revoke, find
 -- and count them. The operator and the workers of both runtimes call it. `schedule-functions.lua` describes the keys.
 --
--- Two messages with the same id and the same `copy` count as one. A message without a list belongs to RabbitMQ:
--- `release` leases it to the caller, which publishes it and then calls `confirm`. All times are those of the server.
+-- The caller passes a string `copy` with each message. Two messages with the same task id and the same `copy` count as
+-- one. A due message is normally pushed to its Redis list. With RabbitMQ as broker it has no list: `release` lends it
+-- to the caller, which publishes it and then calls `confirm`. All times are those of the Redis server.
 --
 -- ARGV: the key prefix, the name of an operation, and its arguments. Each operation describes its arguments and reply.
 

@@ -3,7 +3,8 @@
 -- any.
 --
 -- KEYS: the list.
--- ARGV: those two, the maximum number of elements, the maximum bytes, and the maximum size of one element.
+-- ARGV: the two parts of the cursor, the maximum number of elements, the maximum bytes, and the maximum size of one
+-- element.
 -- Returns false if the cursor's element has moved. Otherwise returns the text and SHA-1 of each further element, as
 -- many as fit but at least one. The text of an element that is too large is empty.
 local passed = tonumber(ARGV[1])

@@ -1,5 +1,5 @@
 // Encodes a batch of settlements (the messages, results, dead letters and acknowledgements of finished tasks) as the
-// arguments of `settleScript`, for `redis-settlements.ts`.
+// arguments of `settle.lua`, for `redis-settlements.ts`.
 import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
@@ -25,7 +25,7 @@ export interface SettlementPorts {
   readonly db: number;
 }
 
-/** The arguments of `settleScript`; undefined if there is nothing to do. */
+/** The arguments of `settle.lua`; undefined if there is nothing to do. */
 export function settlementArguments(
   batch: readonly Settlement[],
   location: ScriptResultsLocation,

@@ -1,17 +1,19 @@
--- Recognizes the messages that a worker will discard instead of running them: revoked, cancelled and expired ones. Both
--- claim scripts and the schedule include this file, so that a revoke outlasts the workers that received it, and so that
--- such a message counts toward no limit.
+-- Recognizes the messages that a worker will discard instead of running them: revoked, cancelled and expired ones.
+-- Celery keeps a revoke only in the memory of the workers that received it. Here Redis stores it, so it also reaches
+-- workers that start later. The claim scripts and the schedule include this file. A discarded message counts toward no
+-- limit of its queue.
 --
 -- The keys (`BrokerKeys`):
--- - revoked: a sorted set of what clients have revoked, scored by the millisecond. A member is an id, or represents a
---   header: see `stampMembers` and `replacedCallMember`.
--- - marked: a sorted set of withdrawn ids, which workers of every version obey. Celery workers may also terminate a
---   running task that is marked, so a revoke marks only messages that are known to be waiting (`mark-revoked.lua`).
--- - revokeMarks:<queue>: a sorted set of the ids that a revoke has marked for messages of this queue, scored by the
+-- - revoked: a sorted set of what clients have revoked, scored by the millisecond of the revoke. A member is a task id,
+--   or stands for a header value, such as a stamp: see `stampMembers` and `replacedCallMember`.
+-- - marked: a sorted set of task ids that workers of every version refuse to run. Celery workers may also terminate a
+--   running task whose id is here. So a revoke adds only ids of messages that are known to wait (`mark-revoked.lua`).
+-- - revokeMarks:<queue>: a sorted set of the ids that revokes have added to `marked` for this queue, scored by the
 --   millisecond.
 -- - discarded:<queue>: a sorted set of the revoked ids whose messages workers have claimed, scored by the millisecond.
--- - revokeCutoffs: a hash, `<queue>` → a millisecond. No unmarked message of the queue is older than a revoke of its id
---   before that time. The field made of `headers`, a newline and the queue is the same for revokes of headers.
+-- - revokeCutoffs: a hash, `<queue>` → a millisecond. A revoke of an id from before this cutoff stops applying to the
+--   queue once it is three hours old. The field made of `headers`, a newline and the queue has the cutoff for revokes
+--   of header values.
 -- The operator maintains the last three (`expire-revokes.lua`).
 
 --include ../iso-time.lua

@@ -1,18 +1,27 @@
--- Expires the stored revokes that are no longer needed, so that their ids and stamps can be used again. The operator
--- runs this script periodically. `discards.lua` describes the keys.
+-- Expires stored revokes. Redis stores each task id or stamp that a client has revoked, so that workers discard the
+-- matching messages. Without an expiry, no new task could use that id or stamp. The operator runs this script
+-- periodically. `discards.lua` describes the keys.
 --
--- A revoke is not removed when its message is claimed, because the worker may die, and more messages may have the same
--- id. It expires once the queue has been idle after that, or when Celery's workers would have forgotten it. A message
--- does not say when it was sent, so any other revoke expires for a queue only when the messages that may be older than
--- it have left.
+-- A revoke ends in one of three ways:
+-- - A worker has claimed a message with the revoked id, in order to discard it. The revoke must outlast that claim,
+--   because the worker may die, and more messages may have the id. The script deletes the revoke once the message's
+--   queue is idle, or three hours after the claim.
+-- - No worker has claimed a matching message. The revoke applies for three hours, as in Celery. Beyond those, it must
+--   still stop the messages that were sent before it, but a message does not say when it was sent. So the script keeps
+--   a cutoff time for each queue, and moves it forward as old messages leave. A revoke that is older than both three
+--   hours and the cutoff no longer applies to that queue.
+-- - The revoke is a week old. The script then deletes it in any case.
 --
--- ARGV: the key prefix, then for each queue its name and its `QueueActivity` in the latest reading of the depths.
+-- ARGV: the key prefix, then for each queue its name and its activity when the operator last measured it:
+-- - `Idle`: the queue has no message, either waiting or in flight.
+-- - `Active`: each of its messages is in flight or parked, which means that it waits in a per-key queue in Redis.
+-- - `Backlog`: messages may be waiting in the queue itself.
 -- Returns -1 if no revoke is stored, 1 if the script should be called again immediately, and otherwise 0.
 
 --include discards.lua
 --include mark-revoked.lua
 
--- The assumed maximum age of that reading.
+-- The assumed maximum time since the operator measured the activity of the queues.
 local READING_AGE_MS = 2000
 local BATCH_SIZE = 1000
 

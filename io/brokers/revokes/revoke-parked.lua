@@ -3,8 +3,9 @@
 
 --include ../keyed-queues/open-key-queues.lua
 
--- Marks the parked messages with these ids as withdrawn, and dispatches them outside all limits, because only a worker
--- can store their result and notify a chord.
+-- Marks the parked messages with these ids as withdrawn, so that workers discard them. The messages are not deleted,
+-- because only a worker can store their result and notify a chord. They go to a worker immediately, whatever the limits
+-- of their keys.
 local function revokeParked(prefix, ids, time)
   -- Further messages with the same id are recognized when they are dispatched.
   local MAX_NAMESAKES = 8

@@ -1,7 +1,8 @@
--- Removes runs from the users of cached large values.
+-- For each large value in the task result cache, Redis has a set of its users: the runs that got the value from the
+-- cache. This script removes some runs from such sets.
 --
 -- KEYS: the sets of users.
--- ARGV: the runs.
+-- ARGV: the runs to remove.
 -- Returns 0.
 
 local isStale = {}

@@ -1,5 +1,6 @@
--- Deletes the cache entries whose large values are in certain folders. An entry written by 0.3.0 is not in `sharers`,
--- and is the only one of its folder.
+-- Deletes the entries of the task result cache whose results are in the given folders of the store for large values.
+-- The index `sharers` lists the entries of each folder. An entry written by 0.3.0 is missing from that index, so the
+-- script also reads the hash `folders`, which names one entry for each folder. In 0.3.0 a folder had only one.
 --
 -- KEYS: see `entries.lua`.
 -- ARGV: the folders.

@@ -1,4 +1,4 @@
--- Deletes entries of the cache.
+-- Deletes entries of the task result cache.
 --
 -- KEYS: see `entries.lua`.
 -- ARGV: the cache keys.

@@ -21,7 +21,8 @@ local function use(key, folder)
   if folder ~= '' then redis.call('ZADD', usedLarge, number, key) end
 end
 
--- Returns the members of `sharers` that start with a folder, or with a folder and a size.
+-- `sharers` has a member `<folder> <bytes> <cache key>` for each entry whose result is a large value, stored outside
+-- Redis. Returns the members that start with the given folder, or folder and size.
 local function sharing(start, maxCount)
   return redis.call('ZRANGEBYLEX', sharers, '[' .. start .. ' ', '(' .. start .. '!', 'LIMIT', 0, maxCount)
 end

@@ -1,7 +1,8 @@
--- Looks up entries of the cache for a run. A hit counts as a use, and makes the run a user of the entry's large value.
+-- Looks up entries of the task result cache for a run. A hit makes the entry the most recently used one. If its result
+-- is a large value, stored outside Redis, the run is also added to the set of runs that use that value.
 --
 -- KEYS: see `entries.lua`.
--- ARGV: the run, `folderUsersPrefix`, then the key and the maximum age in milliseconds for each query.
+-- ARGV: the run, the key prefix of those sets, then for each query the cache key and the maximum age in milliseconds.
 -- Returns the metadata and the result for each query, or two '' for a miss. It stops early if the reply gets too large.
 
 --include ../../redis/reserve.lua

@@ -1,7 +1,8 @@
--- Reads the metadata of cache entries, which does not count as a use.
+-- Reads the metadata of entries in the task result cache, without changing the order in which they are evicted.
 --
 -- KEYS: see `entries.lua`.
--- ARGV: for each query a key or '', and an origin. Without a key, it reads the newest entry of the origin's task.
+-- ARGV: for each query a cache key or '', and an origin, the JSON that names a task and its cache version. Without a
+-- key, the script reads the newest entry of that task and version.
 -- Returns the key and the metadata for each query. The key is '?' if it is unknown whether an entry exists.
 
 --include entries.lua

@@ -1,9 +1,11 @@
--- Stores entries in the cache, and evicts the least recently used ones beyond its limits. All keys of the namespace
--- expire with its last entry.
+-- Stores entries in the task result cache, and evicts the least recently used ones beyond its limits. The Redis keys of
+-- a namespace's cache expire together with its last entry. A large result is stored outside Redis, in a folder of the
+-- store for large values.
 --
 -- KEYS: see `entries.lua`.
--- ARGV: the maximum number of entries, of bytes, and of bytes in large values. Then for each entry its key, TTL in
--- milliseconds, bytes, large bytes, folder, origin and result.
+-- ARGV: the maximum number of entries, of bytes, and of bytes in large values. Then for each entry its key, its TTL in
+-- milliseconds, its bytes, the bytes and folder of its large value, its origin (which task produced it), and its
+-- result.
 -- Returns how many entries were refused, and how many evicted.
 
 --include ../../redis/reserve.lua

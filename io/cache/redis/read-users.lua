@@ -1,8 +1,9 @@
--- Reads which runs use cached large values. A folder without a cache entry gets no further users.
+-- Reads which runs have got a large value from the task result cache. Each such value is in a folder outside Redis.
+-- While a cache entry refers to the folder, more runs may get the value. Once no entry does, the list of runs is final.
 --
--- KEYS: the hash `folders`.
--- ARGV: `folderUsersPrefix`, then the folders.
--- Returns the users of each folder, or 1 while it has a cache entry.
+-- KEYS: the hash `folders`, which says when the last cache entry of each folder expires.
+-- ARGV: the key prefix of the sets of runs, then the folders.
+-- Returns for each folder 1 while it has a cache entry, and otherwise its runs.
 
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)

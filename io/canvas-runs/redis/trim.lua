@@ -1,6 +1,7 @@
--- Deletes ended CanvasRuns (runs without a Workflow object) that have expired or exceed the limits. The engine's keys
--- of such a run stay for a minute, in case it still has something to send. A store without live runs expires unless an
--- operator keeps trimming it, because its namespace may have been deleted.
+-- Deletes ended CanvasRuns (runs without a Workflow object) that have expired or exceed the limits. The keys with the
+-- task states of a deleted run stay for a minute, in case the operator still has messages of that run to send.
+--
+-- If no run is live, the whole store gets a TTL, which each call renews. So the store of a deleted namespace expires.
 --
 -- ARGV: the time (ms); the maximum succeeded runs, failed runs, bytes, and runs to delete; the TTL of an idle store
 -- (s); then the engine's keys of a run, each with * for the UID. Returns how many runs were deleted.

@@ -1,6 +1,6 @@
--- Applies the operator's writes to the store of CanvasRuns, runs without a Workflow object (add, change, end or remove
--- runs), if the store still has the expected revision. A full Redis refuses a script only at its first write, so the
--- first write is one that needs memory.
+-- Applies a batch of the operator's writes to the store of CanvasRuns, the runs that have no Workflow object. A write
+-- adds, changes, ends or removes a run. The batch is applied only if the store still has the revision that the caller
+-- expects. A full Redis refuses a script only at its first write, so this script begins with a write that needs memory.
 --
 -- ARGV: the revision before and after, the time (ms), how many recent names to remember, the oldest time to remember,
 -- the connection's `resultKeyPrefix`, then six values for each write: its kind, the name, and the kind's arguments.
@@ -22,8 +22,9 @@ local function hasOpenStep(key)
   return false
 end
 
--- The worker of an open step may try to claim it long after the run was deleted, so its tombstone lasts longer. Other
--- steps come again only as redeliveries.
+-- When the operator takes over a run whose workers send each next step, a tombstone replaces the run's record. It tells
+-- workers not to send further steps. A worker whose step has not ended may ask long after the run was deleted, so the
+-- tombstone of such a run lasts longer. A step that has ended asks again only if it is redelivered.
 local function replaceByTombstone(prefix, name, run48)
   local key = recordKey(prefix, run48)
   local hasSteps, seconds = redis.call('HGET', key, 'total') ~= '0', hasOpenStep(key) and RECORD_SECONDS or TOMBSTONE_SECONDS

@@ -1,10 +1,12 @@
--- Counts a member of a native chord as Celery 5.7 does: only its first report counts, and one reporter gets to send the
--- body.
+-- Reports that a member of a chord has ended, using Celery's own Redis keys as Celery 5.7 does. Only the first report
+-- of each member counts. Once all members have reported, exactly one caller gets the right to send the chord's body.
 --
--- KEYS: the group's key with the suffixes `.j`, `.t`, `.s` and `.d`, without a suffix, and with `.c`.
--- ARGV: the member, its entry, its score, the TTL of the keys in seconds, that of a claim on the body, and a token.
--- Returns 1 to that reporter, 0 while members are missing, -1 if the body was sent, and -2 while another reporter has
--- claimed it.
+-- KEYS: the group's key with these suffixes: `.j` (the members' entries), `.t` (an adjustment of the size), `.s` (the
+-- size), `.d` (the members that have reported), no suffix, and `.c` (the claim on the body).
+-- ARGV: the member, its entry, its score, the TTL of the keys in seconds, the TTL of a claim on the body, and a token
+-- that identifies the caller's claim.
+-- Returns 1 if the caller must send the body, 0 while members are missing, -1 if the body was sent, and -2 while
+-- another caller has the claim.
 
 --include ../../redis/reserve.lua
 

@@ -1,8 +1,9 @@
 -- Stores and publishes task results as Celery does, without ever overwriting a success.
 --
 -- KEYS: the results.
--- ARGV: a JSON list with each key's TTL in seconds as a string, the text for each key, then a JSON list with the
--- `keepsEndsFrom` (`ResultWrite`) of each key, or false.
+-- ARGV: a JSON list with each key's TTL in seconds as a string, the text for each key, then a JSON list with a number
+-- or false for each key. A number also protects a stored FAILURE or REVOKED, if that is tagged with at least this
+-- number. The tag says which try of a run stored it (`core/celery/results/end-number.ts`).
 -- Returns for each key 1 if the result was stored, and otherwise 0.
 
 --include ../../redis/reserve.lua

@@ -1,17 +1,20 @@
--- Applies one state change of a run: records task outcomes and pushes the next messages atomically, unless the caller's
--- fencing token (fence) or the run's revision that it names is stale. Every change of a run goes through this script,
--- which implements the rules of `core/workflow/state/advance.ts`. Redis does not roll back a script that fails midway,
--- so all refusals and the type check of each list come before the first write.
+-- Applies one state change of a run atomically: records the outcomes of tasks, and pushes the messages that follow.
+-- Every change of a run goes through this script, which implements the rules of `core/workflow/state/advance.ts`. It
+-- refuses a caller whose fencing token (fence) or revision of the run is stale. Redis does not roll back a script that
+-- fails midway, so all refusals and the type check of each list come before the first write.
 --
--- KEYS: head, state slots, retained texts, outbox, fence.
--- ARGV, as `advance-arguments.ts` writes it: fence, revision, the reason for a cancel or '', the home's db, `1` if
--- anything but cleanup is published, a new round's ticks or '', its state slots, the `retryFailed` that it handles, the
--- key prefix of backlog counts. Then the sizes of five sections, the sections, and last the messages, queue by queue:
--- - queues: db, list, wake-up list, number of messages (negative if they go first). The outbox has the list ''.
--- - backlog counts: queue, number of held tasks.
--- - expansions: field of the head, base, count, width, groups or ''.
--- - state slot ranges: first, count, their two 32-bit words.
--- - records: first, count, their two words, `1` if a text of each is retained, then those texts.
+-- KEYS: the run's head (metadata), state slots (8 bytes per task), retained results and outbox; and the fence.
+-- ARGV, as `advance-arguments.ts` writes it:
+-- - The fence, the revision, the reason for a cancel or '', and the run's Redis database.
+-- - `1` if any message is for a task other than a handler. A cancelled run refuses those.
+-- - For a new round (another try of the run): its start time, its state slots, and the value of `retryFailed`. Else ''.
+-- - The key prefix of backlog counts, the sizes of the five sections below, the sections, and the messages by queue.
+-- The entries of the sections:
+-- - queues: db, list ('' for the outbox), wake-up list, number of messages (negative to push them to the front).
+-- - backlog counts: queue, number of due tasks that the operator holds back.
+-- - expansions of maps: the map's field in the head, then `base`, `count`, `width` and `groups` (`ExpandedMap`).
+-- - slots of the published tasks: first slot, number of slots, their new value as two 32-bit words.
+-- - outcomes: first slot, number of slots, their new value, `1` if each has a result or error to retain, those texts.
 -- Returns `Advanced` and the new revision. A refusal is `HeadMissing`, `StaleFence` and the current fence, or
 -- `StaleRev` or `Cancelled` and the stored run (`stored-run.lua`).
 

@@ -1,13 +1,17 @@
--- Creates the stored state of a run and claims a 48-bit run id for it, or returns the run if it exists. From then on
--- the key `slots`, with the state of each task, exists. If it is missing, the run was lost, whatever else remains of
--- it.
+-- Creates the stored state of a run, or returns the state if it exists. A new run gets a 48-bit run id, which its task
+-- ids will contain: the first of several candidates that no other run uses. From then on the key `slots`, with the
+-- state of each task, exists. If that key is missing, the run counts as lost, whatever else remains of it.
 --
--- KEYS: head, state slots, retained texts, outbox, registry, fence, the namespace's index, references, and each
--- candidate id's reservation by an ended run.
--- ARGV: fence, uid, plan version, digest, `1` to only find an existing run, the candidate run ids.
--- Returns `Begun`, `1` if the run is new or else `0`, and the stored run (`stored-run.lua`). A refusal is `StaleFence`
--- and the current fence, `HeadMissing`, `Crowded` if all candidate ids are in use, or `Compacted` if the caller has to
--- release the run's references and call again.
+-- KEYS: the run's head (metadata), state slots, retained results and outbox; the registry of live runs by run id; the
+-- fencing token (fence); the index of the namespace's runs; the run's references (`retention/reference.lua`); and for
+-- each candidate id the key with which an ended run may have reserved it.
+-- ARGV: fence, the run's UID, plan version, digest of the spec, `1` to only find an existing run, the candidate run
+-- ids.
+-- Returns `Begun`, `1` if the run is new or else `0`, and the stored run (`stored-run.lua`). A refusal is one of these:
+-- - `StaleFence`, and the current fence.
+-- - `HeadMissing`: the run was only to be found, and does not exist.
+-- - `Crowded`: all candidate ids are in use.
+-- - `Compacted`: the run has references in place of its results. The caller must restore the results, and call again.
 
 --include ../../redis/reserve.lua
 useReserve(KEYS[1], 1)

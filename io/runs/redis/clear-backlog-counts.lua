@@ -1,5 +1,5 @@
--- Deletes a run's backlog count (its due tasks that the operator holds back) for every queue that its head (its hash of
--- metadata) names.
+-- Deletes all backlog counts of a run. A backlog count is the number of the run's due tasks that the operator holds
+-- back for one queue. The run's head, its hash of metadata, has a field `q:<queue>` for each such count.
 
 local function clearBacklogCounts(head, backlogPrefix, uid)
   for _, field in ipairs(redis.call('HKEYS', head)) do

@@ -1,6 +1,6 @@
--- Marks a run as ended: it leaves the registry of live runs, its backlog counts (of tasks held back in the operator)
--- are cleared, its keys get a TTL, and its 48-bit run id is reserved for that time. A late repeat does not renew the
--- reservation, or take the id from another run that has it by then.
+-- Marks a run as ended. The script removes the run from the registry of live runs, clears its counts of held-back tasks
+-- (backlog counts), and gives its keys a TTL. Task ids contain the run's 48-bit id, so the script also reserves that id
+-- until the keys expire. Calling it again later neither renews the reservation nor takes the id from a newer run.
 --
 -- KEYS: head, state slots, retained texts, outbox, registry, the reservation of the run id.
 -- ARGV: uid, run id, TTL in seconds, the key prefix of backlog counts.

@@ -1,11 +1,13 @@
--- Part of `advance.lua`: `core/workflow/state/expanded-map.ts` in Lua. `fieldOf(at)` returns the field under which the
--- result or failure of a state slot (a task's stored state) is retained, and `slotOf(step, member)` returns the slot.
--- The head is read only once, at the first call, so a map that expands later is missed. In a run without maps it is not
--- read at all.
+-- Part of `advance.lua`. A run stores the state of each task in a numbered slot, and its result in a hash field named
+-- `step:member`. This file converts between the two, as `core/workflow/state/expanded-map.ts` does: `fieldOf(at)`
+-- returns the field of a slot, and `slotOf(step, member)` returns the slot.
 --
--- It needs the locals `head` and `expanded`, the head's field `maps`. That is `1` once an outermost map has been
--- expanded. Inner maps make the head long, so in a run with these the field then caches a list of the outermost maps,
--- and later calls read nothing else.
+-- The conversion needs the layout of the run's maps, which is in its head (its hash of metadata). The head is read only
+-- at the first call, so a map that expands later in the same script is missed. A run without maps needs no read.
+--
+-- The including script defines `head`, the key of the head, and `expanded`, the value of the head's field `maps`. That
+-- field is `1` once an outermost map has been expanded. Nested maps make the head long. In a run that has them, the
+-- field therefore caches the layout of the outermost maps instead, and later scripts read only that field.
 
 local function outermostMaps()
   if expanded ~= '1' then return expanded or '' end

@@ -1,4 +1,5 @@
--- Adds a run to the index of its namespace. The garbage collector renews the expiry.
+-- Adds a run to the index of its namespace, a hash in which the garbage collector finds the runs to clean up. The
+-- garbage collector also renews the expiry of the index.
 
 local function addToIndex(index, uid)
   redis.call('HSET', index, uid, '')

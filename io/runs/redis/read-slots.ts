@@ -27,7 +27,7 @@ export interface RunSlotsSnapshot extends Pick<StoredRun, 'head' | 'slots' | 'ma
 
 const textBatchSize = 100;
 
-/** A script, because a full Redis refuses even a MULTI that only reads. */
+/** Reads atomically with a script instead of MULTI, because a full Redis refuses even a MULTI that only reads. */
 const readHeadAndSlots = redisScript(`return {redis.call('HGETALL', KEYS[1]), redis.call('GET', KEYS[2])}`);
 
 /** Reads head and state slots atomically. Undefined if the run is missing. Throws `BrokerUnavailable`. */

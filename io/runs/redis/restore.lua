@@ -1,10 +1,12 @@
 -- Writes a whole run back after Redis has lost data. It never overwrites the same or a newer revision, and implements
 -- the rules of `core/workflow/recovery/restore.ts`.
 --
--- KEYS: head, state slots, retained texts, outbox, fence, registry, the namespace's index.
+-- KEYS: the run's head (metadata), state slots (8 bytes per task), retained results and outbox; the fencing token
+-- (fence); the registry of live runs; the index of the namespace's runs.
 -- ARGV, as `restore-arguments.ts` writes it: fence, revision, uid, 48-bit run id, state slots, the key prefix of
--- backlog counts. Then the sizes of five sections, and the sections: head, retained texts, outbox, backlog counts, and
--- the fields of the retained texts that stay unchanged. The head names the same queues as the backlog counts.
+-- backlog counts (of tasks that the operator holds back). Then the sizes of five sections, and the sections: head,
+-- retained results, outbox, backlog counts, and the fields of the stored results to keep as they are. The head must
+-- have a field for each queue that has a backlog count.
 -- Returns `Restored` and the revision. A refusal is `StaleFence` and the current fence, `StaleRev` and the stored run
 -- (`stored-run.lua`), or `Crowded` and the uid of the run that has the id.
 

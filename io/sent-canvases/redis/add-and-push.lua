@@ -2,8 +2,8 @@
 -- record, and pushes its first task messages if that succeeds. For a Python client whose broker is also the results
 -- Redis.
 --
--- KEYS: the queue list of each message. ARGV: the messages, and then the arguments of `add.lua`. Returns what that
--- returns.
+-- KEYS: the queue list of each message. ARGV: the messages, and then the arguments of `add.lua`.
+-- Returns the reply of `add.lua`.
 local function addRecords(ARGV)
 --include add.lua
 end

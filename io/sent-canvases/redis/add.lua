@@ -2,12 +2,14 @@
 -- messages are sent. The Python and TypeScript clients and the operator call it. It is idempotent. `records.lua`
 -- describes the keys.
 --
--- ARGV: the connection's `resultKeyPrefix`; the key prefix of the indexes; the TaskQueue under whose rule a client
--- sends, or '' for the operator; the key prefix of results. Then eight values for each canvas: its name, its UID, the
--- number of its steps, `meta`, `message`, `owed` or '', `backlog` or '', and a JSON list of the ids that may have the
--- result of an earlier run, or ''.
--- Returns for each `Added`; `Taken` if another run has or had the name; or `Refused` if the rule was withdrawn or the
--- records have used up their memory budget.
+-- ARGV: the connection's `resultKeyPrefix`; the key prefix of the indexes; the TaskQueue that allows the calling client
+-- to send directly to workers, or '' for the operator; the key prefix of results. Then eight values for each canvas:
+-- its name, its UID, the number of its steps, the record's fields `meta`, `message`, `owed` and `backlog` (the last two
+-- may be ''), and a JSON list of the task ids whose results from an earlier run are to be deleted, or ''.
+-- Returns one word for each canvas:
+-- - `Added`: the canvas has its record.
+-- - `Taken`: another run has or had the name.
+-- - `Refused`: the TaskQueue no longer allows direct sending, or the records have used up their memory budget.
 --include records.lua
 
 local prefix, index, ruleOf, results = unpack(ARGV, 1, 4)

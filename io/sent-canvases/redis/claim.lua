@@ -1,10 +1,11 @@
--- Records the outcome of finished steps of worker-driven runs (small canvases whose workers send each next step), and
--- decides for each whether its worker may continue the canvas (`core/sent-canvases/step-claim.ts`). It may not after a
--- duplicate delivery, or once the operator has taken the run over. Python and TypeScript workers call it before they
--- send anything and before they store the result. It is idempotent.
+-- In a worker-driven run (a small canvas whose workers send each next step), two senders must never send the same step.
+-- So a worker that has finished a step first claims the right to continue (`core/sent-canvases/step-claim.ts`). This
+-- script records the step's outcome and decides the claim. It refuses a claim for a step that another delivery has
+-- completed, or for a run that the operator has taken over. Python and TypeScript workers call it before they send
+-- anything and before they store the result. It is idempotent.
 --
 -- ARGV[1] is the connection's `resultKeyPrefix`. Then five values for each claim: the UID of the run, the index of the
--- step, its outcome, the key of the result under its encoded id, and '1' for a member of a chord or else ''.
+-- step, its outcome, the key of its result under the engine's own task id, and '1' for a member of a chord or else ''.
 -- Returns a `ClaimVerdict` for each.
 --include records.lua
 --include ../../redis/bounded-writes.lua
@@ -12,8 +13,8 @@
 local prefix, verdicts, doneByIndex, hasFlagged = ARGV[1], {}, {}, {}
 local now
 
--- A worker stores the result after it has sent the next steps. If there is none, the worker of the first claim may have
--- died.
+-- A worker stores a step's result after it has sent the next steps. So if a claimed step has no result, its worker may
+-- have died before sending them.
 local function hasStoredEnd(resultKey)
   local status = string.match(redis.call('GETRANGE', resultKey, 0, 63), '^{%s*"status":%s*"([^"]*)"')
   return status == 'SUCCESS' or status == 'FAILURE'

@@ -1,10 +1,10 @@
--- Marks worker-driven runs (small canvases whose workers send each next step) as finished once the operator has seen
--- all their steps succeed, deletes their surplus results, and trims the oldest finished records. It implements `finish`
--- in `record-store.ts`.
+-- Marks worker-driven runs (small canvases whose workers send each next step) as finished, once the operator has seen
+-- all their steps succeed. It deletes the results that were stored only in case of a retry or a takeover
+-- (`surplusIds`), and trims the oldest finished records. It implements `finish` in `record-store.ts`.
 --
 -- ARGV: the connection's `resultKeyPrefix`; the key prefix of the indexes; the key prefix of results; how many finished
--- runs to keep; how many recent names to remember; and the `FinishedRun`s as JSON. Returns the names of those that were
--- live.
+-- runs to keep; how many recent names to remember; and the `FinishedRun`s as JSON.
+-- Returns the names of the runs that had not been marked as finished before.
 --include records.lua
 --include remove-from-indexes.lua
 --include ../../redis/reserve.lua

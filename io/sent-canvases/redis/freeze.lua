@@ -1,7 +1,9 @@
 -- Begins moving a worker-driven run (a small canvas whose workers send each next step) to the engine: makes the
 -- operator its owner, so that no worker may send a further step. It implements `freeze` in `record-store.ts`.
--- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, the run's name, and the spec to pin. Returns
--- the record and the pinned spec, or nothing.
+-- The script also pins the spec that the run gets in the engine: it stores the first one, so every retry uses that.
+--
+-- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, the run's name, and the spec.
+-- Returns the record and the pinned spec, or nothing if the run has no record.
 --include records.lua
 --include read-record.lua
 --include ../../redis/reserve.lua

@@ -1,11 +1,13 @@
--- One poll of the operator's check (audit) of worker-driven runs, small canvases whose workers send each next step
--- (`Poll` in `record-store.ts`): reads the records that workers have flagged, the hinted ones and a page of a scan,
--- whose expiry it renews.
+-- The operator periodically checks worker-driven runs (small canvases whose workers send each next step), to find those
+-- that have ended or stalled. This script reads the records for one check: those that workers have flagged, those that
+-- the caller names (`hints`), and one page of a scan over all live runs. It renews the expiry of the scanned records.
+-- It implements `poll` in `record-store.ts`.
 --
--- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, and the `PollRequest` as JSON with both
--- batch sizes.
--- Returns the time, whether more runs are flagged, the three counts, the records, the first members of the backlog, and
--- for each TaskQueue the names of runs that were promised a Workflow.
+-- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, and the `PollRequest` as JSON with the added
+-- fields `attentionBatchSize` and `headsBatchSize`.
+-- Returns the time; whether more runs are flagged; the numbers of live runs, of their steps, and of their succeeded
+-- steps; the records; the first runs that wait for capacity in the engine; and for each TaskQueue the names of runs
+-- that were promised a Workflow.
 --include records.lua
 --include read-record.lua
 --include remove-from-indexes.lua

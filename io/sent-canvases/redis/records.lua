@@ -1,16 +1,18 @@
 -- Included by every script for worker-driven runs (small canvases whose workers send each next step). It describes
 -- their keys in the results Redis, and defines shared helpers.
 --
--- `<prefix>arp:canvas:<run48>` is the record of one run, a hash. It expires unless an operator's audit keeps renewing
--- it:
--- - index, name, at: the key prefix of its indexes, its name, and when it was sent.
+-- `<prefix>arp:canvas:<run48>` is the record of one run, a hash. `run48` is the first 48 bits of the run's UID. The
+-- record expires unless the operator's periodic check keeps renewing it. Its fields:
+-- - index, name, at: the key prefix of the run's indexes, its name, and when it was sent.
 -- - meta, message: `RecordMeta` as JSON, and the `arpeggio.run` message of the canvas.
--- - total, done: how many steps it has, and how many have succeeded.
--- - <step>: the claim of that step, with its outcome and time.
--- - owner: `Operator` or `Finished`. It is the only field that stays after a takeover.
+-- - total, done: how many steps the run has, and how many have succeeded.
+-- - <step>: the outcome of the step with this index, and when its worker reported it.
+-- - owner: `Operator` once the operator takes the run over from the workers, or `Finished` once it has succeeded. It is
+--   the only field that stays after a takeover.
 -- - cancelled: present once a user has requested a cancel.
--- - pin: the spec that it gets in the engine, fixed at the first try of its takeover.
--- - owed, backlog: its TaskQueue if it was promised a Workflow, and its member in `backlog`.
+-- - pin: the spec with which the operator's engine continues the run, fixed at the first try of the takeover.
+-- - owed: the run's TaskQueue, if the run is to get a Workflow object once the queue's limit allows it.
+-- - backlog: the run's member in the index `backlog`.
 --
 -- The indexes of a connection have the same key prefix as its CanvasRun store:
 -- - records: a hash, name → run48.

@@ -1,8 +1,10 @@
--- Queues a user's request about a worker-driven run, a small canvas whose workers send each next step (create its
--- Workflow, cancel or retry it), for the operator, as `io/canvas-runs/redis/submit-request.lua` does for other runs
--- without a Workflow. A cancel stops workers from continuing the canvas immediately, even while no operator runs.
--- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, the run's name, and the request. Returns 0
--- if there is no such record.
+-- Queues a user's request about a worker-driven run, a small canvas whose workers send each next step. The request is
+-- to create the run's Workflow, or to cancel or retry the run. The operator handles it later, like those of
+-- `io/canvas-runs/redis/submit-request.lua`. A cancel also takes effect immediately, even while no operator runs:
+-- workers send no further steps.
+--
+-- ARGV: the connection's `resultKeyPrefix`, the key prefix of the indexes, the run's name, and the request.
+-- Returns 0 if the run has no record, and otherwise 1.
 --include records.lua
 --include ../../redis/bounded-writes.lua
 local prefix, index, name, request = unpack(ARGV)

@@ -1,8 +1,10 @@
--- Adds the size of one member's result to the total of its join (such as a chord's header), and returns the bytes of
--- the members that were counted before it. From that a worker decides whether the result goes to the value store. A
--- repeated call counts nothing twice.
--- KEYS: the counts of the run. ARGV: the key of the join, the member, its bytes.
--- Lost counts only let more results pass through Redis, so they expire a day after the last call.
+-- The results of a join, such as the members of a chord, are collected into one list. To keep that list small enough
+-- for a message, workers put results into the value store (S3 or a volume) once their total is too large. This script
+-- adds one member's result to the total, and returns the bytes that were counted before it. A repeated call counts
+-- nothing twice, and returns the same number.
+--
+-- KEYS: the run's hash of counts. ARGV: the field of the join, the field of the member, the bytes of its result.
+-- The counts expire a day after the last call. Losing them only lets more results pass through Redis.
 local before = redis.call('HGET', KEYS[1], ARGV[2])
 if not before then
   before = redis.call('HINCRBY', KEYS[1], ARGV[1], ARGV[3]) - ARGV[3]

@@ -3,10 +3,13 @@
 import { maxExpeditedMessages, maxExpeditedSlots } from '#core/workflow/decide/backpressure.ts';
 import type { RunUsage } from './bid.ts';
 
-/** After this time a message has been claimed, or every worker is busy with long tasks. */
+/** An expedited message of this age has been claimed, unless every worker is busy with long tasks. */
 const YOUNG_MS = 1_000;
 
-/** A single worker slot cannot be divided. There, one ordinary task runs after this many consecutive expedited ones. */
+/**
+ * With only one worker slot, none can be kept free for ordinary messages. Instead, one ordinary task runs after this
+ * many consecutive expedited ones.
+ */
 const MAX_CONSECUTIVE = 3;
 
 interface ExpeditedMessage {

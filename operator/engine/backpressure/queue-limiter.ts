@@ -23,10 +23,10 @@ const priorities = [9, 8, 7, 6, 5, 4, 3, 2, 1, 0] as const;
  * reading of the broker.
  */
 const MAX_FOREIGN_MESSAGES = 16;
-/** Up to this many parked tasks without a key are not taken for those of a wide run. */
+/** In a queue with `perKey`, more waiting tasks without a key than this are assumed to come from a wide run. */
 const FEW_KEYLESS = 16;
 
-/** Tasks count as long if fewer end within this time than are waiting. */
+/** A queue's tasks count as long if fewer of them end within this time than are waiting in the queue. */
 const SLOW_MS = 1_000;
 
 interface Now {

@@ -1,6 +1,6 @@
 // Estimates how long the tasks of each run take in one queue, so that backpressure can let runs with short tasks go
-// ahead. Workers do not report when a short task begins, so this simulates the queue: they take messages from its front
-// whenever they have a free worker slot.
+// ahead. Workers do not report when a short task begins. So this file simulates the queue, assuming that a worker takes
+// the front message as soon as it has a free slot.
 import type { RunUsage } from './bid.ts';
 
 /** The weight of the latest task in the moving average of its run's durations. */

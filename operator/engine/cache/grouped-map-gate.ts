@@ -1,13 +1,13 @@
-// Holds back the members of a cached map until the Workflow's status has recorded a revision (version of the run's
-// stored state) at which the map had begun, so that a loss of that state would be noticed.
+// When a map with `cache` begins, its items are assigned to its tasks (members) by what the cache holds at that moment.
+// If Redis lost that assignment unnoticed, the map would begin again with a different one. It would then mistake the
+// results of the earlier messages for those of other items.
+//
+// The operator notices a loss when the run's revision in Redis is lower than the one in the Workflow's status. So this
+// gate holds back the members until the status has a revision that includes the assignment.
 import { enclosingMapOf } from '#core/workflow/state/expanded-map.ts';
 import type { CachingRun } from './cache-ports.ts';
 
-/**
- * Which items a member has depends on what the cache held when its map began. If Redis lost that state unnoticed, the
- * map would begin again with other groups, and mistake the results of the earlier messages for those of other items. So
- * members are published only once the status has a revision that would reveal the loss.
- */
+/** Decides for one run which members of its cached maps may be published. */
 export class GroupedMapGate {
   /** The revision that the members held back in this pass wait for. */
   awaitedRev: number | undefined;

@@ -1,5 +1,6 @@
-// Makes cache keys independent of the run. A long list argument is passed as ranges of the run's stored results, which
-// mean something else in another run, so each range is replaced by a SHA-256 digest of its items.
+// A long list argument is passed as references to ranges of the run's stored results. In another run the same
+// references would mean other values, so they cannot be part of a cache key. This file replaces each range with a
+// SHA-256 digest of its items.
 import { createHash, type Hash } from 'node:crypto';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';

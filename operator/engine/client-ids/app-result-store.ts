@@ -1,5 +1,6 @@
-// Some Celery apps have their own result backend, which the operator cannot reach. This works out which queue's workers
-// can write results there for a run, and which of the run's tasks go to workers that cannot.
+// Some Celery apps have their own result backend, which only their workers can reach. The operator must therefore ask a
+// worker to write results there. For one run, this file finds a queue whose workers can do that. It also finds the
+// tasks whose own workers do not write to that backend.
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
 import { isRoute, RouteCache, type Route, type Router } from '../ports/route.ts';
 

@@ -5,7 +5,7 @@ import { engineFailure } from '#core/workflow/state/failure.ts';
 
 export const revokedFailure = engineFailure('Cancelled', 'a Celery client revoked the task');
 
-/** The same limit as in Celery's workers. */
+/** The maximum number of remembered ids. Celery's workers have this limit too. */
 const maxRevokes = 50_000;
 
 /**

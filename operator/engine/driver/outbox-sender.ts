@@ -17,12 +17,13 @@ const publishBatchSize = 500;
 type Ports = Pick<RunPorts, 'broker' | 'store' | 'clock' | 'log'>;
 
 /**
- * Runs concurrently with the run's passes, so a broker that accepts nothing delays only its own messages. Messages are
- * sent in the order in which they were decided, one call at a time. Each is retried until its broker has it or its
- * state slot has ended. That is read from the slots alone, so an operator that takes over does the same.
+ * The sender works concurrently with the engine's decisions about the run, so a broker that accepts nothing delays only
+ * its own messages. Messages are sent in the order in which they were decided, one call at a time. A message is retried
+ * until its broker has it or its task has ended. That follows from the stored task states alone, so an operator that
+ * takes over decides alike.
  *
- * RabbitMQ confirms a message only when it is on disk, and a short task ends before that. So once no state slot waits
- * for any message of a call, later messages may overtake that call.
+ * RabbitMQ confirms a message only when it is on disk, and a short task may end before that. So the sender need not
+ * always wait for a call's confirmation: once no task waits for any message of the call, later messages may go ahead.
  */
 export class OutboxSender {
   readonly #driver: DrivenRun;

@@ -5,8 +5,8 @@ import type { Route } from '../ports/route.ts';
 import type { RunDriver } from './run-driver.ts';
 
 /**
- * Leaves out data losses. A run that stopped because its Workflow was deleted reports no reason, because nobody is left
- * to read it.
+ * Returns all of the report except `lost`, the count of data losses. If the run stopped because its Workflow was
+ * deleted, the report gives no reason, because nobody is left to read it.
  */
 export function reportOf({ run, stopped, error }: RunDriver): Omit<RunReport, 'lost'> {
   const { identity, view, rev, begunAtMs, taskReports, settings, remembered } = run;

@@ -5,14 +5,11 @@ import type { RunPorts } from '../ports/run-ports.ts';
 /** How long a worker may take to finish its tasks after its shutdown notice. It replies to nothing during that time. */
 export const shutdownGraceMs = 600_000;
 /**
- * The first task may be published while the subscription is still being set up. The case that a worker takes that task
- * and shuts down within this time is ignored.
+ * The first task may be published while the subscription to shutdown notices is still being set up. A worker could take
+ * that task and shut down unnoticed within this time. That risk is accepted.
  */
 const subscribeToleranceMs = 1_000;
-/**
- * A time that one operator computed from ticks differs from the same time on another operator's clock by less than
- * this.
- */
+/** The assumed maximum difference between two operators' values for the same moment of a run. */
 const clockToleranceMs = 100;
 
 /** The received shutdown notices, and the time since which none can have been missed. */
@@ -26,7 +23,7 @@ export class ShutdownNotices {
     this.#ports = ports;
   }
 
-  /** Subscribes on the first call. Call it before the first task is published to a queue with `isAsked`. */
+  /** Subscribes on the first call. Call it before publishing to a queue that may have unmodified Celery workers. */
   listen(): void {
     if (this.#stop !== undefined) return;
     const { broker, clock } = this.#ports;

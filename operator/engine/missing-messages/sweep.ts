@@ -67,7 +67,10 @@ export class Sweep {
     this.#missingMessages = new MissingMessages(ports);
   }
 
-  /** Wraps a router, so that its first route with `isAsked` starts the subscription to workers' shutdown notices. */
+  /**
+   * Wraps a router, so that the subscription to workers' shutdown notices starts with the first route to a queue that
+   * may have unmodified Celery workers.
+   */
   withShutdownSubscription(router: Router): Router {
     return withQueryingRouteListener(router, () => this.#missingMessages.listen());
   }

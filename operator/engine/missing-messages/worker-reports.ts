@@ -1,6 +1,6 @@
-// Applies the attempt events that workers of pools write when a task starts or ends (`core/attempts/attempt-event.ts`)
-// to the runs. An event from the worker that holds a task takes precedence over anything inferred from queues or
-// timeouts. Other workers write no events, so their results always count.
+// Workers of pools write an attempt event when a task starts or ends (`core/attempts/attempt-event.ts`). This file
+// applies those events to the runs. An event from the worker that holds a task takes precedence over anything inferred
+// from queues or timeouts. Workers outside of pools write no events, so a result from one of them always counts.
 import { decodeAttemptEvent, isAttemptEventText, eventTimes, type AttemptEvent } from '#core/attempts/attempt-event.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId, encodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
@@ -15,7 +15,7 @@ import type { DrivenRun } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import { RevokedMessages } from '../stopping/revoked-messages.ts';
 
-/** By then even a busy worker has reported that it runs a task which it had just begun. */
+/** Within this time after a task has begun, even a busy worker has written the event that says so. */
 const beginEventTimeoutMs = 3 * eventTimes.reportBegunAfterMs;
 
 export interface WorkerReportsDeps {

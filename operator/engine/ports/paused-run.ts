@@ -1,5 +1,6 @@
-// Decides whether a run must hold back all its messages: its Workflow is suspended, or a new round (another try of the
-// run, after `retryFailed` or a data loss) is not yet in the status, from which other operators would learn of it.
+// Decides whether a run must hold back all its messages. It must while its Workflow is suspended. It also must after it
+// has begun a new round (another try, after `retryFailed` or a data loss), until the Workflow's status records that
+// round. Other operators learn of the round from the status.
 import type { RunIdentity } from '#core/workflow/publish/message.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import type { RunSettings } from './run-settings.ts';

@@ -12,8 +12,9 @@ export type PassOutcome =
   | { readonly did: 'Nothing' | 'Something'; readonly wasWritten?: boolean }
   | { readonly did: 'Refused'; readonly refusal: Refusal }
   /**
-   * The run's Redis lost data. `recovered` must be written back; it is undefined when no rounds are left for that.
-   * `isOfCache` means that only the large value of a cache hit was lost, and its task runs after all.
+   * The run's Redis lost data. `recovered` is the rebuilt run, which must be written back. It is undefined if the run
+   * has used up its rounds (tries). `isOfCache` means that only the large value of a cache hit was lost, and its task
+   * runs after all.
    */
   | { readonly did: 'Lost'; readonly recovered: RecoveredRun | undefined; readonly isOfCache?: true };
 

@@ -16,8 +16,8 @@ const stopGraceMs = limits.stopGraceSeconds * 1_000;
 /** The interval at which revokes are repeated. A worker that began a task since the last one has not received it. */
 const revokeIntervalMs = 5_000;
 /**
- * Minimum interval between searches for an aborted element. The rest of its run continues, and each of the run's passes
- * would trigger one.
+ * Minimum interval between searches of the queues for the messages of an aborted element. The rest of the run
+ * continues, and without this interval each of its changes would start a search.
  */
 const minIntervalMs = 250;
 

@@ -1,6 +1,6 @@
-// Keeps the checks for cancels and time limits from reporting the same thing twice. A wide run needs many passes
-// (decide-and-write cycles) to process what they report, and until then the stored state of its tasks is unchanged, so
-// another check would repeat them.
+// The periodic checks for cancels and time limits report tasks to their run as cancelled or failed. A wide run needs a
+// while to process these reports. Until then its stored state is unchanged, so the next check would report the same
+// tasks again. This file tells a check whether its earlier reports have been processed.
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { LiveRun } from '../run/live-run.ts';

@@ -1,6 +1,6 @@
-// Withdraws the queued message of a task for which a worker stored REVOKED. Celery's workers store that even for a task
-// that waits in a queue which they do not serve, and a worker that starts later might not know of the revoke and run
-// it.
+// When a Celery worker receives a revoke, it stores REVOKED for the task id, even if the message still waits in a queue
+// that the worker does not serve. A worker that starts later might not know of the revoke, and run the task. So when
+// the engine sees REVOKED, it removes the task's message from its queue.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';

@@ -15,7 +15,7 @@ export interface NewRun {
   readonly warnings: readonly string[];
   /** The offloaded canvas, if it has hidden arguments or is too large for the Workflow. */
   readonly offloadedCanvas?: string | undefined;
-  /** Whether the run is promoted to a Workflow immediately. Default: true if `apart` is set. */
+  /** Whether the run is promoted to a Workflow immediately. Default: true if `offloadedCanvas` is set. */
   readonly isWanted?: boolean;
   /** The size of the canvas's message. Default: 0. */
   readonly bytes?: number;

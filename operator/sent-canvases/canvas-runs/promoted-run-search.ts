@@ -1,6 +1,7 @@
-// Guards against running a canvas twice after a change of leader. A Workflow that another leader created for a
-// CanvasRun (a run that began without one) looks new until its status names the run, so it must wait until the live
-// runs have been reloaded from Redis.
+// Guards against running a canvas twice after a change of leader. A CanvasRun begins in Redis, without a Workflow
+// object, and may get one later. Until that Workflow's status names the run, it looks like a new Workflow, and another
+// leader would start a second run for it. So such a Workflow waits until the operator has reloaded the live runs from
+// Redis.
 import type { Timers } from '#core/base/timers.ts';
 import type { LiveCanvasRuns } from './live-canvas-runs.ts';
 

@@ -1,5 +1,6 @@
-// Decides which CanvasRuns (runs that exist only in Redis) get a Workflow object although no user requested one: runs
-// that were promised one, and long runs. It respects each TaskQueue's limit on Workflows, and a rate limit.
+// Decides which CanvasRuns (runs that exist only in Redis) get a Workflow object although no user requested one. There
+// are two kinds: runs that have run for a long time, and runs that should have had a Workflow from the start, but whose
+// TaskQueue was at its limit on Workflows. The policy respects that limit, and a rate limit.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { Slots } from '#core/workflow/state/slots.ts';
 import { promisedBatchSize, type CanvasRunStore } from '#io/canvas-runs/canvas-run-store.ts';

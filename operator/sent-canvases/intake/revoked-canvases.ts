@@ -9,7 +9,7 @@ import type { ControllerDeps } from '../../controllers/controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { failClientIdsOfMessage } from './fail-client-ids.ts';
 
-/** The same number of revoked ids that Celery's workers remember. */
+/** The maximum number of remembered ids. Celery's workers have this limit too. */
 const maxRevokedIds = 50_000;
 
 const revokedOutcome = { status: 'REVOKED', exception: celeryException('TaskRevokedError', 'revoked') } as const;

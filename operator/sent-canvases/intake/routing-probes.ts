@@ -1,6 +1,6 @@
 // Before a canvas that a client sent can start, the operator must learn from a Celery worker how the app routes its
-// tasks. If no worker has answered, this module chooses the pool that starts a pod for that purpose, and decides when
-// to stop waiting.
+// tasks. If no worker has answered, the operator starts a pod just to ask it. This module chooses the pool for that
+// pod, and decides when to stop waiting for the answer.
 import { formatDuration } from '#core/base/format-duration.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { StuckPool } from '../../conditions/pool-stuck.ts';

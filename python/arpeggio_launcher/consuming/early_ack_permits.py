@@ -1,8 +1,9 @@
-"""Keeps a task that is acknowledged before it has run counted as running, for `perKey` limits and for `unique`.
+"""Keeps counting a task as running, for `perKey` limits and for `unique`, after its message was acknowledged early.
 
-A task holds a permit under its key's limit while the worker's record of unacknowledged messages in Redis has the tag of
-its message (`io/brokers/keyed-queues/round-robin.lua`). An early acknowledgement removes that tag, so the tag moves
-into a separate Redis set, which expires with the worker's lease.
+Those options count a task as running while its delivery tag is in the worker's Redis hash of unacknowledged messages
+(`io/brokers/keyed-queues/round-robin.lua`). Acknowledging the message before the task has run removes the tag from that
+hash. So this module moves the tag into a separate Redis set, which also counts. The set expires with the worker's
+lease.
 """
 
 from __future__ import annotations

@@ -1,9 +1,9 @@
 """Enforces Celery's `rate_limit` so that a task that waits for a token does not occupy a slot.
 
-Celery holds such tasks before the intake (the launcher's control of consumption) sees them, and counts them as
-prefetched. A pool prefetches nothing, so a few of them would block the worker. Here they wait after the intake, where
-Redis records them as in flight, and each lets the worker take one more message. The token buckets are Celery's, so
-remote control still changes them.
+Celery holds such tasks in the worker, and counts them as prefetched. A pool's worker takes only as many messages as it
+has slots, so a few waiting tasks would block it. This module holds them instead. Redis records each one as in flight,
+and the worker may take one more message for each. The token buckets are still Celery's, so remote control can change
+the rates.
 """
 
 from __future__ import annotations

@@ -1,6 +1,4 @@
-"""Tracks which requests a worker is still running, also after a lost connection, when Celery would
-forget some of them.
-"""
+"""Tracks which requests a worker is still running. Celery forgets some of them when it loses its broker connection."""
 
 from __future__ import annotations
 
@@ -21,9 +19,10 @@ unsettled_requests: WeakSet[Request] = WeakSet()
 
 
 def keep_running_jobs(flush: Callable[..., None], pool: AsynPool) -> None:
-    """Keeps running jobs across a flush.
+    """Wraps the prefork pool's `flush`, so that the pool still knows its running jobs afterwards.
 
-    Celery 5.3 and 5.4 would miss their ends, and up to 5.6 it would give their processes more tasks.
+    Without this, Celery 5.3 and 5.4 would miss the ends of those jobs. Up to 5.6, Celery would also give more tasks to
+    the processes that run them.
     """
     running = {key: job for key, job in pool._cache.items() if getattr(job, '_accepted', False)}
     flush(pool)

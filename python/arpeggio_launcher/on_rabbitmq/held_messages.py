@@ -1,12 +1,12 @@
-"""Claims, acknowledges and requeues RabbitMQ messages, and keeps the in-flight record in Redis consistent with that.
+"""Claims, acknowledges and requeues RabbitMQ messages, and keeps the worker's in-flight record in Redis up to date.
 
 A message stays unacknowledged until its task has ended, so RabbitMQ itself requeues what a dead worker held. The
-in-flight record says which worker runs it. A redelivered message waits while the record names another worker: either
-that worker is alive and only lost its connection, or the operator will close its record and count the death.
+in-flight record says which worker runs a message. A redelivered message waits while another worker's record has it.
+Either that worker is alive and only lost its connection, or the operator will close its record and count its death.
 
-If a connection breaks before a message is recorded, its redelivered copy may start first. The original then looks like
-a new call, or one that was passed on, except that its channel is dead. So once a copy has started, an equal message
-waits until RabbitMQ has replied on its channel.
+A connection may break before its message is recorded, and the redelivered copy may then start first. The original must
+not run too, but only its dead channel tells it apart from a new, equal message. So once a copy has started, an equal
+message waits until RabbitMQ has answered a probe on that message's channel.
 """
 
 from __future__ import annotations

@@ -1,9 +1,8 @@
-"""Replaces Celery's QoS with a prefetch count for each queue, because quorum queues and new servers
-reject a global one.
+"""Replaces Celery's QoS with a prefetch count for each queue. Quorum queues and new servers reject a global count.
 
-Such a count is fixed when the worker subscribes. Celery raises it for each message that it holds until its eta, and
-those messages would otherwise block their queue. So the worker resubscribes, after which the messages that it already
-holds no longer count.
+Celery raises the prefetch count for each message that it holds until its eta, so that such messages do not block their
+queue. But the count of a queue is fixed when the worker subscribes. So the worker subscribes again instead. The
+messages that it already holds do not count toward the new subscription.
 """
 
 from __future__ import annotations

@@ -1,12 +1,18 @@
-"""Lets a busy RabbitMQ worker start tasks without a call to Redis, and records them as in flight later, in batches.
+"""Saves a busy RabbitMQ worker one call to Redis for each task, by recording started tasks later and in batches.
 
-Normally `claim.lua` checks and records each task first. A first delivery of an ordinary task may skip that while the
-worker has a permit: a short-lived reply of `record-batch.lua` that says which of them `claim.lua` would let run. Each
-batch renews the permit. A worker requests one only when messages arrive in quick succession: a batch of one saves
-nothing, and so an idle worker neither polls Redis nor has an unrecorded task.
+Normally the worker calls `claim.lua` before each task. That script checks limits and revokes, and records the task as
+in flight. A worker with a permit skips the call. The permit is the latest reply of `record-batch.lua`. It lists the
+queues that have no limits, and the task ids that are revoked or cancelled. It covers the other tasks of those queues,
+by default for a tenth of a second. It never covers a redelivered message, or one with a header that needs checking
+(`OWN_HEADER_PREFIX`).
 
-`claim.lua` also stops a first delivery whose connection has broken and whose redelivery has begun elsewhere. So
-whenever that is possible, the permit is valid only once a probe has shown that the message's channel is still open.
+Writing a batch renews the permit. A worker requests a permit only when messages arrive in quick succession, because a
+batch of one saves nothing. So an idle worker neither polls Redis nor has an unrecorded task.
+
+Skipping the call has one risk. If this worker's connection has broken, RabbitMQ may already have redelivered the
+message to another worker, and the task would run twice. The permit shows whether any redelivered message may have
+started since the previous permit. If so, the worker uses the permit only after RabbitMQ has answered a probe on the
+message's channel, which proves that the channel is still open.
 """
 
 from __future__ import annotations
@@ -29,7 +35,8 @@ FLUSH_SECONDS = 0.05
 PERMIT_SECONDS = 2 * FLUSH_SECONDS
 # How long a worker that was refused the permit waits before it asks again.
 PERMIT_RETRY_SECONDS = 1
-# Workflow steps, beat's messages, suspects and the like have such headers. They must be recorded before they begin.
+# Headers with this prefix mark Workflow steps, messages from Celery's beat, tasks that may have killed a worker, and
+# the like. Those tasks must be recorded before they begin.
 OWN_HEADER_PREFIX = 'arpeggio_'
 
 

@@ -1,7 +1,8 @@
-"""Derives from a RabbitMQ message what the in-flight record in Redis stores about it.
+"""Derives from a RabbitMQ message the three values that the worker's in-flight record in Redis needs.
 
-The tag is the task id and retry count. The call adds a digest, which identifies copies of the same message. The entry
-is the whole message, in the format of kombu's Redis transport.
+- The tag is the message's field in the record. It consists of the task id and the retry count.
+- The call is the tag plus a digest of the message. All copies of a message have the same call.
+- The entry is the stored value: the whole message, in the format of kombu's Redis transport.
 """
 
 from __future__ import annotations

@@ -27,7 +27,8 @@ SUCCEEDED, FAILED, STOPPED = 'Succeeded', 'Failed', 'Stopped'
 GRANTED, UNRECORDED, DUPLICATE, TAKEN_OVER = 'Granted', 'Unrecorded', 'Duplicate', 'TakenOver'
 # The first 48 bits of a UUID, with the hyphen among them.
 RUN_ID_LENGTH = 13
-# The audit deletes these copies when a run has succeeded.
+# A step's result is also stored under the engine's own task id, for a retry or a takeover. That copy lasts at least
+# this long, unless the run succeeds and the operator deletes it.
 MIN_COPY_SECONDS = 86400
 
 

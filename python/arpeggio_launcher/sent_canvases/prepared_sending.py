@@ -1,9 +1,12 @@
-"""Sends the next steps of a worker-driven run, whose routing the client has already resolved
-(`arpeggio_celery/prepared.py`).
+"""Sends the next steps of a worker-driven run, a small canvas whose workers send each next step as in Celery.
 
-In such a run, workers send each next step, as in Celery. These methods wrap `Signature.apply_async`. A prepared
-signature goes to its queue unchanged. If the app has hooks, the signature also carries the original call, which is sent
-through Celery so that the hooks run when the step is due. Its message then gets the step's recorded queue and headers.
+The client has already routed these steps, and marked their signatures as prepared (`arpeggio_celery/prepared.py`). They
+must not be routed again. So these methods wrap `Signature.apply_async`, and send a prepared signature to its queue
+unchanged.
+
+If the app has hooks that run when a task is sent, the signature also carries the original call. That call is sent
+through Celery, so that the hooks run when the step is due. Its message then gets the queue and headers that the client
+chose.
 """
 
 from __future__ import annotations

@@ -1,10 +1,10 @@
-"""Claims the end of each step of a worker-driven run (`claims.py`), before Celery sends the next
-steps or stores the result.
+"""Wraps the end of each step of a worker-driven run, a small canvas whose workers send each next step.
 
-In such a run, workers send each next step, and a claim is the sole right to do so. If it is granted, Celery continues
-the canvas as it does natively. Otherwise the successors are removed from the request, and the operator's engine
-continues it. If a task does something that the run's record cannot express, the engine takes over at that moment. These
-methods wrap Celery (`celery_replacements.py`).
+The operator may take such a run over at any time, and no step may be sent twice. So before Celery sends the next steps
+or stores the result, the worker claims the sole right to continue (`claims.py`). If the claim is granted, Celery
+continues the canvas as usual. Otherwise the next steps are removed from the request, and the operator's engine sends
+them. The engine also takes over if a task does something that the run's record in Redis cannot express.
+`celery_replacements.py` installs these wrappers.
 """
 
 from __future__ import annotations

@@ -14,7 +14,7 @@ class PoisonMessage(Exception):
 
 
 def count_in(headers: Mapping[str, Any], name: str) -> int | None:
-    """A header `[retries, count]` counts only during the retry in which it was written."""
+    """Reads a header of the form `[retries, count]`. None if it is missing, or was written before the last retry."""
     value = headers.get(name)
     is_current = isinstance(value, list) and len(value) > 1 and value[0] == (headers.get('retries') or 0)
     return headers[name][1] if is_current else None
@@ -27,7 +27,7 @@ def deaths_in(headers: Mapping[str, Any]) -> int:
 
 
 def why_not_run(headers: Mapping[str, Any]) -> Exception | None:
-    """The error with which a task fails instead of running again. The same as `lossesOf` and its use in our worker."""
+    """The error with which a task fails instead of running again. TypeScript workers use `lossesOf` for this."""
     deliveries = count_in(headers, shared.DELIVERIES_HEADER)
     was_cut_off = headers.get('redelivered') if deliveries is None else deliveries > 0
     if was_cut_off and shared.ON_LOST_HEADER in headers:

@@ -1,7 +1,8 @@
-"""Finds the deduplicated (`unique`) calls whose outcome depends on a task, from the headers of its message.
+"""Finds, from the headers of a task's message, the deduplicated (`unique`) calls that wait for the task's outcome.
 
-If such a task calls `self.replace`, every task of the replacement gets a header that lists those calls, so that the
-last one can report the outcome. `core/celery/headers/running-primary.ts` describes the header and the roles.
+With `unique`, one of several equal calls runs, and the others get its outcome. If that call uses `self.replace`, the
+outcome comes from other tasks. So every task of the replacement gets a header that lists the replaced calls, and the
+last task reports the outcome. `core/celery/headers/running-primary.ts` describes the header and the role of each task.
 """
 
 from __future__ import annotations

@@ -1,8 +1,9 @@
-"""Completes a duplicate of a `unique` call with the outcome of the primary call, without running the task.
+"""Completes a duplicate: a call that `unique` has merged into an equal call, the primary, which has already run.
 
-It replaces Celery's tracer for such a merged message. What belongs to each call still happens: its result, callbacks,
-chain, chord and errbacks, and the signals `task_prerun` and `task_postrun`, with which apps prepare and clean up for
-those. The task, its handlers, and the signals `task_success` and `task_failure` run only for the primary call.
+The duplicate's message carries the primary's outcome, and this module replaces Celery's tracer for it. The task does
+not run, and neither do its handlers or the signals `task_success` and `task_failure`. Everything that belongs to the
+individual call still happens: its result is stored, and its callbacks, chain, chord and errbacks continue. The signals
+`task_prerun` and `task_postrun` are sent too, because apps use them to prepare for that work and to clean up.
 """
 
 from __future__ import annotations

@@ -1,8 +1,9 @@
-"""Reports the outcome of a `unique` task to its queue in Redis, which passes it on to the merged duplicates.
+"""Reports the outcome of a `unique` task to Redis, which passes it on to the equal calls that were merged into it.
 
-The report (`io/brokers/keyed-queues/end-unique.lua`) comes before the result is stored and the callbacks are sent, so
-whoever sees the end and calls the task again gets a new run. A task that replaces itself ends with its replacement
-(`awaiting_calls.py`). Ends that Celery's tracer sees are reported where the task runs, and others by the main process.
+The report (`io/brokers/keyed-queues/end-unique.lua`) comes before the result is stored and the callbacks are sent.
+Otherwise a client could see the result, call the task again, and be merged into the finished call. A task that calls
+`self.replace` ends when its replacement does (`awaiting_calls.py`). The process that runs the task reports the ends
+that Celery's tracer sees. The worker's main process reports the ends that the tracer does not see.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
-"""Copies the progress of a running `unique` task to the result keys of its duplicates, so that all callers see it.
+"""Copies the progress of a running `unique` task to the result keys of the equal calls that were merged into it.
 
-`watcher.py` calls it after each poll. A copy never overwrites a final state.
+That way all callers see the progress. `watcher.py` calls this after each poll. A copy never overwrites a final state.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ NO_DETAILS: dict[str, Any] = {'result': None, 'traceback': None, 'children': [],
 
 
 def copy_state(backend: Backend, primary_id: str, merged_ids: list[str]) -> None:
-    """Only Redis can compare and set. In another store a copy could overwrite a result that was stored meanwhile."""
+    """Copies only in a Redis backend. Others lack compare-and-set, so a copy could overwrite a newer result."""
     if not isinstance(backend, RedisBackend):
         return
     shared = _shared_state(backend, primary_id)

@@ -1,9 +1,9 @@
-"""Polls Redis once a second for each deduplicated (`unique`) call that this worker runs, from a
-thread of the main process.
+"""Polls Redis once a second for each deduplicated (`unique`) call that this worker runs.
 
-A poll copies the state of the call that runs (the primary) to the equal calls that wait for it, renews the lease of a
-replacement, and terminates the tasks of a call that was revoked for all callers. A task that ends within a second is
-never polled.
+With `unique`, one of several equal calls runs, and the others wait for its outcome. A thread of the main process polls,
+and does three things. It copies the progress of the running call to the waiting ones. If the call has used
+`self.replace`, it renews the lease that shows that the replacement is alive. If the call was revoked for all callers,
+it terminates the call's tasks. A task that ends within a second is never polled.
 """
 
 from __future__ import annotations

@@ -15,11 +15,11 @@ const RETRY_DELAY_MS = 1_000;
 const MIN_COUNT_FOR_CONSUMER = 4;
 /** How long a consumer waits for messages that the queue had, since other workers may have claimed them. */
 const ARRIVAL_TIMEOUT_MS = 10;
-/** The same timeout when the consumer is the only one, and the queue has reported that it has the messages. */
+/** How long a consumer waits if it is the only one, and the queue has reported that it has the messages. */
 const SOLE_CONSUMER_ARRIVAL_TIMEOUT_MS = 250;
 /**
- * A quorum queue deletes a message that is redelivered too often. A policy may set any limit, and workers cannot query
- * it.
+ * A message that was redelivered this often is requeued by publishing a copy. A quorum queue deletes a message that is
+ * redelivered too often. A policy may set any limit, and workers cannot query it.
  */
 const MAX_REDELIVERIES = 1;
 

@@ -1,6 +1,6 @@
-// Remembers the nodenames of the workers that were seen on a RabbitMQ, so that the operator knows from whom to expect a
-// reply. The names are also stored in Redis, because a worker with a long task may not reply once after the operator
-// has restarted.
+// RabbitMQ does not say how many workers received a remote control command. So the operator remembers the nodenames of
+// the workers that it has seen, and expects a reply from each. The names are also stored in Redis. A restarted operator
+// could not learn them all again, because a worker that is busy with a long task may not reply at all.
 import type { Redis } from 'ioredis';
 import { controlExchange } from '#core/celery/control/control-message.ts';
 import type { BrokerKeys } from '../../broker-keys.ts';

@@ -1,26 +1,29 @@
--- Included by the scripts of this folder, which record in Redis the RabbitMQ messages that workers hold. The workers of
--- both runtimes call them: `in-flight-recorder.ts`, and `on_rabbitmq/rabbit_record.py` of the launcher.
+-- RabbitMQ may deliver a message twice, and cannot say which worker holds it. So workers record their messages in
+-- Redis, with the scripts of this folder, all of which include this file. TypeScript workers call them through
+-- `in-flight-recorder.ts`, and Celery workers through `on_rabbitmq/rabbit_record.py`.
 --
--- A call is `<id>.<retries>#<digest>`. All copies of a message have the same call, while a retry, a replacement or a
--- message with other arguments has another (`call-identity.ts`). The Redis key of a call is the only way to recognize a
--- copy. Its value has three lines: a state, an in-flight record, and a tag. The states:
--- - `Held <flags>`: a worker holds the call, but only while that record has the tag, so a dead worker's state hides no
---   message. The flags are the worker's `bookReturns` and `resultIsLast`, and `isAwaited` once a copy waits.
--- - `Over <seconds>`: its task has ended. The key expires after that time.
--- - `Free`: its worker has passed it on.
+-- Each message has an identity, its call: `<id>.<retries>#<digest>` (`call-identity.ts`). All copies of a message have
+-- the same call. A retry, a replacement or a message with other arguments has another. Each call has a Redis key, which
+-- is the only way to recognize a copy. Its value has three lines: a state, the key of the holder's in-flight record
+-- (see KEYS), and the delivery tag. The states:
+-- - `Held <flags>`: a worker holds the message. This counts only while its record has the tag, so the state of a dead
+--   worker blocks no copy. The flags are `bookReturns` and `resultIsLast` (below), and `isAwaited` once a copy waits.
+-- - `Over <seconds>`: the task has ended. The key expires after that time.
+-- - `Free`: the worker has given the message up without ending its task, so a copy may run.
 --
 -- KEYS: the worker's in-flight record, a hash of `[message, "", queue]` by tag; and its index, the tags by time.
--- ARGV: two JSON objects, `worker` and `request`, and then the texts of `request.messages`, which are not parsed.
+-- ARGV: two JSON objects, `worker` and `request`. Then one text for each of `request.messages`, which is not parsed.
 -- - worker.prefix: the prefix of all keys (`BrokerKeys`).
--- - worker.pod: the UID of its pod.
+-- - worker.pod: the UID of the worker's pod.
 -- - worker.results: the key prefix of results.
--- - worker.bookReturns: if it dies, its messages are requeued from its in-flight record. Otherwise only RabbitMQ
---   redelivers them.
--- - worker.resultIsLast: it stores a final result only when everything else is done.
--- - worker.runsEqualCalls: it runs a new call even while an equal one runs. Otherwise that call counts as a copy.
--- - worker.olderFormat: see `older-workers.lua`.
+-- - worker.bookReturns: if the worker dies, its messages are requeued from its in-flight record. Without this flag,
+--   only RabbitMQ redelivers them.
+-- - worker.resultIsLast: the worker stores a task's final result after all its other work for that task.
+-- - worker.runsEqualCalls: the worker runs a first delivery even while another message with the same call is running.
+--   Without this flag, that delivery counts as a copy.
+-- - worker.olderFormat: which keys of releases up to 0.3.0 the worker also uses (`older-workers.lua`).
 -- - request.now: optional. The time in seconds, for an in-flight record that uses its worker's clock.
--- - request.messages: each has its `tag` and its `call`, and the fields that the script lists.
+-- - request.messages: each has its `tag` and its `call`, and the fields that the including script lists.
 
 --include ../../../redis/reserve.lua
 

@@ -1,28 +1,30 @@
--- Claims messages that RabbitMQ has delivered to a worker: decides for each whether its task may start, and if so adds
--- it to the worker's in-flight record, the Redis hash of the messages that it holds. The script is idempotent.
--- `calls.lua` describes the keys and `worker`. The texts are the entries for the record.
+-- Decides whether the task of a message that RabbitMQ has delivered may start. It may not if the message is a copy of
+-- one that runs or has run, or if a limit of its queue is reached. If it may, the script adds the message to the
+-- worker's in-flight record, the Redis hash of the messages that the worker holds. The script is idempotent.
 --
--- - request.nowMs: optional. The time by the worker's clock, by which messages expire.
--- - message.queue, message.id
--- - message.isAgain: it may have been delivered or published before.
--- - message.endsWithResult: its task has nothing to do after its result, such as a report to a chord.
--- - message.sending: optional. Differs each time that a beat sends the same message. Only the first to arrive runs.
--- - message.knownCopies: after `Unsure`, the `copies` of that reply.
--- - message.knowsLoss: set after `Lost`.
--- - message.isLined: it comes from a per-key queue, so it is already recorded and may run. It needs no text.
+-- `calls.lua` describes KEYS and ARGV. The text passed for each message is the value to store in the record.
+-- - request.nowMs: optional. The time by the worker's clock, with which a message's `expires` is compared.
+-- - message.queue, message.id: the message's queue and task id.
+-- - message.isAgain: the message may have been delivered or published before.
+-- - message.endsWithResult: storing the result is the task's last action. It does not report to a chord, for example.
+-- - message.sending: optional. Differs each time that Celery's beat sends the same message. Only the first one runs.
+-- - message.knownCopies: when retrying after the verdict `Unsure`, the field `copies` of that reply.
+-- - message.knowsLoss: set when retrying after the verdict `Lost`.
+-- - message.isLined: the message came from a per-key queue in Redis. It is already recorded, may run, and needs no
+--   text.
 -- A message with only a queue just checks whether a task of that queue may start.
 --
 -- Returns a JSON list with an object for each message. Its `verdict` is one of these:
--- - Run: it is recorded.
--- - Withdrawn: it is recorded, but its task was revoked or cancelled.
--- - Copy: another worker holds it, and it is requeued if that worker dies. Drop this delivery.
--- - Held: another worker holds it, but only this delivery would survive that worker's death. Keep it, and retry.
--- - Ended: its task has ended. Drop it.
--- - Shut: the queue's rules allow no task now, or the pod is cordoned. Retry after `againMs`.
--- - Park: its queue has key rules. Pass it to `park.lua`.
--- - Lost: a worker died while holding it. Add `headers` to the message, and retry.
--- - Unsure: an equal call has started before. If the channel of this delivery still works, it is a new call or was
---   passed on, so retry. Otherwise its connection broke, and its copy has overtaken it.
+-- - Run: the message is recorded, and its task may start.
+-- - Withdrawn: the message is recorded, but its task was revoked or cancelled.
+-- - Copy: another worker holds the message, and Redis has it in case that worker dies. Drop this delivery.
+-- - Held: another worker holds the message, but only this delivery would survive its death. Keep it, and retry.
+-- - Ended: the task has already ended. Drop this delivery.
+-- - Shut: the queue is paused or at a limit, or the pod must take no more tasks (cordon). Retry after `againMs`.
+-- - Park: the queue has `perKey` or `unique`. Pass the message to `park.lua`.
+-- - Lost: a worker died while holding the message. Add the reply's `headers` to the message, and retry.
+-- - Unsure: an equal message has started before. This delivery may be its original, from a connection that has since
+--   broken. Retry only if the channel of this delivery still works.
 
 --include ../../queue-rules.lua
 --include ../../revokes/discards.lua

@@ -14,7 +14,8 @@ local function isSecondSending(message)
   return not redis.call('SET', key, message.sending, 'NX', 'EX', SENDING_SECONDS) and redis.call('GET', key) ~= message.sending
 end
 
--- A result proves the end only if a worker that stores it last is involved: the caller, or the one that held the call.
+-- A stored result proves that a task has ended only if the worker stores results last (`resultIsLast`). Either the
+-- calling worker or the one that held the message must have that flag.
 local function hasFinalResult(message, state)
   if not (worker.resultIsLast or hasFlag(state, 'resultIsLast')) then return false end
   local status = string.match(redis.call('GETRANGE', worker.results .. message.id, 0, 63), '^{%s*"status":%s*"([^"]*)"')

@@ -1,20 +1,20 @@
 -- Records in Redis that a worker has finished with RabbitMQ messages, so that a redelivered copy of an ended task is
--- dropped. `calls.lua` describes the keys and `worker`.
+-- dropped. `calls.lua` describes KEYS and ARGV.
 --
--- - message.overSeconds: how long a copy must not run. 0 means that the task has not ended, and whoever gets the
---   message runs it.
--- - message.leavesBook: optional. Remove its entry from the in-flight record. Otherwise another script does that, or
---   has done it.
--- - message.call: absent for an entry of which the worker knows nothing.
--- If the text of a message is not empty, the operator publishes it to RabbitMQ.
+-- - message.overSeconds: for how long a copy of the message must not run. 0 means that the task has not ended, and
+--   whoever gets the message next runs it.
+-- - message.leavesBook: optional. Remove the message from the worker's in-flight record, the Redis hash of the messages
+--   that it holds. Without this flag, another script removes it.
+-- - message.call: the message's identity. Absent if the worker found the tag in its record, but does not hold it.
+-- The text passed for a message is usually empty. Otherwise it is a message for the operator to publish to RabbitMQ.
 
 --include calls.lua
 
--- Within this time the worker has learned that its in-flight record no longer has the message, and does not pass it to
--- `restore-record.lua`.
+-- How long the state `Free` (given up without running to its end) is stored. Within this time the worker learns that
+-- its record no longer has the message, so it will not add it again with `restore-record.lua`.
 local FREE_SECONDS = 600
 
--- A waiting copy may be checked late, if its worker is busy.
+-- How long the end of a task is stored if another worker waits with a copy. A busy worker may check its copy late.
 local AWAITED_SECONDS = 3600
 
 local function write(message, seconds, ...)

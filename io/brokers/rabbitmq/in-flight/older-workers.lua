@@ -1,11 +1,12 @@
--- Part of `calls.lua`: keeps workers of 0.3.0 and before working, which do not know the keys of calls. Each runtime had
--- keys of its own, and `worker.olderFormat` names those that this worker also reads and writes. Once no such worker can
--- be on a queue, delete this file, every use of `older`, and the keys in `sample-etas.ts` and `renew-keys.ts`.
+-- Part of `calls.lua`: lets current workers share a RabbitMQ queue with workers of 0.3.0 and before. Those recognize
+-- redelivered messages by other Redis keys, which differ between TypeScript and Celery workers. So a current worker
+-- also reads and writes the old keys that `worker.olderFormat` names. Once no old worker can be on a queue, delete this
+-- file, every use of `older`, and the old keys in `sample-etas.ts` and `renew-keys.ts`.
 --
--- - older.endedKey: optional. Unless this key exists, `isOver` is false for a first delivery.
--- - older.verdictOf: returns `Copy` or `Held` if an older worker has the message.
--- - older.isOver: returns whether an older worker has recorded the end of its task.
--- - older.recordNewCall: records that a new call with the same id has arrived.
+-- - older.endedKey: optional. A Redis key. Unless it exists, `isOver` is false for a first delivery.
+-- - older.verdictOf: returns the verdict `Copy` or `Held` (`claim.lua`) if an older worker has the message.
+-- - older.isOver: returns whether an older worker has recorded the end of the message's task.
+-- - older.recordNewCall: records that a new message with the same task id has arrived.
 -- - older.recordHeld, older.recordFinished: record that this worker holds the message, or has finished with it.
 
 local older = {}

@@ -1,28 +1,28 @@
--- Parks messages that RabbitMQ has delivered: stores them in Redis, in the per-key queues of their queue
--- (`keyed-queues/open-key-queues.lua`). The operator calls this script, and workers do while the operator does not.
--- `calls.lua` describes `worker`, but no in-flight record is needed. The texts are the messages as they would be on
--- Redis.
+-- RabbitMQ cannot pick a message by its key, which a queue with `perKey` or `unique` needs. So this script parks the
+-- messages that RabbitMQ has delivered: it stores them in Redis, in one queue per key (`open-key-queues.lua`). The
+-- caller is the parker. That is the operator, or a worker while the operator does not park.
 --
--- - request.queue
+-- `calls.lua` describes ARGV. No KEYS are needed. The text passed for each message is the message in kombu's Redis
+-- format.
+-- - request.queue: the queue that the messages came from.
 -- - request.maxPriority: optional. The highest priority that the queue distinguishes. The TaskQueue's takes precedence.
--- - request.aloneMs: optional. How long other parkers must leave the queue to the caller, so that the order is
---   preserved. 0 releases the queue.
--- - request.parker: with `aloneMs`, the name of a worker. Without it the caller is the operator, to which workers
---   yield.
--- - request.exceeds: optional. Park the messages even beyond `maxParked`, because they cannot be requeued.
--- - request.acknowledged: optional. Parked calls whose acknowledgement has been sent.
--- - request.doubted: optional. Parked calls whose acknowledgement may be lost, because the connection broke.
--- - request.messages: in their order, each with `call`, `id` and `priority`, and the fields of `claim.lua` for copies.
+-- - request.aloneMs: optional. Locks out other parkers for this long, which preserves the order. 0 releases the lock.
+-- - request.parker: the name of the calling worker. Absent for the operator, which can take the lock from a worker.
+-- - request.exceeds: optional. Park the messages even beyond the size limit `maxParked`, as they cannot be requeued.
+-- - request.acknowledged: optional. The identities (`call`) of parked messages that the caller has since acknowledged.
+-- - request.doubted: optional. The identities of parked messages whose acknowledgement may be lost with a connection.
+-- - request.messages: oldest first. Each has `call`, `id`, `priority`, and the fields by which `claim.lua` detects
+--   copies.
 --
 -- Returns a JSON object:
 -- - answers: absent without messages. For each message an object as in `claim.lua`, or with one of the verdicts below.
--- - room: how many bytes may still be parked. Absent without key rules.
+-- - room: how many bytes may still be parked. Absent if the queue has neither `perKey` nor `unique`.
 -- - listens: whether a calling worker should consume this queue from RabbitMQ now.
 --
 -- The additional verdicts:
--- - Parked: Redis has the message. Acknowledge it, and list it in a later request.
+-- - Parked: Redis has the message. Acknowledge it, and then list it in `acknowledged` or `doubted`.
 -- - Shut: Redis accepts no new work, or `maxParked` is reached.
--- - NoRule: the queue no longer has key rules.
+-- - NoRule: the queue no longer has `perKey` or `unique`.
 
 --include ../../keyed-queues/open-key-queues.lua
 --include calls.lua

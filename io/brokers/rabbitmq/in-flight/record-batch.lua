@@ -1,17 +1,19 @@
--- The fast path of Celery workers on RabbitMQ: on queues without limits they start tasks without first asking Redis
--- whether each may run (`claim.lua`), and record them as in flight afterwards in batches. This script records one
--- batch, and renews the worker's permission to work that way. `calls.lua` describes the keys and `worker`. The texts
--- are the entries of the tasks that still run.
+-- Records, in one batch, the tasks that a Celery worker on RabbitMQ has already started. Normally a worker calls
+-- `claim.lua` before each task, which costs a round trip to Redis. On queues without limits, a busy worker may skip
+-- that call. The reply of this script is its short-lived permission to do so (`on_rabbitmq/record_batcher.py`).
 --
+-- `calls.lua` describes KEYS and ARGV. The messages are those of the tasks that still run. The text passed for each is
+-- the value to store in the worker's in-flight record, the Redis hash of the messages that it holds.
 -- - request.taken: by queue, how many tasks have started since the last batch, including those that have ended.
 -- - request.queues: the queues for which the worker requests the permission.
--- - request.incarnation: this start of its container.
--- - message.queue
+-- - request.incarnation: identifies this start of the worker's container.
+-- - message.queue: the queue that the message came from.
 --
 -- Returns a JSON object:
--- - queues: the queues for which `claim.lua` would now let every first delivery run, unless it is withdrawn.
--- - withdrawn: the members of the sets of revoked and withdrawn ids (`discards.lua`).
--- - lastCopy: changes whenever a redelivered message starts, which may have overtaken a first delivery.
+-- - queues: the queues for which the permission is granted. It does not cover redelivered messages.
+-- - withdrawn: the revoked and cancelled task ids and stamps (`discards.lua`). The permission does not cover those.
+-- - lastCopy: changes whenever any worker starts a redelivered message. The caller may hold the original of that
+--   message, so it must then check that its channel to RabbitMQ is still open.
 
 --include ../../queue-rules.lua
 --include calls.lua

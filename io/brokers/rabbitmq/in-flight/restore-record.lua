@@ -1,15 +1,18 @@
--- Restores the messages of running tasks to a worker's in-flight record (a Redis hash of unacknowledged messages),
--- after Redis has lost data. Only for RabbitMQ. `calls.lua` describes the keys and `worker`. The texts are the entries
--- for the record.
+-- Repairs the in-flight record of a worker on RabbitMQ. That record is a Redis hash of the messages that the worker
+-- holds, by delivery tag. When Redis loses data, running tasks vanish from the record, and a redelivered copy could run
+-- a second time. So the worker passes the messages of its running tasks to this script, which adds them again. A Celery
+-- worker also calls the script just before it acknowledges the message of a task that is still running.
 --
--- - request.canStop: the worker stops a task that another worker has started. Otherwise both are recorded.
--- - message.queue
--- - message.isLined: see `claim.lua`.
--- - message.isReleased: RabbitMQ no longer has the message, and its tag in the record must say so.
--- - message.isReleasing: the same, starting now. It is recorded whatever has happened to it.
+-- `calls.lua` describes KEYS and ARGV. The text passed for each message is the value to store under its tag.
+-- - request.canStop: the worker can stop its own task. A message that another worker now holds is then not added.
+--   Without this flag, both workers have the message in their records.
+-- - message.queue: the queue that the message came from.
+-- - message.isLined: the message came from a per-key queue in Redis (`perKey` or `unique`), not straight from RabbitMQ.
+-- - message.isReleased: the worker has already acknowledged the message to RabbitMQ. Its tag gets the suffix `!`.
+-- - message.isReleasing: the worker is about to acknowledge the message. Its tag gets `!` too, and it is always added.
 --
--- Returns a JSON list that says for each message whether it is in the record. If not, the operator has requeued it, or
--- another worker runs it.
+-- Returns a JSON list that says for each message whether it is in the record now. False means that the operator has
+-- requeued the message, or that another worker runs it.
 
 --include ../../queue-rules.lua
 --include calls.lua
@@ -21,8 +24,10 @@ local function restore(message, entry)
   local state = stateIn(redis.call('GET', keyOf(message)))
   local wasUnreleased = isReleased and redis.call('HDEL', inFlight, message.tag) == 1
   if wasUnreleased then redis.call('ZREM', index, message.tag) end
-  -- A data loss would have removed the call's key too. Tags repeat in some records, so a recorded end may be an old
-  -- one.
+  -- Redis has a separate key for each message, which names its holder (`state`). A data loss would have removed that
+  -- key too. So if the key still names this worker, the operator removed the entry on purpose, to requeue it. If the
+  -- key says that this worker has finished with the message, that counts only with `canStop`: Celery workers reuse
+  -- tags, so the key may be left from an earlier delivery.
   local isReturned = isOwn(state, message) and (state.isHeld or request.canStop)
   local isOthers = requeueSourceOf(state) or older.verdictOf(message)
   if not (wasUnreleased or message.isReleasing) and (isReturned or (isOthers and request.canStop)) then return false end

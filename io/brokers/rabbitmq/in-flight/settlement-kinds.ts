@@ -11,8 +11,9 @@ export function isAckOnly({ publications, results }: Settlement): boolean {
 }
 
 /**
- * A user may send a dead letter again, so its message must not be recorded as ended. The exception is a failed task,
- * whose dead letter comes back as a new call that no such record blocks.
+ * Whether the task is recorded as ended, so that later copies of its message are dropped. It is not if the message
+ * became a dead letter, because a user may send that again, and it would look like a copy. The dead letter of a failed
+ * task is the exception: it gets a new identity when it is sent again.
  */
 export function dropsLaterCopies({ deadLetters }: Settlement): boolean {
   return deadLetters.every(({ reason }) => reason === failedReason);

@@ -1,6 +1,6 @@
-// Holds redelivered messages whose task another worker is still running (the verdict `Held`). They must not run, but
-// cannot be dropped either, because they are the only copy if that worker dies. Each is rechecked after a short delay,
-// or requeued.
+// Holds messages that RabbitMQ has redelivered while another worker still runs their task (the verdict `Held` of
+// `claim.lua`). Such a copy must not run. It cannot be dropped either, because the task would be lost if the other
+// worker died. So each copy is checked again after a short delay, or requeued.
 import { processTimers, abortableSleep } from '../../../process-timers.ts';
 
 const RECHECK_MS = 500;

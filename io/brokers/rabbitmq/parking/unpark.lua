@@ -1,17 +1,17 @@
--- Returns messages from Redis to a RabbitMQ queue after its key rules (`perKey` and `unique`) were removed. By then
--- they have moved from the per-key queues to the queue's Redis lists, and this script gives the operator a batch to
--- publish to RabbitMQ. Until RabbitMQ has confirmed them they stay in a separate list, from which no worker claims.
+-- While a RabbitMQ queue has `perKey` or `unique`, its messages wait in Redis, in one queue per key. When those options
+-- are removed, the messages must return to RabbitMQ. `park-by-key.lua` first moves them to the queue's plain Redis
+-- lists. From there this script gives the operator one batch to publish. Until RabbitMQ has confirmed the batch, it
+-- stays in a separate list, from which no worker claims.
 --
 -- ARGV: a JSON object.
--- - request.prefix
--- - request.endings: the suffixes of a queue's lists.
--- - request.queue: optional. Without it, the script returns the queues that have such messages.
+-- - request.prefix: the prefix of all keys.
+-- - request.endings: the suffixes of a queue's Redis lists, one for each priority.
+-- - request.queue: optional. Without it, the script only returns the names of the queues that have messages to return.
 --
--- Returns one of these, and then the texts, the oldest first:
--- - Lined: the queue has key rules, so there are no messages.
--- - First: they have not been published yet. There are none while the per-key queues still return messages, since the
---   oldest come last.
--- - Again: an earlier call has returned them too.
+-- Returns one of these words, and then the messages of the batch, the oldest first:
+-- - Lined: the queue has `perKey` or `unique` again, so there is no batch.
+-- - First: the batch is new. It is empty until the per-key queues are empty, since the oldest messages leave them last.
+-- - Again: an earlier call has returned this batch too, so it may have been published already.
 
 local BATCH_SIZE, BATCH_BYTES = 500, 2 * 1024 * 1024
 -- How long a queue is watched. A worker may requeue a message from a per-key queue long after those were deleted.

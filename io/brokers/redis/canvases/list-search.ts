@@ -9,7 +9,10 @@ import { withBrokerErrors } from '../broker-errors.ts';
 
 const searchList = redisScript(searchListLua);
 const PAGE_BYTES = 1024 * 1024;
-/** The most recently read messages are the ones that get removed, so earlier marks are retained to resume from. */
+/**
+ * How many hashes (marks) of the latest read messages are remembered. If the last read message is removed from the
+ * list, the search resumes from an earlier one.
+ */
 const MAX_MARKS = 1_000;
 
 export interface MarkedMessage {

@@ -1,10 +1,11 @@
 -- Part of `read-depths.lua`: counts the messages that workers have claimed and not yet acknowledged. It adds these
 -- fields to the reply, or nothing if there are too many messages to count.
 --
--- - taken: (pod UID, n, queue, count), from the in-flight record of the TypeScript workers.
+-- - taken: for TypeScript workers, tuples of (pod UID, number of the worker process in its pod, queue, count).
 -- - servedElsewhere: the queues of some messages that workers outside of WorkerPools hold.
--- - books: a list for each Celery worker's unacked set. It has the set's name, the seconds since its worker reported
---   (empty while all sets are empty), the number of messages, and their tags unless there are too many.
+-- - books: a list for each Celery worker's unacked set, the Redis hash of its unacknowledged messages. The list has the
+--   set's name, the seconds since the worker last reported, the number of messages, and their tags unless there are too
+--   many. The seconds are left empty while no Celery worker holds a message.
 
 -- Maximum number of tags that one call reads. More would block all other clients for too long.
 local MAX_TAGS = 20000

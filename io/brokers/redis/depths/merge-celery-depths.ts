@@ -4,8 +4,8 @@ import type { InFlightCount, WorkerLease } from '../../broker-depths.ts';
 import type { RedisDepths } from './read-depths.ts';
 
 /**
- * A Celery worker's running tasks are the messages that it holds. It counts as cordoned only once it reports that
- * itself.
+ * A Celery worker counts as running one task for each message that it holds. Its pod counts as cordoned (taking no more
+ * tasks) only once the worker has confirmed the cordon in its lease.
  */
 export function mergeCeleryDepths(
   { unackedSets, ...depths }: RedisDepths,

@@ -3,9 +3,10 @@
 --
 -- - waiting: the number of waiting messages of each queue.
 -- - takenEver: how many messages workers have claimed from each queue so far.
--- - lists: (queue, list) for each lower-priority list that has messages.
--- - dead: (queue, number of dead letters) for each queue that has any.
--- - lines: (queue, `KeyQueuesDepth` as JSON) for each queue that has per-key queues.
+-- - lists: pairs of (queue, Redis list), for each list of a lower priority that has messages.
+-- - dead: pairs of (queue, number of dead letters), for each queue that has any.
+-- - lines: pairs of (queue, `KeyQueuesDepth` as JSON), for each queue whose messages wait in per-key queues, as they do
+--   with `perKey` or `unique`.
 
 --include ../../keyed-queues/open-key-queues.lua
 

@@ -3,10 +3,11 @@
 --
 -- ARGV: a JSON object.
 -- - request.prefix: the prefix of all keys.
--- - request.queues
+-- - request.queues: the names of the queues to read.
 -- - request.steps: the suffixes of a queue's priority lists, except the most urgent list, which has none.
--- - request.soonMs: the horizon for `startable`.
--- - request.podUids: optional. Also read everything that does not belong to one queue, and the leases of these pods.
+-- - request.soonMs: for a queue with per-key limits, the reply counts the tasks that can start within this time.
+-- - request.podUids: optional. Also read the leases of these pods, and the data that is not per queue, such as the
+--   messages in flight.
 --
 -- Returns alternating names and values. Each included file lists the fields that it adds. Values are flat lists, unless
 -- it says otherwise.

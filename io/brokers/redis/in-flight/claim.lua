@@ -1,24 +1,25 @@
--- Claims messages for a worker: moves them from their lists into its in-flight record (its unacknowledged messages)
--- atomically, so that no crash can lose one. The workers of both runtimes call it: `redis-claims.ts`, and
--- `on_redis/fetcher.py` of the launcher.
+-- Claims messages for a worker: moves them from their queues' lists into the worker's in-flight record, the hash of its
+-- unacknowledged messages. The move is atomic, so no crash can lose a message. TypeScript workers call this script
+-- through `redis-claims.ts`, and Celery workers through `on_redis/fetcher.py`.
 --
 -- KEYS: the in-flight record, a hash of `[message, "", queue]` by tag as kombu writes it; and its index, the tags by
 -- time.
 -- ARGV: two JSON objects, `worker` and `request`.
--- - worker.tagHead: the prefix of its tags. The queue, `:` and a number follow.
+-- - worker.tagHead: the prefix of the worker's delivery tags. The queue, `:` and a number follow.
 -- - worker.lists: the key prefix of lists. The queue and a priority step follow.
--- - worker.marks, .rest, .deaths, .rules, .void: the `BrokerKeys` `marked`, `cordon`, `deaths`, `traffic` and
---   `voidedClaims`.
--- - worker.bells: optional. The key prefix of wake-up lists, for a worker that waits on them.
--- - worker.enlisting: optional. The arguments of the HSETNX that registers its own unacked set.
+-- - worker.marks, .rest, .deaths, .rules, .void: the keys of the withdrawn task ids, the pod's cordon (its order to
+--   take no more tasks), the worker deaths under investigation, the queues' limits, and abandoned requests
+--   (`list-tags.lua`).
+-- - worker.bells: optional. The key prefix of wake-up lists, for a worker that blocks on them while it is idle.
+-- - worker.enlisting: optional. The arguments of the HSETNX that registers a Celery worker's in-flight record.
 -- - worker.takesTurns: optional. Claim round-robin, one message of each queue, as kombu does. Otherwise the first queue
 --   is emptied first.
 -- - worker.mostBytes: optional. No further message is claimed once the reply has this size.
--- - worker.parks: optional. RabbitMQ is the broker, so the reply has `parking`.
--- - worker.wantsKeys: optional. The reply has `keys`.
--- - request.queues: in the order in which they are served.
+-- - worker.parks: optional. RabbitMQ is the broker, so the reply says from which queues to consume there (`parking`).
+-- - worker.wantsKeys: optional. The reply includes the `perKey` key of each message (`keys`).
+-- - request.queues: the names of the queues, in the order in which they are served.
 -- - request.steps: the suffixes of a queue's lists, the most urgent first.
--- - request.first: the number in the first tag.
+-- - request.first: the number in the tag of the first claimed message.
 -- - request.most: the maximum number of messages.
 -- - request.atWork: how many tasks the worker already has.
 -- - request.nowMs: optional. The time by the worker's clock, by which messages expire.
@@ -29,8 +30,8 @@
 -- - rests: the pod is cordoned, so nothing is claimed.
 -- - keepsEnded: Redis has refused to remove the tags of `request.ended`.
 -- - hasMore: more messages can be claimed immediately.
--- - leavesSome: there are suspects that this worker may not claim now.
--- - makesRoom: the worker must claim nothing else until it has capacity for one of them.
+-- - leavesSome: there are suspects (tasks that may have killed a worker) that this worker may not claim now.
+-- - makesRoom: the worker must claim nothing else until it runs few enough tasks to take a suspect.
 -- - suspects: `[{at, death, atOnce}]`. `atOnce` is the maximum concurrency while that suspect runs.
 -- - withdrawn: `[at]` of the messages whose task was revoked or cancelled.
 -- - limited: `[{queue, count, againMs, hasMessages}]`: how many tasks may still start, and if none, when to poll again.

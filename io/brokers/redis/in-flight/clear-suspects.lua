@@ -1,9 +1,10 @@
--- Clears suspects whose tasks ended without killing the worker. A death with no remaining suspects is deleted. A
--- suspect is a task that was running when a worker died, and that reruns in isolation to find the cause.
+-- When a worker dies while it runs several tasks, each of them is a suspect, and reruns in isolation to find the cause.
+-- Redis counts the remaining suspects of each death. This script lowers that count for each suspect that has ended
+-- without killing its worker, and deletes a death whose count reaches zero.
 --
--- KEYS: the hash of deaths.
--- ARGV: for each cleared suspect its death.
--- Returns the number of suspects.
+-- KEYS: the hash of those counts, by death.
+-- ARGV: for each suspect that has ended, the death of which it was suspected.
+-- Returns the number of arguments.
 
 --include ../../../redis/bounded-writes.lua
 

@@ -1,6 +1,6 @@
-// Reads and caches the tags of Celery workers that hold very many messages, such as tasks that wait for their eta. One
-// call for all of them would block other Redis clients for too long, so they are read in batches, and seldom unless
-// their number changes.
+// Reads and caches the delivery tags of Celery workers that hold very many messages, such as tasks that wait for their
+// eta. Reading all tags in one call would block other Redis clients for too long, so they are read in batches. They are
+// read again only rarely, unless the worker's number of messages changes.
 import type { Redis } from 'ioredis';
 import type { BrokerKeys } from '../../broker-keys.ts';
 import { withBrokerErrors } from '../broker-errors.ts';

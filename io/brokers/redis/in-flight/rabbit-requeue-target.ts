@@ -1,6 +1,6 @@
-// Decides where the entries of a dead Celery worker's unacked set (the Redis keys of its unacknowledged messages) go
-// when RabbitMQ is the broker. RabbitMQ requeues unacknowledged messages itself, so for those Redis stores only what
-// happened to the task, for the worker that gets it next.
+// Decides what happens to the messages that Redis lists for a dead Celery worker, when RabbitMQ is the broker. RabbitMQ
+// itself redelivers the unacknowledged ones. For each of those, Redis stores only the headers that record the worker's
+// death, and the next worker adds them to the redelivered message.
 import { entries, objectOf } from '#core/base/json-span.ts';
 import { markLost } from '#core/celery/headers/redelivery.ts';
 import { parseTag } from '../../delivery-tag.ts';
@@ -11,8 +11,8 @@ import { messageInEntry, requeueMoveOf, type LostMessage, type RequeueMove } fro
 const ACKNOWLEDGED_SUFFIX = '!';
 
 /**
- * A message that RabbitMQ no longer has must be republished. One from a per-key queue has a tag as on Redis, and is
- * requeued as it would be there.
+ * A message that the worker had already acknowledged must be published to RabbitMQ again. A message that came from a
+ * per-key queue in Redis is recognized by the format of its tag, and is requeued to its Redis list.
  */
 export function requeueMovesOnRabbit({ keys, lists }: RequeuePorts): (lost: LostMessage, tag: string) => RequeueMove {
   return (lost, tag) => {

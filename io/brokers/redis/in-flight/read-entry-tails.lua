@@ -1,7 +1,8 @@
--- Reads the end of some in-flight entries of Celery workers, which names their queue, and the eta of their messages.
+-- Finds the queue and eta of messages that Celery workers hold, without transferring the whole messages. kombu stores
+-- each one as `[message, exchange, routing key]`, so the tail of the entry is enough to find the queue.
 --
--- KEYS: the unacked set of each message.
--- ARGV: the tag of each message.
+-- KEYS: for each message, the hash of unacknowledged messages that has it.
+-- ARGV: the delivery tag of each message.
 -- Returns a flat list with the tail and the eta of each entry. A missing entry or eta is an empty string.
 
 local found = {}

@@ -1,6 +1,7 @@
--- Renews a TypeScript worker's lease and the scores of its in-flight messages. It also restores the pod's count of
--- worker starts (incarnations) if that was lost with the server's data, so that the next process does not get this
--- one's number.
+-- The heartbeat of a TypeScript worker: renews its lease, and the timestamps of the messages that it holds.
+--
+-- Each start of a worker process in a pod (an incarnation) takes its number from a counter in Redis. If Redis has lost
+-- the counter, the script restores it. Otherwise the pod's next process would get the same number as this one.
 --
 -- KEYS: the lease, the in-flight record, its index, the pod's incarnation counter.
 -- ARGV: the lease's text, its TTL in milliseconds, the number of the worker process, then the tags.

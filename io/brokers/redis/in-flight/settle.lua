@@ -1,7 +1,8 @@
 -- Settles the tasks that a TypeScript worker has finished: stores their results, publishes their next messages and dead
--- letters, and acknowledges them. A script that fails midway keeps what it has written, and a repeated call would push
--- that again. So every list is checked before the first write. A script can change the database, so results in another
--- database of the same server are stored here as well.
+-- letters, and acknowledges them. Results in another database of the same server are stored here too, with SELECT.
+--
+-- Redis does not roll back a script that fails midway, so a repeated call would push some messages twice. The script
+-- therefore checks the type of every list before its first write.
 --
 -- KEYS: the in-flight record, its index, and the hash of queues that retain failures.
 -- ARGV: the broker's database, the results' database (empty if they are stored elsewhere), the TTL of results in

@@ -1,14 +1,15 @@
--- Part of `claim.lua`: handles suspects, the tasks that were running when a worker died (`core/celery/headers/suspicion.ts`).
--- They are claimed first, but only by a worker that runs few enough other tasks. If all workers are busy, one of them
--- frees slots: it claims nothing else until the suspect fits or another worker has it. The other workers skip the
--- suspect.
+-- Part of `claim.lua`. When a worker dies while it runs several tasks, each of them is a suspect, and reruns with few
+-- or no other tasks to find the cause (`core/celery/headers/suspicion.ts`). Suspects are claimed before other messages,
+-- but only by a worker that runs few enough tasks. If all workers are too busy, one of them is chosen to free slots: it
+-- claims nothing else until it can run the suspect, or until another worker has claimed the suspect. The other workers
+-- skip the suspect.
 
 -- A busy worker that frees slots must renew that role within this time. After that another worker may take it over.
 local FREE_SLOTS_TTL_MS = 10000
 -- Maximum number of messages in one list that are skipped to reach those behind them.
 local MAX_SKIPPED = 100
--- Skipping makes the server copy messages. To limit that cost, the list is closed to busy workers for one millisecond
--- per this many bytes.
+-- Skipping messages makes the server copy them. To limit that cost, busy workers may not claim from the list for a
+-- while afterwards: one millisecond for each `SKIPPED_BYTES_PER_MS` copied, up to `MAX_CLOSED_MS`.
 local SKIPPED_BYTES_PER_MS, MAX_CLOSED_MS = 16384, 10000
 
 -- A message counts as a suspect only while the death that it names is under investigation.

@@ -1,8 +1,8 @@
--- Moves messages to other lists if they are still in theirs. It checks the type of each target first, so that no
--- message is removed and then refused.
+-- Moves messages from one Redis list to other lists. A message that has left the source list meanwhile is skipped. The
+-- script checks the type of each target first, so that no message is removed and then refused.
 --
--- KEYS: their list.
--- ARGV: for each message the new list and its text.
+-- KEYS: the source list.
+-- ARGV: for each message its target list and its text.
 -- Returns the number moved.
 
 local moved = 0

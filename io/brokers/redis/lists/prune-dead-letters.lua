@@ -1,8 +1,8 @@
--- Retains the newest dead letters of a queue, and of those only the ones after a certain time. A dead letter without a
--- time is deleted with the next one that has one. Times are ISO 8601 in UTC, which sort as strings.
+-- Deletes the dead letters of a queue that exceed a maximum number or age, the oldest first. A dead letter without a
+-- timestamp is deleted once a newer one is too old. Times are ISO 8601 in UTC, which sort as strings.
 --
--- KEYS: the dead letters.
--- ARGV: how many to retain, and the time or an empty string.
+-- KEYS: the list of dead letters.
+-- ARGV: how many to retain, and the oldest time to retain or an empty string.
 -- Returns the number deleted.
 
 local before = redis.call('LLEN', KEYS[1])

@@ -1,16 +1,17 @@
--- Finds a dead letter as `remove-entry.lua` does, pushes its message to a queue, and removes the dead letter.
+-- Sends a dead letter again: finds it by its fingerprint, pushes its message to a queue, and removes the dead letter.
 --
--- The message keeps its id and all that its sender wrote. Its counts of deaths and deliveries are reset, or it would
--- immediately become a dead letter again. A failed task gets its retries back, and is no longer marked as redelivered,
--- since its stored failure would make it count as a copy. One header says how often it was sent again, and when it
--- first became a dead letter.
+-- The message keeps its id and all that its sender wrote. Its counts of worker deaths and deliveries are reset, or it
+-- would immediately become a dead letter again. A failed task gets its retries back. It also loses the flag
+-- `redelivered`, because a worker would drop a redelivered message whose failure is already stored. One header says how
+-- often the message was sent again, and when it first became a dead letter.
 --
 -- The message is edited as a string, because it may be too large to load. Its headers follow its body, which is base64,
 -- so unescaped quotes occur only around names and values.
 --
 -- KEYS: the dead letters, the list to push to, and optionally the queue's wake-up list.
--- ARGV: those of `remove-entry.lua`, and optionally a new routing key.
--- Returns the same as `remove-entry.lua`.
+-- ARGV: how many of the oldest dead letters to skip, how many to check, the fingerprint, and optionally a new routing
+-- key.
+-- Returns 1 if it found the dead letter, 0 if the list has more to check, and -1 if it has none.
 
 --include fingerprint.lua
 --include ../wake-worker.lua

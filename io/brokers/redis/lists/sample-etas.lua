@@ -1,5 +1,6 @@
--- Samples the etas of a queue's waiting messages. It reads at even intervals, so that each list counts by its length. A
--- body cannot match the pattern, since base64 contains no quotes.
+-- Samples the etas of a queue's waiting messages, so that the operator can tell whether the backlog is due yet. The
+-- samples are evenly spaced over all lists, so a longer list gets more of them. The script searches each message for
+-- `"eta":` instead of decoding it. The body cannot contain that text, because it is base64.
 --
 -- KEYS: the lists of the queue.
 -- Returns the eta of each sampled message, or an empty string if it has none.

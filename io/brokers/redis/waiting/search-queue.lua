@@ -1,10 +1,11 @@
 -- Searches one page of a queue's Redis list (KEYS[1]), from its oldest message toward its newest, and optionally
 -- deletes the matches. The cursor is the number of messages read so far and the fingerprint of the last one.
--- Workers keep claiming from that end, so the script first locates that message again.
+-- Workers keep removing the oldest messages, which shifts all positions. So the script first locates the cursor's
+-- message again. `search-reply.lua` describes ARGV.
 --
--- Returns the next cursor, and nothing more if the message was not located yet. Otherwise it also returns how many
--- messages of the list and of the queue precede the page, the summaries, the wanted messages, how many could not be
--- dropped, and 1 at the end of the list.
+-- Returns the next cursor, and nothing more if the cursor's message was not located yet. Otherwise it also returns how
+-- many messages of the list and of the queue precede the page, a summary of each message, the matching messages, how
+-- many of those could not be deleted, and 1 at the end of the list.
 --include search-reply.lua
 local list, passed, anchor = KEYS[1], tonumber(ARGV[3]), ARGV[4]
 local length = redis.call('LLEN', list)

@@ -1,10 +1,11 @@
--- Shared code of the scripts that search a queue's waiting, parked (in per-key queues) and scheduled messages for
--- `redis-search.ts`. It summarizes each message that they read as one line (fingerprint, task name, id), and returns
--- the wanted messages. For a drop, which deletes them, it also stores them until their results are written.
+-- Shared code of the scripts with which users search or delete a queue's waiting messages (`redis-search.ts`). Messages
+-- can be large, so a page is read in two calls. The first call returns a one-line summary of each message: its
+-- fingerprint, task name and id. The second call passes back the summaries that match, and gets those messages. In a
+-- drop, the second call also deletes them from the queue. It keeps a copy until their results are written.
 --
 -- ARGV: the key prefix, the queue, the two parts of the cursor, 1 to include fingerprints in the summaries, the name of
--- a drop or an empty string, the maximum number of messages to return, and the summaries of the wanted messages.
--- KEYS: the lists whose messages come before these, as the parked ones do.
+-- a drop or an empty string, the maximum number of messages to return, and the summaries that match.
+-- KEYS: the Redis lists of the queue, for counting the messages that are ahead of the page.
 --include ../../../redis/reserve.lua
 local queue, withFingerprints, dropName, maxMatches = ARGV[2], ARGV[5] == '1', ARGV[6], tonumber(ARGV[7])
 local PAGE, pageBytes = 1000, 1024 * 1024

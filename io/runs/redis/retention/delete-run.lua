@@ -1,6 +1,6 @@
--- Deletes the state of an ended run for the garbage collector. Its 48-bit run id stays reserved while results with that
--- id exist.
--- ARGV, after those of `ended-run.lua`: for how many milliseconds they will, or '' if that is unknown.
+-- Deletes the state of an ended run for the garbage collector. The task ids of its results contain the run's 48-bit id,
+-- so that id stays reserved until the results have expired.
+-- ARGV, after those of `ended-run.lua`: the milliseconds until the last result expires, or '' if that is unknown.
 --include ended-run.lua
 redis.call('UNLINK', head, slots, retained, outbox)
 redis.call('HDEL', index, uid)

@@ -1,13 +1,16 @@
--- The garbage collector's last step in compacting an ended run: marks it as compacted in the namespace's index, and
--- deletes its retained results if it cannot be retried.
--- ARGV, after those of `ended-run.lua`: the revision that its status shows; '1' if the run cannot be retried; and the
--- key of its tombstone if no worker will try to claim a step any more, or else ''.
+-- The garbage collector compacts an ended run by deleting the copies of results that it no longer needs. This is the
+-- last step: it marks the run as compacted in the index of its namespace. If the run cannot be retried, the script also
+-- deletes all results that the run itself retains.
+--
+-- ARGV, after those of `ended-run.lua`: the revision that the run's status shows; '1' if the run cannot be retried; and
+-- the key of the run's tombstone if its TTL may be shortened, or else ''.
 --include ended-run.lua
 if ARGV[5] == '1' then
   redis.call('UNLINK', retained)
   redis.call('HSET', head, 'final', '1')
 end
--- A tombstone is the record of a worker-driven run with only the field `owner` (`io/canvas-runs/redis/write.lua`).
+-- If the operator took the run over from workers that sent each next step, a tombstone tells them to send no more. It
+-- is a hash with only the field `owner` (`io/canvas-runs/redis/write.lua`).
 if ARGV[6] ~= '' and redis.call('HLEN', ARGV[6]) == 1 and redis.call('TTL', ARGV[6]) > TOMBSTONE_SECONDS then
   redis.call('EXPIRE', ARGV[6], TOMBSTONE_SECONDS)
 end

@@ -1,7 +1,8 @@
--- Compacts an ended run: replaces its copies of task results with references to Celery's result keys (`reference.lua`),
--- and extends the TTL of those to that of the run.
--- ARGV, after those of `ended-run.lua`: pairs of a field and the key of its result. Returns how many pairs it has
--- handled.
+-- A run keeps its own copy of task results that Celery's result keys have too. To save memory once the run has ended,
+-- this script replaces each copy with a reference to the result key (`reference.lua`). It extends the TTL of that key,
+-- so that the result lasts as long as the run.
+-- ARGV, after those of `ended-run.lua`: for each copy its field in the run's hash, and the key of its result.
+-- Returns how many of these pairs it has handled.
 --include ended-run.lua
 --include reference.lua
 
