@@ -101,7 +101,7 @@ export const runFields = {
   template: usedTemplateSchema
     .exactOptional()
     .describe(
-      'Instead of an element: the WorkflowTemplate to run, and values for its parameters. Fields of the whole ' +
+      'Instead of a task, chain, group, chord or map: the WorkflowTemplate to run, and values for its parameters. Fields of the whole ' +
         'run may also be set, and override those of the template.',
     ),
 } as const;

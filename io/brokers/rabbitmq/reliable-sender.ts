@@ -84,7 +84,9 @@ function failureOf(message: OutgoingMessage, outcome: Exclude<Fate, 'Taken'>): B
   if (outcome === 'Missing')
     return new BrokerUnavailable(`the queue ${queue} keeps being deleted after it is declared`, { isOfOneQueue: true });
   if (!isTaskMessage(message))
-    return new BrokerUnavailable(`a message for the queue ${queue} is not a task message`, { isRefusal: true });
+    return new BrokerUnavailable(`a message for the queue ${queue} is malformed: it is not a task message`, {
+      isRefusal: true,
+    });
   const full = `the queue ${queue} rejects new messages: it is full (x-max-length)`;
   return new BrokerUnavailable(full, { isOfOneQueue: true });
 }

@@ -7761,7 +7761,7 @@ spec:
                   maxLength: 1500000
                   nullable: true
                 template:
-                  description: 'Instead of an element: the WorkflowTemplate to run, and values for its parameters. Fields of the whole run may also be set, and override those of the template.'
+                  description: 'Instead of a task, chain, group, chord or map: the WorkflowTemplate to run, and values for its parameters. Fields of the whole run may also be set, and override those of the template.'
                   type: object
                   properties:
                     name:
