@@ -1,3 +1,5 @@
+// The inputs of `settle`, which decides what a worker stores, sends and acknowledges when a task has ended.
+
 /** What `settle` needs from its worker: the time, new ids, and the registered tasks. Passing them in keeps it pure. */
 export interface SettleContext {
   readonly nowMs: number;
@@ -5,7 +7,7 @@ export interface SettleContext {
   readonly newId: () => string;
   /** How many positional arguments a task of this worker takes; undefined for a task that it does not know. */
   readonly arityOf: (task: string) => number | undefined;
-  /** The sending defaults of a task that is registered with this worker. Default: none for any task. */
+  /** The default options for sending a task that this worker has registered. Default: none for any task. */
   readonly defaultsOf?: (task: string) => SendingDefaults | undefined;
   /** The sender's name in published messages. */
   readonly origin: string;

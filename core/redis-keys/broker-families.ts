@@ -153,7 +153,7 @@ export const workerFamilies: readonly KeyFamily[] = [
     keys: ['arp:w:<worker>', 'arp:rest:<pod>', 'arp:early:*', 'arp:void:<worker>'],
     holds:
       "A worker's lease (proof that it is alive), the flag that tells it to take no more tasks, the messages " +
-      'that it acknowledged early, and its cancelled requests for messages',
+      'that it acknowledged early, and its polls that timed out, which Redis must ignore if they arrive late',
     owner: 'a worker',
     lifetime: '10 s to an hour after the last renewal',
     cap: 'four keys for each worker',

@@ -12,9 +12,9 @@ const messages = {
     `the app's worker_pool overrides spec.celery.pool, as in Celery, so the workers run ${types.join(', ')}: ` +
     'set spec.celery.pool to that value, or remove worker_pool from the app',
   SettingsDormant: (names) =>
-    `without task_acks_late in the app, ${names.join(', ')} will have no effect, even though the pool ` +
-    `acknowledges late; a task that times out or loses its process runs once, as on the app's own workers: to ` +
-    'have it run again, set task_acks_late = True',
+    `without task_acks_late in the app, ${names.join(', ')} will have no effect, as on a plain Celery worker: a ` +
+    'task that times out or loses its process is not run again, although the pool does requeue the tasks of a pod ' +
+    'that dies; to have such a task run again, set task_acks_late = True',
   SettingsUnknown: (names) =>
     `the app sets ${names.join(', ')}, which Arpeggio does not recognize and leaves unchanged: if these are ` +
     'meant as Celery settings, check the spelling',

@@ -46,7 +46,7 @@ export const pastWorkflowSchema = z
     cost: costSchema
       .describe(
         'The worker time and GPU time that the Workflow used, in seconds. Absent if no worker has recorded its ' +
-          'tasks. Lists omit the steps.',
+          'tasks. The cost of each step is included only when the object is read by name.',
       )
       .exactOptional(),
     failures: z
