@@ -117,7 +117,7 @@ spec:
                   maxLength: 253
                   pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
                 queueName:
-                  description: The name of the queue in the broker, as Celery clients use it. The default is the name of this object. It may contain any characters except , * ? $ " and the backslash.
+                  description: The name of the queue in the broker, as Celery clients use it. The default is the name of this object. It must not contain a comma, a backslash, a double quote, *, ? or $.
                   type: string
                   minLength: 1
                   maxLength: 200
@@ -190,7 +190,7 @@ spec:
                       format: int64
                       nullable: true
                     x-single-active-consumer:
-                      description: If true, only one worker at a time receives messages. With perKey or unique, this does not apply to Celery workers.
+                      description: If true, only one worker at a time receives messages. This does not apply to Celery workers if spec.perKey or spec.unique is set.
                       type: boolean
                       nullable: true
                     x-queue-type:
@@ -235,7 +235,7 @@ spec:
                   x-kubernetes-list-type: set
                   nullable: true
                 retry:
-                  description: The retry policy for tasks of Workflows that have no retry of their own. Tasks from other Celery clients keep Celery's own retries.
+                  description: The retry policy for tasks of Workflows that do not set their own `retry` field. Tasks from other Celery clients keep Celery's own retries.
                   type: object
                   properties:
                     maxRetries:
@@ -262,11 +262,11 @@ spec:
                           message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                     jitter:
-                      description: Whether each wait is shortened at random by up to half, so that many retries do not start together. The default is true.
+                      description: Whether each wait is shortened at random by up to half, to spread out retries. The default is true.
                       type: boolean
                       nullable: true
                     for:
-                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For your own classes, Celery workers report only the exact class, not its base classes.'
+                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For exceptions that your code defines, name the exact class: Celery workers do not report their base classes.'
                       minItems: 1
                       maxItems: 64
                       type: array
@@ -300,7 +300,7 @@ spec:
                       type: string
                       maxLength: 255
                       pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)( +\| +(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*))*$
-                      description: 'Where to find the key, the value by which tasks are grouped, in each message. Examples: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for the name of the task. With alternatives such as kwargs.tenant | args[0], the first that has a value is used. Messages that have no value there form one group, to which the perKey limits do not apply. Messages whose arguments cannot be read, such as pickled ones, form one group to which they do apply.'
+                      description: 'Where to find the key, the value by which tasks are grouped, in each message. Examples: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or `task` to group by task name. With alternatives such as kwargs.tenant | args[0], the first that has a value is used. Messages that lack the key form one group, which is exempt from the perKey limits. Messages whose arguments cannot be read, such as pickled ones, form another group, which is limited like one key.'
                     maxInFlight:
                       description: The maximum number of tasks with the same value of perKey.key, such as the same tenant, that workers may process at once. With 1, they run one at a time.
                       type: integer
@@ -315,7 +315,7 @@ spec:
                       pattern: ^(\d*[1-9]\d*(\.\d+)?|0+\.\d*[1-9]\d*)(\/[smh])?$
                       nullable: true
                     strictOrder:
-                      description: 'If true, tasks with the same value of perKey.key run strictly in order: each waits until the previous one has finished, including its retries and their countdowns. Needs maxInFlight: 1.'
+                      description: 'If true, tasks with the same value of perKey.key run strictly in order: each waits until the previous one has finished, including its retries and their countdowns. Needs perKey.maxInFlight: 1.'
                       type: boolean
                       nullable: true
                   required:
@@ -340,7 +340,7 @@ spec:
                           - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
                             message: must be a task name without * ? [ ] or leading or trailing spaces
                       key:
-                        description: The part of a call that is compared to find duplicates, such as kwargs.order_id, args[0].user.id or headers.tenant. By default all arguments are compared. A call that has no value there is never treated as a duplicate. If the queue also sets perKey, duplicates must have the same value of perKey.key too.
+                        description: The part of a call that is compared to find duplicates, such as kwargs.order_id, args[0].user.id or headers.tenant. By default all arguments are compared. A call that lacks this part is never treated as a duplicate. If the queue also sets perKey, duplicates must have the same value of perKey.key too.
                         type: string
                         maxLength: 255
                         pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)( +\| +(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*))*$
@@ -365,7 +365,7 @@ spec:
                           - First
                           - Last
                       debounce:
-                        description: A call is delayed until no equal call of the task has arrived for this duration, such as 30s.
+                        description: A quiet period, such as 30s. A call is delayed until no equal call has arrived for this long.
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
@@ -373,7 +373,7 @@ spec:
                             message: must be a duration like 90s, 1h30m or 7d
                         nullable: true
                       maxDelay:
-                        description: The maximum total time that debounce may delay a call. The default is 10 times debounce.
+                        description: The maximum total time by which the field `debounce` may delay a call. The default is 10 times that field's value.
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
@@ -395,16 +395,16 @@ spec:
                   type: string
                   maxLength: 8
                   pattern: ^[1-9][0-9]{0,5}(Ki|Mi|Gi)$
-                  description: With perKey or unique, waiting messages are moved to per-key queues in Redis. This field limits their total size, such as 64Mi or 1Gi. Further messages stay in RabbitMQ, in order. At this limit, with either broker, the operator holds back tasks of Workflows as it does for a queue without perKey or unique. The default is 192Mi.
+                  description: If spec.perKey or spec.unique is set, waiting messages are moved to per-key queues in Redis. This field limits their total size, such as 64Mi or 1Gi. Further messages stay in RabbitMQ, in order. At this limit, with either broker, the operator sends tasks of Workflows only when a worker can start them soon, as on any other queue. The default is 192Mi.
                   nullable: true
                 etaWaitsIn:
-                  description: 'Where a message waits for its eta or countdown. Redis, the default: in Redis, where it needs no pod. Worker: in the memory of a worker, as in Celery, where it bypasses paused and rateLimit. A change to Worker returns all scheduled messages to the queue.'
+                  description: 'Where a message waits for its eta or countdown. Redis, the default: in Redis, where it needs no pod. Worker: in the memory of a worker, as in Celery, so spec.paused and spec.rateLimit do not apply to the message. A change to Worker returns all scheduled messages to the queue.'
                   type: string
                   enum:
                     - Redis
                     - Worker
                 inFlightRecord:
-                  description: 'Only for Celery pools on RabbitMQ: when a worker writes to Redis that it is running a task. Batched, the default: a busy worker writes every 50 ms, so a worker crash or a duplicate delivery in that time may go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces the pods of the Celery pools that serve the queue.'
+                  description: 'Only for Celery pools on RabbitMQ: when a worker records its running tasks in Redis. Batched, the default: a busy worker writes every 50 ms, so a worker crash or a duplicate delivery in that time may go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces the pods of the Celery pools that serve the queue.'
                   type: string
                   enum:
                     - Batched
@@ -457,7 +457,7 @@ spec:
                   type: object
                   properties:
                     maxRunning:
-                      description: How many canvases from this queue may run at once. Further messages wait in the queue. If tasks of a running canvas send further canvases, one of those at a time may run without counting towards the limit. Runs that only wait for a countdown or an eta do not count. Without this field, all canvases start immediately, but at most 100 unfinished ones have a Workflow object (1000 if workflowAfter is set). The others get their Workflow later.
+                      description: How many canvases from this queue may run at once. Further messages wait in the queue. To prevent deadlock, each running canvas may have one child canvas (sent by its tasks) running beyond the limit. Runs that only wait for a countdown or an eta do not count. Without this field, all canvases start immediately, but at most 100 unfinished ones have a Workflow object (1000 if workflowAfter is set). The others get their Workflow later.
                       type: integer
                       minimum: 1
                       maximum: 10000
@@ -479,13 +479,13 @@ spec:
                           message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                     driver:
-                      description: 'Who sends the tasks of a small canvas (at most 32 elements) that runs without a Workflow object; see workflowAfter. With Workers, the default, each worker sends the next step as in Celery, so runs continue while the operator is down. With Operator, the operator sends every step: it restores runs after a loss of Redis data, shares workers equally between teams (the label arpeggio.dev/team), and records every run in the history. A queue with maxRunning always uses Operator.'
+                      description: 'Whether the workers or the operator send the tasks of a small canvas (at most 32 elements). Applies only while the canvas has no Workflow object; see canvases.workflowAfter. With Workers, the default, each worker sends the next step as in Celery, so runs continue while the operator is down. With Operator, the operator sends every step: it restores runs after a loss of Redis data, shares workers equally between teams (the label arpeggio.dev/team), and records every run in the history. A queue with maxRunning always uses Operator.'
                       type: string
                       enum:
                         - Workers
                         - Operator
                     workflowAfter:
-                      description: If set, a canvas from this queue starts without a Workflow object, and its state is stored only in Redis. A Workflow is created for it when its tasks have run for this long, such as 10s, when it fails, or when you run kubectl arpeggio promote. Time in a queue does not count. Without this field, each canvas gets a Workflow.
+                      description: If set, a canvas from this queue starts without a Workflow object, and its state is stored only in Redis. The value is a duration, such as 10s. The Workflow is created when the tasks have run for that long, when the canvas fails, or when you run kubectl arpeggio promote. Time in a queue does not count. Without this field, each canvas gets a Workflow.
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
@@ -544,7 +544,7 @@ spec:
                         type: string
                         maxLength: 64
                         format: date-time
-                        description: When status last changed.
+                        description: When the status of this condition last changed.
                       observedGeneration:
                         description: The metadata.generation that this condition describes. If the object has a newer one, the condition is out of date.
                         type: integer
@@ -568,7 +568,7 @@ spec:
                   type: string
                   maxLength: 253
                 movedFrom:
-                  description: The broker queues that this TaskQueue used before spec.connection or spec.queueName changed. No pool serves them. An empty one is listed for an hour after the change.
+                  description: The broker queues that this TaskQueue used before spec.connection or spec.queueName changed. No pool serves them. A queue that is empty stays listed until an hour after the change.
                   maxItems: 8
                   type: array
                   items:
@@ -605,31 +605,31 @@ spec:
                   maximum: 2147483647
                   format: int64
                 parked:
-                  description: 'With perKey or unique: how many of the waiting messages are in per-key queues in Redis, including duplicates that were merged into an equal call. Absent while it is not known.'
+                  description: 'With spec.perKey or spec.unique: how many of the waiting messages are in per-key queues in Redis, including duplicates that were merged into an equal call. Absent while it is not known.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 startable:
-                  description: 'With perKey or unique: how many of the tasks that wait in per-key queues could start within 10 s under the per-key limits. With more than 100 keys, the number is an estimate.'
+                  description: 'With spec.perKey or spec.unique: how many of the tasks that wait in per-key queues could start within 10 s under the per-key limits. With more than 100 keys, the number is an estimate.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 merged:
-                  description: 'With spec.unique: how many duplicate task calls were merged into an equal call since the queue''s perKey and unique rules were set.'
+                  description: 'With spec.unique: how many duplicate task calls were merged into an equal call since spec.perKey and spec.unique of the queue were set.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 missingKey:
-                  description: How many messages lacked the value, such as kwargs.tenant, that spec.perKey.key or spec.unique[].key names, since those rules last changed. Such messages bypass the limits of perKey, and are not deduplicated. Absent if there were none.
+                  description: 'How many messages lacked their key: the value at the path in spec.perKey.key or spec.unique[].key, such as kwargs.tenant. Counted since those rules last changed. Such messages bypass the limits of perKey, and are not deduplicated. Absent if there were none.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 keyed:
-                  description: How many messages were checked for the value that spec.perKey.key or spec.unique[].key names, since those rules last changed. status.missingKey counts the ones that lacked it, and this field is present only together with it.
+                  description: How many messages were checked for a key (the value at the path in spec.perKey.key or spec.unique[].key) since those rules last changed. Present only together with status.missingKey, which counts those without a key.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -653,7 +653,7 @@ spec:
                         type: integer
                         minimum: 0
                         maximum: 2147483647
-                        description: How many equal calls were not deduplicated since a call of this task last was.
+                        description: How many equal calls of this task in a row were not deduplicated.
                         format: int64
                     required:
                       - task
@@ -667,7 +667,7 @@ spec:
                   maximum: 2147483647
                   format: int64
                 dead:
-                  description: 'Dead letters: messages that will never run, because they cannot be read or have killed their workers repeatedly. Each is kept with the reason. Absent while it is not known.'
+                  description: 'The number of dead letters: messages that were set aside because they cannot be read or have killed their workers repeatedly, and messages of failed tasks if spec.deadLetters.keepFailed is true. Each is kept with the reason. Absent while it is not known.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -694,11 +694,11 @@ spec:
                   type: string
                   maxLength: 20
                 rateOut:
-                  description: How many tasks left the queue, consumed by workers or withdrawn, per minute (5/m) or per second (12/s), over the last minute. The rate is updated when other counts in status change, and otherwise once a minute. It is absent in the same cases as status.oldestSince.
+                  description: How many tasks left the queue (consumed by workers, or removed without running), per minute (5/m) or per second (12/s), over the last minute. The rate is updated when other counts in status change, and otherwise once a minute. It is absent in the same cases as status.oldestSince.
                   type: string
                   maxLength: 20
                 rateTaken:
-                  description: The rate at which workers consumed tasks over the last minute. Present only if other tasks were withdrawn or dropped in that minute; otherwise see rateOut.
+                  description: The rate at which workers consumed tasks over the last minute. Present only if other tasks were withdrawn or dropped in that minute; otherwise it equals status.rateOut.
                   type: string
                   maxLength: 20
                 workers:

@@ -191,7 +191,7 @@ spec:
                           type: object
                           properties:
                             requests:
-                              description: 'The resources reserved for each worker on its node, such as cpu: 500m and memory: 1Gi.'
+                              description: 'The resources reserved for the container on its node, such as cpu: 500m and memory: 1Gi.'
                               type: object
                               additionalProperties:
                                 anyOf:
@@ -202,7 +202,7 @@ spec:
                               maxProperties: 32
                               nullable: true
                             limits:
-                              description: The maximum resources that each worker may use.
+                              description: The maximum resources that the container may use.
                               type: object
                               additionalProperties:
                                 anyOf:
@@ -229,13 +229,13 @@ spec:
                             type: object
                             properties:
                               key:
-                                description: The key of the taint. With operator Exists, leave it out to match every taint.
+                                description: 'The key of the taint. To match every taint, leave it out and set operator: Exists.'
                                 type: string
                                 minLength: 1
                                 maxLength: 317
                                 nullable: true
                               operator:
-                                description: How key and value are compared. The default is Equal.
+                                description: Equal, the default, matches a taint with this key and value. Exists matches any value.
                                 type: string
                                 enum:
                                   - Exists
@@ -395,7 +395,7 @@ spec:
                   type: object
                   properties:
                     requests:
-                      description: 'The resources reserved for each worker on its node, such as cpu: 500m and memory: 1Gi.'
+                      description: 'The resources reserved for the container on its node, such as cpu: 500m and memory: 1Gi.'
                       type: object
                       additionalProperties:
                         anyOf:
@@ -406,7 +406,7 @@ spec:
                       maxProperties: 32
                       nullable: true
                     limits:
-                      description: The maximum resources that each worker may use.
+                      description: The maximum resources that the container may use.
                       type: object
                       additionalProperties:
                         anyOf:
@@ -433,13 +433,13 @@ spec:
                     type: object
                     properties:
                       key:
-                        description: The key of the taint. With operator Exists, leave it out to match every taint.
+                        description: 'The key of the taint. To match every taint, leave it out and set operator: Exists.'
                         type: string
                         minLength: 1
                         maxLength: 317
                         nullable: true
                       operator:
-                        description: How key and value are compared. The default is Equal.
+                        description: Equal, the default, matches a taint with this key and value. Exists matches any value.
                         type: string
                         enum:
                           - Exists
@@ -502,7 +502,7 @@ spec:
                                             - DoesNotExist
                                             - Gt
                                             - Lt
-                                          description: How the label is compared with values.
+                                          description: How the label is compared with the list in `values`.
                                         values:
                                           description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                           maxItems: 256
@@ -556,7 +556,7 @@ spec:
                                             - DoesNotExist
                                             - Gt
                                             - Lt
-                                          description: How the label is compared with values.
+                                          description: How the label is compared with the list in `values`.
                                         values:
                                           description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                           maxItems: 256
@@ -616,7 +616,7 @@ spec:
                                             - NotIn
                                             - Exists
                                             - DoesNotExist
-                                          description: How the label is compared with values.
+                                          description: How the label is compared with the list in `values`.
                                         values:
                                           description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                           maxItems: 256
@@ -685,7 +685,7 @@ spec:
                                                 - NotIn
                                                 - Exists
                                                 - DoesNotExist
-                                              description: How the label is compared with values.
+                                              description: How the label is compared with the list in `values`.
                                             values:
                                               description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                               maxItems: 256
@@ -754,7 +754,7 @@ spec:
                                             - NotIn
                                             - Exists
                                             - DoesNotExist
-                                          description: How the label is compared with values.
+                                          description: How the label is compared with the list in `values`.
                                         values:
                                           description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                           maxItems: 256
@@ -823,7 +823,7 @@ spec:
                                                 - NotIn
                                                 - Exists
                                                 - DoesNotExist
-                                              description: How the label is compared with values.
+                                              description: How the label is compared with the list in `values`.
                                             values:
                                               description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                               maxItems: 256
@@ -912,7 +912,7 @@ spec:
                                     - NotIn
                                     - Exists
                                     - DoesNotExist
-                                  description: How the label is compared with values.
+                                  description: How the label is compared with the list in `values`.
                                 values:
                                   description: The label values to compare with. Leave this out for the operators Exists and DoesNotExist.
                                   maxItems: 256
@@ -1029,7 +1029,7 @@ spec:
                         maxLength: 32768
                         nullable: true
                       valueFrom:
-                        description: Where the value comes from. Set either this or value.
+                        description: Where the value comes from. Cannot be combined with the field `value`.
                         type: object
                         properties:
                           secretKeyRef:
@@ -1108,7 +1108,7 @@ spec:
                     - name
                   nullable: true
                 envFrom:
-                  description: ConfigMaps and Secrets whose keys become environment variables. A variable in env overrides them.
+                  description: ConfigMaps and Secrets whose keys become environment variables. A variable in spec.env overrides them.
                   maxItems: 32
                   type: array
                   items:
@@ -1174,7 +1174,7 @@ spec:
                             message: 'is not a valid volume name: use only lowercase letters, digits and -, with a letter or digit at both ends'
                           - rule: '!(self in [''tmp'', ''connection'']) && !self.startsWith(''arpeggio-'')'
                             message: is reserved for the operator's own volumes; choose another name
-                        description: Name of the volume in the pod.
+                        description: Name of the volume in the pod. The names tmp and connection, and the prefix arpeggio-, are reserved.
                       mountPath:
                         type: string
                         minLength: 2
@@ -1184,7 +1184,7 @@ spec:
                             message: is not a valid mount path; use an absolute path, such as /models
                           - rule: '!self.matches(''^/(proc|sys|etc/arpeggio)(/|$)'')'
                             message: is reserved for the system or the operator; choose another path
-                        description: The path at which the worker mounts the volume, such as /models. A volume at /tmp or /dev/shm replaces the one that the operator adds.
+                        description: The path at which the worker mounts the volume, such as /models. A volume at /tmp or /dev/shm replaces the default volume there. /proc, /sys and /etc/arpeggio are reserved.
                       subPath:
                         description: A folder or file within the volume, instead of the whole volume.
                         type: string
@@ -1622,7 +1622,7 @@ spec:
                       message: two volumes have the same mountPath; give each a folder of its own
                   nullable: true
                 ports:
-                  description: Named ports of the workers, such as that of the app's own metrics. The pod of celery.beat has none.
+                  description: Named ports of the worker container, such as a port on which your app serves metrics. They are not added to the Celery beat pod.
                   maxItems: 16
                   type: array
                   items:
@@ -1661,7 +1661,7 @@ spec:
                       message: 'two ports have the same containerPort and protocol: remove one'
                   nullable: true
                 livenessProbe:
-                  description: A liveness probe for the worker container. If it fails, the worker finishes its tasks and restarts. The probe must also pass while the worker is not consuming tasks. With runtime Celery, probing begins when the worker is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.
+                  description: A liveness probe for the worker container. If it fails, the worker finishes its tasks and restarts. The probe must also pass while the worker is not consuming tasks. With runtime Celery, probing begins when the worker is online, and the Celery beat pod is not probed. With runtime TypeScript, this probe replaces the worker's default liveness probe.
                   type: object
                   properties:
                     exec:
@@ -1820,7 +1820,7 @@ spec:
                         x-kubernetes-validations:
                           - rule: self != 'worker'
                             message: is the name of the worker's container; choose another
-                        description: Name of the container in the pod.
+                        description: Name of the container in the pod. The name `worker` is reserved.
                       image:
                         type: string
                         minLength: 1
@@ -1868,7 +1868,7 @@ spec:
                               maxLength: 32768
                               nullable: true
                             valueFrom:
-                              description: Where the value comes from. Set either this or value.
+                              description: Where the value comes from. Cannot be combined with the field `value`.
                               type: object
                               properties:
                                 secretKeyRef:
@@ -2002,7 +2002,7 @@ spec:
                         type: object
                         properties:
                           requests:
-                            description: 'The resources reserved for each worker on its node, such as cpu: 500m and memory: 1Gi.'
+                            description: 'The resources reserved for the container on its node, such as cpu: 500m and memory: 1Gi.'
                             type: object
                             additionalProperties:
                               anyOf:
@@ -2013,7 +2013,7 @@ spec:
                             maxProperties: 32
                             nullable: true
                           limits:
-                            description: The maximum resources that each worker may use.
+                            description: The maximum resources that the container may use.
                             type: object
                             additionalProperties:
                               anyOf:
@@ -2066,7 +2066,7 @@ spec:
                             - mountPath
                         nullable: true
                       startupProbe:
-                        description: 'Only for a sidecar: the containers after it start when this probe has succeeded.'
+                        description: 'Only for sidecars: later containers of the pod start only after this probe has succeeded.'
                         type: object
                         properties:
                           exec:
@@ -2147,7 +2147,7 @@ spec:
                         x-kubernetes-validations:
                           - rule: self != 'worker'
                             message: is the name of the worker's container; choose another
-                        description: Name of the container in the pod.
+                        description: Name of the container in the pod. The name `worker` is reserved.
                       image:
                         type: string
                         minLength: 1
@@ -2195,7 +2195,7 @@ spec:
                               maxLength: 32768
                               nullable: true
                             valueFrom:
-                              description: Where the value comes from. Set either this or value.
+                              description: Where the value comes from. Cannot be combined with the field `value`.
                               type: object
                               properties:
                                 secretKeyRef:
@@ -2329,7 +2329,7 @@ spec:
                         type: object
                         properties:
                           requests:
-                            description: 'The resources reserved for each worker on its node, such as cpu: 500m and memory: 1Gi.'
+                            description: 'The resources reserved for the container on its node, such as cpu: 500m and memory: 1Gi.'
                             type: object
                             additionalProperties:
                               anyOf:
@@ -2340,7 +2340,7 @@ spec:
                             maxProperties: 32
                             nullable: true
                           limits:
-                            description: The maximum resources that each worker may use.
+                            description: The maximum resources that the container may use.
                             type: object
                             additionalProperties:
                               anyOf:
@@ -2393,7 +2393,7 @@ spec:
                             - mountPath
                         nullable: true
                       startupProbe:
-                        description: 'Only for a sidecar: the containers after it start when this probe has succeeded.'
+                        description: 'Only for sidecars: later containers of the pod start only after this probe has succeeded.'
                         type: object
                         properties:
                           exec:
@@ -2475,7 +2475,7 @@ spec:
                   maximum: 1000
                   format: int64
                 prefetch:
-                  description: 'Celery''s worker_prefetch_multiplier: how many tasks a Celery worker reserves for each task that it can run at once, including the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait behind long ones. The default is the smallest value that works well with the Celery version of the image.'
+                  description: 'Celery''s worker_prefetch_multiplier: a Celery worker reserves up to spec.concurrency times this many tasks, including the running ones. More than 1 is faster for tasks of milliseconds, but short tasks may then wait behind long ones. The default is the smallest value that works well with the Celery version of the image.'
                   type: integer
                   minimum: 1
                   maximum: 1000
@@ -2488,7 +2488,7 @@ spec:
                     - Late
                     - Early
                 ownProcess:
-                  description: If true, a TypeScript worker runs each task in a process instead of a thread. A crash of native code then fails only that task, and a time limit also kills its child processes. The task options inline and ownProcess override this.
+                  description: If true, a TypeScript worker runs each task in a process instead of a thread. A crash of native code then fails only that task, and a time limit also kills its child processes. A task can override this with its option `inline` or `ownProcess`.
                   type: boolean
                   nullable: true
                 maxTasksPerChild:
@@ -2499,7 +2499,7 @@ spec:
                   format: int64
                   nullable: true
                 maxMemoryPerChild:
-                  description: Replaces a thread of a TypeScript worker whose JavaScript objects and buffers use more memory than this, such as 500Mi. For a process, all its memory counts. It finishes its task first. With runtime Celery, write celery.maxMemoryPerChild.
+                  description: Replaces a thread of a TypeScript worker whose JavaScript objects and buffers use more memory than this, such as 500Mi. If tasks run in processes, all memory of a process counts. The running task finishes first. With runtime Celery, write celery.maxMemoryPerChild.
                   type: string
                   maxLength: 20
                   x-kubernetes-validations:
@@ -2514,7 +2514,7 @@ spec:
                     - All
                     - None
                 autoscaling:
-                  description: Lets the operator choose the number of pods from the depth of the queues. Set either this or replicas.
+                  description: Lets the operator choose the number of pods from the depth of the queues. Cannot be combined with spec.replicas.
                   type: object
                   properties:
                     minReplicas:
@@ -2538,7 +2538,7 @@ spec:
                       maximum: 10000
                       format: int64
                     targetWait:
-                      description: How long a task may wait for a free worker, such as 30s. The operator measures how long tasks take, and computes tasksPerSlot, and so the number of pods, from that. The start of a new pod adds to the wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses tasksPerSlot 1.
+                      description: How long a task may wait for a free worker, such as 30s. The operator measures how long tasks take, and computes the tasksPerSlot that meets this target. The startup time of a new pod comes on top of this wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses tasksPerSlot 1.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
                           message: must be a duration like 90s, 1h30m or 7d
@@ -2549,7 +2549,7 @@ spec:
                       nullable: true
                     scaleDownDelay:
                       default: 60s
-                      description: How long the load must stay low before pods are removed, such as 30s or 10m. The delay is at least a second. Idle pods are removed then, and busy pods when they have finished. Scaling up never waits.
+                      description: How long the load must stay low before pods are removed, such as 30s or 10m. The delay is at least a second. After it, idle pods are removed immediately, and busy pods when their tasks have finished. Scaling up never waits.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
                           message: must be a duration like 90s, 1h30m or 7d
@@ -2558,7 +2558,7 @@ spec:
                       type: string
                       maxLength: 32
                     idleTimeout:
-                      description: How long one pod stays after the last task, such as 30m. Use it for pods that take minutes to start. The default is the value of scaleDownDelay.
+                      description: How long the last pod is kept after the last task has ended, such as 30m. Use it for pods that take minutes to start. The default is the value of scaleDownDelay.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
                           message: must be a duration like 90s, 1h30m or 7d
@@ -2568,7 +2568,7 @@ spec:
                       maxLength: 32
                       nullable: true
                     startAhead:
-                      description: Starts pods early so that they are ready for expected work, and keeps a pod that will be needed again shortly. The value, such as 10m, is the maximum time, including startup, that a pod waits for work that does not arrive. Use at least twice status.podStart.usual. Work is predicted from timers, delayed messages, schedules, and the step times of earlier Workflow runs. By default pods start only for work that is due.
+                      description: Starts pods early so that they are ready for expected work, and keeps a pod that will be needed again shortly. The value, such as 10m, limits how long a pod is reserved for expected work, including its startup time. Use at least twice status.podStart.usual. Work is predicted from timers, delayed messages, schedules, and the step times of earlier Workflow runs. By default pods start only for work that is due.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
                           message: must be a duration like 90s, 1h30m or 7d
@@ -2586,7 +2586,7 @@ spec:
                       message: 'give either targetWait or tasksPerSlot: with targetWait, the operator computes the tasks for each slot'
                   nullable: true
                 replicas:
-                  description: A fixed number of pods. kubectl scale sets this field. Without replicas and autoscaling, the pool has 1 pod. When the number is lowered, idle pods are removed first.
+                  description: A fixed number of pods. kubectl scale sets this field. If neither this field nor spec.autoscaling is set, the pool has 1 pod. When the number is lowered, idle pods are removed first.
                   type: integer
                   minimum: 0
                   maximum: 10000
@@ -2657,15 +2657,15 @@ spec:
                   minimum: 0
                   format: int64
                 keyRulesVersion:
-                  description: 'Present while the pool''s workers are too old for some options of the TaskQueue fields perKey and unique. 0: the workers are older than Arpeggio 0.4.0 and support none of them. 1: the workers are Arpeggio 0.4.0.'
+                  description: 'Present while the pool''s workers are too old for some options of a TaskQueue''s spec.perKey and spec.unique. 0: the workers are older than Arpeggio 0.4.0 and support none of them. 1: the workers are Arpeggio 0.4.0.'
                   type: integer
                   minimum: 0
                   format: int64
                 continuesCanvases:
-                  description: Whether the pool's workers can send the next task of a small Celery canvas (at most 32 elements) themselves, without the operator. This needs workers of Arpeggio 0.5.0. Absent until a worker has run with the pool's image. Unless it is true, the operator sends every step of a canvas that uses one of the pool's queues.
+                  description: Whether the pool's workers can send the next task of a small Celery canvas (at most 32 elements) themselves, without the operator. This needs workers of Arpeggio 0.5.0. Absent until a worker has run with the pool's image. While this field is false or absent, the operator sends every step of canvases that use the pool's queues.
                   type: boolean
                 rolledOutGeneration:
-                  description: 'The latest metadata.generation that was fully rolled out: the pool was ready and had no older pods. While it is the current generation, starting pods are due to scaling, not to a rollout.'
+                  description: 'The latest metadata.generation that was fully rolled out: the pool was ready and had no older pods. If it equals metadata.generation, any pods that are starting were added by scaling, not by a rollout.'
                   type: integer
                   minimum: 0
                   format: int64
@@ -2705,7 +2705,7 @@ spec:
                         type: string
                         maxLength: 64
                         format: date-time
-                        description: When status last changed.
+                        description: When the status of this condition last changed.
                       observedGeneration:
                         description: The metadata.generation that this condition describes. If the object has a newer one, the condition is out of date.
                         type: integer
@@ -2835,7 +2835,7 @@ spec:
                           work:
                             type: string
                             maxLength: 400
-                            description: A description of the expected work, such as train of Workflow nightly-1.
+                            description: A description of the expected work, such as "train of Workflow nightly-1" for the step named train.
                           workflow:
                             description: The Workflow whose step is expected, if there is one.
                             type: string
@@ -2864,7 +2864,7 @@ spec:
                             description: True if the pods that are reserved for this expected work already existed, and would otherwise have been removed.
                             type: boolean
                           spent:
-                            description: How long pods were reserved for this work earlier. This counts towards the time limit in autoscaling.startAhead.
+                            description: The total time of earlier pod reservations for this expected work. This counts towards the time limit in autoscaling.startAhead.
                             type: string
                             maxLength: 32
                         required:
@@ -2975,7 +2975,7 @@ spec:
                           - sent
                           - missed
                       x-kubernetes-list-type: atomic
-                      description: The schedule entries, sorted by name. If there are more than 200, those with errors, failures or missed runs take priority, then those that are due soonest.
+                      description: The schedule entries, sorted by name. The list is limited to 200. Entries with errors, failures or missed runs are chosen first, then those that are due soonest.
                   required:
                     - entryCount
                     - entries

@@ -114,7 +114,7 @@ spec:
                   description: The parameters that each run can set.
                   nullable: true
                 task:
-                  description: The name of a single task. Write it exactly as the workers registered it. Set the other task fields next to this field.
+                  description: The name of a single task. Write it exactly as the workers registered it. Options such as `args` and `queue` go next to this field.
                   type: string
                   maxLength: 255
                   x-kubernetes-validations:
@@ -122,20 +122,20 @@ spec:
                       message: must be a task name without * ? [ ] or leading or trailing spaces
                   nullable: true
                 args:
-                  description: 'Positional arguments: any JSON. The result of the previous step comes before them, unless immutable is true.'
+                  description: 'Positional arguments: any JSON. The result of the previous step comes before them, unless `immutable` is true.'
                   x-kubernetes-preserve-unknown-fields: true
                 kwargs:
-                  description: 'Keyword arguments: any JSON for each.'
+                  description: 'Keyword arguments: any JSON.'
                   x-kubernetes-preserve-unknown-fields: true
                 immutable:
                   description: Celery's .si(). If true, the task gets only its own arguments, not the result of the previous step.
                   type: boolean
                   nullable: true
                 queue:
-                  description: The TaskQueue for the task. It must be in this namespace. If unset, spec.routes of the TaskQueues decide, and then spec.defaultQueue.
+                  description: The TaskQueue for the task. It must be in this namespace. If unset, the routes of the TaskQueues decide, or else the Workflow's spec.defaultQueue.
                   x-kubernetes-preserve-unknown-fields: true
                 priority:
-                  description: From 0 to 9, where 9 is the most urgent. This applies to every broker. If unset, the task is sent as Celery sends a task without a priority.
+                  description: From 0 to 9, where 9 is the most urgent. This applies to every broker. If unset, the task is sent without a priority, as in Celery.
                   x-kubernetes-preserve-unknown-fields: true
                 countdown:
                   description: A delay, such as 90s. It counts from when the task could otherwise start. The task waits in the operator, not in a worker.
@@ -147,7 +147,7 @@ spec:
                   description: The latest time the task may start. Write a timestamp, or a duration that counts from when the task becomes due. If no worker has started the task by then, it fails with Expired.
                   x-kubernetes-preserve-unknown-fields: true
                 retry:
-                  description: Retries the task if it fails. Without this field, the task runs again only if it was lost with its worker.
+                  description: Retries the task if it fails. If unset, the task runs again only if it was lost with its worker.
                   type: object
                   properties:
                     maxRetries:
@@ -160,10 +160,10 @@ spec:
                       description: The longest wait between two attempts. The default is 10m.
                       x-kubernetes-preserve-unknown-fields: true
                     jitter:
-                      description: Whether each wait is shortened at random by up to half, so that many retries do not start together. The default is true.
+                      description: Whether each wait is shortened at random by up to half, to spread out retries. The default is true.
                       x-kubernetes-preserve-unknown-fields: true
                     for:
-                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For your own classes, Celery workers report only the exact class, not its base classes.'
+                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For exceptions that your code defines, name the exact class: Celery workers do not report their base classes.'
                       minItems: 1
                       maxItems: 64
                       type: array
@@ -173,10 +173,10 @@ spec:
                         pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                       nullable: true
                     when:
-                      description: A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. It can use error.type, error.module, error.message and attempt, which is 0 for the first attempt. It is evaluated after retry.for.
+                      description: A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. Its variables are error.type, error.module, error.message and `attempt` (0 for the first). It is evaluated after retry.for.
                       x-kubernetes-preserve-unknown-fields: true
                     escalateTo:
-                      description: The TaskQueue for retries, such as one whose workers have more memory. It must be in this namespace. A task that killed its worker goes there at once.
+                      description: The TaskQueue for retries, such as one whose workers have more memory. It must be in this namespace. A task that killed its worker is sent to this queue immediately.
                       x-kubernetes-preserve-unknown-fields: true
                     onLost:
                       description: What happens if the task is lost with its worker. Retry, the default, runs it again up to 3 times. Use Fail for a task that must not run twice.
@@ -189,13 +189,13 @@ spec:
                   description: Celery's time_limit. The worker kills an attempt that runs longer.
                   x-kubernetes-preserve-unknown-fields: true
                 softTimeLimit:
-                  description: Celery's soft_time_limit. The worker signals an attempt that runs longer to stop. It must be below timeLimit.
+                  description: Celery's soft_time_limit. If an attempt runs longer, the worker signals it to stop. Must be less than timeLimit.
                   x-kubernetes-preserve-unknown-fields: true
                 waitLimit:
-                  description: The longest wait for a worker. It counts from the moment when the attempt is due. After it, the attempt fails with WaitLimitExceeded.
+                  description: The longest wait for a worker. An attempt that has not started this long after it became due fails with WaitLimitExceeded.
                   x-kubernetes-preserve-unknown-fields: true
                 cache:
-                  description: Use the result of an earlier equal call. A task with the same name, cache.version and arguments that succeeded in this namespace is not run again. Concurrent equal calls run once.
+                  description: Reuse the result of an equal call. The task does not run if a call with the same task name, cache.version and arguments has succeeded in this namespace. Concurrent equal calls run once.
                   type: object
                   properties:
                     ttl:
@@ -205,7 +205,7 @@ spec:
                       description: Only cached results of the same version are used. Change it when the code or data of the task change. The default is an empty string.
                       x-kubernetes-preserve-unknown-fields: true
                     sameImage:
-                      description: Ignore cached results from other images. Compares the image names in the queue's WorkerPools.
+                      description: Ignore cached results from other images. The image name must match that of a WorkerPool of the queue.
                       type: boolean
                       nullable: true
                   required:
@@ -216,11 +216,11 @@ spec:
                   type: boolean
                   nullable: true
                 binary:
-                  description: If true, bytes and arrays in the result are kept binary. The next task gets NumPy and typed arrays with their types. The connection Secret must name a store in its key `values`.
+                  description: If true, the result may hold bytes and arrays. They are stored as raw bytes, not JSON, so NumPy and typed arrays keep their types in the next task. The connection Secret must name a store in its key `values`.
                   type: boolean
                   nullable: true
                 maxFailures:
-                  description: 'How many elements of group may fail: a count, or a percentage like 2%. Their results are null. Above that, no more tasks are sent, running ones are stopped, and the group fails with TooManyFailures. If unset, all run, and one failure fails the group.'
+                  description: How many group elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the group fails with TooManyFailures. If unset, all run, and one failure fails the group.
                   x-kubernetes-preserve-unknown-fields: true
                 link:
                   description: Callbacks, as Celery link. These tasks get the result when this element has succeeded. They do not change that result.
@@ -240,7 +240,7 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         description: 'Positional arguments: any JSON. See kubectl explain workflowtemplate.spec.args.'
                       kwargs:
-                        description: 'Keyword arguments: any JSON for each.'
+                        description: 'Keyword arguments: any JSON.'
                         x-kubernetes-preserve-unknown-fields: true
                       immutable:
                         type: boolean
@@ -302,14 +302,14 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         description: The longest wait for a worker. See kubectl explain workflowtemplate.spec.waitLimit.
                       chain:
-                        description: 'Instead of task: a chain.'
+                        description: 'Instead of `task`: a chain.'
                         maxItems: 10000
                         type: array
                         items:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                       group:
-                        description: 'Instead of task: a group.'
+                        description: 'Instead of `task`: a group.'
                         maxItems: 250000
                         type: array
                         items:
@@ -317,13 +317,13 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
-                        description: 'How many elements of group may fail: a count, or a percentage like 2%. See kubectl explain workflowtemplate.spec.maxFailures.'
+                        description: How many group elements may fail. See kubectl explain workflowtemplate.spec.maxFailures.
                       chord:
-                        description: 'Instead of task: a chord.'
+                        description: 'Instead of `task`: a chord.'
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       map:
-                        description: 'Instead of task: a map with over or range.'
+                        description: 'Instead of `task`: a map. It must set `over` or `range`.'
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       link:
@@ -474,7 +474,7 @@ spec:
                     type: object
                     properties:
                       name:
-                        description: 'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} refers to the result of this element, and {$result: name.key} to a field of it. A when condition can use steps.name.'
+                        description: 'A name, unique in the Workflow. In args and kwargs of later tasks, {$result: name} refers to the result of this element, and {$result: name.key} to a field of it. A `when` condition can use steps.NAME.'
                         type: string
                         maxLength: 63
                         x-kubernetes-validations:
@@ -482,7 +482,7 @@ spec:
                             message: must contain only letters, digits and _, and not start with a digit
                         nullable: true
                       when:
-                        description: A condition in CEL. Its variables are result (the input), steps.NAME.result, steps.NAME.state and run. If false, the element does not run and returns its input.
+                        description: A condition in CEL. Its variables are `result` (the input), steps.NAME.result, steps.NAME.state and `run`. If false, the element does not run and returns its input.
                         x-kubernetes-preserve-unknown-fields: true
                       onFailure:
                         description: What happens if this element fails. With Continue, the Workflow proceeds as if the element returned null. The default is Fail.
@@ -491,7 +491,7 @@ spec:
                           - Fail
                           - Continue
                       dependsOn:
-                        description: The names of the members of its group that this member waits for. It receives the result of one, or a list of the results of several. It is skipped if one fails. Valid only on a member of a group or of a chord header.
+                        description: The group members to wait for, by name. This element receives the result of one, or a list of the results of several. It is skipped if one fails. Valid only on a member of a group or of a chord header.
                         maxItems: 1000
                         type: array
                         items:
@@ -510,7 +510,7 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         description: 'Positional arguments: any JSON. See kubectl explain workflowtemplate.spec.args.'
                       kwargs:
-                        description: 'Keyword arguments: any JSON for each.'
+                        description: 'Keyword arguments: any JSON.'
                         x-kubernetes-preserve-unknown-fields: true
                       immutable:
                         type: boolean
@@ -584,7 +584,7 @@ spec:
                         required:
                           - ttl
                         nullable: true
-                        description: Use the result of an earlier equal call. See kubectl explain workflowtemplate.spec.cache.
+                        description: Reuse the result of an equal call. See kubectl explain workflowtemplate.spec.cache.
                       stream:
                         type: boolean
                         nullable: true
@@ -592,10 +592,10 @@ spec:
                       binary:
                         type: boolean
                         nullable: true
-                        description: If true, bytes and arrays in the result are kept binary. See kubectl explain workflowtemplate.spec.binary.
+                        description: If true, the result may hold bytes and arrays. See kubectl explain workflowtemplate.spec.binary.
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
-                        description: 'How many elements of group may fail: a count, or a percentage like 2%. See kubectl explain workflowtemplate.spec.maxFailures.'
+                        description: How many group elements may fail. See kubectl explain workflowtemplate.spec.maxFailures.
                       link:
                         maxItems: 64
                         type: array
@@ -916,7 +916,7 @@ spec:
                                 type: string
                                 maxLength: 63
                               nullable: true
-                              description: The names of the members of its group that this member waits for. See kubectl explain workflowtemplate.spec.chain.dependsOn.
+                              description: The group members to wait for, by name. See kubectl explain workflowtemplate.spec.chain.dependsOn.
                             task:
                               type: string
                               maxLength: 255
@@ -1271,7 +1271,7 @@ spec:
                                   - map
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
-                            description: 'How many elements of the header may fail: a count, or a percentage like 2%. See kubectl explain workflowtemplate.spec.chord.maxFailures.'
+                            description: How many header elements may fail. See kubectl explain workflowtemplate.spec.chord.maxFailures.
                         required:
                           - header
                           - body
@@ -1350,7 +1350,7 @@ spec:
                             required:
                               - ttl
                             nullable: true
-                            description: Use the result of an earlier equal call. See kubectl explain workflowtemplate.spec.cache.
+                            description: Reuse the result of an equal call. See kubectl explain workflowtemplate.spec.cache.
                           stream:
                             type: boolean
                             nullable: true
@@ -1374,7 +1374,7 @@ spec:
                             description: The maximum number of members in progress. See kubectl explain workflowtemplate.spec.map.maxParallel.
                           maxFailures:
                             x-kubernetes-preserve-unknown-fields: true
-                            description: 'How many items, chunks or batches may fail: a count, or a percentage like 2%. See kubectl explain workflowtemplate.spec.map.maxFailures.'
+                            description: How many items, chunks or batches may fail. See kubectl explain workflowtemplate.spec.map.maxFailures.
                           each:
                             type: object
                             properties:
@@ -1517,7 +1517,7 @@ spec:
                         maxLength: 63
                         pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                         nullable: true
-                        description: A name that is unique in the Workflow. See kubectl explain workflowtemplate.spec.chain.name.
+                        description: A name, unique in the Workflow. See kubectl explain workflowtemplate.spec.chain.name.
                       when:
                         x-kubernetes-preserve-unknown-fields: true
                         description: A condition in CEL. See kubectl explain workflowtemplate.spec.chain.when.
@@ -1534,7 +1534,7 @@ spec:
                           type: string
                           maxLength: 63
                         nullable: true
-                        description: The names of the members of its group that this member waits for. See kubectl explain workflowtemplate.spec.chain.dependsOn.
+                        description: The group members to wait for, by name. See kubectl explain workflowtemplate.spec.chain.dependsOn.
                       task:
                         type: string
                         maxLength: 255
@@ -1544,7 +1544,7 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         description: 'Positional arguments: any JSON. See kubectl explain workflowtemplate.spec.args.'
                       kwargs:
-                        description: 'Keyword arguments: any JSON for each.'
+                        description: 'Keyword arguments: any JSON.'
                         x-kubernetes-preserve-unknown-fields: true
                       immutable:
                         type: boolean
@@ -1618,7 +1618,7 @@ spec:
                         required:
                           - ttl
                         nullable: true
-                        description: Use the result of an earlier equal call. See kubectl explain workflowtemplate.spec.cache.
+                        description: Reuse the result of an equal call. See kubectl explain workflowtemplate.spec.cache.
                       stream:
                         type: boolean
                         nullable: true
@@ -1626,10 +1626,10 @@ spec:
                       binary:
                         type: boolean
                         nullable: true
-                        description: If true, bytes and arrays in the result are kept binary. See kubectl explain workflowtemplate.spec.binary.
+                        description: If true, the result may hold bytes and arrays. See kubectl explain workflowtemplate.spec.binary.
                       maxFailures:
                         x-kubernetes-preserve-unknown-fields: true
-                        description: 'How many elements of group may fail: a count, or a percentage like 2%. See kubectl explain workflowtemplate.spec.maxFailures.'
+                        description: How many group elements may fail. See kubectl explain workflowtemplate.spec.maxFailures.
                       link:
                         maxItems: 64
                         type: array
@@ -2564,7 +2564,7 @@ spec:
                               type: string
                               maxLength: 63
                             nullable: true
-                            description: The names of the members of its group that this member waits for. See kubectl explain workflowtemplate.spec.chain.dependsOn.
+                            description: The group members to wait for, by name. See kubectl explain workflowtemplate.spec.chain.dependsOn.
                           task:
                             type: string
                             maxLength: 255
@@ -4541,9 +4541,9 @@ spec:
                       x-kubernetes-validations:
                         - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                           message: give exactly one of task, chain, group, chord, map
-                      description: The element that runs when every element of the header has succeeded. It gets the list of their results, in the order of the header. For its fields see kubectl explain workflowtemplate.spec.chain.
+                      description: The element that runs when all header elements have succeeded. It gets the list of their results, in header order. For its fields see kubectl explain workflowtemplate.spec.chain.
                     maxFailures:
-                      description: 'How many elements of the header may fail: a count, or a percentage like 2%. Their results are null. Above that, no more tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.'
+                      description: How many header elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.
                       x-kubernetes-preserve-unknown-fields: true
                   required:
                     - header
@@ -4554,7 +4554,7 @@ spec:
                   type: object
                   properties:
                     task:
-                      description: The task to call for every item. It gets the item first, then args. Set the other task fields next to this field.
+                      description: The task to call for every item. Its first argument is the item, followed by `args`. Options such as `args` and `queue` go next to this field.
                       type: string
                       maxLength: 255
                       x-kubernetes-validations:
@@ -4565,7 +4565,7 @@ spec:
                       description: 'Positional arguments after the item: any JSON.'
                       x-kubernetes-preserve-unknown-fields: true
                     kwargs:
-                      description: 'Keyword arguments: any JSON for each.'
+                      description: 'Keyword arguments: any JSON.'
                       x-kubernetes-preserve-unknown-fields: true
                     queue:
                       x-kubernetes-preserve-unknown-fields: true
@@ -4635,7 +4635,7 @@ spec:
                       required:
                         - ttl
                       nullable: true
-                      description: Use the result of an earlier equal call. See kubectl explain workflowtemplate.spec.cache.
+                      description: Reuse the result of an equal call. See kubectl explain workflowtemplate.spec.cache.
                     stream:
                       type: boolean
                       nullable: true
@@ -4643,28 +4643,28 @@ spec:
                     binary:
                       type: boolean
                       nullable: true
-                      description: If true, bytes and arrays in the result are kept binary. See kubectl explain workflowtemplate.spec.binary.
+                      description: If true, the result may hold bytes and arrays. See kubectl explain workflowtemplate.spec.binary.
                     over:
-                      description: 'The items: a list of any JSON, or {$result: name} for the list that an earlier step returned. Without over and range, the items are the result of the previous step, which must be a list.'
+                      description: 'The items: a list of any JSON, or {$result: name} for the list that an earlier step returned. If neither `over` nor `range` is set, the items are the result of the previous step, which must be a list.'
                       x-kubernetes-preserve-unknown-fields: true
                     range:
-                      description: Integers as items, like Python's range. Write {start, stop, step}, or only the number for stop. By default, start is 0 and step is 1.
+                      description: Integers as items, like Python's range. Write {start, stop, step}, or one number as `stop`. By default, `start` is 0 and `step` is 1.
                       x-kubernetes-preserve-unknown-fields: true
                     unpack:
                       description: Celery's starmap. If true, every item is a list, and its entries are the arguments.
                       type: boolean
                       nullable: true
                     chunk:
-                      description: The number of items in one message. One worker runs them one after the other. It needs task, and cannot be combined with args or kwargs.
+                      description: The number of items in one message. One worker runs them one after the other. Needs map.task, and cannot be combined with map.args or map.kwargs.
                       x-kubernetes-preserve-unknown-fields: true
                     batch:
-                      description: The maximum items per call. The task gets them as one list, and must return a list with one result for each. The map joins these lists. It needs task, and cannot be combined with chunk or unpack.
+                      description: The maximum items per call. The task gets them as one list, and must return a list with one result for each. The map joins these lists. Needs map.task, and cannot be combined with map.chunk or map.unpack.
                       x-kubernetes-preserve-unknown-fields: true
                     maxParallel:
                       description: The maximum number of members in progress. A member is an item, a chunk or a batch. The others wait in order, and no pod starts for them. The default is no limit.
                       x-kubernetes-preserve-unknown-fields: true
                     maxFailures:
-                      description: 'How many items, chunks or batches may fail: a count, or a percentage like 2%. Their results are null. Above that, no more tasks are sent, running ones are stopped, and the map fails with TooManyFailures. If unset, all run, and one failure fails the map. To count the items of failed chunks or batches, write 100 items or 2% of items.'
+                      description: How many items, chunks or batches may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the map fails with TooManyFailures. If unset, all run, and one failure fails the map. To count items instead of whole chunks or batches, write "100 items" or "2% of items".
                       x-kubernetes-preserve-unknown-fields: true
                     each:
                       type: object
@@ -5454,7 +5454,7 @@ spec:
                         - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                           message: give exactly one of task, chain, group, chord, map
                       nullable: true
-                      description: 'Instead of task: an element to run for every item, such as a chain or another map. It gets the item as its input. For its fields see kubectl explain workflowtemplate.spec.chain.'
+                      description: An element to run for every item, such as a chain or another map. It gets the item as its input. Set either this or map.task. For its fields see kubectl explain workflowtemplate.spec.chain.
                   x-kubernetes-validations:
                     - rule: '(has(self.task) ? 1 : 0) + (has(self.each) ? 1 : 0) == 1'
                       message: give exactly one of task, each
@@ -5527,26 +5527,26 @@ spec:
                     required:
                       - task
                   nullable: true
-                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless immutable is true. For its fields see kubectl explain workflowtemplate.spec.link.
+                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless `immutable` is true. For its fields see kubectl explain workflowtemplate.spec.link.
                 defaultQueue:
-                  description: The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. Without this field, it is the TaskQueue named default.
+                  description: The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. If unset, the TaskQueue named `default` is used.
                   x-kubernetes-preserve-unknown-fields: true
                 deadline:
-                  description: The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. May be changed.
+                  description: The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. Can be changed after creation.
                   x-kubernetes-preserve-unknown-fields: true
                 ttlAfterFinished:
-                  description: How long the Workflow is kept after it has ended. Without this field, it is never deleted. May be changed.
+                  description: How long the Workflow is kept after it has ended. If unset, it is never deleted. Can be changed after creation.
                   x-kubernetes-preserve-unknown-fields: true
                 maxParallel:
-                  description: The maximum number of tasks of this run that are queued or running at the same time. The default is no limit.
+                  description: The maximum number of tasks of this run that are queued or running at once. The default is no limit.
                   x-kubernetes-preserve-unknown-fields: true
                 noCache:
-                  description: If true, tasks with cache run even if the cache has their results. Their new results replace the old ones. The default is false.
+                  description: If true, tasks that set `cache` run even if the cache has their results. Their new results replace the old ones.
                   x-kubernetes-preserve-unknown-fields: true
                 showResult:
                   description: Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true.
                   x-kubernetes-preserve-unknown-fields: true
-              description: 'The spec of a Workflow, and its parameters. {$parameter: name} is a placeholder for a value, allowed in args, kwargs, over and any field for which kubectl explain shows no type. The API server checks two levels of nested elements. The operator checks the rest and reports mistakes in the condition Ready.'
+              description: 'The spec of a Workflow, and its parameters. Each run replaces the placeholder {$parameter: name} with the value of that parameter. A placeholder is allowed inside `args`, `kwargs` and `map.over`, and as the value of options such as `queue`, `timeLimit` and `maxParallel`. These fields have no type in the schema, so that they accept it. The API server validates only the first two levels of nested elements. The operator validates the rest, and reports mistakes in the template''s Ready condition.'
               x-kubernetes-validations:
                 - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                   message: give exactly one of task, chain, group, chord, map
@@ -5590,7 +5590,7 @@ spec:
                         type: string
                         maxLength: 64
                         format: date-time
-                        description: When status last changed.
+                        description: When the status of this condition last changed.
                       observedGeneration:
                         description: The metadata.generation that this condition describes. If the object has a newer one, the condition is out of date.
                         type: integer

@@ -41,7 +41,7 @@ export const cacheEntryColumns: readonly Column<CacheEntryObject>[] = [
   {
     name: 'Bytes',
     type: 'integer',
-    description: 'The size of the entry, including its large value.',
+    description: 'The size of the entry, including a result that is stored in an object store or on a volume.',
     cell: ({ bytes, largeBytes = 0 }) => bytes + largeBytes,
   },
   { name: 'Expires', description: 'The latest time at which the entry expires.', cell: ({ expiresAt }) => expiresAt },

@@ -17,7 +17,7 @@ export const connectionSecretType = 'arpeggio.dev/connection';
 /** The keys of such a Secret, with their descriptions for users. */
 export const connectionKeys = {
   broker: 'URL of the broker that holds the queues: redis://, rediss://, sentinel://, amqp:// or amqps://.',
-  results: 'URL of the Redis that holds results and running workflows; may be the same as a Redis in broker.',
+  results: 'URL of the Redis that holds results and running workflows; may be the same Redis as in the key `broker`.',
   operatorBroker:
     "Optional URL of the broker that only the operator uses, with more privileges than the workers' account.",
   operatorResults: 'Optional URL of the result store that only the operator uses.',

@@ -7,14 +7,14 @@ export const sentinelKeys = {
   masterName:
     "For sentinel:// URLs: the name of the master that the Sentinels monitor; Celery's master_name, such as " +
     'mymaster.',
-  resultMasterName: 'Optional master name for the URL in results, if it differs from masterName.',
+  resultMasterName: 'Optional master name for the URL in the key `results`, if it differs from masterName.',
   sentinelUsername: 'Optional user name of the Sentinels, if they use ACL users.',
   sentinelPassword:
     "Optional password of the Sentinels, if they require one; Celery's sentinel_kwargs. The password in the " +
     'URLs is that of the Redis servers.',
   sentinelTls:
-    'Optional, for sentinel:// URLs: all if both the Sentinels and the Redis servers use TLS, or servers if ' +
-    'only the Redis servers do.',
+    'Optional, for sentinel:// URLs: write `all` if both the Sentinels and the Redis servers use TLS, or ' +
+    '`servers` if only the Redis servers do.',
 } as const;
 
 type Data = Readonly<Record<string, string | undefined>>;

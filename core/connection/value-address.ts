@@ -33,11 +33,12 @@ export interface ObjectStoreAddress extends ObjectStoreAccount {
 /** The keys of a connection Secret about large values, with their descriptions for users. */
 export const valueKeys = {
   values:
-    'Optional URL of the store for large values: an object store as s3://bucket/prefix, with ' +
-    '?endpoint=https://host:9000 for a store other than AWS, &region=, and &identity=pod to use the IAM role ' +
-    'of each pod instead of keys; or a PersistentVolumeClaim as volume://claim/folder.',
-  valuesAccessKey: 'The access key for the object store in values.',
-  valuesSecretKey: 'The secret key for the object store in values.',
+    'Optional URL of the store for large values: s3://bucket/prefix for an object store, or ' +
+    'volume://claim/folder for a PersistentVolumeClaim. An s3:// URL takes the query parameters ' +
+    'endpoint=https://host:9000 for a store other than AWS, region=NAME, and identity=pod to use the IAM role ' +
+    'of each pod instead of access keys.',
+  valuesAccessKey: 'The access key for the object store that the key `values` names.',
+  valuesSecretKey: 'The secret key for the object store that the key `values` names.',
 } as const;
 
 type Refusal = readonly [key: keyof typeof valueKeys, message: string];

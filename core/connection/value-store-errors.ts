@@ -73,5 +73,5 @@ export const missingResultsMessage = 'results of its list are not in the Redis o
 
 export const unavailableArgumentMessage = 'an argument could not be loaded';
 export const binaryNeedsStoreMessage =
-  "the step sets binary, but this worker's connection has no value store; add the values key to the connection " +
-  'Secret, or remove binary';
+  "the step has `binary: true`, so its result must be written to an object store or volume, but this worker's " +
+  'connection Secret names none; add the values key to that Secret, or remove `binary: true` from the step';

@@ -36,10 +36,19 @@ const titles: Readonly<Record<keyof CostSeconds, string>> = {
   unknown: 'Unknown',
 };
 
+const descriptions: Readonly<Record<keyof CostSeconds, string>> = {
+  total: 'in total',
+  runs: 'spent running tasks of Workflows and canvases',
+  runsIdle: 'spent idle while a pod was starting for a Workflow or canvas, or waiting for its next task',
+  plainTasks: 'spent running standalone tasks',
+  unclaimed: 'spent idle, and not charged to any Workflow or canvas',
+  unknown: "whose use is unknown, because the worker's reports are missing",
+};
+
 function columnsOf(title: string, field: 'slotSeconds' | 'gpuSeconds'): readonly Column<PoolCost>[] {
   return (['total', ...costParts] as const).map((part) => ({
     name: `${title}-${titles[part]}`,
-    description: `${field}.${part} in whole seconds.`,
+    description: `${title} seconds ${descriptions[part]} (${field}.${part}).`,
     ...(field === 'slotSeconds' && part !== 'total' ? { priority: 1 } : {}),
     cell: (cost) => cost[field]?.[part].toFixed(0),
   }));

@@ -7,7 +7,7 @@ export const queueFamilies: readonly KeyFamily[] = [
     keys: ['unacked', 'unacked:*', 'unacked_index', 'unacked_index:*', 'unacked_mutex*'],
     holds: 'In-flight messages, which workers have claimed',
     owner: 'a message',
-    lifetime: 'until it is acknowledged or requeued',
+    lifetime: 'until the message is acknowledged or requeued',
     cap: "the workers' slots and prefetch",
     deletedBy: 'the worker, or the operator',
     lingerSeconds: 0,
@@ -33,7 +33,7 @@ export const queueFamilies: readonly KeyFamily[] = [
     keys: ['arp:eta:off'],
     holds: 'The queues whose messages do not wait for their eta in Redis, such as deleted ones',
     owner: 'a TaskQueue',
-    lifetime: '90 days after it is deleted',
+    lifetime: '90 days after the TaskQueue is deleted',
     cap: 'one member for each queue',
     deletedBy: 'the operator, or Redis',
     lingerSeconds: 90 * days,
@@ -43,14 +43,16 @@ export const queueFamilies: readonly KeyFamily[] = [
     keys: ['arp:eta:*'],
     holds: 'Messages that wait for [their eta](../operate/countdowns.md)',
     owner: 'a message',
-    lifetime: 'until it is due',
+    lifetime: 'until the message is due',
     cap: 'none',
     deletedBy: 'a worker, or the operator',
     lingerSeconds: 0,
   },
   {
     keys: ['arp:lines:<queue>$separated', 'arp:lines:<queue>$parker'],
-    holds: 'A count of equal calls that were not deduplicated, and the lock for moving messages from RabbitMQ',
+    holds:
+      '`$separated`: a count of equal calls that were not deduplicated. `$parker`: the lock for moving messages ' +
+      'from RabbitMQ to per-key queues in Redis',
     owner: 'a queue',
     lifetime: 'at most a day',
     cap: 'two keys for each queue',
@@ -71,7 +73,7 @@ export const queueFamilies: readonly KeyFamily[] = [
     keys: ['arp:dead:<queue>'],
     holds: '[Dead letters](../watch/dead-letters.md)',
     owner: 'a TaskQueue',
-    lifetime: '`deadLetters.ttl`, and at most 90 days after it is deleted',
+    lifetime: '`deadLetters.ttl`, and at most 90 days after the TaskQueue is deleted',
     cap: '`deadLetters.maxKept`, by default 10,000',
     deletedBy: 'a user, the operator, or Redis',
     lingerSeconds: 90 * days,
@@ -89,8 +91,8 @@ export const queueFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:traffic:places:<queue>', 'arp:traffic:next:<queue>', 'arp:traffic:direct:<queue>'],
     holds:
-      'The tasks that count towards `maxInFlight`, the next start time under a rate limit, and the routes for ' +
-      'clients that send canvases',
+      '`places`: the tasks that count towards `maxInFlight`. `next`: the next start time that the rate limit ' +
+      'allows. `direct`: the routes with which clients send the first tasks of a canvas themselves',
     owner: 'a TaskQueue',
     lifetime: '7 days after the last use',
     cap: 'three keys for each queue',
@@ -101,7 +103,7 @@ export const queueFamilies: readonly KeyFamily[] = [
     keys: ['arp:traffic', 'arp:traffic:failed'],
     holds: 'The settings of each TaskQueue that workers and clients must follow, such as its limits',
     owner: 'a TaskQueue',
-    lifetime: 'until it is deleted',
+    lifetime: 'until the TaskQueue is deleted',
     cap: 'one field for each queue',
     deletedBy: 'the operator',
     lingerSeconds: 0,
@@ -111,7 +113,7 @@ export const queueFamilies: readonly KeyFamily[] = [
     keys: ['arp:traffic:taken', 'arp:queues'],
     holds: 'How many messages workers have claimed from each queue, and when the operator last saw its TaskQueue',
     owner: 'a TaskQueue',
-    lifetime: '90 days after it is deleted',
+    lifetime: '90 days after the TaskQueue is deleted',
     cap: 'two numbers for each queue',
     deletedBy: 'the operator, or Redis',
     lingerSeconds: 90 * days,
@@ -152,8 +154,9 @@ export const workerFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:w:<worker>', 'arp:rest:<pod>', 'arp:early:*', 'arp:void:<worker>'],
     holds:
-      "A worker's lease (proof that it is alive), the flag that tells it to take no more tasks, the messages " +
-      'that it acknowledged early, and its polls that timed out, which Redis must ignore if they arrive late',
+      "`w`: a worker's lease (proof that it is alive). `rest`: a flag that tells the worker to take no more " +
+      'tasks. `early`: the messages that it acknowledged early. `void`: its polls that timed out, which Redis ' +
+      'must ignore if they arrive late',
     owner: 'a worker',
     lifetime: '10 s to an hour after the last renewal',
     cap: 'four keys for each worker',
@@ -210,10 +213,10 @@ export const workerFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:beat:<app>:*'],
     holds:
-      "The lease of an app's [beat](../celery/beat.md), how far it has got with each schedule entry, and its " +
+      "The lease of an app's [beat](../celery/beat.md), the progress of each schedule entry, and beat's " +
       'messages that are not yet published to RabbitMQ',
     owner: 'a Celery app',
-    lifetime: '10 s for the lease, and 90 days after the last beat for the others',
+    lifetime: 'The lease lasts 10 s. The other keys expire 90 days after beat last ran',
     cap: 'one field for each entry',
     deletedBy: 'the beat, or Redis',
     lingerSeconds: 90 * days,

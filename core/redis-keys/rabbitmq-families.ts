@@ -31,9 +31,13 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:wishes', 'arp:parked-queues', 'arp:nodes'],
-    holds: 'How each queue is declared, the queues with messages in per-key queues in Redis, and the names of workers',
+    holds:
+      '`wishes`: how each queue is declared in RabbitMQ. `parked-queues`: which queues have messages waiting in ' +
+      'Redis (`perKey` or `unique`). `nodes`: the names of workers',
     owner: 'a queue or a worker',
-    lifetime: '90 days after the TaskQueue is deleted for a declaration, and 7 days for a member of the other two keys',
+    lifetime:
+      'A declaration lasts until 90 days after its TaskQueue is deleted. Entries of the other two keys last 7 ' +
+      'days',
     cap: 'one member for each',
     deletedBy: 'the operator, a worker, or Redis',
     lingerSeconds: 90 * days,
@@ -42,8 +46,8 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:batching:<worker>', 'arp:active:<queue>', 'arp:full:<queue>'],
     holds:
-      "Workers that write their running tasks to Redis in batches, a queue's single active consumer, and queues " +
-      'that reject messages',
+      "`batching`: marks a worker that records its running tasks in batches. `active`: a queue's single active " +
+      'consumer. `full`: marks a queue that rejects messages',
     owner: 'a queue or a worker',
     lifetime: 'at most a day',
     cap: 'one for each',
@@ -55,7 +59,8 @@ export const rabbitFamilies: readonly KeyFamily[] = [
     keys: ['arp:attempts', 'arp:retried', 'arp:done'],
     holds: 'The same data as `arp:call`, for workers of 0.3.0 and earlier',
     owner: 'a message',
-    lifetime: 'as `arp:call` while workers run, and 90 days after the last renewal',
+    lifetime:
+      'Entries last as long as `arp:call` keys while workers run. The keys expire 90 days after the last renewal',
     cap: 'one member for each call',
     deletedBy: 'workers, or Redis',
     lingerSeconds: 90 * days,

@@ -59,20 +59,22 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:r:<uid>:o', 'arp:r:<uid>:p'],
     holds:
-      'Failures, and the results that later steps need. After a Workflow written in YAML has ended, references ' +
-      'replace the results',
+      "A run's failures, and the results that later steps need. After a Workflow written in YAML has ended, " +
+      'only references to those results are kept here',
     owner: 'a run',
-    lifetime: "as the run's header. A run without a failure deletes them when it has succeeded",
+    lifetime: 'as long as `arp:r:<uid>:h`, or until the run succeeds with no failed task',
     cap: '[the size of a result](limits.md), for each step',
     deletedBy: 'the operator',
     lingerSeconds: 0,
   },
   {
     keys: ['arp:j:<uid>'],
-    holds: "The size in bytes of a run's result lists, as counted by workers",
+    holds:
+      "The size in bytes of each list of results that a run collects, such as that of a chord's header. Workers " +
+      'add it up',
     owner: 'a run',
     lifetime: 'until the run ends, and at most a day after the last count',
-    cap: 'one field for each member',
+    cap: 'one field for each result in a list',
     deletedBy: 'the operator',
     lingerSeconds: days,
   },
@@ -89,7 +91,7 @@ export const runFamilies: readonly KeyFamily[] = [
     keys: ['arp:run-index:<namespace>'],
     holds: 'The runs of a namespace, for the garbage collector',
     owner: 'a run',
-    lifetime: "until the run's Workflow is deleted, and 7 days without an operator",
+    lifetime: "until the run's Workflow is deleted. The key expires if no operator runs for 7 days",
     cap: 'one field for each run',
     deletedBy: 'the operator',
     lingerSeconds: 0,
@@ -97,18 +99,19 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:e:<run48>'],
     holds:
-      "A marker that reserves an ended run's task id prefix (48 bits), and its values in an object store or " +
-      'volume',
+      'A marker for an ended run. While it exists, no other run gets the same task id prefix (48 bits), and ' +
+      "the run's large values stay in the object store or volume",
     owner: 'a run',
-    lifetime: "as the run's state or results, whichever lasts longer, and at most 7 days",
+    lifetime: "as long as the run's state or its results, whichever lasts longer, and at most 7 days",
     cap: 'one for each run',
     lingerSeconds: days,
   },
   {
     keys: ['arp:canvas:<run48>'],
     holds:
-      'The state of a [canvas whose workers send each next step](../celery/runs-without-objects.md#small-runs), ' +
-      'or a tombstone after the operator has taken it over',
+      'The state of a [canvas whose workers send each next ' +
+      'step](../celery/runs-without-objects.md#small-runs), or a tombstone after the operator has taken over ' +
+      'that canvas',
     owner: 'a run',
     lifetime: '`ttlAfterFinished`. A tombstone lasts 10 minutes, or 7 days if a step may still be in flight',
     cap: '224 MiB of live runs, and `maxFinished`',
@@ -118,12 +121,12 @@ export const runFamilies: readonly KeyFamily[] = [
   {
     keys: ['arp:objectless:<namespace>:<connection>:*'],
     holds:
-      '[CanvasRuns](../celery/runs-without-objects.md) (runs that have no Workflow object), the indexes of ' +
-      'those whose workers send each next step, and the names of recent runs',
+      '[CanvasRuns](../celery/runs-without-objects.md) (runs that have no Workflow object). Also indexes of ' +
+      'the runs in which workers send each next step, and the names of recent runs, for deduplication',
     owner: 'a connection',
     lifetime:
-      '`ttlAfterFinished` for a run, and a day or `records.maxAge` for a name. If no run is live, the keys ' +
-      'expire after 7 days without an operator',
+      'A run lasts for its `ttlAfterFinished`. A name lasts a day, or `records.maxAge` if shorter. If no run ' +
+      'is live, the keys expire when no operator has run for 7 days',
     cap: '[384 MiB, and limits on the number of runs](../celery/runs-without-objects.md#bounds)',
     deletedBy: 'the operator',
     lingerSeconds: 7 * days,
@@ -165,7 +168,7 @@ export const recordFamilies: readonly KeyFamily[] = [
     keys: ['arp:past:<namespace>:*'],
     holds: '[Past runs](../watch/past-runs.md), and their durations for estimates',
     owner: 'a namespace',
-    lifetime: '`history.maxAge`, by default 30 days, or `records.maxAge`',
+    lifetime: '`history.maxAge`, by default 30 days, or `records.maxAge` if shorter',
     cap: '`history.maxRuns`, by default 2,000',
     deletedBy: 'the operator, or Redis',
     lingerSeconds: 30 * days,
@@ -185,7 +188,7 @@ export const recordFamilies: readonly KeyFamily[] = [
     keys: ['arp:tasks:<namespace>:*'],
     holds: 'Attempts, failures, and counts by task name',
     owner: 'a namespace',
-    lifetime: '8 days, or `records.maxAge`',
+    lifetime: '8 days, or `records.maxAge` if shorter',
     cap: '[10 MiB of attempts, and 300 names](../watch/every-task.md#what-is-kept)',
     deletedBy: 'the operator, or Redis',
     lingerSeconds: 9 * days,
@@ -195,8 +198,8 @@ export const recordFamilies: readonly KeyFamily[] = [
     keys: ['arp:logs:<namespace>:*'],
     holds: '[Logs of attempts](../watch/logs.md)',
     owner: 'a namespace',
-    lifetime: '7 days, or `records.maxAge`',
-    cap: '16 MiB, and a twentieth of `maxmemory`',
+    lifetime: '7 days, or `records.maxAge` if shorter',
+    cap: '16 MiB, or a twentieth of `maxmemory` if that is less',
     deletedBy: 'workers, the operator, or Redis',
     lingerSeconds: 7 * days,
     isFixed: true,
@@ -205,8 +208,10 @@ export const recordFamilies: readonly KeyFamily[] = [
     keys: ['arp:cost:<namespace>:*'],
     holds: '[The cost](../watch/cost.md) of pods, runs and pools',
     owner: 'a namespace',
-    lifetime: '8 days for pods and 93 for pools. For runs, twice `records.maxAge`, or else until the cap',
-    cap: 'twice `history.maxRuns` runs, at least 1,000, and one field for each pod and pool',
+    lifetime:
+      '8 days for pods, and 93 days for pools. For runs, twice `records.maxAge` if that is set, and otherwise ' +
+      'until the cap is reached',
+    cap: 'For runs, twice `history.maxRuns`, but at least 1,000. One field for each pod and pool',
     deletedBy: 'the operator, or Redis',
     lingerSeconds: 93 * days,
     isFixed: true,
@@ -232,7 +237,9 @@ export const recordFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:claim', 'arp:claim:use', 'arp:probe*'],
-    holds: 'Which namespace uses the database and prefix. The permission probes store nothing',
+    holds:
+      'Which namespace uses this Redis database and key prefix. `arp:probe*` is only used to test permissions, ' +
+      'and stores nothing',
     owner: 'a namespace',
     lifetime: 'until the namespace is deleted, or 90 days after the last renewal',
     cap: 'two keys',

@@ -20,7 +20,7 @@ const conditionSchema = z.strictObject({
     .string()
     .max(maxConditionMessageLength)
     .describe('The cause in a sentence, with the remedy if something is wrong.'),
-  lastTransitionTime: timestamp().describe('When status last changed.'),
+  lastTransitionTime: timestamp().describe('When the status of this condition last changed.'),
   observedGeneration: z
     .number()
     .int()

@@ -37,7 +37,8 @@ export const workflowReasons = {
     'A task is waiting, because its queue stores results in a different Redis server, database or prefix than ' +
     'the run uses.',
   QueueMoved:
-    'Tasks were sent to a TaskQueue whose connection or queueName has changed since. They wait until it is changed back.',
+    'Tasks were sent to a TaskQueue whose connection or queueName has changed since. The tasks wait until that ' +
+    'field is changed back.',
   ConnectionNotReady:
     'The broker or result store that the run uses is unavailable. The run resumes automatically when the ' +
     'connection recovers.',
@@ -71,18 +72,18 @@ export const failureTypes = {
     'names the setting.',
   ResultLost: 'A result that was still needed is missing from Redis.',
   WorkerLost:
-    'The task lost its worker more times than allowed. If the worker survived to report the loss, the type is ' +
-    'WorkerLostError, which counts the same.',
+    'The task lost its worker more times than allowed. If only a child process died and the worker reported ' +
+    'that, the type is WorkerLostError. Both count towards the same limit.',
   HandlerTimeout: 'A callback, errback or clean-up did not end in time.',
   WaitLimitExceeded:
     'The task did not start within its waitLimit after becoming due. The message says what it was waiting for.',
   TimeLimitExceeded:
     'The task ran longer than its timeLimit, and its worker neither stopped it nor reported the timeout.',
-  Expired: 'The task expired (see its field expires) before a worker started it.',
+  Expired: 'No worker started the task before the time in its field `expires`.',
   Unstoppable: 'The task was asked to stop but kept running. Its result is ignored.',
   NoSuchField: 'A reference such as {$result: name.key} names a field that the result of that step does not have.',
   NotAList: 'The input of a map is not a list or is too long, or the map sets unpack: true and an item is not a list.',
-  BatchMismatch: 'The task of a map with batch did not return a list with exactly one result for each item.',
+  BatchMismatch: 'The task of a map that sets `batch` did not return a list with exactly one result for each item.',
   TooManyFailures:
     'More items of a map, or elements of a group or chord, failed than its maxFailures allows. The others were ' +
     'stopped or never sent.',
@@ -121,8 +122,8 @@ export const workflowEventReasons = {
     'A Celery client sent the canvas of this workflow, and part of it has no equivalent in a Workflow. The ' +
     'message says what was left out.',
   RunsAgainAfterTtl:
-    'Argo CD or Flux manages the workflow, and will recreate it, and so run it again, after ' +
-    'spec.ttlAfterFinished deletes it.',
+    'Argo CD or Flux manages the workflow. When spec.ttlAfterFinished deletes the workflow, that tool will ' +
+    'recreate it, and it will run again.',
   QueueMoved: "Tasks are still waiting in the old queue after their TaskQueue's connection or queueName changed.",
   WorkerSilent:
     "A worker that holds one of the run's tasks has stopped responding. The message names its pod and node.",
@@ -146,7 +147,7 @@ export const taskQueueReasons = {
     'that serves it can run its pods.',
   ValueStoreUnavailable:
     'The queue can be used, but the object store or volume for its large results is unavailable: tasks that ' +
-    'return or receive one wait for minutes, and then fail. The message says how to fix it.',
+    'return or receive a large result wait for minutes, and then fail. The message says how to fix it.',
   QueueArgumentsDiffer:
     'The queue can be used, but its arguments in RabbitMQ differ from queueArguments, maxPriority or ' +
     'queueType. The message names one difference.',
@@ -208,7 +209,7 @@ export const messagesKeptReasons = {
     'management API (its key `management`), so only message counts are read.',
   ManagementUnavailable:
     'It is unknown whether the queue can drop messages: the RabbitMQ management API is not responding. Nothing ' +
-    'else depends on it.',
+    'else depends on that API.',
 } as const;
 
 /** Reasons of a WorkerPool's condition Ready. */
@@ -247,16 +248,16 @@ export const workerPoolReadyReasons = {
     'does not list them.',
   AppNotImportable: 'The Celery app of spec.celery.app cannot be imported; the message says why.',
   CertificateRefused:
-    'A Celery pod rejects the TLS certificate of a server of its connection, for example because it is for ' +
-    'another host. The pod waits.',
+    'A Celery pod rejects the TLS certificate of the broker or result store, for example because the ' +
+    'certificate is for another host. The pod waits.',
   QueueIsStream: 'A queue of a Celery pool is a RabbitMQ stream, which cannot be used for tasks. The pods wait.',
   WorkerNotOnline:
     'A pod is running, but its worker has not come online for a minute, for example because the image is not ' +
     'built FROM the Arpeggio worker image.',
   WorkersTooOld:
     "The pool's workers do not consume from one of its queues, because their Arpeggio version is too old for " +
-    'the settings of that TaskQueue: perKey and unique need version 0.4.0, and strictOrder, includeScheduled ' +
-    'and alternative key paths need 0.5.0.',
+    'the settings of that TaskQueue: spec.perKey and spec.unique need version 0.4.0, and strictOrder, ' +
+    'includeScheduled and alternative key paths need 0.5.0.',
   AnnotationNotAllowed:
     'spec.podAnnotations has an annotation that is not listed in allowedPodAnnotations of the Helm chart.',
   LabelNotAllowed: 'spec.podLabels has a label that is not listed in allowedPodLabels of the Helm chart.',
@@ -275,7 +276,7 @@ export const scalingLimitedReasons = {
   WithinBounds: 'The number of pods matches the load.',
   TooManyReplicas: 'The load needs more pods than maxReplicas.',
   TooFewReplicas: 'The load needs fewer pods than minReplicas.',
-  NotAutoscaled: 'The number of pods is fixed by replicas.',
+  NotAutoscaled: 'The number of pods is fixed by spec.replicas.',
   UnknownDepth: 'The depth of a queue is not known, so the number of pods is left unchanged.',
 } as const;
 
@@ -284,7 +285,7 @@ export const podsSchedulableReasons = {
   AllScheduled: 'Every pod is scheduled on a node.',
   NoPods: 'There are no pods.',
   Unschedulable: 'A pod cannot be scheduled on any node; the message is that of the scheduler.',
-  SchedulingGated: 'Kueue or another controller blocks a pod with a scheduling gate; the message names it.',
+  SchedulingGated: 'Kueue or another controller blocks a pod with a scheduling gate; the message names the gate.',
 } as const;
 
 /**

@@ -21,16 +21,16 @@ export const aheadMetrics = {
     type: 'Counter',
     labels: ['namespace', 'pool'],
     help:
-      'Time that tasks did not have to wait for a pod, because `autoscaling.startAhead` started it in advance. ' +
-      'Each correct prediction of work adds the part of the typical pod start time that had elapsed when the ' +
-      'work arrived.',
+      'Time that tasks did not have to wait for a pod, because `autoscaling.startAhead` started the pod in ' +
+      "advance. Each time that predicted work arrives, the pod's head start is added, up to the typical pod " +
+      'start time.',
   },
   arpeggio_pool_ahead_wasted_seconds_total: {
     type: 'Counter',
     labels: ['namespace', 'pool'],
     help:
       'Pod time wasted by starting pods in advance with `autoscaling.startAhead`, summed over all pods. If the ' +
-      'expected work arrived, their idle time until then counts. If it never did, all the time for which they ' +
-      'were reserved counts.',
+      "expected work arrived, this is the pods' idle time until then. If not, it is the whole time for which " +
+      'they were reserved.',
   },
 } as const;

@@ -7,10 +7,10 @@ export const costMetrics = {
     type: 'Counter',
     labels: ['namespace', 'pool', 'state'],
     help:
-      'Worker time of a pool by use, summed over all slots (a slot runs one task at a time). `runs`: running ' +
-      'tasks of Workflow or canvas runs. `runs_idle`: a pod was starting for a task of such a run, or waiting ' +
-      "for the run's next task. `plain_tasks`: running other tasks. `unclaimed`: idle, and not attributed to a " +
-      "run. `unknown`: the worker's reports of its tasks are missing.",
+      'Worker time of a pool by use, summed over all slots (a slot runs one task at a time). `runs`: busy with ' +
+      'tasks of Workflows or canvases. `runs_idle`: idle while the pod was starting for a Workflow or canvas, ' +
+      'or waiting for its next task. `plain_tasks`: busy with standalone tasks. `unclaimed`: any other idle ' +
+      "time. `unknown`: the worker's reports of its tasks are missing.",
   },
   arpeggio_cost_gpu_seconds_total: {
     type: 'Counter',
@@ -25,8 +25,9 @@ export const costMetrics = {
     labels: ['namespace', 'task', 'state'],
     help:
       'Worker time by task name, summed over all slots (a slot runs one task at a time). `running`: the task ' +
-      'was running, on its own or in a Workflow or canvas. `idle`: only for a task in a Workflow or canvas, the ' +
-      'time before it in which its pod was starting up or waiting for it to arrive.',
+      'was running, on its own or in a Workflow or canvas. `idle`: the pod ran nothing while it waited for ' +
+      "this task. That is the pod's startup, the gap since the previous task of the same Workflow or canvas, " +
+      'or time reserved by `autoscaling.startAhead`. Standalone tasks are never charged idle time.',
   },
   arpeggio_cost_task_gpu_seconds_total: {
     type: 'Counter',

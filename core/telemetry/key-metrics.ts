@@ -14,21 +14,23 @@ export const keyMetrics = {
   arpeggio_queue_merged_total: {
     type: 'Counter',
     labels: ['namespace', 'queue'],
-    help: 'Duplicate task calls that did not run, because `unique` of the TaskQueue merged them into an equal call.',
+    help:
+      "Duplicate task calls that did not run, because the TaskQueue's `spec.unique` merged them into an equal " +
+      'call.',
   },
   arpeggio_queue_missing_key_total: {
     type: 'Counter',
     labels: ['namespace', 'queue'],
     help:
-      'Messages that lacked the value, such as `kwargs.tenant`, that `perKey.key` or `unique[].key` of the ' +
-      'TaskQueue names. The per-key limit or deduplication did not apply to them.',
+      "Messages that had no value at the path in the TaskQueue's `perKey.key` or `unique[].key`, such as " +
+      '`kwargs.tenant`. The per-key limit or deduplication did not apply to them.',
   },
   arpeggio_queue_separated_calls: {
     type: 'Gauge',
     labels: ['namespace', 'queue', 'task'],
     help:
-      'Equal calls of a task that `unique` of the TaskQueue did not deduplicate, because a message header ' +
-      'differed. Counted since a call of that task was last deduplicated, and absent below 20. ' +
+      "Equal calls of a task that were not deduplicated, despite the TaskQueue's `spec.unique`, because a " +
+      'message header differed. Counted since a call of that task was last deduplicated, and absent below 20. ' +
       '`status.separatedByHeader` of the TaskQueue names the header.',
   },
 } as const;

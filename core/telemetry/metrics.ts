@@ -20,9 +20,9 @@ export const metricLabels = {
   queue: 'The name of the TaskQueue.',
   pool: 'The name of the WorkerPool.',
   task:
-    'The name of the task. At most `metrics.taskNames` names (a Helm chart value, default 100) are reported for ' +
-    'each namespace, and all further ones are reported as `(other)`. A name that has not run for an hour can be ' +
-    'replaced by a new one.',
+    'The name of the task. At most `metrics.taskNames` names (a Helm chart value, default 100) are reported ' +
+    'for each namespace, and all further ones are reported as `(other)`. After a task has not run for an hour, ' +
+    'its name can be dropped in favour of a new one.',
   schedule: 'The name of the CronWorkflow.',
   state: 'The state or category that is counted; see the metric for its values.',
   kind: 'Which pods are counted, or the kind of the object; see the metric.',
@@ -97,12 +97,14 @@ export const metrics = {
   arpeggio_queue_paused: {
     type: 'Gauge',
     labels: ['namespace', 'queue'],
-    help: '1 while `paused` of the TaskQueue is true, else 0.',
+    help: "1 while the TaskQueue's `spec.paused` is true, else 0.",
   },
   arpeggio_queue_condition: {
     type: 'Gauge',
     labels: ['namespace', 'queue', 'condition'],
-    help: '1 while the status condition of the TaskQueue is True, 0 while it is False. Absent while it is Unknown.',
+    help:
+      "1 while the TaskQueue's condition in the label `condition` is True, 0 while it is False. Absent while it " +
+      'is Unknown.',
   },
   ...redisMetrics,
   arpeggio_broker_poll_seconds: {
@@ -130,7 +132,9 @@ export const metrics = {
   arpeggio_pool_condition: {
     type: 'Gauge',
     labels: ['namespace', 'pool', 'condition'],
-    help: '1 while the status condition of the WorkerPool is True, 0 while it is False. Absent while it is Unknown.',
+    help:
+      "1 while the WorkerPool's condition in the label `condition` is True, 0 while it is False. Absent while it " +
+      'is Unknown.',
   },
   arpeggio_pool_at_limit: {
     type: 'Gauge',
@@ -186,8 +190,8 @@ export const metrics = {
     type: 'Counter',
     labels: ['namespace', 'queue', 'outcome'],
     help:
-      'Ended attempts of Workflow tasks, by outcome. `succeeded`. `failed`: failed and will not be retried. ' +
-      '`retried`: failed and will be retried. `lost`: its worker died. `cancelled`.',
+      'Ended attempts of Workflow tasks, by outcome: `succeeded`, `failed` (will not be retried), `retried` ' +
+      '(failed and will be retried), `lost` (its worker died) or `cancelled`.',
   },
   arpeggio_task_seconds: {
     type: 'Histogram',
@@ -203,25 +207,26 @@ export const metrics = {
     labels: ['namespace', 'queue'],
     buckets: taskSeconds,
     help:
-      'The part of `arpeggio_task_seconds` before the worker reported that the task had started. Covers only ' +
-      'tasks whose start is reported: workers of pools report it after a second, and any worker reports it ' +
-      'immediately with `trackStarted` or `task_track_started`.',
+      'Time from when an attempt of a Workflow task was sent until its worker reported the start: the first ' +
+      'part of `arpeggio_task_seconds`. Covers only tasks whose start is reported: workers of pools report the ' +
+      'start once a task has run for a second, and any worker reports it immediately with `trackStarted` or ' +
+      '`task_track_started`.',
   },
   arpeggio_task_run_seconds: {
     type: 'Histogram',
     labels: ['namespace', 'queue'],
     buckets: taskSeconds,
     help:
-      'The part of `arpeggio_task_seconds` after the worker reported that the task had started. Covers the same ' +
-      'tasks as `arpeggio_task_wait_seconds`.',
+      "Time from when a worker reported the start of a Workflow task's attempt until the attempt ended: the " +
+      'second part of `arpeggio_task_seconds`. Covers the same tasks as `arpeggio_task_wait_seconds`.',
   },
   arpeggio_task_attempts_total: {
     type: 'Counter',
     labels: ['namespace', 'task', 'outcome'],
     help:
-      'Attempts that ended on workers of pools, whether a Workflow or a client sent the task. `succeeded`. ' +
-      '`failed`: failed without a retry, or rejected. `retried`. `lost`: its worker died. `other`: revoked, ' +
-      'requeued, ignored, replaced or unknown.',
+      'Attempts that ended on workers of pools, whether a Workflow or a client sent the task. The outcome is ' +
+      '`succeeded`, `failed` (failed without a retry, or rejected), `retried`, `lost` (its worker died) or ' +
+      '`other` (revoked, requeued, ignored, replaced or unknown).',
   },
   arpeggio_task_attempt_run_seconds: {
     type: 'Histogram',

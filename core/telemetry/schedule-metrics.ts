@@ -11,8 +11,8 @@ export const scheduleMetrics = {
     type: 'Gauge',
     labels: ['namespace'],
     help:
-      'How long a run of any CronWorkflow has been due without the operator processing it; 0 when the operator ' +
-      'keeps up.',
+      'The longest time for which a due run of a CronWorkflow has been waiting for the operator to process it; ' +
+      '0 when the operator keeps up.',
   },
   arpeggio_schedule_skipped_runs: {
     type: 'Gauge',

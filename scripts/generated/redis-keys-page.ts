@@ -5,8 +5,8 @@ import { buildTable } from './markdown-table.ts';
 
 const introduction = `This page lists every key that Arpeggio and Celery write to Redis. [Sizing Redis](../operate/redis-sizing.md) has their sizes, and the settings that shorten their lifetimes.
 
-Keys of results, runs and records start with the connection's \`resultKeyPrefix\`, and those of queues and workers with its \`keyPrefix\`. With RabbitMQ the latter are in the Redis of
-\`results\`, under \`arp:amqp:<vhost>:\`. \`<uid>\` is the UID of a run, \`<run48>\` the 48 bits that its task ids share, and \`<shard>\` one of 256. \`<namespace>\` is
+Keys of results, runs and records start with the connection's \`resultKeyPrefix\`, and those of queues and workers with its \`keyPrefix\`. With RabbitMQ, the keys of queues and workers are in the
+Redis that stores results, under \`arp:amqp:<vhost>:\`. \`<uid>\` is the UID of a run, \`<run48>\` the 48 bits that its task ids share, and \`<shard>\` one of the 256 shards over which runs are spread. \`<namespace>\` is
 the UID of a namespace, or its name in logs and trends.
 
 The operator deletes keys only while it can reach the connection. If the connection's Secret or namespace is deleted first, the keys of ended runs expire after

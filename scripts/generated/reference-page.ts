@@ -92,7 +92,7 @@ function buildKindSections(kind: ResourceKind): string[] {
 /** Lists only a template's parameters. Its other fields are those of a Workflow, and are not repeated. */
 function buildTemplateFields({ properties: { parameters = {} } = {} }: OpenApiSchema): string[] {
   return [
-    `A template has the fields of [a Workflow's spec](#workflow-spec) except ${perRunKeys.map((key) => `\`${key}\``).join(', ')}, and these ([templates.md](../write/templates.md)):`,
+    `A template has the fields of [a Workflow's spec](#workflow-spec) except ${perRunKeys.map((key) => `\`${key}\``).join(', ')}. It also has these fields ([templates.md](../write/templates.md)):`,
     buildFieldTable({ properties: { parameters } }, '', false),
   ];
 }
@@ -100,12 +100,10 @@ function buildTemplateFields({ properties: { parameters = {} } = {} }: OpenApiSc
 function buildFieldTable(schema: OpenApiSchema, prefix: string, withRules: boolean): string {
   const rows = describeFields(schema, prefix);
   const table = buildTable(['Field', 'Type', 'Default', 'Meaning'], rows);
-  const rules = withRules
-    ? (schema['x-kubernetes-validations'] ?? []).map(({ message }) => `- ${sentence(message)}`)
-    : [];
+  const rules = withRules ? (schema['x-kubernetes-validations'] ?? []).map(({ message }) => `- ${message}`) : [];
   return rules.length === 0
     ? table
-    : `${table}\n\nThe API server rejects objects that violate these rules:\n\n${rules.join('\n')}`;
+    : `${table}\n\nThe API server rejects an invalid spec with one of these messages:\n\n${rules.join('\n')}`;
 }
 
 function describeFields(schema: OpenApiSchema, prefix: string): string[][] {
@@ -165,14 +163,8 @@ function meaningOf(field: OpenApiSchema): string {
   // Rules about the format of a string are left out, because the field's description explains the format.
   const rules = (field['x-kubernetes-validations'] ?? [])
     .filter((rule) => !isPatternRule(rule))
-    .map(({ message }) => sentence(message));
+    .map(({ message }) => `Possible error: "${message}".`);
   return [field.description ?? '', ...(isElement(field) ? [] : rules)].join(' ');
-}
-
-function sentence(message: string): string {
-  // A sentence may begin with a field, such as maxInFlight or accelerator.perTask. Its name keeps its spelling.
-  const isField = /^[a-z]+(?:[A-Z]|\.[a-z])/.test(message);
-  return isField ? `${message}.` : `${message.charAt(0).toUpperCase()}${message.slice(1)}.`;
 }
 
 function buildConnectionSection(): string {

@@ -1,6 +1,10 @@
-// Starts a small canvas as a worker-driven run, whose workers send each next step: it records the run in Redis, and
-// publishes its first tasks directly to their queues, without going through the operator. That requires a rule that the
-// operator has stored in Redis.
+// Starts a small canvas as a worker-driven run, whose workers send each next step. The client records the run in Redis,
+// and publishes its first tasks directly to their queues, without going through the operator.
+//
+// For that it needs the canvas queue's `DirectRule`, which the operator stores in Redis. The rule lists the queues
+// whose workers can drive a run, and says under which keys to record the run. It is separate from the traffic rules
+// (each TaskQueue's settings, such as its limits), which are read only to check that the queue still accepts canvases.
+// Without a `DirectRule`, the canvas is sent to the operator.
 import { randomUUID } from 'node:crypto';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
@@ -17,7 +21,7 @@ import type { ClientRedis } from './client-redis.ts';
 export interface DirectPorts {
   readonly connection: Connection;
   readonly canvasQueue: string;
-  /** The Redis that has the traffic rules, and the Redis of the results. */
+  /** The Redis that has the `DirectRule` and the traffic rules, and the Redis that stores results. */
   readonly rules: ClientRedis;
   readonly results: ClientRedis;
   /** Rejects if the message may not have reached its queue. */

@@ -159,11 +159,15 @@ export const taskSummaryColumns: readonly Column<TaskSummary>[] = [
     description: 'The 95th percentile of the running time.',
     cell: (each) => secondsText(each.runSeconds?.p95),
   },
-  { name: 'Since-Release', description: 'How the last release changed the average running time.', cell: changeText },
+  {
+    name: 'Since-Release',
+    description: "How the task's average running time changed with the latest rollout of its WorkerPool.",
+    cell: changeText,
+  },
   {
     name: 'Release',
     priority: 1,
-    description: 'The release that Since-Release refers to.',
+    description: 'The image of the rollout that the column Since-Release refers to.',
     cell: ({ sinceRelease }) => sinceRelease?.after,
   },
 ];

@@ -3,7 +3,8 @@
 import { transportOptions } from './transport-options.ts';
 import { replaced, works, type SettingVerdict } from './verdict.ts';
 
-const unlessOwnBackend = 'Unless the app [keeps its result store](../operate/celery-pools.md#what-the-app-keeps).';
+const unlessOwnBackend =
+  'Not replaced if the app [keeps its result store](../operate/celery-pools.md#what-the-app-keeps).';
 
 /**
  * The settings that a pool overrides. `python/arpeggio_launcher/settings/app_settings.py` has their values, and a
@@ -40,10 +41,10 @@ const replacedSettings: readonly SettingVerdict[] = [
   replaced(
     'broker_connection_retry_on_startup broker_connection_max_retries',
     'unlimited retries',
-    'A restarted container would only wait for the same broker.',
+    'The worker keeps trying to connect, because exiting and restarting would not help.',
   ),
-  replaced('broker_heartbeat', '30 seconds', 'With RabbitMQ, except in the pool `solo`.'),
-  replaced('control_queue_exclusive control_queue_durable', 'an exclusive, transient queue', 'With RabbitMQ.'),
+  replaced('broker_heartbeat', '30 seconds', 'Only with RabbitMQ, and not with `celery.pool: solo`.'),
+  replaced('control_queue_exclusive control_queue_durable', 'an exclusive, transient queue', 'Only with RabbitMQ.'),
   replaced(
     'task_acks_late',
     'spec.acks',
@@ -60,8 +61,8 @@ const replacedSettings: readonly SettingVerdict[] = [
   replaced(
     'worker_pool',
     'celery.pool',
-    'As in Celery, the setting overrides `prefork`. `SettingsSafe` then has the reason `PoolTypeDiffers`, or ' +
-      '`SettingsUnknown` for a custom class.',
+    "If `celery.pool` is `prefork`, the app's setting still wins, as in Celery. `SettingsSafe` then has the " +
+      'reason `PoolTypeDiffers`, or `SettingsUnknown` for a custom class.',
   ),
   replaced(
     'worker_prefetch_multiplier',
@@ -96,8 +97,8 @@ const workingWithCaveats: readonly SettingVerdict[] = [
   works(
     'task_acks_on_failure_or_timeout task_acks_on_failure task_acks_on_timeout task_reject_on_worker_lost',
     'These settings rerun a task only if the app itself enables late acknowledgement, and only [a limited ' +
-      'number of times](../look-up/guarantees.md#how-a-task-ends-in-a-celery-pool). Otherwise `SettingsSafe` has ' +
-      'the reason `SettingsDormant`.',
+      'number of times](../look-up/guarantees.md#how-a-task-ends-in-a-celery-pool). If the app does not enable ' +
+      'it, `SettingsSafe` has the reason `SettingsDormant`.',
   ),
   works(
     'task_default_rate_limit worker_disable_rate_limits',
@@ -120,12 +121,13 @@ const workingWithCaveats: readonly SettingVerdict[] = [
   ),
   works(
     'worker_enable_remote_control control_exchange',
-    'The operator terminates the running tasks of a cancelled Workflow through the exchange `celery`. Without ' +
-      'it, they run to completion.',
+    'The operator terminates the running tasks of a cancelled Workflow through the exchange `celery`. If ' +
+      'remote control is off or uses another exchange, those tasks run to completion.',
   ),
   works(
     'worker_max_tasks_per_child worker_max_memory_per_child',
-    "The pool's fields take precedence, as Celery's command-line options do.",
+    "The pool's `celery.maxTasksPerChild` and `celery.maxMemoryPerChild` take precedence, as Celery's " +
+      'command-line options do.',
   ),
   works('worker_direct', 'The queue is named after the pod, so it has no consumer once that pod is deleted.'),
   works('worker_state_db', 'The file is lost with the pod, unless it is on a volume.'),

@@ -10,7 +10,7 @@ const brokerOptions: readonly SettingVerdict[] = [
   replaced(
     'visibility_timeout',
     'ten years',
-    'With Redis. A long task is not sent twice, and the operator [requeues the tasks of a dead ' +
+    'Only with Redis. A long task is not sent twice, and the operator [requeues the tasks of a dead ' +
       'worker](../operate/workers.md#when-a-worker-dies).',
   ),
   replaced(
@@ -20,17 +20,17 @@ const brokerOptions: readonly SettingVerdict[] = [
   replaced(
     'global_keyprefix',
     "the connection's keyPrefix",
-    'If they differ, `SettingsSafe` has the reason `PrefixDiffers`.',
+    'If the app sets a different prefix, `SettingsSafe` has the reason `PrefixDiffers`.',
   ),
   replaced(
     'sep priority_steps',
     "the connection's prioritySeparator and prioritySteps",
-    'Only if the connection [has them](own-celery-workers.md#priorities).',
+    'Only if the connection Secret [has these keys](own-celery-workers.md#priorities).',
   ),
   replaced('master_name sentinel_kwargs', "the connection's Sentinel settings"),
   replaced('socket_timeout', '15 seconds', 'Only with Redis Sentinel.'),
   replaced('fanout_prefix', 'the database number', 'Only with Redis Sentinel.'),
-  replaced('confirm_publish', 'True', 'With RabbitMQ.'),
+  replaced('confirm_publish', 'True', 'Only with RabbitMQ.'),
   works(
     'polling_interval unacked_mutex_expire unacked_restore_limit unacked_restore_interval unacked_restore_throttle',
     'These have no effect: the worker is notified of a new message immediately, and the operator requeues ' +
@@ -43,8 +43,12 @@ const brokerOptions: readonly SettingVerdict[] = [
 ];
 
 const resultBackendOptions: readonly SettingVerdict[] = [
-  replaced('global_keyprefix', "the connection's resultKeyPrefix", 'As `result_backend`.'),
-  replaced('master_name sentinel_kwargs', "the connection's Sentinel settings", 'As `result_backend`.'),
+  replaced('global_keyprefix', "the connection's resultKeyPrefix", 'Replaced only when `result_backend` is.'),
+  replaced(
+    'master_name sentinel_kwargs',
+    "the connection's Sentinel settings",
+    'Replaced only when `result_backend` is.',
+  ),
   works('retry_policy result_chord_ordered additional_connection_errors min_other_sentinels visibility_timeout'),
 ];
 

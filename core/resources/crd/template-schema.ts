@@ -8,9 +8,11 @@ import { withPatternMessages } from './pattern-messages.ts';
 import { buildWorkflowSpecSchema } from './workflow-schema.ts';
 
 const description =
-  'The spec of a Workflow, and its parameters. {$parameter: name} is a placeholder for a value, allowed in ' +
-  'args, kwargs, over and any field for which kubectl explain shows no type. The API server checks two levels ' +
-  'of nested elements. The operator checks the rest and reports mistakes in the condition Ready.';
+  'The spec of a Workflow, and its parameters. Each run replaces the placeholder {$parameter: name} with the ' +
+  'value of that parameter. A placeholder is allowed inside `args`, `kwargs` and `map.over`, and as the value ' +
+  'of options such as `queue`, `timeLimit` and `maxParallel`. These fields have no type in the schema, so that ' +
+  'they accept it. The API server validates only the first two levels of nested elements. The operator ' +
+  "validates the rest, and reports mistakes in the template's Ready condition.";
 
 export function buildTemplateSpecSchema(): OpenApiSchema {
   const spec = allowParameters({ ...buildWorkflowSpecSchema(), 'x-kubernetes-validations': elementRules });

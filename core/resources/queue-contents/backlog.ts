@@ -52,7 +52,7 @@ export const keyBacklogSchema = backlogSchema
   .describe(
     'The current message counts of the TaskQueue with the same name, and its busiest keys. A key is the value, ' +
       'such as a tenant, by which spec.perKey groups tasks. Keys are task arguments, so reading a KeyBacklog ' +
-      'needs more permissions than a Backlog. Lists include only TaskQueues with perKey or unique.',
+      'needs more permissions than a Backlog. Lists include only TaskQueues that set spec.perKey or spec.unique.',
   );
 
 export type BacklogFields = z.output<typeof backlogSchema>;

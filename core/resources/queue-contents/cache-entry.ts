@@ -18,7 +18,7 @@ export const cacheEntrySchema = z
       .exactOptional()
       .describe(
         'The size of the result in bytes, if it is stored in an object store or on a volume instead of Redis. ' +
-          'The items of one batch of a map share one such stored value.',
+          'If a map sets `batch`, the items of one batch share one stored value.',
       ),
   })
   .describe(

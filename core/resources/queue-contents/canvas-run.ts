@@ -11,8 +11,9 @@ export const canvasRunSchema = z
     taskId: z.string().describe('The Celery task id under which the client sent the canvas.'),
     queue: z.string().describe('The TaskQueue to which the canvas was sent.'),
     spec: anyFields(
-      'The same as the spec of a Workflow. Lists omit the canvas. You can set cancel and increase retryFailed. ' +
-        'To change other fields, set promote: true, which creates a Workflow object for this run.',
+      'The same as the spec of a Workflow. Lists omit the canvas. You can set spec.cancel and increase ' +
+        'spec.retryFailed. To change other fields, set `promote: true`, which creates a Workflow object for this ' +
+        'run.',
     ),
     status: anyFields('The same as the status of a Workflow. Lists omit the result.').exactOptional(),
   })

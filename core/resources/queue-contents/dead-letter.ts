@@ -11,9 +11,10 @@ export const messageFields = {
   task: text('The name of the task. Empty if the message has none.'),
   taskId: text('The Celery task id, which is also the key of its result. Empty if the message has none.'),
   args: text(
-    'The positional arguments as JSON text. A long text ends in …, and lists show less of it than a single object.',
+    'The positional arguments as JSON text. A long text is truncated and ends in …. It is shorter in a list ' +
+      'than when you get one object by name.',
   ).exactOptional(),
-  kwargs: text('The keyword arguments as JSON text, shown like args.').exactOptional(),
+  kwargs: text('The keyword arguments as JSON text, truncated in the same way as the field `args`.').exactOptional(),
   bytes: z.int().min(0).describe('The size of the message in bytes.'),
   workflow: text(
     'The name of the Workflow that sent the task, or its UID if the Workflow was deleted. Absent for tasks ' +
@@ -26,8 +27,8 @@ export const deadLetterSchema = z
   .strictObject({
     ...messageFields,
     reason: text(
-      'Why the message was dead-lettered: Poison if the task killed its workers, or Failed if the task is not ' +
-        'registered on its worker, or if it failed and its TaskQueue sets deadLetters.keepFailed.',
+      'Why the message was dead-lettered: Poison or Failed. Poison: the task killed its workers. Failed: the ' +
+        'task is not registered on its worker, or it failed and its TaskQueue sets deadLetters.keepFailed.',
     ),
     message: text('Why the message was dead-lettered, in a sentence.'),
     count: z
@@ -41,8 +42,8 @@ export const deadLetterSchema = z
     lastTime: time('When the message was last dead-lettered. Absent if not recorded.').exactOptional(),
   })
   .describe(
-    'A message that no worker can handle, or whose task failed, kept with the reason. Delete it to drop it. ' +
-      'Label it with send=again to requeue it.',
+    'A message that no worker can handle, or whose task failed, kept with the reason. Delete this object to ' +
+      'drop the message, or add the label send=again to requeue the message.',
   );
 
 export type DeadLetterFields = z.output<typeof deadLetterSchema>;

@@ -8,9 +8,9 @@ const keyFields = {
   line: z
     .enum(['Key', 'NoKey', 'Unreadable'])
     .describe(
-      'Whether the messages have a key: the value, such as a tenant, at the path that spec.perKey.key of the ' +
-        'TaskQueue sets. Key: they have one. NoKey: they have no value there. Unreadable: their arguments cannot ' +
-        'be read, and all such messages count as one key.',
+      "Whether the messages have a key: the value, such as a tenant, at the path in the TaskQueue's " +
+        'spec.perKey.key. Key: they have one. NoKey: they have no value at that path. Unreadable: their ' +
+        'arguments cannot be read, and all such messages count as one key.',
     ),
   key: z
     .string()
@@ -39,11 +39,11 @@ export const parkedSchema = z
       .describe(
         'Why the task is waiting under spec.perKey or spec.unique of its TaskQueue. Turn: no per-key limit ' +
           'blocks it, and it only waits for its turn. MaxInFlight and RateLimit: that limit of perKey blocks it. ' +
-          'Debounce: its debounce period has not passed. EqualTask: it starts after an equal call, whose id is in ' +
-          'the field survivor. Merged: it gets the outcome of that call. Outcome: that call has ended, and a ' +
-          'worker must still store its outcome for this task. Suspended: its Workflow is suspended. Eta: it is a ' +
-          'deduplicated call whose eta has not been reached. StrictOrder: an earlier task of its key is waiting ' +
-          'for a retry.',
+          'Debounce: its debounce period has not passed. EqualTask: it starts after an equal call, whose id is ' +
+          'in the field `survivor`. Merged: it does not run, and gets the outcome of the equal call. Outcome: ' +
+          'the equal call has ended, and a worker must still copy the outcome to this task. Suspended: its ' +
+          'Workflow is suspended. Eta: it is a deduplicated call whose eta has not been reached. StrictOrder: an ' +
+          'earlier task of its key is waiting for a retry.',
       ),
     ...keyFields,
     ahead: count()
@@ -51,15 +51,18 @@ export const parkedSchema = z
       .exactOptional(),
     running: count()
       .describe(
-        'How many tasks with the same key (the value of perKey.key, such as a tenant) workers have received and ' +
-          'not finished.',
+        'How many tasks with the same key are in flight: received by a worker and not finished. The key is the ' +
+          'value of perKey.key, such as a tenant.',
       )
       .exactOptional(),
     limit: z
       .string()
       .describe('The value of perKey.maxInFlight or perKey.rateLimit, if that limit blocks the task.')
       .exactOptional(),
-    survivor: z.string().describe('The id of the task that this task is waiting for.').exactOptional(),
+    survivor: z
+      .string()
+      .describe('The id of the task that this task is waiting for, such as the equal call that runs in its place.')
+      .exactOptional(),
     soonestSeconds: count()
       .describe(
         'The minimum number of seconds that the task must still wait because of a rate limit, debounce or its ' +
@@ -68,8 +71,8 @@ export const parkedSchema = z
       .exactOptional(),
   })
   .describe(
-    'Why the task is waiting. Present if its TaskQueue sets perKey or unique, and the task was moved to the ' +
-      'queue for its key in Redis.',
+    'Why the task is waiting. Present if its TaskQueue sets spec.perKey or spec.unique, and the task was moved ' +
+      'to the queue for its key in Redis.',
   );
 
 export type Parked = z.output<typeof parkedSchema>;
@@ -97,7 +100,9 @@ const cycleSchema = z
           'task, and that key is at its concurrency limit. Unique: the two tasks are equal calls.',
       ),
     running: z.string().describe('The id of the running task.'),
-    waiting: z.string().describe('The id of the waiting task, whose parent or root is the running one.'),
+    waiting: z
+      .string()
+      .describe('The id of the waiting task. Its Celery parent_id or root_id is that of the running task.'),
   })
   .describe('A possible deadlock: a running task, and a descendant that cannot finish before it.');
 
@@ -108,13 +113,13 @@ export const keyedFields = {
   parked: count()
     .describe(
       'How many of the waiting tasks were moved to per-key queues in Redis, where spec.perKey and spec.unique ' +
-        'of the TaskQueue are enforced. Absent if the queue has neither perKey nor unique.',
+        'of the TaskQueue are enforced. Absent if the TaskQueue sets neither.',
     )
     .exactOptional(),
   merged: count()
     .describe(
-      'How many duplicate task calls were merged into an equal call (spec.unique of the TaskQueue) since the ' +
-        "queue's perKey and unique rules were set.",
+      'How many duplicate task calls were merged into an equal call (spec.unique of the TaskQueue) since ' +
+        'spec.perKey and spec.unique of the queue were set.',
     )
     .exactOptional(),
   beyondMaxParked: count()
@@ -136,9 +141,9 @@ export const keyedFields = {
   cycles: z
     .array(cycleSchema)
     .describe(
-      'Up to five running tasks that sent a task which, because of perKey or unique, cannot finish before they ' +
-        'do. This is a deadlock if the sender waits for that task. Absent if none is found, and in lists of ' +
-        'backlogs.',
+      'Up to five possible deadlocks. In each, a running task has sent another task, and spec.perKey or ' +
+        'spec.unique keeps that task from finishing before its sender. It is a deadlock if the sender waits for ' +
+        'the result. Absent if none is found, and in lists of backlogs.',
     )
     .exactOptional(),
   busiestKeys: z

@@ -13,7 +13,7 @@ const pastStepSchema = z.strictObject({
   members: count()
     .describe('For a map: its number of items, or of chunks or batches if it groups its items.')
     .exactOptional(),
-  cached: count().describe('How many of its tasks took their result from the cache.').exactOptional(),
+  cached: count().describe("How many of the step's tasks took their result from the cache.").exactOptional(),
   seconds: seconds('The time from when the step could start until it ended. This includes the time in the queue.'),
 });
 
@@ -21,7 +21,7 @@ const pastFailureSchema = z.strictObject({
   path: text('The path of the task in spec.'),
   name: text('The name that the step was given in spec.').exactOptional(),
   task: text('The name of the task.').exactOptional(),
-  member: count().describe('For a task inside a map: the index of its item, chunk or batch.').exactOptional(),
+  member: count().describe("In a map: the index of the task's item, chunk or batch.").exactOptional(),
   taskId: text("Celery's id of the attempt that failed.").exactOptional(),
   type: text('The type of the error, such as ValueError.'),
   message: text('The beginning of the error message.').exactOptional(),
@@ -41,8 +41,8 @@ export const pastWorkflowSchema = z
     total: count().describe('The total number of tasks.'),
     done: count().describe('Tasks that finished, successfully or not.'),
     failed: count().describe('Tasks that failed.'),
-    tasks: z.array(z.string()).describe('The names of its tasks.'),
-    queues: z.array(z.string()).describe('The TaskQueues to which its tasks were sent.'),
+    tasks: z.array(z.string()).describe("The names of the Workflow's tasks."),
+    queues: z.array(z.string()).describe("The TaskQueues to which the Workflow's tasks were sent."),
     cost: costSchema
       .describe(
         'The worker time and GPU time that the Workflow used, in seconds. Absent if no worker has recorded its ' +

@@ -18,7 +18,7 @@ const breakdownSchema = z.strictObject({
     "Time that cannot be attributed, because the worker's reports of when its tasks started and ended are " +
       'missing.',
   ),
-  total: seconds('The sum of runs, runsIdle, plainTasks, unclaimed and unknown.'),
+  total: seconds('The sum of the fields `runs`, `runsIdle`, `plainTasks`, `unclaimed` and `unknown`.'),
 });
 
 /** The fields of a PoolCost, without `apiVersion`, `kind` and `metadata`. */

@@ -31,15 +31,15 @@ export const queuedTaskSchema = z
     scheduled: z.literal(true).describe('Present if the task is waiting for its eta.').exactOptional(),
     ahead: nameCounts(
       'The five most common task names ahead of this task. Absent if this task is first, waits for its eta, or ' +
-        'is in a per-key queue (perKey or unique of the TaskQueue).',
+        'is in a per-key queue (spec.perKey or spec.unique of the TaskQueue).',
     ),
     expectedWaitSeconds: z
       .int()
       .min(1)
       .describe(
         'The estimated remaining wait, based on the throughput of the last minute. Absent if workers consumed ' +
-          'no task in that time, if the queue is paused or has perKey or unique, or if workers outside ' +
-          'WorkerPools serve it.',
+          'no task in that time, if the queue is paused or sets spec.perKey or spec.unique, or if workers ' +
+          'outside WorkerPools serve the queue.',
       )
       .exactOptional(),
     parked: parkedSchema.exactOptional(),
@@ -53,6 +53,9 @@ export const queuedTaskSchema = z
       .describe('When the task expires, as its sender wrote it. Absent if it never expires.')
       .exactOptional(),
   })
-  .describe('A task that is waiting in its queue, or for its eta. Delete it to drop it: it ends as REVOKED.');
+  .describe(
+    'A task that is waiting in its queue, or for its eta. Delete this object to drop the task, which then ends ' +
+      'as REVOKED.',
+  );
 
 export type QueuedTaskFields = z.output<typeof queuedTaskSchema>;

@@ -13,11 +13,15 @@ export const runningTaskSchema = z
       .string()
       .describe('The positional arguments as JSON text. A long text ends in …. Absent if the message cannot be read.')
       .exactOptional(),
-    kwargs: z.string().describe('The keyword arguments as JSON text, shown like args.').exactOptional(),
+    kwargs: z
+      .string()
+      .describe('The keyword arguments as JSON text, truncated in the same way as the field `args`.')
+      .exactOptional(),
   })
   .describe(
     'A task that a worker of a pool runs now, with its arguments. The name of this object is the task id, or ' +
-      "the name of the task's TaskAttempt. Delete it to revoke and stop it, like Celery's revoke with terminate.",
+      "the name of the task's TaskAttempt. Delete this object to revoke and stop the task, like Celery's revoke " +
+      'with terminate.',
   );
 
 export type RunningTaskFields = z.output<typeof runningTaskSchema>;

@@ -81,15 +81,15 @@ export const taskAttemptSchema = z
     tracebackOf: z
       .string()
       .describe(
-        'The id of the task that the field traceback comes from. Present only if that is another task, which ' +
+        'The id of the task that the field `traceback` comes from. Present only if that is another task, which ' +
           'failed with the same kind of error.',
       )
       .exactOptional(),
     workflow: z.string().describe('The Workflow that sent the task. Lists omit this field.').exactOptional(),
   })
   .describe(
-    'One delivery of a task, from any client, to a worker of a pool. Getting a TaskAttempt by a task id, ' +
-      'instead of its name, returns the latest attempt of that task.',
+    'One delivery of a task, from any client, to a worker of a pool. Use a task id as the name to get the ' +
+      'latest attempt of that task.',
   );
 
 export type TaskAttemptFields = z.output<typeof taskAttemptSchema>;

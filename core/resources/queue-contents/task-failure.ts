@@ -40,8 +40,11 @@ export const taskFailureSchema = z
     firstImage: z.string().describe('The image of the pod that ran the first attempt with this error.').exactOptional(),
     examples: z.array(example).describe('The latest attempts with this error, the newest first.'),
     traceback: z.string().describe('The latest traceback. Lists omit this field.').exactOptional(),
-    tracebackOf: z.string().describe('The id of the task that the field traceback comes from.').exactOptional(),
+    tracebackOf: z.string().describe('The id of the task that the field `traceback` comes from.').exactOptional(),
   })
-  .describe('The attempts of one task that failed, were retried, rejected or lost with the same kind of error.');
+  .describe(
+    'A group of attempts with the same task name and the same kind of error. It includes failed, retried, ' +
+      'rejected and lost attempts.',
+  );
 
 export type TaskFailureFields = z.output<typeof taskFailureSchema>;

@@ -22,7 +22,7 @@ export const taskLogSchema = z
   })
   .describe(
     'The end of the log of one attempt, which outlives its pod. Reading it also needs permission to get ' +
-      'pods/log. Getting a TaskLog by a task id, instead of its name, returns the latest log of that task.',
+      'pods/log. Use a task id as the name to get the latest log of that task.',
   );
 
 export type TaskLogFields = z.output<typeof taskLogSchema>;

@@ -9,7 +9,9 @@ export const taskResultSchema = z
     state: z.string().describe("Celery's state of the task, such as SUCCESS, FAILURE or STARTED. Empty if unreadable."),
     result: z
       .string()
-      .describe('What the task returned, as JSON text. Absent if it failed, and if the text is too long to be shown.')
+      .describe(
+        'What the task returned, as JSON text. Absent if the task failed, or if the text is too long to be shown.',
+      )
       .exactOptional(),
     error: z.string().describe('The type of the error with which the task failed, and its message.').exactOptional(),
     traceback: z.string().describe('The traceback of the error with which the task failed.').exactOptional(),

@@ -21,7 +21,7 @@ const statisticsFields = {
   waitSeconds: seconds
     .describe(
       'How long attempts waited before they started. This is an estimate for tasks without an eta. Absent if ' +
-        'none is known.',
+        'no waiting time is known.',
     )
     .exactOptional(),
 };
@@ -83,8 +83,8 @@ export const taskSummarySchema = z
         runRatio: z
           .number()
           .describe(
-            "The task's average running time after the latest rollout of its pool, divided by that before it " +
-              '(afterSeconds / beforeSeconds). Above 1, the task got slower.',
+            "The task's average running time after the latest rollout of its pool, divided by the average " +
+              'before the rollout (afterSeconds / beforeSeconds). Above 1, the task got slower.',
           ),
         beforeSeconds: z
           .number()

@@ -22,7 +22,7 @@ export const workflowTaskSchema = z
     path: text('The path of the task in spec, such as spec.chain[2].group[0].'),
     name: text('The name that the step was given in spec.').exactOptional(),
     task: text('The name of the task.'),
-    member: count().describe('For a task inside a map: the index of its item, chunk or batch.').exactOptional(),
+    member: count().describe("In a map: the index of the task's item, chunk or batch.").exactOptional(),
     itemPath: itemPath(),
     // Not named `items`, because kubectl treats an object with that field as a list.
     failedItems: z
@@ -43,11 +43,13 @@ export const workflowTaskSchema = z
       )
       .exactOptional(),
     startedAt: timestamp()
-      .describe('When a worker began its latest attempt. Absent if that is not known.')
+      .describe("When a worker began the task's latest attempt. Absent if that is not known.")
       .exactOptional(),
     runSeconds: z
       .number()
-      .describe('How long its latest attempt ran. Absent until that has ended, and if it is not known.')
+      .describe(
+        "How long the task's latest attempt ran. Absent until the attempt has ended, or if the time is not known.",
+      )
       .exactOptional(),
     finishedAt: timestamp().describe('When the task ended, successfully or not.').exactOptional(),
     queue: text('The TaskQueue to which the task is sent.').exactOptional(),
@@ -57,7 +59,8 @@ export const workflowTaskSchema = z
     ).exactOptional(),
     errorType: text('For a failed task: the type of the error, such as ValueError.').exactOptional(),
     errorMessage: text(
-      'For a failed task: the message of the error. A long text ends in …, and lists show less of it than a single object.',
+      'For a failed task: the message of the error. A long text is truncated and ends in …. It is shorter in a ' +
+        'list than when you get one object by name.',
     ).exactOptional(),
     result: text(
       'What the task returned, as JSON text. Absent if the result store no longer has it. Lists leave this field out, and a long text ends in ….',

@@ -57,7 +57,7 @@ export const cronWorkflowStatusSchema = z
     conditions: conditionsSchema
       .exactOptional()
       .describe(
-        'The condition Ready is True if the schedule can start runs. It starts none while spec.suspend is true.',
+        'The condition Ready is True if the schedule can start runs. No runs start while spec.suspend is true.',
       ),
     state: shortText().exactOptional().describe('The reason of the condition Ready, repeated for the STATE column.'),
     schedule: z
@@ -129,8 +129,8 @@ export const cronWorkflowStatusSchema = z
       .strictObject(timingFields)
       .exactOptional()
       .describe(
-        'A copy of the latest valid cron, every and related fields of spec. The operator compares it with spec ' +
-          'to detect that the schedule was edited.',
+        'A copy of the latest valid values of spec.cron, spec.every and the related fields. The operator ' +
+          'compares it with spec to detect that the schedule was edited.',
       ),
   })
   .describe('What the schedule has done, and what it does next.');

@@ -37,8 +37,8 @@ export const cronWorkflowSpecSchema = z
     jitter: limitedDuration()
       .exactOptional()
       .describe(
-        'Delays each run by less than this duration, such as 5m, to spread the load of many schedules. A run is ' +
-          'never delayed until the next one is due.',
+        'Delays each run by less than this duration, such as 5m, to spread the load of many schedules. The ' +
+          'delay always ends before the next scheduled time.',
       ),
     overlap: z
       .enum(['Allow', 'Skip', 'Wait', 'Replace'])
@@ -81,8 +81,8 @@ export const cronWorkflowSpecSchema = z
       .record(z.string(), z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields': true }))
       .describe(
         'The spec of each Workflow: its tasks, or a template with parameters. In it, the value {$schedule: ' +
-          'time} is replaced by the scheduled time of the run, and {$schedule: previousTime} by that of the ' +
-          'previous run. The operator checks the spec and reports mistakes in the condition Ready.',
+          'time} is replaced by the scheduled time of the run, and {$schedule: previousTime} by the scheduled ' +
+          'time of the previous run. The operator checks the spec and reports mistakes in the condition Ready.',
       ),
   })
   .meta({

@@ -36,10 +36,10 @@ export const perKeySchema = z
   .strictObject({
     key: keyPath().describe(
       'Where to find the key, the value by which tasks are grouped, in each message. Examples: kwargs.tenant, ' +
-        'args[0], args[-1].user.id, headers.tenant, or task for the name of the task. With alternatives such as ' +
-        'kwargs.tenant | args[0], the first that has a value is used. Messages that have no value there form one ' +
-        'group, to which the perKey limits do not apply. Messages whose arguments cannot be read, such as pickled ' +
-        'ones, form one group to which they do apply.',
+        'args[0], args[-1].user.id, headers.tenant, or `task` to group by task name. With alternatives such as ' +
+        'kwargs.tenant | args[0], the first that has a value is used. Messages that lack the key form one group, ' +
+        'which is exempt from the perKey limits. Messages whose arguments cannot be read, such as pickled ones, ' +
+        'form another group, which is limited like one key.',
     ),
     maxInFlight: z
       .int()
@@ -61,7 +61,7 @@ export const perKeySchema = z
       .exactOptional()
       .describe(
         'If true, tasks with the same value of perKey.key run strictly in order: each waits until the previous ' +
-          'one has finished, including its retries and their countdowns. Needs maxInFlight: 1.',
+          'one has finished, including its retries and their countdowns. Needs perKey.maxInFlight: 1.',
       ),
   })
   .meta({
@@ -87,7 +87,7 @@ export const uniqueSchema = z
           .exactOptional()
           .describe(
             'The part of a call that is compared to find duplicates, such as kwargs.order_id, args[0].user.id ' +
-              'or headers.tenant. By default all arguments are compared. A call that has no value there is never ' +
+              'or headers.tenant. By default all arguments are compared. A call that lacks this part is never ' +
               'treated as a duplicate. If the queue also sets perKey, duplicates must have the same value of ' +
               'perKey.key too.',
           ),
@@ -118,12 +118,12 @@ export const uniqueSchema = z
           ),
         debounce: positiveDuration()
           .exactOptional()
-          .describe('A call is delayed until no equal call of the task has arrived for this duration, such as 30s.'),
+          .describe('A quiet period, such as 30s. A call is delayed until no equal call has arrived for this long.'),
         maxDelay: positiveDuration()
           .exactOptional()
           .describe(
-            `The maximum total time that debounce may delay a call. The default is ${DEFAULT_MAX_DELAY_FACTOR} ` +
-              'times debounce.',
+            'The maximum total time by which the field `debounce` may delay a call. The default is ' +
+              `${DEFAULT_MAX_DELAY_FACTOR} times that field's value.`,
           ),
       })
       .meta({
@@ -148,44 +148,44 @@ export const maxParkedSchema = z
   .max(8)
   .regex(/^[1-9][0-9]{0,5}(Ki|Mi|Gi)$/, 'is not a valid size; write 64Mi or 1Gi')
   .describe(
-    'With perKey or unique, waiting messages are moved to per-key queues in Redis. This field limits their ' +
-      'total size, such as 64Mi or 1Gi. Further messages stay in RabbitMQ, in order. At this limit, with either ' +
-      'broker, the operator holds back tasks of Workflows as it does for a queue without perKey or unique. The ' +
-      `default is ${DEFAULT_MAX_PARKED}.`,
+    'If spec.perKey or spec.unique is set, waiting messages are moved to per-key queues in Redis. This field ' +
+      'limits their total size, such as 64Mi or 1Gi. Further messages stay in RabbitMQ, in order. At this limit, ' +
+      'with either broker, the operator sends tasks of Workflows only when a worker can start them soon, as on ' +
+      `any other queue. The default is ${DEFAULT_MAX_PARKED}.`,
   );
 
 export const keyedStatusFields = {
   parked: count()
     .exactOptional()
     .describe(
-      'With perKey or unique: how many of the waiting messages are in per-key queues in Redis, including ' +
-        'duplicates that were merged into an equal call. Absent while it is not known.',
+      'With spec.perKey or spec.unique: how many of the waiting messages are in per-key queues in Redis, ' +
+        'including duplicates that were merged into an equal call. Absent while it is not known.',
     ),
   startable: count()
     .exactOptional()
     .describe(
-      'With perKey or unique: how many of the tasks that wait in per-key queues could start within 10 s under ' +
-        'the per-key limits. With more than 100 keys, the number is an estimate.',
+      'With spec.perKey or spec.unique: how many of the tasks that wait in per-key queues could start within ' +
+        '10 s under the per-key limits. With more than 100 keys, the number is an estimate.',
     ),
   merged: count()
     .exactOptional()
     .describe(
-      "With spec.unique: how many duplicate task calls were merged into an equal call since the queue's perKey " +
-        'and unique rules were set.',
+      'With spec.unique: how many duplicate task calls were merged into an equal call since spec.perKey and ' +
+        'spec.unique of the queue were set.',
     ),
   missingKey: count()
     .exactOptional()
     .describe(
-      'How many messages lacked the value, such as kwargs.tenant, that spec.perKey.key or spec.unique[].key ' +
-        'names, since those rules last changed. Such messages bypass the limits of perKey, and are not ' +
-        'deduplicated. Absent if there were none.',
+      'How many messages lacked their key: the value at the path in spec.perKey.key or spec.unique[].key, such ' +
+        'as kwargs.tenant. Counted since those rules last changed. Such messages bypass the limits of perKey, ' +
+        'and are not deduplicated. Absent if there were none.',
     ),
   keyed: count()
     .exactOptional()
     .describe(
-      'How many messages were checked for the value that spec.perKey.key or spec.unique[].key names, since ' +
-        'those rules last changed. status.missingKey counts the ones that lacked it, and this field is present ' +
-        'only together with it.',
+      'How many messages were checked for a key (the value at the path in spec.perKey.key or ' +
+        'spec.unique[].key) since those rules last changed. Present only together with status.missingKey, which ' +
+        'counts those without a key.',
     ),
   separatedByHeader: z
     .array(
@@ -193,7 +193,7 @@ export const keyedStatusFields = {
         .strictObject({
           task: z.string().max(255).describe('The name of the task.'),
           header: z.string().max(255).describe('The name of the header that differed.'),
-          calls: count().describe('How many equal calls were not deduplicated since a call of this task last was.'),
+          calls: count().describe('How many equal calls of this task in a row were not deduplicated.'),
         })
         .describe('A task whose equal calls are not merged.'),
     )

@@ -33,8 +33,8 @@ const knownArguments = z.object({
     .boolean()
     .exactOptional()
     .describe(
-      'If true, only one worker at a time receives messages. With perKey or unique, this does not apply to ' +
-        'Celery workers.',
+      'If true, only one worker at a time receives messages. This does not apply to Celery workers if ' +
+        'spec.perKey or spec.unique is set.',
     ),
   'x-queue-type': name()
     .refine(alwaysInvalid, useFieldMessage('queueType'))

@@ -19,8 +19,8 @@ export const canvasesSchema = z.strictObject({
     .max(limits.runningCanvases)
     .exactOptional()
     .describe(
-      'How many canvases from this queue may run at once. Further messages wait in the queue. If tasks of a ' +
-        'running canvas send further canvases, one of those at a time may run without counting towards the limit. ' +
+      'How many canvases from this queue may run at once. Further messages wait in the queue. To prevent ' +
+        'deadlock, each running canvas may have one child canvas (sent by its tasks) running beyond the limit. ' +
         'Runs that only wait for a countdown or an eta do not count. Without this field, all canvases start ' +
         `immediately, but at most ${canvasDefaults.maxRunning} unfinished ones have a Workflow object ` +
         `(${canvasDefaults.maxRunningWithWorkflowAfter} if workflowAfter is set). The others get their Workflow ` +
@@ -45,18 +45,19 @@ export const canvasesSchema = z.strictObject({
     .enum(['Workers', 'Operator'])
     .exactOptional()
     .describe(
-      'Who sends the tasks of a small canvas (at most 32 elements) that runs without a Workflow object; see ' +
-        'workflowAfter. With Workers, the default, each worker sends the next step as in Celery, so runs continue ' +
-        'while the operator is down. With Operator, the operator sends every step: it restores runs after a loss ' +
-        'of Redis data, shares workers equally between teams (the label arpeggio.dev/team), and records every run ' +
-        'in the history. A queue with maxRunning always uses Operator.',
+      'Whether the workers or the operator send the tasks of a small canvas (at most 32 elements). Applies ' +
+        'only while the canvas has no Workflow object; see canvases.workflowAfter. With Workers, the default, ' +
+        'each worker sends the next step as in Celery, so runs continue while the operator is down. With ' +
+        'Operator, the operator sends every step: it restores runs after a loss of Redis data, shares workers ' +
+        'equally between teams (the label arpeggio.dev/team), and records every run in the history. A queue with ' +
+        'maxRunning always uses Operator.',
     ),
   workflowAfter: limitedDuration()
     .exactOptional()
     .describe(
       'If set, a canvas from this queue starts without a Workflow object, and its state is stored only in ' +
-        'Redis. A Workflow is created for it when its tasks have run for this long, such as 10s, when it fails, ' +
-        'or when you run kubectl arpeggio promote. Time in a queue does not count. Without this field, each ' +
-        'canvas gets a Workflow.',
+        'Redis. The value is a duration, such as 10s. The Workflow is created when the tasks have run for that ' +
+        'long, when the canvas fails, or when you run kubectl arpeggio promote. Time in a queue does not count. ' +
+        'Without this field, each canvas gets a Workflow.',
     ),
 });

@@ -7,8 +7,7 @@ export const takesCanvasesReasons = {
   Paused: 'The operator starts no canvases from the queue, because spec.paused is true.',
   MaxRunning: 'Canvases are waiting in the queue, because canvases.maxRunning is reached.',
   TooManyRuns: 'Canvases are waiting, because the queue has reached the maximum number of unfinished runs.',
-  TooManyBytes:
-    "Canvases are waiting, because the canvases of the queue's unfinished runs have reached the total size limit.",
+  TooManyBytes: "Canvases are waiting, because the queue's unfinished canvases together have reached the size limit.",
   OperatorFull: 'Canvases from the queue are waiting until the operator has enough free memory.',
   WorkflowsForbidden:
     'Canvases are waiting in the queue, because a quota or a missing permission prevents creating their Workflows.',

@@ -35,7 +35,7 @@ export const taskQueueSpecSchema = z
       .exactOptional()
       .describe(
         'The name of the queue in the broker, as Celery clients use it. The default is the name of this ' +
-          'object. It may contain any characters except , * ? $ " and the backslash.',
+          'object. It must not contain a comma, a backslash, a double quote, *, ? or $.',
       ),
     queueType: z
       .enum(['classic', 'quorum'])
@@ -76,7 +76,8 @@ export const taskQueueSpecSchema = z
     retry: queueRetrySchema
       .exactOptional()
       .describe(
-        "The retry policy for tasks of Workflows that have no retry of their own. Tasks from other Celery clients keep Celery's own retries.",
+        'The retry policy for tasks of Workflows that do not set their own `retry` field. Tasks from other ' +
+          "Celery clients keep Celery's own retries.",
       ),
     paused: z
       .boolean()
@@ -107,17 +108,17 @@ export const taskQueueSpecSchema = z
       .exactOptional()
       .describe(
         'Where a message waits for its eta or countdown. Redis, the default: in Redis, where it needs no pod. ' +
-          'Worker: in the memory of a worker, as in Celery, where it bypasses paused and rateLimit. A change to ' +
-          'Worker returns all scheduled messages to the queue.',
+          'Worker: in the memory of a worker, as in Celery, so spec.paused and spec.rateLimit do not apply to ' +
+          'the message. A change to Worker returns all scheduled messages to the queue.',
       ),
     inFlightRecord: z
       .enum(['Batched', 'Synchronous'])
       .exactOptional()
       .describe(
-        'Only for Celery pools on RabbitMQ: when a worker writes to Redis that it is running a task. Batched, ' +
-          'the default: a busy worker writes every 50 ms, so a worker crash or a duplicate delivery in that time ' +
-          'may go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces ' +
-          'the pods of the Celery pools that serve the queue.',
+        'Only for Celery pools on RabbitMQ: when a worker records its running tasks in Redis. Batched, the ' +
+          'default: a busy worker writes every 50 ms, so a worker crash or a duplicate delivery in that time may ' +
+          'go unnoticed. Synchronous: before each task begins, which costs more CPU time. A change replaces the ' +
+          'pods of the Celery pools that serve the queue.',
       ),
     largeValues: largeValuesSchema.exactOptional(),
     deadLetters: deadLettersSchema.exactOptional(),
@@ -207,7 +208,7 @@ export const taskQueueStatusSchema = z
       .exactOptional()
       .describe(
         'The broker queues that this TaskQueue used before spec.connection or spec.queueName changed. No pool ' +
-          'serves them. An empty one is listed for an hour after the change.',
+          'serves them. A queue that is empty stays listed until an hour after the change.',
       ),
     waiting: count()
       .exactOptional()
@@ -223,7 +224,9 @@ export const taskQueueStatusSchema = z
     dead: count()
       .exactOptional()
       .describe(
-        'Dead letters: messages that will never run, because they cannot be read or have killed their workers repeatedly. Each is kept with the reason. Absent while it is not known.',
+        'The number of dead letters: messages that were set aside because they cannot be read or have killed ' +
+          'their workers repeatedly, and messages of failed tasks if spec.deadLetters.keepFailed is true. Each ' +
+          'is kept with the reason. Absent while it is not known.',
       ),
     inFlight: count()
       .exactOptional()
@@ -249,12 +252,12 @@ export const taskQueueStatusSchema = z
     rateIn: rate().exactOptional().describe(`How many tasks arrived, ${rateDescription}`),
     rateOut: rate()
       .exactOptional()
-      .describe(`How many tasks left the queue, consumed by workers or withdrawn, ${rateDescription}`),
+      .describe(`How many tasks left the queue (consumed by workers, or removed without running), ${rateDescription}`),
     rateTaken: rate()
       .exactOptional()
       .describe(
         'The rate at which workers consumed tasks over the last minute. Present only if other tasks were ' +
-          'withdrawn or dropped in that minute; otherwise see rateOut.',
+          'withdrawn or dropped in that minute; otherwise it equals status.rateOut.',
       ),
     workers: count()
       .exactOptional()

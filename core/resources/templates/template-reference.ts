@@ -29,8 +29,8 @@ export const usedTemplateSchema = templateReferenceSchema.extend({
   resolved: resolvedSchema
     .exactOptional()
     .describe(
-      'The operator writes this field when it copies the template into spec, before the run begins. Later ' +
-        'changes of the template do not affect this Workflow.',
+      'Set by the operator when it copies the template into spec, before the run begins. Later changes of the ' +
+        'template do not affect this Workflow.',
     ),
 });
 

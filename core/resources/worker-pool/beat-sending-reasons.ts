@@ -13,8 +13,8 @@ export const beatSendingReasons = {
   BeatCannotRun: 'No periodic tasks are being sent, because the beat pod cannot start. The message gives the cause.',
   BrokerRefuses: 'A periodic task is due but has not been sent, because the broker is unreachable or rejects it.',
   SentByOtherPool:
-    'Another pool that uses the same connection Secret has the same celery.app and celery.beat, and its beat ' +
-    'pod sends the periodic tasks.',
+    'The beat pod of another pool sends the periodic tasks. That pool has the same connection Secret, ' +
+    'celery.app and celery.beat.',
   BeatUnknown:
     'The state of beat is unknown, because the Redis that stores the state of the schedule is not responding.',
 } as const;

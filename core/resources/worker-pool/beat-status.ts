@@ -60,8 +60,8 @@ export const beatStatusSchema = z.strictObject({
     .max(maxBeatEntries)
     .meta({ 'x-kubernetes-list-type': 'atomic' })
     .describe(
-      `The schedule entries, sorted by name. If there are more than ${maxBeatEntries}, those with errors, ` +
-        'failures or missed runs take priority, then those that are due soonest.',
+      `The schedule entries, sorted by name. The list is limited to ${maxBeatEntries}. Entries with errors, ` +
+        'failures or missed runs are chosen first, then those that are due soonest.',
     ),
 });
 

@@ -35,8 +35,8 @@ export const threadLimits = {
     .exactOptional()
     .describe(
       'If true, a TypeScript worker runs each task in a process instead of a thread. A crash of native code ' +
-        'then fails only that task, and a time limit also kills its child processes. The task options inline and ' +
-        'ownProcess override this.',
+        'then fails only that task, and a time limit also kills its child processes. A task can override this ' +
+        'with its option `inline` or `ownProcess`.',
     ),
   maxTasksPerChild: maxTasks()
     .exactOptional()
@@ -46,6 +46,8 @@ export const threadLimits = {
   maxMemoryPerChild: maxMemory()
     .exactOptional()
     .describe(
-      'Replaces a thread of a TypeScript worker whose JavaScript objects and buffers use more memory than this, such as 500Mi. For a process, all its memory counts. It finishes its task first. With runtime Celery, write celery.maxMemoryPerChild.',
+      'Replaces a thread of a TypeScript worker whose JavaScript objects and buffers use more memory than ' +
+        'this, such as 500Mi. If tasks run in processes, all memory of a process counts. The running task ' +
+        'finishes first. With runtime Celery, write celery.maxMemoryPerChild.',
     ),
 } as const;

@@ -10,8 +10,8 @@ const quantities = () => z.record(z.string().min(1).max(317), quantity()).meta({
 const resourcesSchema = z.strictObject({
   requests: quantities()
     .exactOptional()
-    .describe('The resources reserved for each worker on its node, such as cpu: 500m and memory: 1Gi.'),
-  limits: quantities().exactOptional().describe('The maximum resources that each worker may use.'),
+    .describe('The resources reserved for the container on its node, such as cpu: 500m and memory: 1Gi.'),
+  limits: quantities().exactOptional().describe('The maximum resources that the container may use.'),
 });
 
 const keyReference = (what: string) =>
@@ -60,7 +60,7 @@ const environmentVariableSchema = z
         ],
       })
       .exactOptional()
-      .describe('Where the value comes from. Set either this or value.'),
+      .describe('Where the value comes from. Cannot be combined with the field `value`.'),
   })
   .meta({
     'x-kubernetes-validations': [
@@ -126,7 +126,7 @@ const sideContainerSchema = z.strictObject({
         { rule: "self != 'worker'", message: "is the name of the worker's container; choose another" },
       ],
     })
-    .describe('Name of the container in the pod.'),
+    .describe('Name of the container in the pod. The name `worker` is reserved.'),
   image: z
     .string()
     .min(1)
@@ -151,7 +151,7 @@ const sideContainerSchema = z.strictObject({
     .describe('The volumes that this container shares with the worker.'),
   startupProbe: startupProbeSchema
     .exactOptional()
-    .describe('Only for a sidecar: the containers after it start when this probe has succeeded.'),
+    .describe('Only for sidecars: later containers of the pod start only after this probe has succeeded.'),
 });
 
 export const sideContainersSchema = z

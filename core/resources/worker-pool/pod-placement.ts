@@ -11,7 +11,7 @@ const expressions = <const T extends readonly [string, ...string[]]>(operators: 
     .array(
       z.strictObject({
         key: labelKey().describe('The label key.'),
-        operator: z.enum(operators).describe('How the label is compared with values.'),
+        operator: z.enum(operators).describe('How the label is compared with the list in `values`.'),
         values: z
           .array(labelValue())
           .max(256)

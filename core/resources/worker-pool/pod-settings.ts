@@ -52,11 +52,11 @@ const acceleratorSchema = z.strictObject({
 const tolerationSchema = z.strictObject({
   key: labelKey()
     .exactOptional()
-    .describe('The key of the taint. With operator Exists, leave it out to match every taint.'),
+    .describe('The key of the taint. To match every taint, leave it out and set operator: Exists.'),
   operator: z
     .enum(['Exists', 'Equal'])
     .exactOptional()
-    .describe('How key and value are compared. The default is Equal.'),
+    .describe('Equal, the default, matches a taint with this key and value. Exists matches any value.'),
   value: labelValue().exactOptional().describe('The value of the taint; only with Equal.'),
   effect: z
     .enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute'])
@@ -149,20 +149,23 @@ export const podSettings = {
     .describe('Environment variables of the workers, in addition to those that the operator sets.'),
   envFrom: environmentSourcesSchema
     .exactOptional()
-    .describe('ConfigMaps and Secrets whose keys become environment variables. A variable in env overrides them.'),
+    .describe('ConfigMaps and Secrets whose keys become environment variables. A variable in spec.env overrides them.'),
   volumes: volumesSchema
     .exactOptional()
     .describe('The volumes of each worker pod and their mount paths, for models, data or configuration files.'),
   ports: portsSchema
     .exactOptional()
-    .describe("Named ports of the workers, such as that of the app's own metrics. The pod of celery.beat has none."),
+    .describe(
+      'Named ports of the worker container, such as a port on which your app serves metrics. They are not added ' +
+        'to the Celery beat pod.',
+    ),
   livenessProbe: livenessProbeSchema
     .exactOptional()
     .describe(
       'A liveness probe for the worker container. If it fails, the worker finishes its tasks and restarts. The ' +
         'probe must also pass while the worker is not consuming tasks. With runtime Celery, probing begins when ' +
-        "the worker is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's " +
-        'probe.',
+        'the worker is online, and the Celery beat pod is not probed. With runtime TypeScript, this probe ' +
+        "replaces the worker's default liveness probe.",
     ),
   sidecars: sideContainersSchema
     .exactOptional()

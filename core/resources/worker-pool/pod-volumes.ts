@@ -26,7 +26,7 @@ const volumeSchema = z
           },
         ],
       })
-      .describe('Name of the volume in the pod.'),
+      .describe('Name of the volume in the pod. The names tmp and connection, and the prefix arpeggio-, are reserved.'),
     mountPath: z
       .string()
       .min(2)
@@ -45,7 +45,7 @@ const volumeSchema = z
       })
       .describe(
         'The path at which the worker mounts the volume, such as /models. A volume at /tmp or /dev/shm ' +
-          'replaces the one that the operator adds.',
+          'replaces the default volume there. /proc, /sys and /etc/arpeggio are reserved.',
       ),
     subPath: z
       .string()

@@ -13,10 +13,9 @@ export const startAheadSchema = duration()
   .exactOptional()
   .describe(
     'Starts pods early so that they are ready for expected work, and keeps a pod that will be needed again ' +
-      'shortly. The value, such as 10m, is the maximum time, including startup, that a pod waits for work that ' +
-      'does not arrive. Use at least twice status.podStart.usual. Work is predicted from timers, delayed ' +
-      'messages, schedules, and the step times of earlier Workflow runs. By default pods start only for work ' +
-      'that is due.',
+      'shortly. The value, such as 10m, limits how long a pod is reserved for expected work, including its ' +
+      'startup time. Use at least twice status.podStart.usual. Work is predicted from timers, delayed messages, ' +
+      'schedules, and the step times of earlier Workflow runs. By default pods start only for work that is due.',
   )
   .meta(maxHoursRule('startAhead', 24));
 
@@ -36,7 +35,7 @@ const predictionSchema = z.strictObject({
   work: z
     .string()
     .max(maxPredictionTextLength)
-    .describe('A description of the expected work, such as train of Workflow nightly-1.'),
+    .describe('A description of the expected work, such as "train of Workflow nightly-1" for the step named train.'),
   workflow: z.string().max(253).exactOptional().describe('The Workflow whose step is expected, if there is one.'),
   source: z
     .string()
@@ -59,8 +58,8 @@ const predictionSchema = z.strictObject({
   spent: time()
     .exactOptional()
     .describe(
-      'How long pods were reserved for this work earlier. This counts towards the time limit in ' +
-        'autoscaling.startAhead.',
+      'The total time of earlier pod reservations for this expected work. This counts towards the time limit ' +
+        'in autoscaling.startAhead.',
     ),
 });
 

@@ -45,22 +45,24 @@ const autoscalingSchema = z
       .exactOptional()
       .describe(
         'How long a task may wait for a free worker, such as 30s. The operator measures how long tasks take, ' +
-          'and computes tasksPerSlot, and so the number of pods, from that. The start of a new pod adds to the ' +
-          'wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses tasksPerSlot ' +
-          '1.',
+          'and computes the tasksPerSlot that meets this target. The startup time of a new pod comes on top of ' +
+          'this wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses ' +
+          'tasksPerSlot 1.',
       )
       .meta(maxHoursRule('targetWait', 24)),
     scaleDownDelay: duration()
       .default('60s')
       .describe(
         'How long the load must stay low before pods are removed, such as 30s or 10m. The delay is at least a ' +
-          'second. Idle pods are removed then, and busy pods when they have finished. Scaling up never waits.',
+          'second. After it, idle pods are removed immediately, and busy pods when their tasks have finished. ' +
+          'Scaling up never waits.',
       )
       .meta(maxHoursRule('scaleDownDelay', 24)),
     idleTimeout: duration()
       .exactOptional()
       .describe(
-        'How long one pod stays after the last task, such as 30m. Use it for pods that take minutes to start. The default is the value of scaleDownDelay.',
+        'How long the last pod is kept after the last task has ended, such as 30m. Use it for pods that take ' +
+          'minutes to start. The default is the value of scaleDownDelay.',
       )
       .meta(maxHoursRule('idleTimeout', 168)),
     startAhead: startAheadSchema,
@@ -113,10 +115,10 @@ export const workerPoolSpecSchema = z
       .max(1000)
       .exactOptional()
       .describe(
-        "Celery's worker_prefetch_multiplier: how many tasks a Celery worker reserves for each task that it can " +
-          'run at once, including the running one. More than 1 is faster for tasks of milliseconds, but short ' +
-          'tasks may then wait behind long ones. The default is the smallest value that works well with the ' +
-          'Celery version of the image.',
+        "Celery's worker_prefetch_multiplier: a Celery worker reserves up to spec.concurrency times this many " +
+          'tasks, including the running ones. More than 1 is faster for tasks of milliseconds, but short tasks ' +
+          'may then wait behind long ones. The default is the smallest value that works well with the Celery ' +
+          'version of the image.',
       ),
     acks: z
       .enum(['Late', 'Early'])
@@ -129,7 +131,8 @@ export const workerPoolSpecSchema = z
     autoscaling: autoscalingSchema
       .exactOptional()
       .describe(
-        'Lets the operator choose the number of pods from the depth of the queues. Set either this or replicas.',
+        'Lets the operator choose the number of pods from the depth of the queues. Cannot be combined with ' +
+          'spec.replicas.',
       ),
     replicas: z
       .number()
@@ -138,7 +141,8 @@ export const workerPoolSpecSchema = z
       .max(10_000)
       .exactOptional()
       .describe(
-        'A fixed number of pods. kubectl scale sets this field. Without replicas and autoscaling, the pool has 1 pod. When the number is lowered, idle pods are removed first.',
+        'A fixed number of pods. kubectl scale sets this field. If neither this field nor spec.autoscaling is ' +
+          'set, the pool has 1 pod. When the number is lowered, idle pods are removed first.',
       ),
     paused: z
       .boolean()
@@ -189,9 +193,9 @@ export const workerPoolStatusSchema = z
       .min(0)
       .exactOptional()
       .describe(
-        "Present while the pool's workers are too old for some options of the TaskQueue fields perKey and " +
-          'unique. 0: the workers are older than Arpeggio 0.4.0 and support none of them. 1: the workers are ' +
-          'Arpeggio 0.4.0.',
+        "Present while the pool's workers are too old for some options of a TaskQueue's spec.perKey and " +
+          'spec.unique. 0: the workers are older than Arpeggio 0.4.0 and support none of them. 1: the workers ' +
+          'are Arpeggio 0.4.0.',
       ),
     continuesCanvases: z
       .boolean()
@@ -199,8 +203,8 @@ export const workerPoolStatusSchema = z
       .describe(
         "Whether the pool's workers can send the next task of a small Celery canvas (at most 32 elements) " +
           'themselves, without the operator. This needs workers of Arpeggio 0.5.0. Absent until a worker has run ' +
-          "with the pool's image. Unless it is true, the operator sends every step of a canvas that uses one of " +
-          "the pool's queues.",
+          "with the pool's image. While this field is false or absent, the operator sends every step of canvases " +
+          "that use the pool's queues.",
       ),
     rolledOutGeneration: z
       .int()
@@ -208,7 +212,7 @@ export const workerPoolStatusSchema = z
       .exactOptional()
       .describe(
         'The latest metadata.generation that was fully rolled out: the pool was ready and had no older pods. ' +
-          'While it is the current generation, starting pods are due to scaling, not to a rollout.',
+          'If it equals metadata.generation, any pods that are starting were added by scaling, not by a rollout.',
       ),
     why: z
       .string()

@@ -18,7 +18,9 @@ export const cacheSchema = z.strictObject(
     sameImage: z
       .boolean('must be true or false')
       .exactOptional()
-      .describe("Ignore cached results from other images. Compares the image names in the queue's WorkerPools."),
+      .describe(
+        'Ignore cached results from other images. The image name must match that of a WorkerPool of the queue.',
+      ),
   },
   'must be an object, such as {ttl: 24h}',
 );

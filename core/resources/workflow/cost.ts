@@ -8,7 +8,7 @@ const seconds = (description: string) => z.number().min(0).describe(description)
 
 const runningAndIdle = () =>
   z.strictObject({
-    running: seconds('Seconds spent running tasks, including attempts that failed or were lost.'),
+    running: seconds('Seconds spent running tasks, including failed and lost attempts.'),
     idle: seconds('Seconds that pods spent starting or waiting idle for these tasks.'),
   });
 

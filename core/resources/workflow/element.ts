@@ -72,8 +72,8 @@ export const stepFields = {
   name: elementName()
     .exactOptional()
     .describe(
-      'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} refers to the ' +
-        'result of this element, and {$result: name.key} to a field of it. A when condition can use steps.name.',
+      'A name, unique in the Workflow. In args and kwargs of later tasks, {$result: name} refers to the result ' +
+        'of this element, and {$result: name.key} to a field of it. A `when` condition can use steps.NAME.',
     ),
   when: z
     .string('must be text')
@@ -81,8 +81,8 @@ export const stepFields = {
     .max(limits.conditionCharacters, `is longer than ${limits.conditionCharacters} characters`)
     .exactOptional()
     .describe(
-      'A condition in CEL. Its variables are result (the input), steps.NAME.result, steps.NAME.state and run. ' +
-        'If false, the element does not run and returns its input.',
+      'A condition in CEL. Its variables are `result` (the input), steps.NAME.result, steps.NAME.state and ' +
+        '`run`. If false, the element does not run and returns its input.',
     ),
   onFailure: z
     .enum(failurePolicies, 'must be Fail or Continue')
@@ -99,9 +99,8 @@ export const stepFields = {
     .max(maxDependencies, `has more than ${maxDependencies} entries; put these members into a group with a name`)
     .exactOptional()
     .describe(
-      'The names of the members of its group that this member waits for. It receives the result of one, or a ' +
-        'list of the results of several. It is skipped if one fails. Valid only on a member of a group or of a ' +
-        'chord header.',
+      'The group members to wait for, by name. This element receives the result of one, or a list of the ' +
+        'results of several. It is skipped if one fails. Valid only on a member of a group or of a chord header.',
     ),
 } as const;
 
@@ -113,17 +112,17 @@ const unchecked = z.record(z.string(), z.unknown().meta({ 'x-kubernetes-preserve
 const uncheckedList = (max: number, description: string) =>
   z.array(unchecked).max(max).exactOptional().describe(description);
 
-const maxFailuresOfGroup = maxFailuresSchema().describe(describeMaxFailures('elements of group', 'group'));
+const maxFailuresOfGroup = maxFailuresSchema().describe(describeMaxFailures('group elements', 'group'));
 
 /** A callback or errback: an element without the fields of a step. */
 export const handlerSchema = z.strictObject({
   task: taskName().exactOptional().describe("The task's name, exactly as the workers registered it."),
   ...taskFields,
-  chain: uncheckedList(maxChainLength, 'Instead of task: a chain.'),
-  group: uncheckedList(maxGroupSize, 'Instead of task: a group.'),
+  chain: uncheckedList(maxChainLength, 'Instead of `task`: a chain.'),
+  group: uncheckedList(maxGroupSize, 'Instead of `task`: a group.'),
   maxFailures: maxFailuresOfGroup,
-  chord: unchecked.exactOptional().describe('Instead of task: a chord.'),
-  map: unchecked.exactOptional().describe('Instead of task: a map with over or range.'),
+  chord: unchecked.exactOptional().describe('Instead of `task`: a chord.'),
+  map: unchecked.exactOptional().describe('Instead of `task`: a map. It must set `over` or `range`.'),
   link: uncheckedList(maxHandlers, 'Callbacks of this handler.'),
   linkError: uncheckedList(maxHandlers, 'Errbacks of this handler.'),
 });
@@ -136,8 +135,8 @@ export const elementLeaves = {
   task: taskName()
     .exactOptional()
     .describe(
-      'The name of a single task. Write it exactly as the workers registered it. Set the other task fields ' +
-        'next to this field.',
+      'The name of a single task. Write it exactly as the workers registered it. Options such as `args` and ' +
+        '`queue` go next to this field.',
     ),
   ...taskFields,
   cache: cacheField,
@@ -184,10 +183,11 @@ export const elementSchema = z.strictObject({
           return z
             .lazy(() => elementSchema)
             .describe(
-              'The element that runs when every element of the header has succeeded. It gets the list of their results, in the order of the header.',
+              'The element that runs when all header elements have succeeded. It gets the list of their ' +
+                'results, in header order.',
             );
         },
-        maxFailures: maxFailuresSchema().describe(describeMaxFailures('elements of the header', 'chord')),
+        maxFailures: maxFailuresSchema().describe(describeMaxFailures('header elements', 'chord')),
       })
       .exactOptional()
       .describe(
@@ -211,7 +211,8 @@ const mapSchema = z.strictObject({
       .lazy(() => elementSchema)
       .exactOptional()
       .describe(
-        'Instead of task: an element to run for every item, such as a chain or another map. It gets the item as its input.',
+        'An element to run for every item, such as a chain or another map. It gets the item as its input. Set ' +
+          'either this or map.task.',
       );
   },
 });

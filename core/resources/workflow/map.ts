@@ -41,8 +41,8 @@ export const mapLeaves = {
   task: taskName()
     .exactOptional()
     .describe(
-      'The task to call for every item. It gets the item first, then args. Set the other task fields next to ' +
-        'this field.',
+      'The task to call for every item. Its first argument is the item, followed by `args`. Options such as ' +
+        '`args` and `queue` go next to this field.',
     ),
   ...itemTaskFields,
   args: itemTaskFields.args.describe('Positional arguments after the item: any JSON.'),
@@ -56,31 +56,35 @@ export const mapLeaves = {
     .meta({ 'x-kubernetes-preserve-unknown-fields': true, maxItems: limits.mapItems })
     .exactOptional()
     .describe(
-      'The items: a list of any JSON, or {$result: name} for the list that an earlier step returned. Without over and range, the items are the result of the previous step, which must be a list.',
+      'The items: a list of any JSON, or {$result: name} for the list that an earlier step returned. If ' +
+        'neither `over` nor `range` is set, the items are the result of the previous step, which must be a list.',
     ),
   range: z
     .unknown()
     .meta({ 'x-kubernetes-preserve-unknown-fields': true })
     .exactOptional()
     .describe(
-      "Integers as items, like Python's range. Write {start, stop, step}, or only the number for stop. By default, start is 0 and step is 1.",
+      "Integers as items, like Python's range. Write {start, stop, step}, or one number as `stop`. By default, " +
+        '`start` is 0 and `step` is 1.',
     ),
   unpack: z
     .boolean('must be true or false')
     .exactOptional()
     .describe("Celery's starmap. If true, every item is a list, and its entries are the arguments."),
   chunk: itemCount().describe(
-    'The number of items in one message. One worker runs them one after the other. It needs task, and cannot be combined with args or kwargs.',
+    'The number of items in one message. One worker runs them one after the other. Needs map.task, and cannot ' +
+      'be combined with map.args or map.kwargs.',
   ),
   batch: itemCount().describe(
     'The maximum items per call. The task gets them as one list, and must return a list with one result for ' +
-      'each. The map joins these lists. It needs task, and cannot be combined with chunk or unpack.',
+      'each. The map joins these lists. Needs map.task, and cannot be combined with map.chunk or map.unpack.',
   ),
   maxParallel: itemCount().describe(
     'The maximum number of members in progress. A member is an item, a chunk or a batch. The others wait in ' +
       'order, and no pod starts for them. The default is no limit.',
   ),
   maxFailures: mapFailuresSchema().describe(
-    `${describeMaxFailures('items, chunks or batches', 'map')} To count the items of failed chunks or batches, write 100 items or 2% of items.`,
+    `${describeMaxFailures('items, chunks or batches', 'map')} To count items instead of whole chunks or ` +
+      'batches, write "100 items" or "2% of items".',
   ),
 } as const;

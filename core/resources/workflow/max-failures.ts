@@ -42,9 +42,9 @@ export function countsItems(maxFailures: MaxFailures | undefined): boolean {
 /** Builds the CRD description of the field. `members` names what it counts. */
 export function describeMaxFailures(members: string, kind: string): string {
   return (
-    `How many ${members} may fail: a count, or a percentage like 2%. Their results are null. Above that, no more ` +
-    `tasks are sent, running ones are stopped, and the ${kind} fails with TooManyFailures. If unset, all run, ` +
-    `and one failure fails the ${kind}.`
+    `How many ${members} may fail. Write a count, or a percentage like 2%. Failed ones return null. If more ` +
+    `fail, no further tasks are sent, running ones are stopped, and the ${kind} fails with TooManyFailures. If ` +
+    `unset, all run, and one failure fails the ${kind}.`
   );
 }
 

@@ -32,9 +32,7 @@ export const retrySchema = z.strictObject(
     jitter: z
       .boolean('must be true or false')
       .exactOptional()
-      .describe(
-        'Whether each wait is shortened at random by up to half, so that many retries do not start together. The default is true.',
-      ),
+      .describe('Whether each wait is shortened at random by up to half, to spread out retries. The default is true.'),
     // Not named `on`, because YAML 1.1, which kubectl reads, parses that word as true.
     for: z
       .array(exceptionName(), 'must be a list of names')
@@ -42,7 +40,9 @@ export const retrySchema = z.strictObject(
       .max(64, 'has more than 64 entries')
       .exactOptional()
       .describe(
-        'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For your own classes, Celery workers report only the exact class, not its base classes.',
+        'The exceptions that cause a retry. Name the class or a base class, with or without its module: ' +
+          'Timeout or requests.exceptions.Timeout. The default is every exception. For exceptions that your code ' +
+          'defines, name the exact class: Celery workers do not report their base classes.',
       ),
     when: z
       .string('must be text')
@@ -50,14 +50,15 @@ export const retrySchema = z.strictObject(
       .max(limits.conditionCharacters, `is longer than ${limits.conditionCharacters} characters`)
       .exactOptional()
       .describe(
-        'A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. It ' +
-          'can use error.type, error.module, error.message and attempt, which is 0 for the first attempt. It is ' +
+        'A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. ' +
+          'Its variables are error.type, error.module, error.message and `attempt` (0 for the first). It is ' +
           'evaluated after retry.for.',
       ),
     escalateTo: objectName()
       .exactOptional()
       .describe(
-        'The TaskQueue for retries, such as one whose workers have more memory. It must be in this namespace. A task that killed its worker goes there at once.',
+        'The TaskQueue for retries, such as one whose workers have more memory. It must be in this namespace. ' +
+          'A task that killed its worker is sent to this queue immediately.',
       ),
     onLost: z
       .enum(['Retry', 'Fail'], 'must be Retry or Fail')

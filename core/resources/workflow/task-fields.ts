@@ -16,20 +16,21 @@ const argsSchema = z
   .array(anyJson(), 'must be a list')
   .max(maxArguments, `has more than ${maxArguments} entries; pass them as a single list argument`)
   .describe(
-    'Positional arguments: any JSON. The result of the previous step comes before them, unless immutable is true.',
+    'Positional arguments: any JSON. The result of the previous step comes before them, unless `immutable` is ' +
+      'true.',
   );
 
 const kwargsSchema = z
   .record(z.string().max(255, 'has a name of more than 255 characters'), anyJson(), 'must be an object')
-  .describe('Keyword arguments: any JSON for each.');
+  .describe('Keyword arguments: any JSON.');
 
 /** When and where a call runs, and its limits. */
 const executionFields = {
   queue: objectName()
     .exactOptional()
     .describe(
-      'The TaskQueue for the task. It must be in this namespace. If unset, spec.routes of the TaskQueues ' +
-        'decide, and then spec.defaultQueue.',
+      'The TaskQueue for the task. It must be in this namespace. If unset, the routes of the TaskQueues ' +
+        "decide, or else the Workflow's spec.defaultQueue.",
     ),
   priority: z
     .int('must be an integer')
@@ -37,8 +38,8 @@ const executionFields = {
     .max(9, 'must be at most 9')
     .exactOptional()
     .describe(
-      'From 0 to 9, where 9 is the most urgent. This applies to every broker. If unset, the task is sent as ' +
-        'Celery sends a task without a priority.',
+      'From 0 to 9, where 9 is the most urgent. This applies to every broker. If unset, the task is sent ' +
+        'without a priority, as in Celery.',
     ),
   countdown: limitedDuration()
     .exactOptional()
@@ -55,22 +56,21 @@ const executionFields = {
     ),
   retry: retrySchema
     .exactOptional()
-    .describe(
-      'Retries the task if it fails. Without this field, the task runs again only if it was lost with its worker.',
-    ),
+    .describe('Retries the task if it fails. If unset, the task runs again only if it was lost with its worker.'),
   timeLimit: positiveDuration()
     .exactOptional()
     .describe("Celery's time_limit. The worker kills an attempt that runs longer."),
   softTimeLimit: positiveDuration()
     .exactOptional()
     .describe(
-      "Celery's soft_time_limit. The worker signals an attempt that runs longer to stop. It must be below " +
+      "Celery's soft_time_limit. If an attempt runs longer, the worker signals it to stop. Must be less than " +
         'timeLimit.',
     ),
   waitLimit: positiveDuration()
     .exactOptional()
     .describe(
-      'The longest wait for a worker. It counts from the moment when the attempt is due. After it, the attempt fails with WaitLimitExceeded.',
+      'The longest wait for a worker. An attempt that has not started this long after it became due fails with ' +
+        'WaitLimitExceeded.',
     ),
 } as const;
 
@@ -83,8 +83,8 @@ export type ScalarOption = Exclude<keyof typeof executionFields, 'retry'>;
 export const cacheField = cacheSchema
   .exactOptional()
   .describe(
-    'Use the result of an earlier equal call. A task with the same name, cache.version and arguments that ' +
-      'succeeded in this namespace is not run again. Concurrent equal calls run once.',
+    'Reuse the result of an equal call. The task does not run if a call with the same task name, cache.version ' +
+      'and arguments has succeeded in this namespace. Concurrent equal calls run once.',
   );
 
 /** How a task receives and returns large data. Like `cache`, these fields are for regular steps only. */
@@ -101,8 +101,9 @@ export const dataFields = {
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, bytes and arrays in the result are kept binary. The next task gets NumPy and typed arrays with ' +
-        'their types. The connection Secret must name a store in its key `values`.',
+      'If true, the result may hold bytes and arrays. They are stored as raw bytes, not JSON, so NumPy and ' +
+        'typed arrays keep their types in the next task. The connection Secret must name a store in its key ' +
+        '`values`.',
     ),
 } as const;
 

@@ -10,7 +10,7 @@ export const taskLocationFields = () => ({
     .max(253)
     .exactOptional()
     .describe('The TaskQueue in which the task waits or waited. Absent if the task succeeded.'),
-  pool: z.string().max(253).exactOptional().describe('The WorkerPool of the worker.'),
+  pool: z.string().max(253).exactOptional().describe('The WorkerPool that runs or ran the task.'),
   worker: z
     .string()
     .max(limits.nodenameCharacters)

@@ -12,8 +12,7 @@ export const stateNameSchema = () =>
     .regex(/^[A-Z][A-Za-z]*$/);
 const path = () => z.string().max(512);
 export const taskId = () => z.string().max(255);
-const member = () =>
-  count().exactOptional().describe('For a task inside a map: the index of its item, chunk or batch.');
+const member = () => count().exactOptional().describe("In a map: the index of the task's item, chunk or batch.");
 export const itemPath = () =>
   z
     .array(count())
@@ -21,8 +20,7 @@ export const itemPath = () =>
     .exactOptional()
     .describe('Inside a map within a map: the index of the item in each of these maps, the outermost first.');
 const taskNameField = () => z.string().max(255);
-const elementNameField = () =>
-  z.string().max(63).exactOptional().describe('The name that the element was given in spec.');
+const elementNameField = () => z.string().max(63).exactOptional().describe("The element's `name` in spec.");
 
 export const stepStatusSchema = z.strictObject({
   id: count().describe("The step's number: the position of its element in the tree as written, counted from the root."),
@@ -30,21 +28,22 @@ export const stepStatusSchema = z.strictObject({
   name: elementNameField(),
   task: taskNameField().exactOptional().describe("The task's name. Absent if the element is not a task."),
   state: stateNameSchema().describe(
-    'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is due, ' +
-      'but the operator has not sent it yet. Queued: it was sent and not seen to start. Running: a worker runs ' +
-      'it. Retrying: its worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, and ' +
-      'onFailure or maxFailures allows that. Lost: it was lost with its worker. PassedOver: its when condition ' +
-      'was false, or a task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded ' +
-      'before it began, or an enclosing element was passed over or had no items. Cancelled: it was cancelled.',
+    'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is ' +
+      'due, but the operator has not sent it yet. Queued: it was sent and not seen to start. Running: a worker ' +
+      'runs it. Retrying: its worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, ' +
+      'and onFailure or maxFailures allows that. Lost: it was lost with its worker. PassedOver: its `when` ' +
+      'condition was false, or a task ended its chain. Skipped: a step that it needs failed, maxFailures was ' +
+      'exceeded before it began, or an enclosing element was passed over or had no items. Cancelled: it was ' +
+      'cancelled.',
   ),
   member: member().describe(
-    'For a map with only one unfinished task: the index of its item, chunk or batch. The field worker then ' +
+    'For a map with only one unfinished task: the index of its item, chunk or batch. The field `worker` then ' +
       'refers to that task.',
   ),
   attempt: count().exactOptional().describe('How often the task was started again. It is 0 for the first attempt.'),
   taskId: taskId()
     .exactOptional()
-    .describe("The Celery task id of the latest attempt. Celery's AsyncResult finds the result by this id."),
+    .describe("The Celery task id of the latest attempt. Pass it to Celery's AsyncResult."),
   dueAt: timestamp()
     .exactOptional()
     .describe('For a scheduled task: when it is due, by countdown, eta or the backoff of a retry.'),
@@ -65,8 +64,8 @@ export const stepStatusSchema = z.strictObject({
     .max(64)
     .exactOptional()
     .describe(
-      'The progress, such as 30/100. For a running task: the values done (or current) and total that it ' +
-        'reported. For a map: its ended items, chunks or batches out of all.',
+      'The progress, such as 30/100. For a running task: the values `done` (or `current`) and `total` that it ' +
+        'reported. For a map: how many of its items, chunks or batches have ended, out of all.',
     ),
   failed: count()
     .exactOptional()
@@ -83,12 +82,12 @@ export const stepStatusSchema = z.strictObject({
     .max(253)
     .exactOptional()
     .describe(
-      'The Workflow that produced the cached result. For a map: that of the latest hit. Absent if it is not ' +
-        'known.',
+      'The Workflow that produced the cached result. For a map, this refers to the latest cache hit. Absent if ' +
+        'it is not known.',
     ),
   cachedItems: count()
     .exactOptional()
-    .describe('For a map with chunk or batch: the number of items in the cached tasks.'),
+    .describe('For a map that sets `chunk` or `batch`: the number of items in the cached tasks.'),
   cachedByOtherImage: count()
     .exactOptional()
     .describe("How many of the cached results came from an image that the queue's pools do not use."),
@@ -97,12 +96,14 @@ export const stepStatusSchema = z.strictObject({
     .string()
     .max(253)
     .exactOptional()
-    .describe('A Workflow that runs the same cached call at present. The step waits for its result.'),
+    .describe(
+      "A Workflow that is running an equal call now. This step waits to take that call's result from the cache.",
+    ),
   ...taskLocationFields(),
 });
 
 export const stepFailureSchema = z.strictObject({
-  step: count().describe("The step's number, as in steps."),
+  step: count().describe("The step's number, as in status.steps[].id."),
   path: path().describe('The path of the element in spec.'),
   name: elementNameField(),
   task: taskNameField().exactOptional().describe("The task's name."),
@@ -126,7 +127,7 @@ export const stepFailureSchema = z.strictObject({
 });
 
 export const notStoppedSchema = z.strictObject({
-  step: count().describe("The step's number, as in steps."),
+  step: count().describe("The step's number, as in status.steps[].id."),
   path: path().describe('The path of the element in spec.'),
   name: elementNameField(),
   task: taskNameField().describe("The task's name."),
@@ -138,7 +139,7 @@ export const notStoppedSchema = z.strictObject({
 export const handlerStatusSchema = z.strictObject({
   kind: z
     .enum(['Link', 'LinkError', 'Finally'])
-    .describe('The field of spec that defines the task: link, linkError or finally.'),
+    .describe('The field of spec that defines the task: `link`, `linkError` or `finally`.'),
   path: path().describe('The path of the handler in spec.'),
   task: taskNameField().describe("The task's name."),
   member: member(),

@@ -25,7 +25,10 @@ const lostStatusSchema = z.strictObject({
 
 const homeSchema = z.strictObject({
   connection: z.string().max(253).describe('Name of the connection Secret whose result store holds the run.'),
-  runId: z.string().max(64).describe('The run_id of that Redis when the run began.'),
+  runId: z
+    .string()
+    .max(64)
+    .describe('The run_id that Redis reported in INFO when the run began. It changes when Redis restarts.'),
 });
 
 export const workflowStatusSchema = z
@@ -43,7 +46,9 @@ export const workflowStatusSchema = z
       .max(64)
       .exactOptional()
       .describe(
-        'Like progress, with the percentage that running tasks report, such as 3/5 40%. For several tasks it is their mean. Absent while no running task reports progress. It is at most 30 s old, unless very many Workflows report at once.',
+        'status.progress, followed by the mean percentage that running tasks report, such as 3/5 40%. Absent ' +
+          'while no running task reports progress. The value is at most 30 s old, unless very many Workflows ' +
+          'report at once.',
       ),
     done: count().exactOptional().describe('Tasks that have finished, successfully or not.'),
     total: count().exactOptional().describe('The total number of tasks.'),
@@ -51,15 +56,16 @@ export const workflowStatusSchema = z
     failed: count().exactOptional().describe('Tasks that failed.'),
     cached: count()
       .exactOptional()
-      .describe('Tasks that did not run, because the cache had their results. Absent while there are none.'),
+      .describe('Tasks that did not run, because the cache had their results. Absent if 0.'),
     cachedByOtherImage: count()
       .exactOptional()
-      .describe('Cached tasks whose results came from a different or unknown image. Absent while there are none.'),
+      .describe('Cached tasks whose results came from a different or unknown image. Absent if 0.'),
     held: count()
       .exactOptional()
       .describe(
-        'Tasks that are ready to run, but that the operator has not sent, because no worker can start them ' +
-          'soon, maxParallel or suspend holds them back, no queue accepts them, or they are waiting for the cache.',
+        'Tasks that are ready to run, but that the operator has not sent yet. The causes: no worker can start ' +
+          'them soon, maxParallel is reached, spec.suspend is true, no queue accepts them, or they are waiting ' +
+          'for the cache.',
       ),
     nextDueAt: timestamp()
       .exactOptional()
@@ -73,7 +79,7 @@ export const workflowStatusSchema = z
       ),
     silentWorker: unresponsiveWorkerSchema
       .exactOptional()
-      .describe('An unresponsive worker that holds a task of this Workflow. If there are several, this is the first.'),
+      .describe('The first unresponsive worker that holds a task of this Workflow.'),
     pausedQueue: objectName()
       .exactOptional()
       .describe('A TaskQueue in which tasks of this Workflow wait because its spec.paused is true.'),
@@ -86,9 +92,9 @@ export const workflowStatusSchema = z
     stuckPool: objectName()
       .exactOptional()
       .describe(
-        'A WorkerPool whose pods are needed by waiting tasks of this Workflow. No worker has consumed from ' +
-          'their queue for 10 s, and no WorkerPool that serves it can run its pods. The condition Succeeded says ' +
-          'why.',
+        'A WorkerPool that cannot run its pods, while tasks of this Workflow wait for them. Set only if no ' +
+          "worker has consumed from the tasks' queue for 10 s, and no other pool of that queue can run pods. The " +
+          'condition Succeeded says why.',
       ),
     step: z
       .string()
@@ -104,7 +110,9 @@ export const workflowStatusSchema = z
       .max(512)
       .exactOptional()
       .describe(
-        'The task of a callback, errback or clean-up that failed, with the number of other failed ones, such as clean_up +1. It does not change the outcome of the Workflow. The field handlers has the details.',
+        'The name of a failed task in `link`, `linkError` or `finally`, and how many more of them failed, such ' +
+          'as "clean_up +1". These failures do not change the outcome of the Workflow. See status.handlers for ' +
+          'details.',
       ),
     duration: z
       .string()
@@ -115,8 +123,8 @@ export const workflowStatusSchema = z
       .exactOptional()
       .describe(
         'The worker and GPU time that the run has used, including retries. Only cost.settled is set if no ' +
-          'worker has reported its tasks, or if it took or used less than a second; kubectl get pastworkflows ' +
-          'then has the numbers.',
+          "worker has reported the run's tasks, or if the run's duration or usage is under a second; kubectl get " +
+          'pastworkflows then has the numbers.',
       ),
     result: z
       .unknown()
@@ -125,7 +133,7 @@ export const workflowStatusSchema = z
       .describe('The final result, if it is small. Use resultTaskId to get a larger one.'),
     resultTaskId: taskId()
       .exactOptional()
-      .describe("The Celery task id of the final result. Celery's AsyncResult finds the result by this id."),
+      .describe("The Celery task id of the final result. Pass it to Celery's AsyncResult."),
     home: homeSchema.exactOptional().describe('The Redis that stores the live run. A run never moves to another one.'),
     run: z
       .string()
@@ -164,20 +172,19 @@ export const workflowStatusSchema = z
       .max(limits.statusSteps)
       .meta({ 'x-kubernetes-list-type': 'atomic' })
       .exactOptional()
-      .describe(
-        'The steps of the run. Running and failed steps take precedence. A large Workflow shows only some steps.',
-      ),
+      .describe('The steps of the run. A large Workflow shows only some, preferring running and failed steps.'),
     failures: z
       .array(stepFailureSchema)
       .max(limits.statusFailures)
       .exactOptional()
-      .describe('The failures, in the order of their tasks in spec. If there are many, only some are shown.'),
+      .describe('The failures, in the order of their tasks in spec. A long list is truncated.'),
     notStopped: z
       .array(notStoppedSchema)
       .max(limits.statusFailures)
       .exactOptional()
       .describe(
-        `Tasks that were still running ${limits.stopGraceSeconds} s after cancel, deadline or maxFailures asked them to stop. If there are many, only some are shown.`,
+        `Tasks that were still running ${limits.stopGraceSeconds} s after they were asked to stop because of ` +
+          'spec.cancel, spec.deadline or maxFailures. A long list is truncated.',
       ),
     lost: lostStatusSchema
       .exactOptional()
@@ -186,7 +193,10 @@ export const workflowStatusSchema = z
       .array(handlerStatusSchema)
       .max(limits.statusSteps)
       .exactOptional()
-      .describe('The states of the tasks in link, linkError and finally. Inside a map, only failed ones are shown.'),
+      .describe(
+        'The states of the callbacks (`link`), errbacks (`linkError`) and clean-up tasks (`finally`). Inside a ' +
+          'map, only failed ones are shown.',
+      ),
     checkpoint: z
       .string()
       .max(limits.checkpointBytes)

@@ -24,34 +24,37 @@ export const runFields = {
     .max(maxHandlers)
     .exactOptional()
     .describe(
-      'Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, ' +
-        '{state, reason, failed}, unless immutable is true.',
+      'Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first ' +
+        'argument, {state, reason, failed}, unless `immutable` is true.',
     ),
   defaultQueue: objectName()
     .exactOptional()
     .describe(
-      'The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. Without this field, it is the TaskQueue named default.',
+      'The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. If unset, ' +
+        'the TaskQueue named `default` is used.',
     ),
   deadline: positiveDuration()
     .exactOptional()
     .describe(
-      'The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. May be changed.',
+      'The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are ' +
+        'cancelled, and the run fails with DeadlineExceeded. Can be changed after creation.',
     ),
   ttlAfterFinished: limitedDuration()
     .exactOptional()
     .describe(
-      'How long the Workflow is kept after it has ended. Without this field, it is never deleted. May be changed.',
+      'How long the Workflow is kept after it has ended. If unset, it is never deleted. Can be changed after ' +
+        'creation.',
     ),
   suspend: z
     .boolean('must be true or false')
     .exactOptional()
-    .describe('If true, no more tasks are sent. Tasks that were already sent continue. May be changed.'),
+    .describe('If true, no more tasks are sent. Tasks that were already sent continue. Can be changed after creation.'),
   cancel: z
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, waiting tasks are withdrawn and running tasks are asked to stop. linkError and finally still ' +
-        'run. May be changed, but reset to false only if retryFailed is increased at the same time.',
+      'If true, waiting tasks are withdrawn and running tasks are asked to stop. The tasks in `linkError` and ' +
+        '`finally` still run. To set it back to false, increase retryFailed in the same update.',
     ),
   retryFailed: z
     .int('must be an integer')
@@ -59,29 +62,28 @@ export const runFields = {
     .max(maxRetryFailed, `must be at most ${maxRetryFailed}`)
     .exactOptional()
     .describe(
-      'Increase this number after the run has ended to run its failed, lost and cancelled tasks again. May be ' +
-        'changed, but never lowered.',
+      'Increase this number after the run has ended to run its failed, lost and cancelled tasks again. It can ' +
+        'never be lowered.',
     ),
   retryItems: z
     .boolean('must be true or false')
     .exactOptional()
     .describe(
       'If true, increasing retryFailed also reruns map items whose failure was tolerated, and then all steps ' +
-        'after them. That also works after Succeeded. May be changed.',
+        'after them. This also works for a Workflow that has succeeded. Can be changed after creation.',
     ),
   maxParallel: z
     .int('must be an integer')
     .min(1, 'must be 1 or more')
     .max(limits.canvasMembers, `must be at most ${limits.canvasMembers}`)
     .exactOptional()
-    .describe(
-      'The maximum number of tasks of this run that are queued or running at the same time. The default is no limit.',
-    ),
+    .describe('The maximum number of tasks of this run that are queued or running at once. The default is no limit.'),
   noCache: z
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, tasks with cache run even if the cache has their results. Their new results replace the old ones. The default is false.',
+      'If true, tasks that set `cache` run even if the cache has their results. Their new results replace the ' +
+        'old ones.',
     ),
   showResult: z
     .boolean('must be true or false')
@@ -95,14 +97,15 @@ export const runFields = {
     .exactOptional()
     .describe(
       'The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ' +
-        'ids and headers from it; the other fields are only for display. Remove it from a copy in which you ' +
-        'change tasks.',
+        'ids and headers from it; the other fields are only for display. If you copy the Workflow and edit its ' +
+        'tasks, remove this field.',
     ),
   template: usedTemplateSchema
     .exactOptional()
     .describe(
-      'Instead of a task, chain, group, chord or map: the WorkflowTemplate to run, and values for its parameters. Fields of the whole ' +
-        'run may also be set, and override those of the template.',
+      'Instead of a task, chain, group, chord or map: the WorkflowTemplate to run, and values for its ' +
+        'parameters. Run-wide fields such as `deadline` may also be set in spec, and override those of the ' +
+        'template.',
     ),
 } as const;
 

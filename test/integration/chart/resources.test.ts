@@ -83,11 +83,11 @@ describe('the CRDs', () => {
       says: ['It gets the list of their results', 'For its fields see kubectl explain workflow.spec.chain.', 'FIELDS:'],
     },
     { what: 'workflow.spec.chain.group.chord', says: ['body', 'header'] },
-    { what: 'workflow.spec.map.each', says: ['Instead of task: an element', 'FIELDS:', 'chord', 'when'] },
+    { what: 'workflow.spec.map.each', says: ['An element to run for every item', 'FIELDS:', 'chord', 'when'] },
     { what: 'workflow.spec.chain.map.batch', says: ['items per call. See kubectl explain workflow.spec.map.batch.'] },
     {
       what: 'workflow.spec.chain.group.dependsOn',
-      says: ['waits for. See kubectl explain workflow.spec.chain.dependsOn.'],
+      says: ['to wait for, by name. See kubectl explain workflow.spec.chain.dependsOn.'],
     },
     { what: 'workflow.spec.map.each.map', says: ['every item of a list. See kubectl explain workflow.spec.map.'] },
     { what: 'workflow.spec.chain.retry', says: ['Retries the task if it fails', 'escalateTo', 'onLost'] },

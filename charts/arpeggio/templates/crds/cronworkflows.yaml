@@ -144,7 +144,7 @@ spec:
                     - Once
                     - Follow
                 jitter:
-                  description: Delays each run by less than this duration, such as 5m, to spread the load of many schedules. A run is never delayed until the next one is due.
+                  description: Delays each run by less than this duration, such as 5m, to spread the load of many schedules. The delay always ends before the next scheduled time.
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
@@ -235,7 +235,7 @@ spec:
                   nullable: true
                 workflow:
                   type: object
-                  description: 'The spec of each Workflow: its tasks, or a template with parameters. In it, the value {$schedule: time} is replaced by the scheduled time of the run, and {$schedule: previousTime} by that of the previous run. The operator checks the spec and reports mistakes in the condition Ready.'
+                  description: 'The spec of each Workflow: its tasks, or a template with parameters. In it, the value {$schedule: time} is replaced by the scheduled time of the run, and {$schedule: previousTime} by the scheduled time of the previous run. The operator checks the spec and reports mistakes in the condition Ready.'
                   x-kubernetes-preserve-unknown-fields: true
               required:
                 - workflow
@@ -258,7 +258,7 @@ spec:
                   minimum: 0
                   format: int64
                 conditions:
-                  description: The condition Ready is True if the schedule can start runs. It starts none while spec.suspend is true.
+                  description: The condition Ready is True if the schedule can start runs. No runs start while spec.suspend is true.
                   maxItems: 16
                   type: array
                   items:
@@ -289,7 +289,7 @@ spec:
                         type: string
                         maxLength: 64
                         format: date-time
-                        description: When status last changed.
+                        description: When the status of this condition last changed.
                       observedGeneration:
                         description: The metadata.generation that this condition describes. If the object has a newer one, the condition is out of date.
                         type: integer
@@ -550,7 +550,7 @@ spec:
                   maxLength: 64
                   format: date-time
                 timing:
-                  description: A copy of the latest valid cron, every and related fields of spec. The operator compares it with spec to detect that the schedule was edited.
+                  description: A copy of the latest valid values of spec.cron, spec.every and the related fields. The operator compares it with spec to detect that the schedule was edited.
                   type: object
                   properties:
                     cron:

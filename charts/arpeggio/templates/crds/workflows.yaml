@@ -110,7 +110,7 @@ spec:
               type: object
               properties:
                 task:
-                  description: The name of a single task. Write it exactly as the workers registered it. Set the other task fields next to this field.
+                  description: The name of a single task. Write it exactly as the workers registered it. Options such as `args` and `queue` go next to this field.
                   type: string
                   maxLength: 255
                   x-kubernetes-validations:
@@ -120,13 +120,13 @@ spec:
                 args:
                   maxItems: 1000
                   type: array
-                  description: 'Positional arguments: any JSON. The result of the previous step comes before them, unless immutable is true.'
+                  description: 'Positional arguments: any JSON. The result of the previous step comes before them, unless `immutable` is true.'
                   items:
                     x-kubernetes-preserve-unknown-fields: true
                   nullable: true
                 kwargs:
                   type: object
-                  description: 'Keyword arguments: any JSON for each.'
+                  description: 'Keyword arguments: any JSON.'
                   x-kubernetes-preserve-unknown-fields: true
                   nullable: true
                 immutable:
@@ -134,13 +134,13 @@ spec:
                   type: boolean
                   nullable: true
                 queue:
-                  description: The TaskQueue for the task. It must be in this namespace. If unset, spec.routes of the TaskQueues decide, and then spec.defaultQueue.
+                  description: The TaskQueue for the task. It must be in this namespace. If unset, the routes of the TaskQueues decide, or else the Workflow's spec.defaultQueue.
                   type: string
                   maxLength: 253
                   pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
                   nullable: true
                 priority:
-                  description: From 0 to 9, where 9 is the most urgent. This applies to every broker. If unset, the task is sent as Celery sends a task without a priority.
+                  description: From 0 to 9, where 9 is the most urgent. This applies to every broker. If unset, the task is sent without a priority, as in Celery.
                   type: integer
                   minimum: 0
                   maximum: 9
@@ -170,7 +170,7 @@ spec:
                       message: must be a duration or a timestamp, like 90s, 1h30m or 2027-01-31T08:00:00Z
                   nullable: true
                 retry:
-                  description: Retries the task if it fails. Without this field, the task runs again only if it was lost with its worker.
+                  description: Retries the task if it fails. If unset, the task runs again only if it was lost with its worker.
                   type: object
                   properties:
                     maxRetries:
@@ -196,11 +196,11 @@ spec:
                           message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                     jitter:
-                      description: Whether each wait is shortened at random by up to half, so that many retries do not start together. The default is true.
+                      description: Whether each wait is shortened at random by up to half, to spread out retries. The default is true.
                       type: boolean
                       nullable: true
                     for:
-                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For your own classes, Celery workers report only the exact class, not its base classes.'
+                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For exceptions that your code defines, name the exact class: Celery workers do not report their base classes.'
                       minItems: 1
                       maxItems: 64
                       type: array
@@ -210,13 +210,13 @@ spec:
                         pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                       nullable: true
                     when:
-                      description: A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. It can use error.type, error.module, error.message and attempt, which is 0 for the first attempt. It is evaluated after retry.for.
+                      description: A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. Its variables are error.type, error.module, error.message and `attempt` (0 for the first). It is evaluated after retry.for.
                       type: string
                       maxLength: 2048
                       minLength: 1
                       nullable: true
                     escalateTo:
-                      description: The TaskQueue for retries, such as one whose workers have more memory. It must be in this namespace. A task that killed its worker goes there at once.
+                      description: The TaskQueue for retries, such as one whose workers have more memory. It must be in this namespace. A task that killed its worker is sent to this queue immediately.
                       type: string
                       maxLength: 253
                       pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
@@ -237,7 +237,7 @@ spec:
                       message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 softTimeLimit:
-                  description: Celery's soft_time_limit. The worker signals an attempt that runs longer to stop. It must be below timeLimit.
+                  description: Celery's soft_time_limit. If an attempt runs longer, the worker signals it to stop. Must be less than timeLimit.
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
@@ -245,7 +245,7 @@ spec:
                       message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 waitLimit:
-                  description: The longest wait for a worker. It counts from the moment when the attempt is due. After it, the attempt fails with WaitLimitExceeded.
+                  description: The longest wait for a worker. An attempt that has not started this long after it became due fails with WaitLimitExceeded.
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
@@ -253,7 +253,7 @@ spec:
                       message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 cache:
-                  description: Use the result of an earlier equal call. A task with the same name, cache.version and arguments that succeeded in this namespace is not run again. Concurrent equal calls run once.
+                  description: Reuse the result of an equal call. The task does not run if a call with the same task name, cache.version and arguments has succeeded in this namespace. Concurrent equal calls run once.
                   type: object
                   properties:
                     ttl:
@@ -269,7 +269,7 @@ spec:
                       maxLength: 255
                       nullable: true
                     sameImage:
-                      description: Ignore cached results from other images. Compares the image names in the queue's WorkerPools.
+                      description: Ignore cached results from other images. The image name must match that of a WorkerPool of the queue.
                       type: boolean
                       nullable: true
                   required:
@@ -280,11 +280,11 @@ spec:
                   type: boolean
                   nullable: true
                 binary:
-                  description: If true, bytes and arrays in the result are kept binary. The next task gets NumPy and typed arrays with their types. The connection Secret must name a store in its key `values`.
+                  description: If true, the result may hold bytes and arrays. They are stored as raw bytes, not JSON, so NumPy and typed arrays keep their types in the next task. The connection Secret must name a store in its key `values`.
                   type: boolean
                   nullable: true
                 maxFailures:
-                  description: 'How many elements of group may fail: a count, or a percentage like 2%. Their results are null. Above that, no more tasks are sent, running ones are stopped, and the group fails with TooManyFailures. If unset, all run, and one failure fails the group.'
+                  description: How many group elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the group fails with TooManyFailures. If unset, all run, and one failure fails the group.
                   x-kubernetes-int-or-string: true
                   pattern: ^(100|\d\d?(\.\d{1,3})?)%$
                   minimum: 0
@@ -311,7 +311,7 @@ spec:
                         description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
-                        description: 'Keyword arguments: any JSON for each.'
+                        description: 'Keyword arguments: any JSON.'
                         x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       immutable:
@@ -430,14 +430,14 @@ spec:
                         nullable: true
                         description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                       chain:
-                        description: 'Instead of task: a chain.'
+                        description: 'Instead of `task`: a chain.'
                         maxItems: 10000
                         type: array
                         items:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                       group:
-                        description: 'Instead of task: a group.'
+                        description: 'Instead of `task`: a group.'
                         maxItems: 250000
                         type: array
                         items:
@@ -447,13 +447,13 @@ spec:
                         x-kubernetes-int-or-string: true
                         pattern: ^(100|\d\d?(\.\d{1,3})?)%$
                         minimum: 0
-                        description: 'How many elements of group may fail: a count, or a percentage like 2%. See kubectl explain workflow.spec.maxFailures.'
+                        description: How many group elements may fail. See kubectl explain workflow.spec.maxFailures.
                       chord:
-                        description: 'Instead of task: a chord.'
+                        description: 'Instead of `task`: a chord.'
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       map:
-                        description: 'Instead of task: a map with over or range.'
+                        description: 'Instead of `task`: a map. It must set `over` or `range`.'
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       link:
@@ -668,7 +668,7 @@ spec:
                     type: object
                     properties:
                       name:
-                        description: 'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} refers to the result of this element, and {$result: name.key} to a field of it. A when condition can use steps.name.'
+                        description: 'A name, unique in the Workflow. In args and kwargs of later tasks, {$result: name} refers to the result of this element, and {$result: name.key} to a field of it. A `when` condition can use steps.NAME.'
                         type: string
                         maxLength: 63
                         x-kubernetes-validations:
@@ -676,7 +676,7 @@ spec:
                             message: must contain only letters, digits and _, and not start with a digit
                         nullable: true
                       when:
-                        description: A condition in CEL. Its variables are result (the input), steps.NAME.result, steps.NAME.state and run. If false, the element does not run and returns its input.
+                        description: A condition in CEL. Its variables are `result` (the input), steps.NAME.result, steps.NAME.state and `run`. If false, the element does not run and returns its input.
                         type: string
                         maxLength: 2048
                         minLength: 1
@@ -688,7 +688,7 @@ spec:
                           - Fail
                           - Continue
                       dependsOn:
-                        description: The names of the members of its group that this member waits for. It receives the result of one, or a list of the results of several. It is skipped if one fails. Valid only on a member of a group or of a chord header.
+                        description: The group members to wait for, by name. This element receives the result of one, or a list of the results of several. It is skipped if one fails. Valid only on a member of a group or of a chord header.
                         maxItems: 1000
                         type: array
                         items:
@@ -712,7 +712,7 @@ spec:
                         description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
-                        description: 'Keyword arguments: any JSON for each.'
+                        description: 'Keyword arguments: any JSON.'
                         x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       immutable:
@@ -849,7 +849,7 @@ spec:
                         required:
                           - ttl
                         nullable: true
-                        description: Use the result of an earlier equal call. See kubectl explain workflow.spec.cache.
+                        description: Reuse the result of an equal call. See kubectl explain workflow.spec.cache.
                       stream:
                         type: boolean
                         nullable: true
@@ -857,12 +857,12 @@ spec:
                       binary:
                         type: boolean
                         nullable: true
-                        description: If true, bytes and arrays in the result are kept binary. See kubectl explain workflow.spec.binary.
+                        description: If true, the result may hold bytes and arrays. See kubectl explain workflow.spec.binary.
                       maxFailures:
                         x-kubernetes-int-or-string: true
                         pattern: ^(100|\d\d?(\.\d{1,3})?)%$
                         minimum: 0
-                        description: 'How many elements of group may fail: a count, or a percentage like 2%. See kubectl explain workflow.spec.maxFailures.'
+                        description: How many group elements may fail. See kubectl explain workflow.spec.maxFailures.
                       link:
                         maxItems: 64
                         type: array
@@ -1287,7 +1287,7 @@ spec:
                                 type: string
                                 maxLength: 63
                               nullable: true
-                              description: The names of the members of its group that this member waits for. See kubectl explain workflow.spec.chain.dependsOn.
+                              description: The group members to wait for, by name. See kubectl explain workflow.spec.chain.dependsOn.
                             task:
                               type: string
                               maxLength: 255
@@ -1752,7 +1752,7 @@ spec:
                             x-kubernetes-int-or-string: true
                             pattern: ^(100|\d\d?(\.\d{1,3})?)%$
                             minimum: 0
-                            description: 'How many elements of the header may fail: a count, or a percentage like 2%. See kubectl explain workflow.spec.chord.maxFailures.'
+                            description: How many header elements may fail. See kubectl explain workflow.spec.chord.maxFailures.
                         required:
                           - header
                           - body
@@ -1899,7 +1899,7 @@ spec:
                             required:
                               - ttl
                             nullable: true
-                            description: Use the result of an earlier equal call. See kubectl explain workflow.spec.cache.
+                            description: Reuse the result of an equal call. See kubectl explain workflow.spec.cache.
                           stream:
                             type: boolean
                             nullable: true
@@ -1935,7 +1935,7 @@ spec:
                             x-kubernetes-int-or-string: true
                             pattern: ^((100|\d\d?(\.\d{1,3})?)%( of items)?|\d{1,6} items?)$
                             minimum: 0
-                            description: 'How many items, chunks or batches may fail: a count, or a percentage like 2%. See kubectl explain workflow.spec.map.maxFailures.'
+                            description: How many items, chunks or batches may fail. See kubectl explain workflow.spec.map.maxFailures.
                           each:
                             type: object
                             properties:
@@ -2115,7 +2115,7 @@ spec:
                         maxLength: 63
                         pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                         nullable: true
-                        description: A name that is unique in the Workflow. See kubectl explain workflow.spec.chain.name.
+                        description: A name, unique in the Workflow. See kubectl explain workflow.spec.chain.name.
                       when:
                         type: string
                         maxLength: 2048
@@ -2135,7 +2135,7 @@ spec:
                           type: string
                           maxLength: 63
                         nullable: true
-                        description: The names of the members of its group that this member waits for. See kubectl explain workflow.spec.chain.dependsOn.
+                        description: The group members to wait for, by name. See kubectl explain workflow.spec.chain.dependsOn.
                       task:
                         type: string
                         maxLength: 255
@@ -2150,7 +2150,7 @@ spec:
                         description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
-                        description: 'Keyword arguments: any JSON for each.'
+                        description: 'Keyword arguments: any JSON.'
                         x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       immutable:
@@ -2269,7 +2269,7 @@ spec:
                         required:
                           - ttl
                         nullable: true
-                        description: Use the result of an earlier equal call. See kubectl explain workflow.spec.cache.
+                        description: Reuse the result of an equal call. See kubectl explain workflow.spec.cache.
                       stream:
                         type: boolean
                         nullable: true
@@ -2277,12 +2277,12 @@ spec:
                       binary:
                         type: boolean
                         nullable: true
-                        description: If true, bytes and arrays in the result are kept binary. See kubectl explain workflow.spec.binary.
+                        description: If true, the result may hold bytes and arrays. See kubectl explain workflow.spec.binary.
                       maxFailures:
                         x-kubernetes-int-or-string: true
                         pattern: ^(100|\d\d?(\.\d{1,3})?)%$
                         minimum: 0
-                        description: 'How many elements of group may fail: a count, or a percentage like 2%. See kubectl explain workflow.spec.maxFailures.'
+                        description: How many group elements may fail. See kubectl explain workflow.spec.maxFailures.
                       link:
                         maxItems: 64
                         type: array
@@ -3533,7 +3533,7 @@ spec:
                               type: string
                               maxLength: 63
                             nullable: true
-                            description: The names of the members of its group that this member waits for. See kubectl explain workflow.spec.chain.dependsOn.
+                            description: The group members to wait for, by name. See kubectl explain workflow.spec.chain.dependsOn.
                           task:
                             type: string
                             maxLength: 255
@@ -6279,9 +6279,9 @@ spec:
                       x-kubernetes-validations:
                         - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                           message: give exactly one of task, chain, group, chord, map
-                      description: The element that runs when every element of the header has succeeded. It gets the list of their results, in the order of the header. For its fields see kubectl explain workflow.spec.chain.
+                      description: The element that runs when all header elements have succeeded. It gets the list of their results, in header order. For its fields see kubectl explain workflow.spec.chain.
                     maxFailures:
-                      description: 'How many elements of the header may fail: a count, or a percentage like 2%. Their results are null. Above that, no more tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.'
+                      description: How many header elements may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the chord fails with TooManyFailures. If unset, all run, and one failure fails the chord.
                       x-kubernetes-int-or-string: true
                       pattern: ^(100|\d\d?(\.\d{1,3})?)%$
                       minimum: 0
@@ -6294,7 +6294,7 @@ spec:
                   type: object
                   properties:
                     task:
-                      description: The task to call for every item. It gets the item first, then args. Set the other task fields next to this field.
+                      description: The task to call for every item. Its first argument is the item, followed by `args`. Options such as `args` and `queue` go next to this field.
                       type: string
                       maxLength: 255
                       x-kubernetes-validations:
@@ -6310,7 +6310,7 @@ spec:
                       nullable: true
                     kwargs:
                       type: object
-                      description: 'Keyword arguments: any JSON for each.'
+                      description: 'Keyword arguments: any JSON.'
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
                     queue:
@@ -6443,7 +6443,7 @@ spec:
                       required:
                         - ttl
                       nullable: true
-                      description: Use the result of an earlier equal call. See kubectl explain workflow.spec.cache.
+                      description: Reuse the result of an equal call. See kubectl explain workflow.spec.cache.
                     stream:
                       type: boolean
                       nullable: true
@@ -6451,26 +6451,26 @@ spec:
                     binary:
                       type: boolean
                       nullable: true
-                      description: If true, bytes and arrays in the result are kept binary. See kubectl explain workflow.spec.binary.
+                      description: If true, the result may hold bytes and arrays. See kubectl explain workflow.spec.binary.
                     over:
-                      description: 'The items: a list of any JSON, or {$result: name} for the list that an earlier step returned. Without over and range, the items are the result of the previous step, which must be a list.'
+                      description: 'The items: a list of any JSON, or {$result: name} for the list that an earlier step returned. If neither `over` nor `range` is set, the items are the result of the previous step, which must be a list.'
                       x-kubernetes-preserve-unknown-fields: true
                       maxItems: 100000
                     range:
-                      description: Integers as items, like Python's range. Write {start, stop, step}, or only the number for stop. By default, start is 0 and step is 1.
+                      description: Integers as items, like Python's range. Write {start, stop, step}, or one number as `stop`. By default, `start` is 0 and `step` is 1.
                       x-kubernetes-preserve-unknown-fields: true
                     unpack:
                       description: Celery's starmap. If true, every item is a list, and its entries are the arguments.
                       type: boolean
                       nullable: true
                     chunk:
-                      description: The number of items in one message. One worker runs them one after the other. It needs task, and cannot be combined with args or kwargs.
+                      description: The number of items in one message. One worker runs them one after the other. Needs map.task, and cannot be combined with map.args or map.kwargs.
                       type: integer
                       minimum: 1
                       maximum: 100000
                       nullable: true
                     batch:
-                      description: The maximum items per call. The task gets them as one list, and must return a list with one result for each. The map joins these lists. It needs task, and cannot be combined with chunk or unpack.
+                      description: The maximum items per call. The task gets them as one list, and must return a list with one result for each. The map joins these lists. Needs map.task, and cannot be combined with map.chunk or map.unpack.
                       type: integer
                       minimum: 1
                       maximum: 100000
@@ -6482,7 +6482,7 @@ spec:
                       maximum: 100000
                       nullable: true
                     maxFailures:
-                      description: 'How many items, chunks or batches may fail: a count, or a percentage like 2%. Their results are null. Above that, no more tasks are sent, running ones are stopped, and the map fails with TooManyFailures. If unset, all run, and one failure fails the map. To count the items of failed chunks or batches, write 100 items or 2% of items.'
+                      description: How many items, chunks or batches may fail. Write a count, or a percentage like 2%. Failed ones return null. If more fail, no further tasks are sent, running ones are stopped, and the map fails with TooManyFailures. If unset, all run, and one failure fails the map. To count items instead of whole chunks or batches, write "100 items" or "2% of items".
                       x-kubernetes-int-or-string: true
                       pattern: ^((100|\d\d?(\.\d{1,3})?)%( of items)?|\d{1,6} items?)$
                       minimum: 0
@@ -7561,7 +7561,7 @@ spec:
                         - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                           message: give exactly one of task, chain, group, chord, map
                       nullable: true
-                      description: 'Instead of task: an element to run for every item, such as a chain or another map. It gets the item as its input. For its fields see kubectl explain workflow.spec.chain.'
+                      description: An element to run for every item, such as a chain or another map. It gets the item as its input. Set either this or map.task. For its fields see kubectl explain workflow.spec.chain.
                   x-kubernetes-validations:
                     - rule: '(has(self.task) ? 1 : 0) + (has(self.each) ? 1 : 0) == 1'
                       message: give exactly one of task, each
@@ -7700,15 +7700,15 @@ spec:
                     required:
                       - task
                   nullable: true
-                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless immutable is true. For its fields see kubectl explain workflow.spec.link.
+                  description: Tasks that run once at the very end, whatever the outcome. Each gets that outcome as its first argument, {state, reason, failed}, unless `immutable` is true. For its fields see kubectl explain workflow.spec.link.
                 defaultQueue:
-                  description: The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. Without this field, it is the TaskQueue named default.
+                  description: The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. If unset, the TaskQueue named `default` is used.
                   type: string
                   maxLength: 253
                   pattern: ^[a-z0-9]+((-+|\.)[a-z0-9]+)*$
                   nullable: true
                 deadline:
-                  description: The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. May be changed.
+                  description: The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. Can be changed after creation.
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
@@ -7716,7 +7716,7 @@ spec:
                       message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 ttlAfterFinished:
-                  description: How long the Workflow is kept after it has ended. Without this field, it is never deleted. May be changed.
+                  description: How long the Workflow is kept after it has ended. If unset, it is never deleted. Can be changed after creation.
                   type: string
                   maxLength: 32
                   x-kubernetes-validations:
@@ -7724,31 +7724,31 @@ spec:
                       message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 suspend:
-                  description: If true, no more tasks are sent. Tasks that were already sent continue. May be changed.
+                  description: If true, no more tasks are sent. Tasks that were already sent continue. Can be changed after creation.
                   type: boolean
                   nullable: true
                 cancel:
-                  description: If true, waiting tasks are withdrawn and running tasks are asked to stop. linkError and finally still run. May be changed, but reset to false only if retryFailed is increased at the same time.
+                  description: If true, waiting tasks are withdrawn and running tasks are asked to stop. The tasks in `linkError` and `finally` still run. To set it back to false, increase retryFailed in the same update.
                   type: boolean
                   nullable: true
                 retryFailed:
-                  description: Increase this number after the run has ended to run its failed, lost and cancelled tasks again. May be changed, but never lowered.
+                  description: Increase this number after the run has ended to run its failed, lost and cancelled tasks again. It can never be lowered.
                   type: integer
                   minimum: 0
                   maximum: 4094
                   nullable: true
                 retryItems:
-                  description: If true, increasing retryFailed also reruns map items whose failure was tolerated, and then all steps after them. That also works after Succeeded. May be changed.
+                  description: If true, increasing retryFailed also reruns map items whose failure was tolerated, and then all steps after them. This also works for a Workflow that has succeeded. Can be changed after creation.
                   type: boolean
                   nullable: true
                 maxParallel:
-                  description: The maximum number of tasks of this run that are queued or running at the same time. The default is no limit.
+                  description: The maximum number of tasks of this run that are queued or running at once. The default is no limit.
                   type: integer
                   minimum: 1
                   maximum: 250000
                   nullable: true
                 noCache:
-                  description: If true, tasks with cache run even if the cache has their results. Their new results replace the old ones. The default is false.
+                  description: If true, tasks that set `cache` run even if the cache has their results. Their new results replace the old ones.
                   type: boolean
                   nullable: true
                 showResult:
@@ -7756,12 +7756,12 @@ spec:
                   type: boolean
                   nullable: true
                 celeryCanvas:
-                  description: The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ids and headers from it; the other fields are only for display. Remove it from a copy in which you change tasks.
+                  description: The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ids and headers from it; the other fields are only for display. If you copy the Workflow and edit its tasks, remove this field.
                   type: string
                   maxLength: 1500000
                   nullable: true
                 template:
-                  description: 'Instead of a task, chain, group, chord or map: the WorkflowTemplate to run, and values for its parameters. Fields of the whole run may also be set, and override those of the template.'
+                  description: 'Instead of a task, chain, group, chord or map: the WorkflowTemplate to run, and values for its parameters. Run-wide fields such as `deadline` may also be set in spec, and override those of the template.'
                   type: object
                   properties:
                     name:
@@ -7775,7 +7775,7 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
                     resolved:
-                      description: The operator writes this field when it copies the template into spec, before the run begins. Later changes of the template do not affect this Workflow.
+                      description: Set by the operator when it copies the template into spec, before the run begins. Later changes of the template do not affect this Workflow.
                       type: object
                       properties:
                         generation:
@@ -7858,7 +7858,7 @@ spec:
                         type: string
                         maxLength: 64
                         format: date-time
-                        description: When status last changed.
+                        description: When the status of this condition last changed.
                       observedGeneration:
                         description: The metadata.generation that this condition describes. If the object has a newer one, the condition is out of date.
                         type: integer
@@ -7883,7 +7883,7 @@ spec:
                   type: string
                   maxLength: 64
                 detailedProgress:
-                  description: Like progress, with the percentage that running tasks report, such as 3/5 40%. For several tasks it is their mean. Absent while no running task reports progress. It is at most 30 s old, unless very many Workflows report at once.
+                  description: status.progress, followed by the mean percentage that running tasks report, such as 3/5 40%. Absent while no running task reports progress. The value is at most 30 s old, unless very many Workflows report at once.
                   type: string
                   maxLength: 64
                 done:
@@ -7911,19 +7911,19 @@ spec:
                   maximum: 2147483647
                   format: int64
                 cached:
-                  description: Tasks that did not run, because the cache had their results. Absent while there are none.
+                  description: Tasks that did not run, because the cache had their results. Absent if 0.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 cachedByOtherImage:
-                  description: Cached tasks whose results came from a different or unknown image. Absent while there are none.
+                  description: Cached tasks whose results came from a different or unknown image. Absent if 0.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 held:
-                  description: Tasks that are ready to run, but that the operator has not sent, because no worker can start them soon, maxParallel or suspend holds them back, no queue accepts them, or they are waiting for the cache.
+                  description: 'Tasks that are ready to run, but that the operator has not sent yet. The causes: no worker can start them soon, maxParallel is reached, spec.suspend is true, no queue accepts them, or they are waiting for the cache.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -7939,7 +7939,7 @@ spec:
                   maxLength: 64
                   format: date-time
                 silentWorker:
-                  description: An unresponsive worker that holds a task of this Workflow. If there are several, this is the first.
+                  description: The first unresponsive worker that holds a task of this Workflow.
                   type: object
                   properties:
                     path:
@@ -7978,7 +7978,7 @@ spec:
                   type: string
                   maxLength: 253
                 stuckPool:
-                  description: A WorkerPool whose pods are needed by waiting tasks of this Workflow. No worker has consumed from their queue for 10 s, and no WorkerPool that serves it can run its pods. The condition Succeeded says why.
+                  description: A WorkerPool that cannot run its pods, while tasks of this Workflow wait for them. Set only if no worker has consumed from the tasks' queue for 10 s, and no other pool of that queue can run pods. The condition Succeeded says why.
                   type: string
                   maxLength: 253
                 step:
@@ -7996,7 +7996,7 @@ spec:
                   maxLength: 64
                   format: date-time
                 failedHandler:
-                  description: The task of a callback, errback or clean-up that failed, with the number of other failed ones, such as clean_up +1. It does not change the outcome of the Workflow. The field handlers has the details.
+                  description: The name of a failed task in `link`, `linkError` or `finally`, and how many more of them failed, such as "clean_up +1". These failures do not change the outcome of the Workflow. See status.handlers for details.
                   type: string
                   maxLength: 512
                 duration:
@@ -8004,7 +8004,7 @@ spec:
                   type: string
                   maxLength: 32
                 cost:
-                  description: The worker and GPU time that the run has used, including retries. Only cost.settled is set if no worker has reported its tasks, or if it took or used less than a second; kubectl get pastworkflows then has the numbers.
+                  description: The worker and GPU time that the run has used, including retries. Only cost.settled is set if no worker has reported the run's tasks, or if the run's duration or usage is under a second; kubectl get pastworkflows then has the numbers.
                   type: object
                   properties:
                     slotSeconds:
@@ -8014,7 +8014,7 @@ spec:
                         running:
                           type: number
                           minimum: 0
-                          description: Seconds spent running tasks, including attempts that failed or were lost.
+                          description: Seconds spent running tasks, including failed and lost attempts.
                         idle:
                           type: number
                           minimum: 0
@@ -8029,7 +8029,7 @@ spec:
                         running:
                           type: number
                           minimum: 0
-                          description: Seconds spent running tasks, including attempts that failed or were lost.
+                          description: Seconds spent running tasks, including failed and lost attempts.
                         idle:
                           type: number
                           minimum: 0
@@ -8060,7 +8060,7 @@ spec:
                               running:
                                 type: number
                                 minimum: 0
-                                description: Seconds spent running tasks, including attempts that failed or were lost.
+                                description: Seconds spent running tasks, including failed and lost attempts.
                               idle:
                                 type: number
                                 minimum: 0
@@ -8076,7 +8076,7 @@ spec:
                               running:
                                 type: number
                                 minimum: 0
-                                description: Seconds spent running tasks, including attempts that failed or were lost.
+                                description: Seconds spent running tasks, including failed and lost attempts.
                               idle:
                                 type: number
                                 minimum: 0
@@ -8099,7 +8099,7 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
                   nullable: true
                 resultTaskId:
-                  description: The Celery task id of the final result. Celery's AsyncResult finds the result by this id.
+                  description: The Celery task id of the final result. Pass it to Celery's AsyncResult.
                   type: string
                   maxLength: 255
                 home:
@@ -8113,7 +8113,7 @@ spec:
                     runId:
                       type: string
                       maxLength: 64
-                      description: The run_id of that Redis when the run began.
+                      description: The run_id that Redis reported in INFO when the run began. It changes when Redis restarts.
                   required:
                     - connection
                     - runId
@@ -8144,7 +8144,7 @@ spec:
                   minimum: 0
                   format: int64
                 steps:
-                  description: The steps of the run. Running and failed steps take precedence. A large Workflow shows only some steps.
+                  description: The steps of the run. A large Workflow shows only some, preferring running and failed steps.
                   maxItems: 100
                   type: array
                   items:
@@ -8161,7 +8161,7 @@ spec:
                         maxLength: 512
                         description: The path of the element in spec, such as spec.chain[2].group[0].
                       name:
-                        description: The name that the element was given in spec.
+                        description: The element's `name` in spec.
                         type: string
                         maxLength: 63
                       task:
@@ -8172,9 +8172,9 @@ spec:
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
-                        description: 'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is due, but the operator has not sent it yet. Queued: it was sent and not seen to start. Running: a worker runs it. Retrying: its worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or maxFailures allows that. Lost: it was lost with its worker. PassedOver: its when condition was false, or a task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or an enclosing element was passed over or had no items. Cancelled: it was cancelled.'
+                        description: 'The state of the step. Waiting: it waits for earlier steps. Scheduled: it is not due yet. Held: it is due, but the operator has not sent it yet. Queued: it was sent and not seen to start. Running: a worker runs it. Retrying: its worker is retrying it. Succeeded and Failed: it has ended. Continued: it failed, and onFailure or maxFailures allows that. Lost: it was lost with its worker. PassedOver: its `when` condition was false, or a task ended its chain. Skipped: a step that it needs failed, maxFailures was exceeded before it began, or an enclosing element was passed over or had no items. Cancelled: it was cancelled.'
                       member:
-                        description: 'For a map with only one unfinished task: the index of its item, chunk or batch. The field worker then refers to that task.'
+                        description: 'For a map with only one unfinished task: the index of its item, chunk or batch. The field `worker` then refers to that task.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -8186,7 +8186,7 @@ spec:
                         maximum: 2147483647
                         format: int64
                       taskId:
-                        description: The Celery task id of the latest attempt. Celery's AsyncResult finds the result by this id.
+                        description: The Celery task id of the latest attempt. Pass it to Celery's AsyncResult.
                         type: string
                         maxLength: 255
                       dueAt:
@@ -8203,7 +8203,7 @@ spec:
                         type: string
                         maxLength: 64
                       progress:
-                        description: 'The progress, such as 30/100. For a running task: the values done (or current) and total that it reported. For a map: its ended items, chunks or batches out of all.'
+                        description: 'The progress, such as 30/100. For a running task: the values `done` (or `current`) and `total` that it reported. For a map: how many of its items, chunks or batches have ended, out of all.'
                         type: string
                         maxLength: 64
                       failed:
@@ -8231,11 +8231,11 @@ spec:
                         maximum: 2147483647
                         format: int64
                       cachedFrom:
-                        description: 'The Workflow that produced the cached result. For a map: that of the latest hit. Absent if it is not known.'
+                        description: The Workflow that produced the cached result. For a map, this refers to the latest cache hit. Absent if it is not known.
                         type: string
                         maxLength: 253
                       cachedItems:
-                        description: 'For a map with chunk or batch: the number of items in the cached tasks.'
+                        description: 'For a map that sets `chunk` or `batch`: the number of items in the cached tasks.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -8251,7 +8251,7 @@ spec:
                         type: string
                         maxLength: 512
                       waitsFor:
-                        description: A Workflow that runs the same cached call at present. The step waits for its result.
+                        description: A Workflow that is running an equal call now. This step waits to take that call's result from the cache.
                         type: string
                         maxLength: 253
                       queue:
@@ -8259,7 +8259,7 @@ spec:
                         type: string
                         maxLength: 253
                       pool:
-                        description: The WorkerPool of the worker.
+                        description: The WorkerPool that runs or ran the task.
                         type: string
                         maxLength: 253
                       worker:
@@ -8272,7 +8272,7 @@ spec:
                       - state
                   x-kubernetes-list-type: atomic
                 failures:
-                  description: The failures, in the order of their tasks in spec. If there are many, only some are shown.
+                  description: The failures, in the order of their tasks in spec. A long list is truncated.
                   maxItems: 20
                   type: array
                   items:
@@ -8282,14 +8282,14 @@ spec:
                         type: integer
                         minimum: 0
                         maximum: 2147483647
-                        description: The step's number, as in steps.
+                        description: The step's number, as in status.steps[].id.
                         format: int64
                       path:
                         type: string
                         maxLength: 512
                         description: The path of the element in spec.
                       name:
-                        description: The name that the element was given in spec.
+                        description: The element's `name` in spec.
                         type: string
                         maxLength: 63
                       task:
@@ -8303,7 +8303,7 @@ spec:
                         maximum: 2147483647
                         format: int64
                       member:
-                        description: 'For a task inside a map: the index of its item, chunk or batch.'
+                        description: 'In a map: the index of the task''s item, chunk or batch.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -8346,7 +8346,7 @@ spec:
                         type: string
                         maxLength: 253
                       pool:
-                        description: The WorkerPool of the worker.
+                        description: The WorkerPool that runs or ran the task.
                         type: string
                         maxLength: 253
                       worker:
@@ -8358,7 +8358,7 @@ spec:
                       - path
                       - type
                 notStopped:
-                  description: Tasks that were still running 30 s after cancel, deadline or maxFailures asked them to stop. If there are many, only some are shown.
+                  description: Tasks that were still running 30 s after they were asked to stop because of spec.cancel, spec.deadline or maxFailures. A long list is truncated.
                   maxItems: 20
                   type: array
                   items:
@@ -8368,14 +8368,14 @@ spec:
                         type: integer
                         minimum: 0
                         maximum: 2147483647
-                        description: The step's number, as in steps.
+                        description: The step's number, as in status.steps[].id.
                         format: int64
                       path:
                         type: string
                         maxLength: 512
                         description: The path of the element in spec.
                       name:
-                        description: The name that the element was given in spec.
+                        description: The element's `name` in spec.
                         type: string
                         maxLength: 63
                       task:
@@ -8383,7 +8383,7 @@ spec:
                         maxLength: 255
                         description: The task's name.
                       member:
-                        description: 'For a task inside a map: the index of its item, chunk or batch.'
+                        description: 'In a map: the index of the task''s item, chunk or batch.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -8397,7 +8397,7 @@ spec:
                         type: string
                         maxLength: 253
                       pool:
-                        description: The WorkerPool of the worker.
+                        description: The WorkerPool that runs or ran the task.
                         type: string
                         maxLength: 253
                       worker:
@@ -8436,7 +8436,7 @@ spec:
                     - sentAgain
                     - runAgain
                 handlers:
-                  description: The states of the tasks in link, linkError and finally. Inside a map, only failed ones are shown.
+                  description: The states of the callbacks (`link`), errbacks (`linkError`) and clean-up tasks (`finally`). Inside a map, only failed ones are shown.
                   maxItems: 100
                   type: array
                   items:
@@ -8448,7 +8448,7 @@ spec:
                           - Link
                           - LinkError
                           - Finally
-                        description: 'The field of spec that defines the task: link, linkError or finally.'
+                        description: 'The field of spec that defines the task: `link`, `linkError` or `finally`.'
                       path:
                         type: string
                         maxLength: 512
@@ -8458,7 +8458,7 @@ spec:
                         maxLength: 255
                         description: The task's name.
                       member:
-                        description: 'For a task inside a map: the index of its item, chunk or batch.'
+                        description: 'In a map: the index of the task''s item, chunk or batch.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -8485,7 +8485,7 @@ spec:
                         type: string
                         maxLength: 253
                       pool:
-                        description: The WorkerPool of the worker.
+                        description: The WorkerPool that runs or ran the task.
                         type: string
                         maxLength: 253
                       worker:
