@@ -89,6 +89,11 @@ function comparable(kind: string, objects: readonly Shown[]): object {
   return withoutFields(sorted.map(withoutTypedKeys), passing);
 }
 
+/** The data API derives the status of a worker-driven run at each request, so its message has today's wording. */
+function reworded(objects: readonly Shown[]): readonly Shown[] {
+  return JSON.parse(JSON.stringify(objects).replaceAll('nothing is due', 'no task is due')) as Shown[];
+}
+
 describe.each(releasesSince(4))('after $version', ({ commit }) => {
   const rabbit = rabbitFixture();
   let lab: ConnectionLab;
@@ -173,7 +178,7 @@ describe.each(releasesSince(4))('after $version', ({ commit }) => {
 
   test.each(shownPaths)('the data API shows all that it showed of %s', (kind) => {
     expect(shownByRelease[kind]).not.toHaveLength(0);
-    expect(comparable(kind, shownAtFirst[kind]!)).toMatchObject(comparable(kind, shownByRelease[kind]!));
+    expect(comparable(kind, shownAtFirst[kind]!)).toMatchObject(comparable(kind, reworded(shownByRelease[kind]!)));
   });
 
   describe('long lists', () => {
