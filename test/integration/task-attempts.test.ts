@@ -272,7 +272,7 @@ test('a list warns if the record began more than two minutes after the oldest Ta
 test.each([
   [['tasks', '--state', 'done'], '--state is done; give one or more of scheduled, running'],
   [['tasks', '--since', 'noon'], 'since=10m'],
-  [['tasks', 'workers', '--since', '1h'], 'tasks workers has no --since; it supports --pool'],
+  [['tasks', 'workers', '--since', '1h'], 'tasks workers does not support --since; it supports --pool'],
   [['tasks', 'show', 'nobody'], 'no task nobody is recorded in namespace shop'],
 ])('kubectl arpeggio %j says what is wrong', async (words, message) => {
   const { code, stderr } = await plugin(...words, '-n', 'shop');
