@@ -260,7 +260,10 @@ describe.concurrent('a queue with rules by key', () => {
     const old = await lab.startWorker({ queues: 'old', podUid: await podUidOf('old'), main: released.main });
     try {
       const ready = await untilReason('WorkerPool', 'old', 'WorkersTooOld');
-      expect(ready).toMatchObject({ status: 'False', message: expect.stringContaining('Build none again') as string });
+      expect(ready).toMatchObject({
+        status: 'False',
+        message: expect.stringContaining('Rebuild none FROM the worker image') as string,
+      });
       await redis.lpush('old', ...messagesOf(['a', 'b', 'c', 'd']));
       await untilQueue('old', { startable: 4 });
       const lastDecision = { replicas: 1, reason: 'Demand' };
