@@ -118,7 +118,7 @@ test.concurrent.for([
       'broker_use_ssl',
       'redis_password',
       'task_acks_late',
-      'worker_pool of the app wins',
+      "the app's worker_pool overrides spec.celery.pool",
     ];
     for (const text of [verdict?.message, pod.output()]) {
       for (const name of named) context.expect(text).toContain(name);
