@@ -1,6 +1,6 @@
 // An in-memory Kubernetes API server for the simulation. It implements what the operator's client uses: resource
 // versions, conflicts, patches, server-side apply, paged lists, watches and compaction.
-// `test/conformance/kube-suite.ts` compares it with a real one.
+// The suites in `test/conformance/kube/` compare it with a real one.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { isSameJson } from '#core/base/same-json.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
