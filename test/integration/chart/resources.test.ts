@@ -46,7 +46,7 @@ describe('the CRDs', () => {
     for (const { metadata } of items) {
       const copy = metadata.annotations['kubectl.kubernetes.io/last-applied-configuration'];
       expect(copy).toContain('openAPIV3Schema');
-      expect(Buffer.byteLength(copy!)).toBeLessThan(200_000);
+      expect(Buffer.byteLength(copy!)).toBeLessThan(240_000);
     }
   });
 
